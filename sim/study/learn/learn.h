@@ -3,18 +3,14 @@
 #ifndef SIM_STUDY_LEARN_LEARN_H
 #define SIM_STUDY_LEARN_LEARN_H
 
+#include "sim/study/learn/durations.h"
 #include "sim/study/learn/visits.h"
 
 enum { USE_MOST_CALLS = 64 }; /* of one visit to one service, counted one by one */
 
-struct samples {
-    sim_time *items; /* ascending once everything is learned */
-    uint32_t count;
-};
-
 struct learned_retries {
     uint32_t most; /* retries of one call */
-    struct samples pauses, timeouts;
+    struct durations pauses, timeouts;
 };
 
 struct learned_use {
@@ -40,7 +36,7 @@ struct learned_service {
     uint32_t cores;             /* per node: most visits in service at a time, or fewer if more wait */
     bool is_limited;            /* visits were seen waiting for a core */
     bool is_exact, is_unseen;
-    struct samples work, reply_work, held;
+    struct durations work, reply_work, held;
     uint32_t alone; /* visits that `work` comes from, if only those count that met few others */
     struct learned_use *uses;
     enum learned_policy policy;
@@ -54,21 +50,21 @@ struct learned_load {
     uint32_t target; /* service */
     uint32_t clients, errors;
     struct learned_retries retries;
-    struct samples failures;                /* durations of requests that got no answer */
-    struct samples latencies, starts, gaps; /* gaps: between a reply and the client's next request */
-    bool overlaps;                          /* a client sent a request before the reply to the last one */
+    struct durations failures;                /* durations of requests that got no answer */
+    struct durations latencies, starts, gaps; /* gaps: between a reply and the client's next request */
+    bool overlaps;                            /* a client sent a request before the reply to the last one */
 };
 
 struct learned_way {
     uint32_t from, to; /* words; SPANS_NO_WORD: clients */
-    struct samples takes;
+    struct durations takes;
 };
 
 struct learned {
     struct learned_service *services;
     struct learned_load *loads;
     struct learned_way *ways;
-    struct samples all_ways;
+    struct durations all_ways;
     uint32_t service_count, load_count, way_count;
     sim_time from, until;
     uint32_t lost_requests; /* from outside, whose service shows no span */

@@ -1,0 +1,146 @@
+/* Which services a service calls, how often, and through how many connections. */
+#include "sim/base/memory.h"
+#include "sim/base/sort.h"
+#include "sim/study/learn/learning.h"
+
+#include <stdlib.h>
+
+static struct learned_use *use_at(struct learned_service *service, uint32_t called) {
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        if (service->uses[i].service == called) {
+            return &service->uses[i];
+        }
+    }
+    service->uses = memory_grow(service->uses, service->use_count, sizeof *service->uses);
+    service->uses[service->use_count] = (struct learned_use){.service = called};
+    return &service->uses[service->use_count++];
+}
+
+static int compare_uses(const void *a, const void *b) {
+    const struct learned_use *one = a, *other = b;
+    double first = (double)one->begins / one->calls, second = (double)other->begins / other->calls;
+    return first != second ? (first > second) - (first < second)
+                           : (one->service > other->service) - (one->service < other->service);
+}
+
+static int compare_shares(const void *a, const void *b) {
+    const double *one = a, *other = b;
+    return (*one < *other) - (*one > *other);
+}
+
+/* How the calls of a visit depend on each other: of three simple rules, the one under which the number of calls varies
+ * most like in the traces. */
+static enum learned_shares find_shares(const struct learned_service *service) {
+    double shares[256] = {0}, sum = 0, some = 0, independent = 0, nested = 0;
+    uint32_t count = 0, served = service->visits - service->errors;
+    for (uint32_t i = 0; i < service->use_count; i++) {
+        for (uint32_t k = 0; k < USE_MOST_CALLS && service->uses[i].with[k] > 0 && count < 256; k++) {
+            double share = (double)service->uses[i].with[k] / served;
+            shares[count++] = share < 1 ? share : 1;
+        }
+    }
+    qsort(shares, count, sizeof *shares, compare_shares);
+    for (uint32_t i = 0; i < count; i++) {
+        sum += shares[i];
+        some += shares[i] < 1 ? shares[i] : 0;
+        independent += shares[i] * (1 - shares[i]);
+        nested += (2 * i + 1) * shares[i];
+    }
+    nested -= sum * sum;
+    double seen = service->squares / served - sum * sum, exclusive = some * (1 - some);
+    double off[] = {independent - seen, nested - seen, some <= 1 ? exclusive - seen : 1e9};
+    enum learned_shares best = SHARES_INDEPENDENT;
+    for (int i = 0; i < 3; i++) {
+        off[i] = off[i] < 0 ? -off[i] : off[i];
+        best = off[i] < 0.9 * off[best] && off[best] > 0.02 ? (enum learned_shares)i : best;
+    }
+    return best;
+}
+
+void learn_calls(struct learning *learning) {
+    const struct visits *visits = learning->visits;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        if (visit->caller == NO_VISIT) {
+            continue;
+        }
+        struct learned_service *caller = learning_service(learning, visits->items[visit->caller].service);
+        struct learned_use *use = use_at(caller, learning->service_of[visit->service] - 1);
+        retries_add(&use->retries, visit);
+        /* A station that fails makes no calls, so the shares are those of visits that succeed. */
+        const struct visit *by = &visits->items[visit->caller];
+        if (!visit->is_repeated && !by->is_repeated && !by->is_error) {
+            learning->order[count++] =
+                (struct sort_entry){.key = (uint64_t)visit->caller << 32 | visit->service, .what = i};
+            use->begins += visit->called - by->from;
+            caller->parallel += visit->is_parallel;
+        }
+    }
+    sort_entries(learning->order, learning->spare, count);
+    for (uint32_t i = 0, nth = 0, of_caller = 0; i < count; i++) {
+        uint32_t caller = (uint32_t)(learning->order[i].key >> 32);
+        const struct visit *visit = &visits->items[learning->order[i].what];
+        struct learned_service *service = learning_service(learning, visits->items[caller].service);
+        struct learned_use *use = use_at(service, learning->service_of[visit->service] - 1);
+        bool is_same_caller = i > 0 && learning->order[i - 1].key >> 32 == caller;
+        nth = i > 0 && learning->order[i - 1].key == learning->order[i].key ? nth + 1 : 0;
+        of_caller = is_same_caller ? of_caller + 1 : 0;
+        service->followers += of_caller > 0;
+        service->squares += 2 * of_caller + 1; /* the difference of two squares */
+        use->calls++;
+        use->with[nth < USE_MOST_CALLS ? nth : USE_MOST_CALLS - 1]++;
+    }
+    for (uint32_t i = 0; i < learning->learned.service_count; i++) {
+        struct learned_service *service = &learning->learned.services[i];
+        uint32_t kept = 0;
+        for (uint32_t k = 0; k < service->use_count; k++) { /* all calls of some may have been repeated elsewhere */
+            if (service->uses[k].calls > 0 && service->uses[k].service != i) {
+                service->uses[kept++] = service->uses[k];
+            } else {
+                retries_free(&service->uses[k].retries);
+            }
+        }
+        service->use_count = kept;
+        service->shares = find_shares(service);
+        if (kept > 1) {
+            qsort(service->uses, kept, sizeof *service->uses, compare_uses);
+        }
+    }
+}
+
+/* The most calls at a time of one node to one service, and how many waited for a connection. */
+void learn_pools(struct learning *learning) {
+    const struct visits *visits = learning->visits;
+    struct sort_entry *events = memory_new(2 * (uint64_t)visits->count, sizeof *events);
+    struct sort_entry *spare = memory_new(2 * (uint64_t)visits->count, sizeof *spare);
+    uint32_t count = 0, now = 0;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        if (visits->items[i].is_exact && visits->items[i].caller != NO_VISIT) {
+            events[count++].what = 2 * (uint64_t)i;
+            events[count++].what = 2 * (uint64_t)i + 1;
+        }
+    }
+    for (uint32_t pass = 0; pass < 3; pass++) { /* by time, ends first; then by caller and service */
+        for (uint32_t i = 0; i < count; i++) {
+            const struct visit *visit = &visits->items[events[i].what / 2];
+            bool is_begin = (events[i].what & 1) != 0;
+            events[i].key = pass == 0   ? is_begin
+                            : pass == 1 ? sort_key_of(is_begin ? visit->called : visit->returned)
+                                        : (uint64_t)visits->items[visit->caller].node << 32 | visit->service;
+        }
+        sort_entries(events, spare, count);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        const struct visit *visit = &visits->items[events[i].what / 2];
+        struct learned_service *caller = learning_service(learning, visits->items[visit->caller].service);
+        struct learned_use *use = use_at(caller, learning->service_of[visit->service] - 1);
+        bool is_begin = (events[i].what & 1) != 0;
+        now = i > 0 && events[i].key != events[i - 1].key ? 0 : now;
+        now = is_begin ? now + 1 : now - (now > 0);
+        use->pool = now > use->pool ? now : use->pool;
+        use->waited += is_begin && visit->has_waited;
+    }
+    free(events);
+    free(spare);
+}

@@ -1,0 +1,178 @@
+/* How much a service can do: its nodes, their cores, and the time that a request needs at a core. */
+#include "sim/base/memory.h"
+#include "sim/base/sort.h"
+#include "sim/study/learn/learning.h"
+
+#include <stdlib.h>
+
+/* ---- Nodes ---- */
+
+/* Sorts visits or busy times by service and node, and calls `visit` for each group. */
+static void count_nodes(struct learning *learning) {
+    const struct visits *visits = learning->visits;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        if (!visit->is_repeated || visit->is_error) {
+            learning->order[count++] =
+                (struct sort_entry){.key = (uint64_t)visit->service << 32 | visit->node, .what = i};
+        }
+    }
+    sort_entries(learning->order, learning->spare, count);
+    double squares = 0;
+    for (uint32_t i = 0, begin = 0; i < count; i++) {
+        bool is_last = i + 1 == count || learning->order[i + 1].key != learning->order[i].key;
+        if (!is_last) {
+            continue;
+        }
+        struct learned_service *service = learning_service(learning, (uint32_t)(learning->order[i].key >> 32));
+        double here = i + 1 - begin, all = service->visits;
+        squares += all > 1 ? here * (here - 1) / (all * (all - 1)) : 1; /* that two visits meet at the same node */
+        service->nodes_seen++;
+        begin = i + 1;
+        if (begin == count || learning->order[begin].key >> 32 != learning->order[i].key >> 32) {
+            service->nodes = 1 / squares < service->nodes_seen ? (uint32_t)(1 / squares + 0.5) : service->nodes_seen;
+            squares = 0;
+        }
+    }
+}
+
+/* ---- Cores ---- */
+
+struct moment {
+    uint32_t busy;   /* index; those that end come first */
+    uint32_t others; /* visits that are busy at the same node when this one begins to be */
+};
+
+/* The times at which a node was busy begin and end in this order. Returns the most at a time, and notes for each how
+ * many others there were at its begin. */
+static uint32_t count_together(const struct busy *busy, const struct sort_entry *events, uint32_t count,
+                               uint32_t *others) {
+    uint32_t now = 0, most = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t index = (uint32_t)(events[i].what >> 1);
+        bool is_begin = (events[i].what & 1) != 0;
+        (void)busy;
+        if (is_begin) {
+            others[index] = now++;
+            most = now > most ? now : most;
+        } else {
+            now--;
+        }
+    }
+    return most;
+}
+
+/* Events of one node, in order of time; at the same time, ends come first. */
+static void count_at_nodes(struct learning *learning, uint32_t *others) {
+    const struct visits *visits = learning->visits;
+    uint32_t count = 2 * visits->busy_count;
+    struct sort_entry *events = memory_new(count, sizeof *events), *spare = memory_new(count, sizeof *spare);
+    for (uint32_t i = 0; i < visits->busy_count; i++) {
+        events[2 * i] = (struct sort_entry){.key = sort_key_of(visits->busy[i].until), .what = 2 * (uint64_t)i};
+        events[2 * i + 1] = (struct sort_entry){.key = sort_key_of(visits->busy[i].from), .what = 2 * (uint64_t)i + 1};
+    }
+    /* The sort is stable: by kind, then by time, then by node. */
+    for (uint32_t pass = 0; pass < 3; pass++) {
+        for (uint32_t i = 0; i < count; i++) {
+            const struct busy *busy = &visits->busy[events[i].what >> 1];
+            const struct visit *visit = &visits->items[busy->visit];
+            bool is_begin = (events[i].what & 1) != 0;
+            events[i].key = pass == 0   ? is_begin
+                            : pass == 1 ? sort_key_of(is_begin ? busy->from : busy->until)
+                                        : (uint64_t)visit->service << 32 | visit->node;
+        }
+        sort_entries(events, spare, count);
+    }
+    for (uint32_t i = 0, begin = 0; i < count; i++) {
+        if (i + 1 == count || events[i + 1].key != events[i].key) {
+            struct learned_service *service = learning_service(learning, (uint32_t)(events[i].key >> 32));
+            uint32_t most = count_together(visits->busy, events + begin, i + 1 - begin, others);
+            service->cores = most > service->cores ? most : service->cores;
+            begin = i + 1;
+        }
+    }
+    free(events);
+    free(spare);
+}
+
+/* ---- Service times of other systems' traces ----
+ *
+ * Their spans do not tell work from waiting for a core. But a visit that meets few others does not wait. So we look
+ * from which number of others on visits take longer: that many cores there are, and the visits that met fewer show the
+ * time of the work. */
+
+enum { MOST_OTHERS = 256, LEAST_VISITS = 30 };
+
+struct crowd { /* visits that met this many others */
+    double sum;
+    uint32_t count;
+};
+
+static uint32_t find_limit(const struct crowd *crowds, uint32_t most) {
+    double sum = 0;
+    uint32_t count = 0;
+    for (uint32_t others = 0; others < most; others++) {
+        const struct crowd *crowd = &crowds[others];
+        const struct crowd *next = &crowds[others + 1];
+        double usual = count > 0 ? sum / count : 0;
+        bool is_slower = crowd->count >= LEAST_VISITS && next->count >= LEAST_VISITS && count >= LEAST_VISITS &&
+                         crowd->sum / crowd->count > 1.2 * usual && next->sum / next->count > 1.4 * usual;
+        if (is_slower) {
+            return others;
+        }
+        sum += crowd->sum;
+        count += crowd->count;
+    }
+    return 0;
+}
+
+static void learn_work(struct learning *learning, const uint32_t *others) {
+    const struct visits *visits = learning->visits;
+    for (uint32_t i = 0; i < visits->wait_count; i++) {
+        learning_service(learning, visits->items[visits->waits[i].visit].service)->is_limited = true;
+    }
+    uint32_t services = learning->learned.service_count;
+    struct crowd *crowds = memory_new((uint64_t)services * (MOST_OTHERS + 1), sizeof *crowds);
+    uint32_t *met = memory_new(visits->count, sizeof *met); /* most others that a visit met */
+    for (uint32_t i = 0; i < visits->busy_count; i++) {
+        uint32_t *most = &met[visits->busy[i].visit];
+        *most = others[i] > *most ? others[i] : *most;
+    }
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        if (!visit->is_exact && !visit->is_unseen && met[i] <= MOST_OTHERS) {
+            uint32_t service = learning->service_of[visit->service] - 1;
+            struct crowd *crowd = &crowds[(uint64_t)service * (MOST_OTHERS + 1) + met[i]];
+            crowd->sum += (double)(visit->until - visit->from - visit->in_calls);
+            crowd->count++;
+        }
+    }
+    for (uint32_t i = 0; i < services; i++) {
+        struct learned_service *service = &learning->learned.services[i];
+        uint32_t limit = find_limit(&crowds[(uint64_t)i * (MOST_OTHERS + 1)], MOST_OTHERS);
+        if (limit > 0 && !service->is_exact) {
+            service->cores = limit;
+            service->is_limited = true;
+        }
+    }
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        struct learned_service *service = learning_service(learning, visit->service);
+        if (!visit->is_exact && !visit->is_unseen && !visit->is_repeated &&
+            (!service->is_limited || met[i] < service->cores)) {
+            durations_add(&service->work, visit->until - visit->from - visit->in_calls);
+            service->alone += service->is_limited;
+        }
+    }
+    free(met);
+    free(crowds);
+}
+
+void learn_capacity(struct learning *learning) {
+    uint32_t *others = memory_new(learning->visits->busy_count, sizeof *others);
+    count_nodes(learning);
+    count_at_nodes(learning, others);
+    learn_work(learning, others);
+    free(others);
+}

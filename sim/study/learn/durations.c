@@ -1,0 +1,30 @@
+#include "sim/study/learn/durations.h"
+
+#include "sim/base/memory.h"
+#include "sim/base/sort.h"
+#include "sim/scenario/fit.h"
+
+void durations_add(struct durations *durations, sim_time value) {
+    durations->items = memory_grow(durations->items, durations->count, sizeof *durations->items);
+    durations->items[durations->count++] = value;
+}
+
+void durations_sort(struct durations *durations) {
+    sort_integers(durations->items, durations->count);
+}
+
+double durations_mean(const struct durations *durations) {
+    double sum = 0;
+    for (uint32_t i = 0; i < durations->count; i++) {
+        sum += (double)durations->items[i];
+    }
+    return durations->count > 0 ? sum / durations->count : 0;
+}
+
+sim_time durations_quantile(const struct durations *durations, double share) {
+    return durations->count > 0 ? fit_quantile(durations->items, durations->count, share) : 0;
+}
+
+bool durations_are_zero(const struct durations *durations) {
+    return durations->count == 0 || durations->items[durations->count - 1] == 0;
+}
