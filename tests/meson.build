@@ -201,6 +201,7 @@ foreach name, dependencies : {
   'models/rpc/test_record': [models],
   'models/rpc/test_rpc': [whole_run],
   'models/test_saga': [whole_run],
+  'models/test_station': [whole_run],
   'models/test_vr': [stepped, whole_run],
   'models/test_vr_random_faults': [stepped],
   'models/test_zab': [stepped],

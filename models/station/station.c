@@ -7,6 +7,8 @@
  * request that it got. Without other systems, it has no data: a read returns 0, and a write changes nothing. */
 #include "models/station/station.h"
 
+#include <string.h>
+
 /* One call to one system; a request needs a list of them. */
 struct step {
     uint32_t use;
@@ -27,20 +29,23 @@ struct work {
     uint32_t count, next, open;
     struct reply needed; /* the last reply of a system that the request needs */
     bool lacks;          /* another system did not reply */
+    bool fails;          /* at its end */
+    sim_time wait;
 };
 
 struct station {
     struct node_table works;
     struct pause *pauses; /* a binary heap */
     uint32_t pause_count, pause_capacity;
-    uint64_t works_begun;
+    uint64_t works_begun, works_admitted; /* those in between wait for a worker */
+    struct node_table callers;            /* that have a connection, with `connects` */
     uint32_t use_count;
 };
 
-enum { STREAM_SHARE, STREAM_FAILURE, STREAM_WAIT };
+enum { STREAM_SHARE, STREAM_FAILURE, STREAM_WAIT, STREAM_IGNORE };
 enum { TIMER_PAUSE };
 enum { METRIC_LACKS };
-enum { STEP_BITS = 20, BILLION = 1000000000 };
+enum { STEP_BITS = 20, BILLION = 1000000000, MOST_WAITING = 10000 };
 
 static void start(struct node *node, void *state) {
     struct station *station = state;
@@ -56,28 +61,43 @@ static bool happens(struct node *node, uint32_t stream, double share) {
     return share >= 1 || node_draw(node, stream, 0, million - 1) < (int64_t)(share * (double)million);
 }
 
-/* Whether a request needs a system. `chance`: from 0 to 1, the same for all systems of this request; `begun`: the sum
- * of the shares before this one. */
-static bool is_needed(struct node *node, enum station_shares shares, double share, double chance, double *begun) {
-    if (shares == STATION_INDEPENDENT || share >= 1) {
-        return happens(node, STREAM_SHARE, share);
+/* Each use has a part of the range from 0 to 1, as long as its share. A request draws one number, and needs the uses
+ * whose parts contain it. */
+struct parts {
+    double chance;      /* the request's number */
+    double from, until; /* the begin of the last part, and the end of all parts so far */
+    const char *last;   /* name of the last use; NULL: none yet */
+};
+
+static bool is_same_path(const char *one, const char *other) {
+    const char *colon = one != NULL ? strchr(one, ':') : NULL;
+    return colon != NULL && strncmp(one, other, (size_t)(colon - one) + 1) == 0;
+}
+
+static bool is_needed(struct node *node, enum station_shares shares, const struct use_info *use, struct parts *parts) {
+    if (shares == STATION_INDEPENDENT || use->share >= 1) {
+        return happens(node, STREAM_SHARE, use->share);
     }
-    double from = shares == STATION_EXCLUSIVE ? *begun : 0;
-    *begun += share;
-    return chance >= from && chance < from + share;
+    if (shares == STATION_EXCLUSIVE || (shares == STATION_PATHS && !is_same_path(parts->last, use->name))) {
+        parts->from = parts->until;
+    }
+    double until = parts->from + use->share;
+    parts->until = until > parts->until ? until : parts->until;
+    parts->last = use->name;
+    return parts->chance >= parts->from && parts->chance < until;
 }
 
 static void plan(struct node *node, const struct station *station, struct work *work) {
     const struct station_params *params = node_params(node);
     const int64_t million = 1000000;
     enum station_shares shares = (enum station_shares)params->shares;
-    double begun = 0, chance = 0;
+    struct parts parts = {0};
     if (shares != STATION_INDEPENDENT) {
-        chance = (double)node_draw(node, STREAM_SHARE, 0, million - 1) / (double)million;
+        parts.chance = (double)node_draw(node, STREAM_SHARE, 0, million - 1) / (double)million;
     }
     for (uint32_t use = 0; use < station->use_count; use++) {
         struct use_info info = node_use_info(node, use);
-        if (!is_needed(node, shares, info.share, chance, &begun)) {
+        if (!is_needed(node, shares, &info, &parts)) {
             continue;
         }
         work->steps = node_resize(node, work->steps, (work->count + info.count) * sizeof *work->steps);
@@ -155,6 +175,9 @@ static void finish(struct node *node, struct station *station, struct work *work
     for (uint32_t i = 0; work->open > 0 && i < work->next; i++) {
         node_rpc_cancel(node, work->steps[i].ask);
     }
+    if (work->fails && reply.status == REPLY_OK) {
+        reply = (struct reply){.status = REPLY_FAIL};
+    }
     reply.hint = NODE_NONE;
     node_reply(node, &work->request, reply);
     node_free(node, work->steps);
@@ -180,6 +203,24 @@ static void call_others(struct node *node, struct station *station, struct work 
     } while (at_once && work->next < work->count);
 }
 
+/* Gives free workers to the requests that have waited longest. */
+static void admit(struct node *node, struct station *station) {
+    const struct station_params *params = node_params(node);
+    while (station->works_admitted < station->works_begun) {
+        uint64_t at_work = station->works.count - (station->works_begun - station->works_admitted);
+        if (params->workers > 0 && at_work >= (uint64_t)params->workers) {
+            return;
+        }
+        struct work *work = node_table_find(&station->works, ++station->works_admitted);
+        if (work->wait > 0) {
+            add_pause(node, station,
+                      (struct pause){.until = node_monotonic(node) + work->wait, .number = work->number});
+        } else {
+            call_others(node, station, work);
+        }
+    }
+}
+
 static void on_timer(struct node *node, void *state, uint32_t timer) {
     struct station *station = state;
     (void)timer;
@@ -190,6 +231,34 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
     if (station->pause_count > 0) {
         arm_next(node, station);
     }
+    admit(node, station);
+}
+
+/* SplitMix64 */
+static uint64_t mix(uint64_t bits) {
+    bits = (bits ^ bits >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
+    bits = (bits ^ bits >> 27) * UINT64_C(0x94d049bb133111eb);
+    return bits ^ bits >> 31;
+}
+
+/* All nodes agree on it for all attempts of an operation. Each operation has its own periods of `affected_for`. */
+static bool is_affected(const struct node *node, const struct request *request) {
+    const struct station_params *params = node_params(node);
+    uint64_t bits = mix(mix(request->session ^ node_system_id(node)) + request->sequence);
+    if (params->affected_for > 0) {
+        uint64_t period = (uint64_t)params->affected_for;
+        bits = mix(bits + ((uint64_t)node_wall(node) + bits % period) / period);
+    }
+    return (double)(bits >> 32) < params->affected * 0x1p32;
+}
+
+static sim_time time_to_connect(struct node *node, struct station *station, node_id caller) {
+    const struct station_params *params = node_params(node);
+    if (params->connects == 0 || node_table_find(&station->callers, caller) != NULL) {
+        return 0;
+    }
+    node_table_add(node, &station->callers, caller, sizeof(uint64_t));
+    return params->connects;
 }
 
 static void on_request(struct node *node, void *state, const struct request *request) {
@@ -198,28 +267,31 @@ static void on_request(struct node *node, void *state, const struct request *req
     if (params->drops_late && request->deadline != 0 && request->deadline <= node_monotonic(node)) {
         return;
     }
-    if (!is_understood(params, request) || (params->fails > 0 && happens(node, STREAM_FAILURE, params->fails))) {
+    bool may_fail = params->affected >= 1 || is_affected(node, request);
+    if (may_fail && params->ignores > 0 && happens(node, STREAM_IGNORE, params->ignores)) {
+        return;
+    }
+    bool is_rejected =
+        !is_understood(params, request) || station->works_begun - station->works_admitted >= MOST_WAITING;
+    bool fails = !is_rejected && may_fail && params->fails > 0 && happens(node, STREAM_FAILURE, params->fails);
+    if (is_rejected || (fails && !params->fails_late)) {
         node_reply(node, request, (struct reply){.status = REPLY_FAIL});
         return;
     }
-    struct work work = {.request = *request, .needed = {.status = REPLY_OK}};
+    struct work work = {.request = *request, .needed = {.status = REPLY_OK}, .fails = fails};
     if (request->kind == OP_REQUEST && params->speaks > 0) {
         work.request.value = params->speaks;
     }
     plan(node, station, &work);
-    sim_time wait = node_draw_time(node, STREAM_WAIT, params->waits);
-    if (work.count == 0 && wait == 0) {
-        node_reply(node, request, (struct reply){.status = REPLY_OK});
+    work.wait = node_draw_time(node, STREAM_WAIT, params->waits) + time_to_connect(node, station, request->from);
+    if (work.count == 0 && work.wait == 0 && params->workers == 0) {
+        node_reply(node, request, (struct reply){.status = fails ? REPLY_FAIL : REPLY_OK});
         return;
     }
     work.number = ++station->works_begun;
     struct work *kept = node_table_add(node, &station->works, work.number, sizeof *kept);
     *kept = work;
-    if (wait > 0) {
-        add_pause(node, station, (struct pause){.until = node_monotonic(node) + wait, .number = work.number});
-    } else {
-        call_others(node, station, kept);
-    }
+    admit(node, station);
 }
 
 /* Whether the request is complete with this reply. */
@@ -257,6 +329,7 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
     struct reply so_far = weigh(params, work, reply);
     if (is_enough(work, (enum station_plan)params->plan, &so_far)) {
         finish(node, station, work, so_far);
+        admit(node, station);
     } else if (work->next < work->count) {
         ask_next(node, work);
     }
@@ -264,7 +337,11 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
 
 static void inspect(const void *state, struct inspector *to) {
     const struct station *station = state;
-    to->number(to, "requests that wait for other systems", station->works.count - station->pause_count);
+    uint32_t waiting = (uint32_t)(station->works_begun - station->works_admitted);
+    to->number(to, "requests that wait for other systems", station->works.count - station->pause_count - waiting);
+    if (waiting > 0) {
+        to->number(to, "requests that wait for a worker", waiting);
+    }
     if (station->pause_count > 0) {
         to->number(to, "requests that wait without a core", station->pause_count);
     }
@@ -272,52 +349,21 @@ static void inspect(const void *state, struct inspector *to) {
 
 /* ---- Description ---- */
 
-static const char *check_params(const void *given, size_t nodes) {
+static bool claim_stands(const struct claim *claim, const void *given, size_t nodes) {
     const struct station_params *params = given;
+    (void)claim;
     (void)nodes;
-    bool asks_all = params->plan == STATION_IN_TURN || params->plan == STATION_ALL;
-    return params->needed > 0 && !asks_all ? "needed is given; expected plan \"in_turn\" or \"all\"" : NULL;
+    return params->ignores == 0 && params->workers == 0;
 }
 
-static const char *const plans[] = {"in_turn", "all", "any", "on_miss", NULL};
-static const char *const plan_meanings[] = {
-    "one after another; the first failure ends the request", "all at once; the reply comes when all have replied",
-    "all at once; the first success counts", "the next one only if the one before finds nothing, or fails", NULL};
-static const char *const shares[] = {"independent", "nested", "exclusive", NULL};
-static const char *const shares_meanings[] = {
-    "each by itself", "a request that needs a system with a small share also needs those with a larger one",
-    "a request needs at most one of the systems whose share is below 1", NULL};
-static const struct parameter parameters[] = {
-    SPACELIKE_PARAM_CHOICE(struct station_params, plan, "in_turn", plans, plan_meanings,
-                           "How a request calls the systems in \"uses\", in their order."),
-    SPACELIKE_PARAM_CHOICE(struct station_params, shares, "independent", shares, shares_meanings,
-                           "Which requests need the systems in \"uses\" that have a share."),
-    SPACELIKE_PARAM_FLAG(struct station_params, drops_late, "false",
-                         "Drop a request after its service time if its client has given up."),
-    SPACELIKE_PARAM_DISTRIBUTION(struct station_params, waits, "0ms", "0ms", 0, 0,
-                                 "How long a request waits after its service time without using a core, as for a disk "
-                                 "or a service elsewhere."),
-    SPACELIKE_PARAM_SHARE(struct station_params, fails, "0", 0, 0,
-                          "Share of the requests that fail with an error, as in a bad version."),
-    SPACELIKE_PARAM_COUNT(struct station_params, speaks, "0", 0, 1000000,
-                          "Protocol version of the requests that it sends to other stations; 0: all understand it."),
-    SPACELIKE_PARAM_COUNT(struct station_params, since, "0", 0, 1000000,
-                          "Oldest protocol version that it understands."),
-    SPACELIKE_PARAM_COUNT(struct station_params, understands, "0", 0, 1000000,
-                          "Newest protocol version that it understands; it rejects newer requests. 0: all."),
-    SPACELIKE_PARAM_COUNT(struct station_params, needed, "0", 0, 1000000,
-                          "With in_turn or all: how many of the systems in \"uses\", from the first one on, a request "
-                          "needs. If the others fail, it does without them. 0: all."),
-    {.name = NULL},
-};
 static const struct message_type messages[] = {{NULL, NULL}};
 static const char *const timers[] = {[TIMER_PAUSE] = "wait", NULL};
 static const char *const no_names[] = {NULL};
 static const struct claim claims[] = {
-    {"progress", "*", NULL}, /* it has no data to lose */
+    {"progress", "*", "ignores or workers is not 0"}, /* it has no data to lose */
     {NULL, NULL, NULL},
 };
-static const char *const promises[] = {"speaks", "since", "understands", NULL};
+static const char *const promises[] = {"speaks", "since", "understands", "ignores", "workers", NULL};
 static const struct model_metric metrics[] = {
     [METRIC_LACKS] = {"reduced.share", "with `needed`: requests that succeeded although a system failed (the mean)"},
     {NULL, NULL}};
@@ -333,14 +379,15 @@ const struct model station_model = {
     .source = "Kleinrock, Queueing Systems, volume I, 1975",
     .state_bytes = sizeof(struct station),
     .params_bytes = sizeof(struct station_params),
-    .parameters = parameters,
+    .parameters = station_parameters,
     .messages = messages,
     .timers = timers,
     .records = no_names,
     .claims = claims,
     .metrics = metrics,
     .operations = 1u << OP_REQUEST | 1u << OP_READ | 1u << OP_WRITE,
-    .check_params = check_params,
+    .check_params = station_check_params,
+    .claim_stands = claim_stands,
     .start = start,
     .recover = start,
     .request = on_request,

@@ -6,7 +6,7 @@
 
 enum station_plan { STATION_IN_TURN, STATION_ALL, STATION_ANY, STATION_ON_MISS };
 
-enum station_shares { STATION_INDEPENDENT, STATION_NESTED, STATION_EXCLUSIVE };
+enum station_shares { STATION_INDEPENDENT, STATION_NESTED, STATION_EXCLUSIVE, STATION_PATHS };
 
 struct station_params {
     int32_t plan;   /* enum station_plan */
@@ -17,7 +17,16 @@ struct station_params {
     int64_t since, understands; /* oldest and newest version that it accepts; 0 and 0: any */
     const struct dist *waits;   /* time without a core before a request is done, or calls others */
     int64_t needed;             /* number of systems that a request needs; 0: all */
+    bool fails_late;            /* a request that fails does so after its waits and calls */
+    double ignores;             /* share of requests that get no reply */
+    double affected;            /* share of operations that `fails` and `ignores` apply to */
+    sim_time affected_for;      /* time after which an operation is drawn again; 0: never */
+    sim_time connects;          /* additional wait of each caller's first request */
+    int64_t workers;            /* most requests that wait or call at a time; 0: no limit */
 };
+
+extern const struct parameter station_parameters[];
+const char *station_check_params(const void *given, size_t nodes);
 
 extern const struct model station_model;
 
