@@ -425,6 +425,7 @@ foreach name : [
   'scenario/measured',
   'scenario/schema',
   'study/released',
+  'study/learn/findings',
   'study/learn/way_back',
   'study/sweep/baseline',
   'study/hunt/found_bugs',

@@ -23,38 +23,31 @@ static int compare_uses(const void *a, const void *b) {
                            : (one->service > other->service) - (one->service < other->service);
 }
 
-static int compare_shares(const void *a, const void *b) {
-    const double *one = a, *other = b;
-    return (*one < *other) - (*one > *other);
+void call_counts_add(struct call_counts *counts, uint32_t nth) {
+    if (nth == counts->most) {
+        counts->with = memory_grow(counts->with, counts->most, sizeof *counts->with);
+        counts->with[counts->most++] = 0;
+    }
+    counts->with[nth]++;
 }
 
-/* How the calls of a visit depend on each other: of three simple rules, the one under which the number of calls varies
- * most like in the traces. */
-static enum learned_shares find_shares(const struct learned_service *service) {
-    double shares[256] = {0}, sum = 0, some = 0, independent = 0, nested = 0;
-    uint32_t count = 0, served = service->visits - service->errors;
-    for (uint32_t i = 0; i < service->use_count; i++) {
-        for (uint32_t k = 0; k < USE_MOST_CALLS && service->uses[i].with[k] > 0 && count < 256; k++) {
-            double share = (double)service->uses[i].with[k] / served;
-            shares[count++] = share < 1 ? share : 1;
+/* A request that timed out does not show its node. It most likely went where the slow requests did, so these count for
+ * it when a router chooses among unequal nodes. */
+static void route_timeouts(struct learning *learning, uint32_t count) {
+    const struct visits *visits = learning->visits;
+    const struct overload *overload = &learning->overload;
+    uint64_t owed = 0;
+    for (uint32_t i = 0; i < count && overload->slow > 0; i++) {
+        const struct visit *visit = &visits->items[learning->order[i].what];
+        if (visit->part == VISIT_NODE && visits->requests[visit->request].queued > overload->queued) {
+            struct learned_service *router = learning_service(learning, visits->items[visit->caller].service);
+            owed += overload->unanswered;
+            use_at(router, learning->service_of[visit->service] - 1)->counts.with[0] +=
+                (uint32_t)(owed / overload->slow);
+            router->calling += (uint32_t)(owed / overload->slow);
+            owed %= overload->slow;
         }
     }
-    qsort(shares, count, sizeof *shares, compare_shares);
-    for (uint32_t i = 0; i < count; i++) {
-        sum += shares[i];
-        some += shares[i] < 1 ? shares[i] : 0;
-        independent += shares[i] * (1 - shares[i]);
-        nested += (2 * i + 1) * shares[i];
-    }
-    nested -= sum * sum;
-    double seen = service->squares / served - sum * sum, exclusive = some * (1 - some);
-    double off[] = {independent - seen, nested - seen, some <= 1 ? exclusive - seen : 1e9};
-    enum learned_shares best = SHARES_INDEPENDENT;
-    for (int i = 0; i < 3; i++) {
-        off[i] = off[i] < 0 ? -off[i] : off[i];
-        best = off[i] < 0.9 * off[best] && off[best] > 0.02 ? (enum learned_shares)i : best;
-    }
-    return best;
 }
 
 void learn_calls(struct learning *learning) {
@@ -68,7 +61,8 @@ void learn_calls(struct learning *learning) {
         struct learned_service *caller = learning_service(learning, visits->items[visit->caller].service);
         struct learned_use *use = use_at(caller, learning->service_of[visit->service] - 1);
         retries_add(&use->retries, visit);
-        /* A station that fails makes no calls, so the shares are those of visits that succeed. */
+        use->is_local = visit->is_local;
+        /* The shares are those of visits that succeed, whose times matter most. */
         const struct visit *by = &visits->items[visit->caller];
         if (!visit->is_repeated && !by->is_repeated && !by->is_error) {
             learning->order[count++] =
@@ -89,8 +83,9 @@ void learn_calls(struct learning *learning) {
         service->followers += of_caller > 0;
         service->squares += 2 * of_caller + 1; /* the difference of two squares */
         use->calls++;
-        use->with[nth < USE_MOST_CALLS ? nth : USE_MOST_CALLS - 1]++;
+        call_counts_add(&use->counts, nth);
     }
+    route_timeouts(learning, count);
     for (uint32_t i = 0; i < learning->learned.service_count; i++) {
         struct learned_service *service = &learning->learned.services[i];
         uint32_t kept = 0;
@@ -99,14 +94,15 @@ void learn_calls(struct learning *learning) {
                 service->uses[kept++] = service->uses[k];
             } else {
                 retries_free(&service->uses[k].retries);
+                free(service->uses[k].counts.with);
             }
         }
         service->use_count = kept;
-        service->shares = find_shares(service);
         if (kept > 1) {
             qsort(service->uses, kept, sizeof *service->uses, compare_uses);
         }
     }
+    learn_shares(learning, learning->order, count);
 }
 
 /* The most calls at a time of one node to one service, and how many waited for a connection. */

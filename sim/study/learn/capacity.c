@@ -7,13 +7,13 @@
 
 /* ---- Nodes ---- */
 
-/* Sorts visits or busy times by service and node, and calls `visit` for each group. */
 static void count_nodes(struct learning *learning) {
     const struct visits *visits = learning->visits;
     uint32_t count = 0;
     for (uint32_t i = 0; i < visits->count; i++) {
         const struct visit *visit = &visits->items[i];
-        if (!visit->is_repeated || visit->is_error) {
+        bool is_router = learning_service(learning, visit->service)->part == VISIT_ROUTER;
+        if ((!visit->is_repeated || visit->is_error) && !is_router) {
             learning->order[count++] =
                 (struct sort_entry){.key = (uint64_t)visit->service << 32 | visit->node, .what = i};
         }
@@ -39,20 +39,13 @@ static void count_nodes(struct learning *learning) {
 
 /* ---- Cores ---- */
 
-struct moment {
-    uint32_t busy;   /* index; those that end come first */
-    uint32_t others; /* visits that are busy at the same node when this one begins to be */
-};
-
 /* The times at which a node was busy begin and end in this order. Returns the most at a time, and notes for each how
  * many others there were at its begin. */
-static uint32_t count_together(const struct busy *busy, const struct sort_entry *events, uint32_t count,
-                               uint32_t *others) {
+static uint32_t count_together(const struct sort_entry *events, uint32_t count, uint32_t *others) {
     uint32_t now = 0, most = 0;
     for (uint32_t i = 0; i < count; i++) {
         uint32_t index = (uint32_t)(events[i].what >> 1);
         bool is_begin = (events[i].what & 1) != 0;
-        (void)busy;
         if (is_begin) {
             others[index] = now++;
             most = now > most ? now : most;
@@ -87,7 +80,7 @@ static void count_at_nodes(struct learning *learning, uint32_t *others) {
     for (uint32_t i = 0, begin = 0; i < count; i++) {
         if (i + 1 == count || events[i + 1].key != events[i].key) {
             struct learned_service *service = learning_service(learning, (uint32_t)(events[i].key >> 32));
-            uint32_t most = count_together(visits->busy, events + begin, i + 1 - begin, others);
+            uint32_t most = count_together(events + begin, i + 1 - begin, others);
             service->cores = most > service->cores ? most : service->cores;
             begin = i + 1;
         }
@@ -108,6 +101,79 @@ struct crowd { /* visits that met this many others */
     double sum;
     uint32_t count;
 };
+
+/* Whether the time of this visit between its calls counts as work. */
+static bool shows_work(const struct visit *visit) {
+    return !visit->is_exact && !visit->is_unseen && (visit->part == VISIT_WHOLE || visit->part == VISIT_NODE);
+}
+
+static sim_time own_time(const struct visit *visit) {
+    return visit->until - visit->from - visit->in_calls - visit->connecting;
+}
+
+/* A visit that makes more calls often works longer, too. This is the straight line through both (least squares). */
+struct line {
+    double count, calls, work, calls_squared, work_squared, products; /* sums */
+    bool has_parallel;
+};
+
+static void line_add(struct line *line, const struct visit *visit) {
+    double calls = visit->calls, work = (double)own_time(visit);
+    line->count++;
+    line->calls += calls;
+    line->work += work;
+    line->calls_squared += calls * calls;
+    line->work_squared += work * work;
+    line->products += calls * work;
+}
+
+/* The work for each reply; 0 unless the calls explain at least half of the variance of the work. */
+static sim_time line_slope(const struct line *line) {
+    if (line->count < LEAST_VISITS || line->has_parallel) {
+        return 0;
+    }
+    double of_calls = line->calls_squared - line->calls * line->calls / line->count;
+    double of_work = line->work_squared - line->work * line->work / line->count;
+    double both = line->products - line->calls * line->work / line->count;
+    if (of_calls < 1 || both <= 0 || both * both < of_calls * of_work / 2) {
+        return 0;
+    }
+    double slope = both / of_calls, most = line->work / line->calls;
+    return (sim_time)(slope < most ? slope : most);
+}
+
+static bool is_alone(struct learning *learning, const struct visit *visit, uint32_t met) {
+    const struct learned_service *service = learning_service(learning, visit->service);
+    return shows_work(visit) && !visit->is_repeated && (!service->is_limited || met < service->cores);
+}
+
+/* `met`: for each visit, the most others that it met. */
+static void add_work(struct learning *learning, const uint32_t *met) {
+    const struct visits *visits = learning->visits;
+    struct line *lines = memory_new(learning->spans->words.count, sizeof *lines);
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        if (is_alone(learning, visit, met[i])) {
+            line_add(&lines[visit->service], visit);
+        }
+        if (visit->is_parallel && visit->caller != NO_VISIT) {
+            lines[visits->items[visit->caller].service].has_parallel = true;
+        }
+    }
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        if (is_alone(learning, visit, met[i])) {
+            struct learned_service *service = learning_service(learning, visit->service);
+            sim_time per_reply = line_slope(&lines[visit->service]), rest = own_time(visit) - per_reply * visit->calls;
+            durations_add(&service->work, rest > 0 ? rest : 0);
+            if (per_reply > 0 && service->reply_work.count == 0) {
+                durations_add(&service->reply_work, per_reply);
+            }
+            service->alone += service->is_limited;
+        }
+    }
+    free(lines);
+}
 
 static uint32_t find_limit(const struct crowd *crowds, uint32_t most) {
     double sum = 0;
@@ -141,10 +207,10 @@ static void learn_work(struct learning *learning, const uint32_t *others) {
     }
     for (uint32_t i = 0; i < visits->count; i++) {
         const struct visit *visit = &visits->items[i];
-        if (!visit->is_exact && !visit->is_unseen && met[i] <= MOST_OTHERS) {
+        if (shows_work(visit) && met[i] <= MOST_OTHERS) {
             uint32_t service = learning->service_of[visit->service] - 1;
             struct crowd *crowd = &crowds[(uint64_t)service * (MOST_OTHERS + 1) + met[i]];
-            crowd->sum += (double)(visit->until - visit->from - visit->in_calls);
+            crowd->sum += (double)own_time(visit);
             crowd->count++;
         }
     }
@@ -156,15 +222,7 @@ static void learn_work(struct learning *learning, const uint32_t *others) {
             service->is_limited = true;
         }
     }
-    for (uint32_t i = 0; i < visits->count; i++) {
-        const struct visit *visit = &visits->items[i];
-        struct learned_service *service = learning_service(learning, visit->service);
-        if (!visit->is_exact && !visit->is_unseen && !visit->is_repeated &&
-            (!service->is_limited || met[i] < service->cores)) {
-            durations_add(&service->work, visit->until - visit->from - visit->in_calls);
-            service->alone += service->is_limited;
-        }
-    }
+    add_work(learning, met);
     free(met);
     free(crowds);
 }

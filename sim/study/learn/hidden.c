@@ -1,11 +1,29 @@
-/* Work that the traces do not show. Our own traces have only what decided the time of a request, and say when it waited
- * for a core. If the node was not busy with visible work all that time, the rest of the wait was behind other work, and
- * counts as time without a core. */
+/* Work that the traces do not show. Our own traces have only what decided the time of a request: of calls in parallel
+ * the slowest, and none that no request waited for. But they say when a request waited for a core. If the node was not
+ * busy with visible work all that time, other work was ahead in the queue.
+ *
+ * If such work comes all the time, the requests bring it, and more requests bring more. So it counts for the request
+ * that waited behind it: as its work on a node with one core, and else as a batch of calls that the cores share. If it
+ * comes in a burst, the traces do not say what it depends on. Then the wait counts as a fixed time. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/visits.h"
+#include "sim/study/learn/parts.h"
 
 #include <stdlib.h>
+
+enum { PERIODS = 10, LEAST_WAITS = 100, MOST_BATCHED = 2000000 /* calls that are added to one service */ };
+
+struct hidden {     /* during one wait */
+    sim_time takes; /* time in which a core did no visible work */
+    sim_time work;  /* time of all cores for such work, since the last wait ended */
+};
+
+struct hiding { /* at one service */
+    double work[PERIODS], sum, seen_work;
+    uint32_t waits, visits, cores;
+    bool has_calls;
+    double owed; /* part of a call that the last batch left over */
+};
 
 enum moment { BUSY_ENDS, BUSY_BEGINS, WAIT_BEGINS, WAIT_ENDS };
 
@@ -51,39 +69,131 @@ static uint32_t most_at_a_time(const struct sort_entry *events, uint32_t count) 
     return most;
 }
 
-/* One node: notes for each wait how long the node was not fully busy meanwhile. */
-static void find_hidden(const struct visits *visits, const struct sort_entry *events, uint32_t count,
-                        sim_time *hidden) {
-    uint32_t cores = most_at_a_time(events, count), now = 0;
-    sim_time last = 0, idle = 0; /* idle: time so far with a core that did no visible work */
+/* One node: notes for each wait what the node did unseen meanwhile. Returns its cores. */
+static uint32_t find_hidden(const struct visits *visits, const struct sort_entry *events, uint32_t count,
+                            struct hidden *hidden) {
+    uint32_t cores = most_at_a_time(events, count), now = 0, waiting = 0;
+    sim_time last = 0, idle = 0, work = 0; /* idle: time so far with a core that did no visible work */
     for (uint32_t i = 0; i < count; i++) {
         uint64_t what = events[i].what;
         const struct busy *span = span_of(visits, what);
         bool is_begin = (what & 3) == BUSY_BEGINS || (what & 3) == WAIT_BEGINS;
         sim_time at = is_begin ? span->from : span->until;
         idle += i > 0 && now < cores ? at - last : 0;
+        work += waiting > 0 && now < cores ? (at - last) * (cores - now) : 0;
         last = at;
         now += (what & 3) == BUSY_BEGINS;
         now -= (what & 3) == BUSY_ENDS;
-        if ((what & 3) >= WAIT_BEGINS) {
-            hidden[what >> 2] = is_begin ? idle : idle - hidden[what >> 2];
+        if ((what & 3) == WAIT_BEGINS) {
+            hidden[what >> 2].takes = idle;
+            waiting++;
+        } else if ((what & 3) == WAIT_ENDS) {
+            hidden[what >> 2] = (struct hidden){.takes = idle - hidden[what >> 2].takes, .work = work};
+            work = 0;
+            waiting--;
         }
     }
+    return cores;
+}
+
+static void sum_by_service(const struct visits *visits, const struct hidden *hidden, struct hiding *services) {
+    sim_time first = INT64_MAX, last = 0;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        first = visit->from < first ? visit->from : first;
+        last = visit->until > last ? visit->until : last;
+        services[visit->service].seen_work += (double)visit->work;
+        services[visit->service].visits++;
+        services[visit->service].has_calls |= visit->calls > 0;
+    }
+    for (uint32_t i = 0; i < visits->wait_count; i++) {
+        struct hiding *service = &services[visits->items[visits->waits[i].visit].service];
+        double period = (double)(visits->waits[i].from - first) / ((double)(last - first) + 1) * PERIODS;
+        service->work[period < 0 ? 0 : period < PERIODS ? (int)period : PERIODS - 1] += (double)hidden[i].work;
+        service->sum += (double)hidden[i].work;
+        service->waits += hidden[i].work > 0;
+    }
+}
+
+static bool is_steady(const struct hiding *service) {
+    for (uint32_t i = 0; i < PERIODS; i++) {
+        if (service->work[i] > 3 * service->sum / PERIODS) {
+            return false;
+        }
+    }
+    return service->waits >= LEAST_WAITS && service->seen_work > 0;
+}
+
+/* Requests that timed out are hidden work too, but the scenario has these already. */
+static bool has_many_timeouts(const struct visits *visits) {
+    uint32_t unanswered = 0;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        unanswered += visits->items[i].is_unanswered;
+    }
+    return unanswered > visits->request_count / 100;
+}
+
+/* The visit becomes one of a batch; the others together do `work`. */
+static void add_batch(struct visits *visits, uint32_t index, struct hiding *service, sim_time work) {
+    uint32_t name = visits_name_part(visits, visits->items[index].service, "batch");
+    uint32_t batch = visits_put_before(visits, index, name, VISIT_BATCH);
+    struct visit other = visits->items[index];
+    service->owed += (double)work / (service->seen_work / service->visits);
+    other.is_parallel = true;
+    other.is_error = false;
+    other.connecting = 0;
+    while (service->owed >= 0.5) {
+        visits_append(visits, other);
+        visits->items[batch].calls++;
+        service->owed--;
+    }
+}
+
+static void count_hidden(struct visits *visits, const struct hidden *hidden, struct hiding *services) {
+    uint32_t count = visits->count;
+    sim_time *work = memory_new(count, sizeof *work);
+    bool may_grow = !has_many_timeouts(visits);
+    for (uint32_t i = 0; i < visits->wait_count; i++) {
+        struct visit *visit = &visits->items[visits->waits[i].visit];
+        if (may_grow && is_steady(&services[visit->service])) {
+            work[visits->waits[i].visit] += hidden[i].work;
+        } else {
+            visit->held += hidden[i].takes;
+            visits->hidden += hidden[i].takes > 0;
+        }
+    }
+    for (uint32_t i = 0; i < count && may_grow; i++) {
+        struct visit *visit = &visits->items[i];
+        struct hiding *service = &services[visit->service];
+        if (!is_steady(service) || visit->is_repeated) {
+            continue;
+        }
+        if (service->cores > 1 && !service->has_calls &&
+            service->sum / service->seen_work * service->visits < MOST_BATCHED) {
+            add_batch(visits, i, service, work[i]);
+        } else {
+            visit->work += work[i];
+            visit->has_hidden = work[i] > 0;
+        }
+    }
+    free(work);
 }
 
 void visits_add_hidden(struct visits *visits) {
     uint32_t count;
     struct sort_entry *events = sort_events(visits, &count);
-    sim_time *hidden = memory_new(visits->wait_count, sizeof *hidden);
+    struct hidden *hidden = memory_new(visits->wait_count, sizeof *hidden);
+    struct hiding *services = memory_new(visits->words->count, sizeof *services);
     for (uint32_t from = 0, until; from < count; from = until) {
         for (until = from; until < count && events[until].key == events[from].key; until++) {
         }
-        find_hidden(visits, events + from, until - from, hidden);
+        struct hiding *service = &services[visits->items[span_of(visits, events[from].what)->visit].service];
+        uint32_t cores = find_hidden(visits, events + from, until - from, hidden);
+        service->cores = cores > service->cores ? cores : service->cores;
     }
-    for (uint32_t i = 0; i < visits->wait_count; i++) {
-        visits->items[visits->waits[i].visit].held += hidden[i];
-        visits->hidden += hidden[i] > 0;
-    }
+    sum_by_service(visits, hidden, services);
+    count_hidden(visits, hidden, services);
+    free(services);
     free(hidden);
     free(events);
 }

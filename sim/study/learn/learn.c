@@ -18,27 +18,41 @@ struct learned_service *learning_service(struct learning *learning, uint32_t wor
     return &learned->services[learning->service_of[word] - 1];
 }
 
+static void add_times(struct learned_service *service, const struct visit *visit) {
+    if (visit->part == VISIT_LOCK) {
+        durations_add(&service->held, visit->until - visit->from - visit->in_calls);
+    } else if (visit->is_exact) {
+        durations_add(&service->work, visit->work);
+        durations_add(&service->held, visit->held - visit->connecting);
+        if (visit->calls > 0) {
+            durations_add(&service->reply_work, visit->reply_work / visit->calls);
+        }
+    } else if (visit->is_unseen) {
+        durations_add(&service->held, visit->until - visit->from - visit->connecting);
+    }
+}
+
+/* Callers come before the services that they call. */
 static void find_services(struct learning *learning) {
-    for (uint32_t i = 0; i < learning->visits->count; i++) {
-        const struct visit *visit = &learning->visits->items[i];
+    const struct visits *visits = learning->visits;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        if (visit->caller != NO_VISIT) {
+            learning_service(learning, visits->items[visit->caller].service);
+        }
         struct learned_service *service = learning_service(learning, visit->service);
         service->recorded = visit->recorded;
-        if (visit->is_repeated) { /* each attempt may fail */
-            service->visits += visit->is_error;
-            service->errors += visit->is_error;
+        service->part = visit->part != VISIT_WHOLE ? (enum visit_part)visit->part : service->part;
+        service->visits += !visit->is_repeated || visit->is_error; /* each attempt may fail */
+        if (visit->is_repeated) {
             continue;
         }
-        service->visits++;
-        service->errors += visit->is_error;
         service->is_exact = service->is_exact || visit->is_exact;
         service->is_unseen = visit->is_unseen;
-        if (visit->is_exact) {
-            durations_add(&service->work, visit->work);
-            durations_add(&service->reply_work, visit->reply_work);
-            durations_add(&service->held, visit->held);
-        } else if (visit->is_unseen) {
-            durations_add(&service->held, visit->until - visit->from);
-        }
+        service->hidden += visit->has_hidden;
+        service->connections += visit->connecting > 0;
+        service->connects = visit->connecting > service->connects ? visit->connecting : service->connects;
+        add_times(service, visit);
     }
 }
 
@@ -74,7 +88,7 @@ static void sort_all(struct learned *learned) {
         durations_sort(&learned->services[i].reply_work);
         durations_sort(&learned->services[i].held);
         for (uint32_t k = 0; k < learned->services[i].use_count; k++) {
-            retries_sort(&learned->services[i].uses[k].retries);
+            retries_finish(&learned->services[i].uses[k].retries);
         }
     }
     for (uint32_t i = 0; i < learned->load_count; i++) {
@@ -82,7 +96,7 @@ static void sort_all(struct learned *learned) {
         durations_sort(&learned->loads[i].failures);
         durations_sort(&learned->loads[i].starts);
         durations_sort(&learned->loads[i].gaps);
-        retries_sort(&learned->loads[i].retries);
+        retries_finish(&learned->loads[i].retries);
     }
     for (uint32_t i = 0; i < learned->way_count; i++) {
         durations_sort(&learned->ways[i].takes);
@@ -98,6 +112,7 @@ struct learned learn_from(const struct seen_spans *spans, const struct visits *v
                                 .spare = memory_new(visits->count, sizeof(struct sort_entry))};
     find_services(&learning);
     learn_capacity(&learning);
+    learn_failures(&learning);
     learn_pools(&learning);
     learn_calls(&learning);
     learn_policies(visits, learning.service_of, &learning.learned);
@@ -117,12 +132,15 @@ void learned_free(struct learned *learned) {
         free(learned->services[i].held.items);
         for (uint32_t k = 0; k < learned->services[i].use_count; k++) {
             retries_free(&learned->services[i].uses[k].retries);
+            free(learned->services[i].uses[k].counts.with);
         }
+        learned_paths_free(&learned->services[i]);
         free(learned->services[i].uses);
     }
     for (uint32_t i = 0; i < learned->load_count; i++) {
         free(learned->loads[i].latencies.items);
         free(learned->loads[i].failures.items);
+        free(learned->loads[i].refusals.items);
         free(learned->loads[i].starts.items);
         free(learned->loads[i].gaps.items);
         retries_free(&learned->loads[i].retries);

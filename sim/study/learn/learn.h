@@ -6,17 +6,25 @@
 #include "sim/study/learn/durations.h"
 #include "sim/study/learn/visits.h"
 
-enum { USE_MOST_CALLS = 64 }; /* of one visit to one service, counted one by one */
-
 struct learned_retries {
-    uint32_t most; /* retries of one call */
-    struct durations pauses, timeouts;
+    uint32_t most;           /* retries of one call */
+    struct durations pauses; /* once everything is learned: as if each came before a first retry */
+    struct durations timeouts;
+    double multiplier; /* from one pause of a call to the next */
+    uint16_t *numbers; /* while it is learned: which retry each pause came before, from 1 */
+};
+
+/* How often visits call one service. */
+struct call_counts {
+    uint32_t *with; /* visits that called it at least 1, 2, ... times */
+    uint32_t most;
 };
 
 struct learned_use {
-    uint32_t service;              /* index of the called one */
-    uint32_t with[USE_MOST_CALLS]; /* visits that called it at least 1, 2, ... times */
-    uint32_t calls;                /* without those that were repeated */
+    uint32_t service; /* index of the called one */
+    struct call_counts counts;
+    bool is_local;  /* both are parts of one service */
+    uint32_t calls; /* without those that were repeated */
     struct learned_retries retries;
     uint32_t waited; /* calls that waited for a connection first */
     uint32_t pool;   /* most calls of one node at a time */
@@ -24,14 +32,38 @@ struct learned_use {
 };
 
 /* Which visits make calls that not all of them make: as the parameter `shares` of a station. */
-enum learned_shares { SHARES_INDEPENDENT, SHARES_NESTED, SHARES_EXCLUSIVE };
+enum learned_shares { SHARES_INDEPENDENT, SHARES_NESTED, SHARES_EXCLUSIVE, SHARES_PATHS };
+
+/* The visits of one endpoint that call the same services. */
+struct learned_path {
+    uint32_t operation; /* word; SPANS_NO_WORD: any */
+    uint64_t called;    /* a bit for each use */
+    uint32_t visits;
+    struct call_counts *counts; /* for each use */
+};
+
+/* Attempts that a service did not serve. */
+struct learned_failures {
+    uint32_t attempts, errors, unanswered;
+    uint32_t ignored;                /* unanswered ones that its queues do not explain */
+    uint32_t retries, failed_again;  /* attempts after a failure; errors and ignored ones among them */
+    bool is_late;                    /* most errors came after calls */
+    double fails, ignores, affected; /* as the parameters of a station */
+    sim_time affected_for;
+};
 
 /* How its callers choose one of its nodes. */
 enum learned_policy { POLICY_RANDOM, POLICY_IN_TURN, POLICY_BETTER_OF_TWO, POLICY_FEWEST_OPEN };
 
 struct learned_service {
     uint32_t word, recorded; /* its name, and that in the traces: they differ for one of several unequal nodes */
-    uint32_t visits, errors;
+    enum visit_part part;
+    uint32_t visits;  /* without attempts that were redirected or got no answer */
+    uint32_t calling; /* visits whose calls count: those that succeed */
+    struct learned_failures failures;
+    uint32_t hidden;            /* visits with work that the traces do not show */
+    uint32_t connections;       /* first requests that took longer */
+    sim_time connects;          /* by this time */
     uint32_t nodes_seen, nodes; /* `nodes` that would share the visits equally */
     uint32_t cores;             /* per node: most visits in service at a time, or fewer if more wait */
     bool is_limited;            /* visits were seen waiting for a core */
@@ -39,6 +71,8 @@ struct learned_service {
     struct durations work, reply_work, held;
     uint32_t alone; /* visits that `work` comes from, if only those count that met few others */
     struct learned_use *uses;
+    struct learned_path *paths; /* with SHARES_PATHS, the most frequent first */
+    uint32_t path_count;
     enum learned_policy policy;
     enum learned_shares shares;
     double squares;                          /* sum over the visits, of their number of calls */
@@ -50,8 +84,10 @@ struct learned_load {
     uint32_t target; /* service */
     uint32_t clients, errors;
     struct learned_retries retries;
-    struct durations failures;                /* durations of requests that got no answer */
+    struct durations failures;                /* durations of requests that the client gave up */
+    struct durations refusals;                /* of the other requests that failed */
     struct durations latencies, starts, gaps; /* gaps: between a reply and the client's next request */
+    uint32_t stays;                           /* requests to the same node as the last one of their client */
     bool overlaps;                            /* a client sent a request before the reply to the last one */
 };
 

@@ -89,18 +89,22 @@ static void write_unknown(const struct writing *writing) {
         "// - How many nodes and cores there are if some were idle. So a higher load may be served better than here.\n"
         "// - How callers choose one of several nodes, unless it is in turn or a balancer of its own: here, at "
         "random.\n"
-        "// - Which data requests use. Here, each call happens by chance.\n"
+        "// - Which data requests use. Here, each request takes its calls by chance, and its times apart from them.\n"
+        "// - What did not happen while they were recorded: a cache that expires, or a lock that no request waited "
+        "for.\n"
         "// - What fails together, and how nodes behave when they restart.\n");
     if (has_own) {
         text_add(
             out,
-            "// - Calls that nothing waited for: Spacelike's traces have only what decided the time of a request.\n");
+            "// - Calls that nothing waited for: Spacelike's traces have only what decided the time of a request.\n"
+            "//   Their work counts only where a request waited behind it, so nodes may be busier than here.\n"
+            "// - Queues for disks and for single keys. Their times count as \"waits\", and do not grow with the "
+            "load.\n");
     }
     if (visits->hidden > 0) {
         text_add(out,
-                 "//   %u times, a request waited for a core behind such work. That counts as \"waits\", so it does "
-                 "not grow "
-                 "with the load.\n",
+                 "//   %u times, a request waited for a core behind such work, which was rare or came in a burst.\n"
+                 "//   That counts as \"waits\", so it does not grow with the load.\n",
                  visits->hidden);
     }
     if (has_others) {
@@ -165,7 +169,7 @@ void learned_write(const struct learned *learned, const struct seen_spans *spans
     write_network(&writing);
     text_add(out, "  \"systems\": {\n");
     for (uint32_t i = 0; i < learned->service_count; i++) {
-        if (learned->services[i].visits > 0) {
+        if (learned->services[i].failures.attempts > 0) {
             write_system(&writing, i);
         }
     }

@@ -16,6 +16,24 @@ static struct learned_load *load_at(struct learned *learned, uint32_t client, ui
     return &learned->loads[learned->load_count++];
 }
 
+/* A client that retries until its deadline reports the last error. The deadline shows if many requests fail after the
+ * same time, and the slowest success takes a little less. */
+static void find_deadline(struct learned_load *load) {
+    const uint32_t least = 10;
+    durations_sort(&load->refusals);
+    durations_sort(&load->latencies);
+    sim_time longest = durations_quantile(&load->refusals, 1), success = durations_quantile(&load->latencies, 1);
+    uint32_t from = load->refusals.count;
+    while (from > 0 && load->refusals.items[from - 1] > longest - longest / 200) {
+        from--;
+    }
+    bool is_reached = success <= longest && success > longest - longest / 5 &&
+                      durations_quantile(&load->latencies, 0.5) < longest / 2;
+    for (uint32_t i = from; is_reached && load->refusals.count - from >= least && i < load->refusals.count; i++) {
+        durations_add(&load->failures, load->refusals.items[i]);
+    }
+}
+
 void learn_loads(struct learning *learning) {
     const struct visits *visits = learning->visits;
     struct learned *learned = &learning->learned;
@@ -44,17 +62,19 @@ void learn_loads(struct learning *learning) {
         load->overlaps = load->overlaps || gap < 0;
         if (has_last) {
             durations_add(&load->gaps, gap);
+            load->stays += visits->items[visits->requests[order[i - 1].what].first].node == first->node;
         }
         durations_add(&load->starts, request->from);
-        if (request->is_unanswered) {
-            durations_add(&load->failures, request->until - request->from);
-        }
-        if (!request->is_error) {
-            durations_add(&load->latencies, request->until - request->from);
-        }
+        durations_add(request->is_unanswered ? &load->failures
+                      : request->is_error    ? &load->refusals
+                                             : &load->latencies,
+                      request->until - request->from);
     }
     free(order);
     free(spare);
+    for (uint32_t i = 0; i < learned->load_count; i++) {
+        find_deadline(&learned->loads[i]);
+    }
     for (uint32_t i = 0; i < visits->count; i++) {
         const struct visit *visit = &visits->items[i];
         if (visit->caller == NO_VISIT && visit->request != NO_VISIT &&

@@ -3,6 +3,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
+#include "sim/study/learn/parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -128,6 +129,7 @@ static uint32_t add_visit(struct placing *placing, const struct place *place, co
     visits->items[visits->count] = (struct visit){.service = name,
                                                   .recorded = service,
                                                   .node = node,
+                                                  .operation = span->name,
                                                   .caller = place->visit,
                                                   .request = place->request,
                                                   .called = span->from,
@@ -190,6 +192,7 @@ static struct place enter_service(struct placing *placing, struct place place, c
         visit->service = inner_name(placing, span->service, visit->caller);
         visit->recorded = span->service;
         visit->node = span->node;
+        visit->operation = span->name;
         visit->from = span->from;
         visit->until = span->until;
         visit->has_failed = visit->is_error = visit->has_failed || span->is_error;
@@ -243,48 +246,76 @@ static struct place place_span(struct placing *placing, struct place place, cons
 
 /* ---- Spans of our own traces ---- */
 
+/* A trace follows what a request waited for, even into the calls of other requests. These are no visits of this one. */
 static struct place begin_own_call(struct placing *placing, struct place place, const struct seen_span *span) {
     struct visits *visits = &placing->visits;
-    while (place.visit != NO_VISIT && visits->items[place.visit].recorded != span->service) {
-        place.visit = visits->items[place.visit].caller;
+    if (place.visit != NO_VISIT && visits->items[place.visit].recorded != span->service) {
+        return place;
     }
     place.visit = add_visit(placing, &place, span, service_of(&placing->spans->words, span->peer), span->peer);
     struct visit *visit = &visits->items[place.visit];
     visit->is_exact = true;
-    visit->is_repeated = visit->is_unanswered = span->is_unanswered;
+    visit->operation = visits->requests[place.request].name;
     visit->is_error = span->is_error && !span->is_unanswered;
+    visit->has_failed = !span->is_ok && !span->is_unanswered;
     if (visit->caller != NO_VISIT) {
         visit->has_waited = visits->items[visit->caller].waits_to_call;
         visits->items[visit->caller].waits_to_call = false;
     }
-    visits->items[place.visit].has_failed = !span->is_ok;
     return place;
+}
+
+/* The request and the reply of a visit cross the network. Other messages are part of its time. */
+static void add_message(struct placing *placing, struct visit *visit, const struct seen_span *span) {
+    uint32_t to = service_of(&placing->spans->words, span->peer);
+    bool is_request = span->from == visit->called, is_reply = span->until == visit->returned;
+    bool is_outside = visit->caller == NO_VISIT;
+    if (to != span->service && (is_request || is_reply)) {
+        visit->has_messages = true;
+        add_way(&placing->visits, is_outside && is_request ? SPANS_NO_WORD : span->service,
+                is_outside && !is_request ? SPANS_NO_WORD : to, span->until - span->from);
+    } else {
+        visit->held += span->until - span->from;
+    }
 }
 
 static void add_segment(struct placing *placing, const struct place *place, const struct seen_span *span) {
     struct visits *visits = &placing->visits;
-    if (place->visit == NO_VISIT || span->kind == SEEN_RETRY) {
+    if (place->visit == NO_VISIT) {
         return;
     }
     struct visit *visit = &visits->items[place->visit];
-    if (span->kind == SEEN_CONNECTION) {
-        visit->waits_to_call = true;
-        return;
-    }
-    bool is_there = span->node == visit->node;
-    uint32_t to = span->kind == SEEN_NETWORK ? service_of(&placing->spans->words, span->peer) : SPANS_NO_WORD;
+    const char *name = placing->spans->words.items[span->name];
     sim_time takes = span->until - span->from;
-    if (span->kind == SEEN_NETWORK && to != span->service) {
-        bool from_client = visit->caller == NO_VISIT && !is_there, to_client = visit->caller == NO_VISIT && is_there;
-        add_way(visits, from_client ? SPANS_NO_WORD : span->service, to_client ? SPANS_NO_WORD : to, takes);
+    /* A read from a disk looks like work at a core, but it names no message. */
+    bool is_read = strcmp(name, "in service") == 0 || strcmp(name, "waits for a core") == 0;
+    bool is_there = span->node == visit->node && !is_read;
+    if (span->kind == SEEN_RETRY) { /* it fills a call that timed out, or else is a pause between two calls */
+        if (span->peer == visit->node && span->from == visit->called) {
+            visit->is_repeated = visit->is_unanswered = visit->has_failed = true;
+        }
+    } else if (span->kind == SEEN_CONNECTION) {
+        visit->waits_to_call = true;
+        visits->requests[visit->request].queued += takes;
+    } else if (span->kind == SEEN_NETWORK) {
+        add_message(placing, visit, span);
     } else if (span->kind == SEEN_SERVICE && is_there) {
         add_busy(visits, place->visit, span->from, span->until);
-        bool is_reply = strncmp(placing->spans->words.items[span->name], "reply", 5) == 0;
-        *(is_reply ? &visit->reply_work : &visit->work) += takes;
+        *(strncmp(name, "reply", 5) == 0 ? &visit->reply_work : &visit->work) += takes;
     } else if (span->kind == SEEN_WAIT && is_there) {
         add_wait(visits, place->visit, span->from, span->until);
+        visits->requests[visit->request].queued += takes;
     } else {
         visit->held += takes;
+    }
+}
+
+/* A message that takes no time has no span. */
+static void add_instant_ways(struct visits *visits) {
+    for (uint32_t i = 0; i < visits->count; i++) {
+        if (visits->items[i].is_exact && !visits->items[i].has_messages && !visits->items[i].is_unanswered) {
+            add_ways_around(visits, &visits->items[i]);
+        }
     }
 }
 
@@ -349,6 +380,7 @@ static void relate_call(struct visits *visits, uint32_t index, struct calls *of)
         if (!caller->is_exact && from > of->covered && from <= caller->until) {
             add_busy(visits, visit->caller, of->covered, from);
         }
+        caller->calls++;
         caller->in_calls += until > from ? until - from : 0;
         caller->is_error = caller->is_error && !visit->is_error;
     }
@@ -385,62 +417,21 @@ static void relate_calls(struct visits *visits) {
 }
 
 struct visits visits_of(struct seen_spans *spans) {
-    struct placing placing = {.spans = spans, .places = memory_new(spans->count, sizeof *placing.places)};
+    struct placing placing = {
+        .spans = spans, .visits.words = &spans->words, .places = memory_new(spans->count, sizeof *placing.places)};
     struct sort_entry *order = order_spans(spans);
     struct family family = family_of(spans, order, &placing.visits.orphans);
     place_all(&placing, &family, order);
+    add_instant_ways(&placing.visits);
+    visits_find_locks(&placing.visits);
     relate_calls(&placing.visits);
+    visits_find_connecting(&placing.visits);
     free(family.first);
     free(family.next);
     free(family.parents);
     free(order);
     free(placing.places);
     return placing.visits;
-}
-
-/* ---- Unequal nodes ---- */
-
-enum { SPLIT_MOST_NODES = 16 };
-
-/* The visits of one service, sorted by node. One node that serves nearly everything is a leader: others do not count.
- */
-static bool is_unequal(const struct sort_entry *order, uint32_t count) {
-    uint32_t nodes = 0, most = 0;
-    double squares = 0;
-    for (uint32_t i = 0, begin = 0; i < count; i++) {
-        if (i + 1 == count || order[i + 1].key != order[i].key) {
-            uint32_t here = i + 1 - begin;
-            squares += (double)here * (here - 1) / ((double)count * (count - 1.0));
-            most = here > most ? here : most;
-            nodes++;
-            begin = i + 1;
-        }
-    }
-    return nodes > 1 && nodes <= SPLIT_MOST_NODES && most < 0.95 * count && 1 / squares < 0.9 * nodes;
-}
-
-void visits_split_nodes(struct visits *visits) {
-    struct sort_entry *order = memory_new(visits->count, sizeof *order),
-                      *spare = memory_new(visits->count, sizeof *spare);
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < visits->count; i++) {
-        const struct visit *visit = &visits->items[i];
-        if (!visit->is_repeated && visit->node != SPANS_NO_WORD && visit->service == visit->recorded) {
-            order[count++] = (struct sort_entry){.key = (uint64_t)visit->service << 32 | visit->node, .what = i};
-        }
-    }
-    sort_entries(order, spare, count);
-    for (uint32_t from = 0, until; from < count; from = until) {
-        for (until = from; until < count && order[until].key >> 32 == order[from].key >> 32; until++) {
-        }
-        if (until - from >= 100 && is_unequal(order + from, until - from)) {
-            for (uint32_t i = from; i < until; i++) {
-                visits->items[order[i].what].service = visits->items[order[i].what].node;
-            }
-        }
-    }
-    free(order);
-    free(spare);
 }
 
 void visits_free(struct visits *visits) {

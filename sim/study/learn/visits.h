@@ -6,10 +6,24 @@
 
 #define NO_VISIT UINT32_MAX
 
+/* Some visits are in no trace. They stand for a part of a service that is a system of its own in the scenario, and that
+ * the rest of the service reaches without the network. */
+enum visit_part {
+    VISIT_WHOLE,  /* none of these */
+    VISIT_NODE,   /* at one of several unequal nodes */
+    VISIT_ROUTER, /* it chooses one of these nodes */
+    VISIT_BATCH,  /* it sends the calls of a batch, all at once */
+    VISIT_LOCK,   /* what a request does while it holds a lock */
+};
+
 /* A service handles one request. */
 struct visit {
     uint32_t service, node;    /* words */
     uint32_t recorded;         /* the service's name in the trace: see visits.inner */
+    uint32_t operation;        /* word: the endpoint */
+    uint8_t part;              /* enum visit_part */
+    bool is_local;             /* its caller is a part of the same service */
+    uint32_t calls;            /* that it made */
     uint32_t caller;           /* visit; NO_VISIT: a client outside */
     uint32_t request;          /* from outside, of which this is a part */
     sim_time called, returned; /* the caller's span; without one, as `from` and `until` */
@@ -17,6 +31,7 @@ struct visit {
     sim_time in_calls;         /* part of that time in which it waited for calls of its own */
     sim_time work, reply_work; /* at a core, for the request and for replies; own traces only */
     sim_time held;             /* waiting for something other than a core or a call; own traces only */
+    sim_time connecting;       /* part of its time that only the first request of a connection needs */
     bool is_exact;             /* from our own traces, which tell work from waiting */
     bool has_failed;           /* or redirected the caller */
     bool is_error;             /* it failed, and none of its calls did */
@@ -30,13 +45,16 @@ struct visit {
     bool is_repeated, is_unanswered;
     bool waits_to_call; /* while it is read: it waited for a connection, and has not called yet */
     bool has_waited;    /* for a connection, before it */
+    bool has_messages;  /* own traces only; without them, its request and reply took no time */
+    bool has_hidden;    /* `work` includes work that is not in the traces */
 };
 
 /* A request from outside. */
 struct outside {
     uint32_t client, node, name; /* words: of the service that recorded it, or empty */
     sim_time from, until;
-    uint32_t first; /* visit; NO_VISIT: none was recorded */
+    uint32_t first;  /* visit; NO_VISIT: none was recorded */
+    sim_time queued; /* waiting for cores and connections; own traces only */
     bool is_error, is_unanswered;
     bool has_client; /* its first span is the client's, so it includes the network */
 };
@@ -54,21 +72,22 @@ struct way {
 };
 
 struct visits {
+    struct words *words; /* those of the spans */
     struct visit *items;
     struct outside *requests;
     struct way *ways;
     struct busy *busy, *waits; /* waits: for a core; own traces only */
     uint32_t count, request_count, way_count, busy_count, wait_count;
-    uint32_t hidden;  /* waits for a core that was busy with work which is not in the traces */
+    uint32_t hidden;  /* waits for a core behind work that is not in the traces, and that count as fixed times */
     uint32_t orphans; /* spans whose parent is missing, so that they look like requests from outside */
     uint32_t inner;   /* visits of a service that waits for the same request; that part is a service of its own */
 };
 
 /* Makes each node a service of its own where some nodes of a service get many more visits than others: a node with a
- * popular key has a queue that the average node has not. */
+ * popular key has a queue that the average node has not. A router has the service's name (parts.c). */
 void visits_split_nodes(struct visits *visits);
 
-/* Counts waits behind work that the traces do not show as time without a core (hidden.c). Only for traces of all
+/* Adds the work that the traces do not show, although requests waited behind it (hidden.c). Only for traces of all
  * requests. */
 void visits_add_hidden(struct visits *visits);
 

@@ -1,7 +1,12 @@
 /* The calls of a service as its "uses", and how a caller routes and retries. */
+#include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/scenario/fit.h"
 #include "sim/study/learn/writing.h"
+
+#include <stdlib.h>
+
+enum { MOST_COUNT = 1000 }; /* of one use in a scenario */
 
 void write_route(struct text *out, const struct learned_service *called) {
     text_add(out, called->policy == POLICY_IN_TURN ? ", \"route\": \"round-robin\"" : "");
@@ -15,7 +20,7 @@ void write_retries(struct text *out, const struct learned_retries *retries) {
     }
     text_add(out, ", \"retries\": {\"attempts\": %u, \"backoff\": ", retries->most + 1);
     fit_write(retries->pauses.items, retries->pauses.count, out);
-    text_add(out, ", \"multiplier\": 1, \"jitter\": \"none\"");
+    text_add(out, ", \"multiplier\": %g, \"jitter\": \"none\"", retries->multiplier);
     if (timeouts->count > 0) {
         text_add(out, ", \"timeout\": \"%s\"",
                  units_write_duration(text, sizeof text, timeouts->items[timeouts->count / 2]));
@@ -23,23 +28,35 @@ void write_retries(struct text *out, const struct learned_retries *retries) {
     text_add(out, "}");
 }
 
-/* Numbers of calls differ between visits: an entry for the first call, one for the second, and so on; those that are
- * equally frequent share one. */
+/* The end of the calls from number `from` on that share an entry: those that are equally frequent, and the more the
+ * later they come. */
+static uint32_t end_of_entry(const struct call_counts *counts, uint32_t from) {
+    uint32_t until = from + 1;
+    while (until < counts->most && until - from < MOST_COUNT &&
+           (counts->with[until] > 0.98 * counts->with[from] || until < from + from / 4)) {
+        until++;
+    }
+    return until;
+}
+
+/* Numbers of calls differ between visits: an entry for the first call, one for the second, and so on. `path`: NULL, or
+ * its name. */
 static void write_use(struct writing *writing, const struct learned_service *service, const struct learned_use *use,
-                      const char *separator) {
+                      const struct call_counts *counts, const char *path) {
     struct text *out = writing->out;
     const char *name = writing->names[use->service];
-    for (uint32_t from = 0, until, entry = 1; from < USE_MOST_CALLS && use->with[from] > 0; from = until, entry++) {
+    for (uint32_t from = 0, until, entry = 1; from < counts->most; from = until, entry++) {
         double sum = 0;
-        for (until = from; until < USE_MOST_CALLS && use->with[until] > 0.98 * use->with[from]; until++) {
-            sum += use->with[until];
+        until = end_of_entry(counts, from);
+        for (uint32_t i = from; i < until; i++) {
+            sum += counts->with[i];
         }
         uint32_t count = until - from;
-        double share = sum / count / (service->visits - service->errors);
+        double share = sum / count / service->calling;
         if (share < 0.0001 && entry > 1) {
             break;
         }
-        text_add(out, "%s\n        \"%s", from == 0 ? separator : ",", name);
+        text_add(out, "        \"%s%s%s", path != NULL ? path : "", path != NULL ? ":" : "", name);
         text_add(out, entry > 1 ? "-%u\": " : "\": ", entry);
         text_add(out, "{\"system\": \"%s\"", name);
         if (share < 1) {
@@ -53,8 +70,28 @@ static void write_use(struct writing *writing, const struct learned_service *ser
             text_add(out, ", \"pool\": %u", use->pool);
         }
         write_retries(out, &use->retries);
-        text_add(out, "}");
+        text_add(out, "},\n");
     }
+}
+
+static void write_paths(struct writing *writing, const struct learned_service *service) {
+    char **names = memory_new(service->path_count, sizeof *names);
+    for (uint32_t i = 0; i < service->path_count; i++) {
+        const struct learned_path *path = &service->paths[i];
+        const char *operation =
+            path->operation != SPANS_NO_WORD ? writing->spans->words.items[path->operation] : "path";
+        names[i] = new_scenario_name(names, i, operation);
+        text_add(writing->out, "        // %s: ", names[i]);
+        write_count(writing->out, path->visits, "request");
+        text_add(writing->out, "\n");
+        for (uint32_t use = 0; use < service->use_count; use++) {
+            write_use(writing, service, &service->uses[use], &path->counts[use], names[i]);
+        }
+    }
+    for (uint32_t i = 0; i < service->path_count; i++) {
+        free(names[i]);
+    }
+    free(names);
 }
 
 void write_uses(struct writing *writing, const struct learned_service *service) {
@@ -62,17 +99,24 @@ void write_uses(struct writing *writing, const struct learned_service *service) 
     if (service->use_count == 0) {
         return;
     }
+    if (service->part == VISIT_ROUTER && service->calling > service->visits) {
+        text_add(
+            out,
+            "      // Requests that timed out do not show their node. They count for the nodes with slow requests.\n");
+    }
     text_add(out, "      // Calls per successful request:");
     for (uint32_t i = 0; i < service->use_count; i++) {
-        text_add(out, "%s %.3g of %s (", i == 0 ? "" : ",",
-                 (double)service->uses[i].calls / (service->visits - service->errors),
+        text_add(out, "%s %.3g of %s (", i == 0 ? "" : ",", (double)service->uses[i].calls / service->calling,
                  writing->names[service->uses[i].service]);
-        write_count(out, service->uses[i].calls, "span");
+        write_count(out, service->uses[i].calls, service->part == VISIT_BATCH ? "call" : "span");
         text_add(out, ")");
     }
-    text_add(out, ".\n      \"uses\": {");
-    for (uint32_t i = 0; i < service->use_count; i++) {
-        write_use(writing, service, &service->uses[i], i == 0 ? "" : ",");
+    text_add(out, ".\n      \"uses\": {\n");
+    if (service->shares == SHARES_PATHS) {
+        write_paths(writing, service);
     }
-    text_add(out, "\n      },\n");
+    for (uint32_t i = 0; i < service->use_count && service->shares != SHARES_PATHS; i++) {
+        write_use(writing, service, &service->uses[i], &service->uses[i].counts, NULL);
+    }
+    text_add(out, "      },\n");
 }

@@ -95,6 +95,11 @@ static void write_arrivals(struct writing *writing, const struct learned_load *l
     write_ramp(writing, &starts);
 }
 
+/* Each client keeps to one of several nodes. */
+static bool is_sticky(const struct learned_load *load, const struct learned_service *target) {
+    return target->nodes > 1 && load->gaps.count >= 20 && load->stays >= 0.99 * load->gaps.count;
+}
+
 static void write_load(struct writing *writing, const struct learned_load *load, const char *indent) {
     struct text *out = writing->out;
     char text[64];
@@ -111,7 +116,11 @@ static void write_load(struct writing *writing, const struct learned_load *load,
     bool is_known = failures->count > 0;
     sim_time deadline = is_known ? failures->items[failures->count / 2] : (10 * longest / SIM_SECOND + 1) * SIM_SECOND;
     text_add(out, ",\n    \"deadline\": \"%s\"", units_write_duration(text, sizeof text, deadline));
-    write_route(out, &writing->learned->services[load->target]);
+    if (is_sticky(load, &writing->learned->services[load->target])) {
+        text_add(out, ", \"route\": \"sticky\"");
+    } else {
+        write_route(out, &writing->learned->services[load->target]);
+    }
     write_retries(out, &load->retries);
     if (is_known) {
         text_add(out, " // after this time, %u clients gave up\n", failures->count);

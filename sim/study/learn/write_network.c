@@ -33,6 +33,15 @@ static bool differs(const struct learned_way *way, const struct durations *all) 
     return false;
 }
 
+/* Links in both directions that take no time. */
+static void write_instant(struct writing *writing, const char *one, const char *other, const char **separator) {
+    for (uint32_t way = 0; way < 2; way++) {
+        text_add(writing->out, "%s{\"from\": \"%s\", \"to\": \"%s\", \"latency\": \"0ms\"}", *separator,
+                 way == 0 ? one : other, way == 0 ? other : one);
+        *separator = ",\n      ";
+    }
+}
+
 /* Without a client's span, the way to the first service is unknown, and the latencies in the traces lack it. */
 static void write_links(struct writing *writing) {
     const struct learned *learned = writing->learned;
@@ -52,25 +61,16 @@ static void write_links(struct writing *writing) {
             }
         }
     }
-    for (uint32_t i = 0; i < learned->service_count; i++) {
-        bool is_entry = false;
-        for (uint32_t k = 0; k < learned->load_count; k++) {
-            is_entry = is_entry || (learned->loads[k].target == i && learned->loads[k].client == SPANS_NO_WORD);
+    for (uint32_t i = 0; i < learned->load_count; i++) {
+        if (learned->loads[i].client == SPANS_NO_WORD) {
+            write_instant(writing, "clients", writing->names[learned->loads[i].target], &separator);
         }
-        for (uint32_t way = 0; way < 2 && (is_entry || learned->services[i].is_unseen); way++) {
-            const char *other = is_entry ? "clients" : NULL;
-            for (uint32_t k = 0; k < learned->service_count && (other != NULL || !is_entry); k++) {
-                const struct learned_service *caller = &learned->services[k];
-                bool calls = is_entry && k == 0;
-                for (uint32_t use = 0; use < caller->use_count && !is_entry; use++) {
-                    calls = calls || caller->uses[use].service == i;
-                }
-                const char *near = is_entry ? other : writing->names[k];
-                if (calls) {
-                    text_add(out, "%s{\"from\": \"%s\", \"to\": \"%s\", \"latency\": \"0ms\"}", separator,
-                             way == 0 ? near : writing->names[i], way == 0 ? writing->names[i] : near);
-                    separator = ",\n      ";
-                }
+    }
+    for (uint32_t i = 0; i < learned->service_count; i++) {
+        for (uint32_t k = 0; k < learned->services[i].use_count; k++) {
+            const struct learned_use *use = &learned->services[i].uses[k];
+            if (use->is_local || learned->services[use->service].is_unseen) {
+                write_instant(writing, writing->names[i], writing->names[use->service], &separator);
             }
         }
     }

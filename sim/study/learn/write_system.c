@@ -1,8 +1,7 @@
 /* A service as a system of the scenario. */
+#include "sim/base/units.h"
 #include "sim/scenario/fit.h"
 #include "sim/study/learn/writing.h"
-
-#include <string.h>
 
 /* If no request waited for a core, the scenario has this many times the cores that were seen busy. With exactly these,
  * the next request would wait, which no trace shows. */
@@ -27,20 +26,26 @@ static void write_service_times(struct writing *writing, const struct learned_se
         write_quantiles(out, &service->work);
         text_add(out, ")");
         text_add(out, service->alone > 0 ? ": those that met fewer others than there are cores.\n" : ".\n");
+        if (service->hidden > 0) {
+            text_add(out,
+                     "      // %u of these times include work that has no span, but that the request waited behind.\n",
+                     service->hidden);
+        }
         add_times(writing, "      \"service\": {", "request", &service->work);
         add_times(writing, ", ", "reply", &service->reply_work);
         text_add(out, "},\n");
     }
 }
 
-static void write_params(struct writing *writing, const struct learned_service *service) {
-    struct text *out = writing->out;
-    bool waits = !durations_are_zero(&service->held), is_parallel = 2 * service->parallel > service->followers;
-    static const char *const shares[] = {"independent", "nested", "exclusive"};
-    if (!waits && !is_parallel && service->errors == 0 && service->shares == SHARES_INDEPENDENT) {
-        return;
-    }
-    if (waits) {
+/* Parameters are collected, so that their comments can come first. */
+static struct text *next_param(struct text *params, const char *name) {
+    text_add(params, "%s\"%s\": ", params->length > 0 ? ", " : "", name);
+    return params;
+}
+
+static void add_waits(struct text *out, const struct learned_service *service, struct text *params) {
+    char text[64];
+    if (!durations_are_zero(&service->held)) {
         text_add(out, "      // \"waits\": time without a core, from ");
         write_count(out, service->held.count, "span");
         text_add(out, " (");
@@ -49,49 +54,101 @@ static void write_params(struct writing *writing, const struct learned_service *
                  service->is_unseen
                      ? "It has no spans of its own, so this is what its callers saw, and the same at any load."
                      : "It is the same at any load.");
+        fit_write(service->held.items, service->held.count, next_param(params, "waits"));
     }
-    if (is_parallel) {
-        text_add(out, "      // \"plan\": %u of %u calls began before the one before them had ended.\n",
-                 service->parallel, service->followers);
+    if (service->connections > 0) {
+        sim_time connects = (service->connects + SIM_MICROSECOND - 1) / SIM_MICROSECOND * SIM_MICROSECOND;
+        text_add(out, "      // \"connects\": the first request of a caller took this much longer, %u times.\n",
+                 service->connections);
+        text_add(next_param(params, "connects"), "\"%s\"", units_write_duration(text, sizeof text, connects));
     }
-    if (service->errors > 0) {
+    if (service->part == VISIT_LOCK) {
+        text_add(next_param(params, "workers"), "1");
+    }
+}
+
+static void add_plan(struct text *out, const struct learned_service *service, struct text *params) {
+    static const char *const shares[] = {"independent", "nested", "exclusive", "paths"};
+    if (2 * service->parallel > service->followers) {
+        if (service->part != VISIT_BATCH) {
+            text_add(out, "      // \"plan\": %u of %u calls began before the one before them had ended.\n",
+                     service->parallel, service->followers);
+        }
+        text_add(next_param(params, "plan"), "\"all\"");
+    }
+    if (service->shares != SHARES_INDEPENDENT) {
+        text_add(out,
+                 service->shares == SHARES_PATHS
+                     ? "      // \"shares\": a request makes the calls whose names begin alike, or none.\n"
+                     : "      // \"shares\": with this rule, the number of calls varies most like in the traces.\n");
+        text_add(next_param(params, "shares"), "\"%s\"", shares[service->shares]);
+    }
+}
+
+static void add_failures(struct text *out, const struct learned_failures *failures, struct text *params) {
+    if (failures->errors > 0) {
         text_add(out, "      // \"fails\": %u of %u spans have an error that none of their calls had.\n",
-                 service->errors, service->visits);
+                 failures->errors, failures->attempts);
+        text_add(next_param(params, "fails"), "%.4g", failures->fails);
     }
-    if (service->shares != SHARES_INDEPENDENT) {
-        text_add(out, "      // \"shares\": with this rule, the number of calls varies most like in the traces.\n");
+    if (failures->is_late) {
+        text_add(next_param(params, "fails_late"), "true");
     }
-    const char *separator = "";
-    text_add(out, "      \"params\": {");
-    if (waits) {
-        add_times(writing, "", "waits", &service->held);
-        separator = ", ";
+    if (failures->ignored > 0) {
+        text_add(out,
+                 "      // \"ignores\": %u of %u requests got no reply in time. No span says why, so this share is the "
+                 "same at any load.\n",
+                 failures->ignored, failures->attempts);
+        text_add(next_param(params, "ignores"), "%.4g", failures->ignores);
     }
-    if (is_parallel) {
-        text_add(out, "%s\"plan\": \"all\"", separator);
-        separator = ", ";
+    if (failures->errors + failures->ignored > 0 && failures->affected < 1) {
+        text_add(out,
+                 "      // \"affected\": %u of %u retries failed again, which is more often than first attempts.\n",
+                 failures->failed_again, failures->retries);
+        text_add(next_param(params, "affected"), "%.4g", failures->affected);
     }
-    if (service->shares != SHARES_INDEPENDENT) {
-        text_add(out, "%s\"shares\": \"%s\"", separator, shares[service->shares]);
-        separator = ", ";
+    if (failures->affected_for > 0) {
+        char text[64];
+        text_add(out, "      // \"affected_for\": retries failed less often after longer pauses.\n");
+        text_add(next_param(params, "affected_for"), "\"%s\"",
+                 units_write_duration(text, sizeof text, failures->affected_for));
     }
-    if (service->errors > 0) {
-        text_add(out, "%s\"fails\": %.4g", separator, (double)service->errors / service->visits);
+}
+
+static void write_params(struct writing *writing, const struct learned_service *service) {
+    struct text params = {0};
+    add_waits(writing->out, service, &params);
+    add_plan(writing->out, service, &params);
+    add_failures(writing->out, &service->failures, &params);
+    if (params.length > 0) {
+        text_add(writing->out, "      \"params\": {%s},\n", params.bytes);
     }
-    text_add(out, "},\n");
+    text_free(&params);
 }
 
 /* A service that only passes each request on to one node of another, and looks at how busy these are: NULL if it is
  * none. */
 static const char *balancing_of(const struct writing *writing, const struct learned_service *service) {
-    if (service->use_count != 1 || service->uses[0].calls != service->visits || service->uses[0].with[1] > 0 ||
-        service->errors > 0 || !durations_are_zero(&service->work) || !durations_are_zero(&service->reply_work) ||
-        !durations_are_zero(&service->held)) {
+    if (service->use_count != 1 || service->uses[0].calls != service->visits || service->uses[0].counts.most > 1 ||
+        service->failures.errors + service->failures.ignored > 0 || !durations_are_zero(&service->work) ||
+        !durations_are_zero(&service->reply_work) || !durations_are_zero(&service->held)) {
         return NULL;
     }
     enum learned_policy policy = writing->learned->services[service->uses[0].service].policy;
     return policy == POLICY_FEWEST_OPEN ? "least_connections" : policy == POLICY_BETTER_OF_TWO ? "power_of_d" : NULL;
 }
+
+static const char *const part_comments[] = {
+    [VISIT_WHOLE] = "",
+    [VISIT_NODE] = ", which other nodes of its service did not share equally",
+    [VISIT_ROUTER] =
+        "\n      // Its nodes get unequal shares, as with popular keys. So each is a system, and this one chooses.",
+    [VISIT_BATCH] =
+        "\n      // Not a service: each call stands for a batch, of which the traces show only the slowest call.\n"
+        "      // The sizes come from the time that this call waited for a core.",
+    [VISIT_LOCK] = "\n      // Not a service: the requests of its caller ended one by one, as if they held one lock.\n"
+                   "      // This is what they do while they hold it.",
+};
 
 void write_system(struct writing *writing, uint32_t index) {
     struct text *out = writing->out;
@@ -103,9 +160,7 @@ void write_system(struct writing *writing, uint32_t index) {
         text_add(out, "; %u nodes served them, but not equally: as unequally as if they were %u", service->nodes_seen,
                  service->nodes);
     }
-    text_add(out, service->word != service->recorded && strchr(writing->spans->words.items[service->word], '/') != NULL
-                      ? ", which other nodes of its service did not share equally"
-                      : "");
+    text_add(out, "%s", part_comments[service->part]);
     if (balancing != NULL) {
         text_add(out,
                  "\n      // It passes each request on, and prefers nodes with few open requests.\n"
