@@ -303,10 +303,12 @@ struct queue_balance cluster_queue_balance(const struct cluster *cluster, node_i
 
 /* ---- Hashes of states, for exploring every order of events ---- */
 
-/* Hashes all nodes with their armed timers (and disks, if crashes may come), and all pending events, whichever node
- * they are for: states with equal hashes count as the same. Times are left out. False: a model has no digest, and
- * the hash means nothing. */
-bool cluster_digest(const struct cluster *cluster, bool has_crashes, uint64_t *hash);
+/* Hashes of a state, for exploring: states with equal hashes count as the same. Times are left out. False: a model has
+ * no digest, and the hash means nothing. A node's hash has its armed timers, and its disk if crashes may come. That of
+ * the parts of operations has the content that numbers in models and on disks refer to. That of a pending event leaves
+ * out which node it is for. */
+bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_crashes, uint64_t *hash);
+bool cluster_digest_parts(const struct cluster *cluster, uint64_t *hash);
 bool cluster_digest_event(const struct cluster *cluster, const struct event *event, uint64_t *hash);
 /* Whether a message in flight can no longer have any effect. */
 bool cluster_ignores(const struct cluster *cluster, const struct event *event);

@@ -127,7 +127,8 @@ static bool digest_disk(const struct cluster *cluster, const struct disk *disk, 
     return is_known;
 }
 
-static bool digest_node(const struct cluster *cluster, const struct node *node, bool has_crashes, uint64_t *hash) {
+bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_crashes, uint64_t *hash) {
+    const struct node *node = &cluster->nodes[id];
     const struct model *model = node->system->model;
     uint64_t state = 0, disk = 0, armed = 0;
     bool is_known = !node->is_up || (model->digest != NULL && model->digest(node, node->state, NULL, &state));
@@ -146,26 +147,11 @@ static bool digest_node(const struct cluster *cluster, const struct node *node, 
     return is_known;
 }
 
-/* The content that the numbers of models and disks refer to. */
-static uint64_t digest_parts(const struct parts *parts) {
-    uint64_t hash = parts->span_count;
+bool cluster_digest_parts(const struct cluster *cluster, uint64_t *hash) {
+    const struct parts *parts = &cluster->parts;
+    *hash = parts->span_count;
     for (uint32_t i = 0; i < parts->item_count; i++) {
-        hash = hash_add(hash, digest_part(&parts->items[i]));
+        *hash = hash_add(*hash, digest_part(&parts->items[i]));
     }
-    return hash;
-}
-
-bool cluster_digest(const struct cluster *cluster, bool has_crashes, uint64_t *hash) {
-    *hash = digest_parts(&cluster->parts);
-    if (cluster->lent.end > 0) { /* these numbers are only valid for a while */
-        return false;
-    }
-    for (node_id id = 0; id < cluster->node_count; id++) {
-        uint64_t own;
-        if (!digest_node(cluster, &cluster->nodes[id], has_crashes, &own)) {
-            return false;
-        }
-        *hash = hash_add(*hash, own);
-    }
-    return true;
+    return cluster->lent.end == 0; /* these numbers are only valid for a while */
 }

@@ -5,12 +5,12 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/explore_tell.h"
 #include "sim/study/run/output.h"
+#include "sim/study/sweep/cores.h"
 #include "sim/study/sweep/stop.h"
+#include "sim/study/sweep/worker_process.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-
-enum { MOST_NODES = 64 };
 
 static void show_progress(void *context, uint64_t states, uint32_t depth) {
     (void)context;
@@ -113,21 +113,21 @@ static bool is_small(const char *command, const struct scenario *scenario) {
     for (uint32_t i = 1; i < scenario->system_count; i++) {
         largest = scenario->systems[i].nodes > largest->nodes ? &scenario->systems[i] : largest;
     }
-    if (scenario->node_count > MOST_NODES) {
+    if (scenario->node_count > EXPLORE_NODES) {
         usage_error(command,
                     "%s has %u nodes; expected at most %d, because every order is tried; use --set systems.%s.nodes=3",
-                    scenario->path, scenario->node_count, MOST_NODES, largest->name);
+                    scenario->path, scenario->node_count, EXPLORE_NODES, largest->name);
     }
-    return scenario->node_count <= MOST_NODES;
+    return scenario->node_count <= EXPLORE_NODES;
 }
 
 static enum exit_status run_explore(int argc, char **argv) {
-    enum { OPERATIONS, TIMEOUTS, CRASHES, LOSSES, STEPS, STATES, NUMBERS };
+    enum { OPERATIONS, TIMEOUTS, CRASHES, LOSSES, STEPS, STATES, JOBS, NUMBERS };
     static const char *const names[NUMBERS] = {"--operations", "--timeouts", "--crashes",
-                                               "--losses",     "--steps",    "--states"};
-    static const uint64_t most[NUMBERS] = {1000, 1000, 100, 1000, EXPLORE_STEPS, 1000000000};
+                                               "--losses",     "--steps",    "--states", "--jobs"};
+    static const uint64_t most[NUMBERS] = {1000, 1000, 100, 1000, EXPLORE_STEPS, 1000000000, MOST_WORKERS};
     const char *texts[NUMBERS] = {0}, *path = NULL, **sets = calloc((size_t)argc, sizeof *sets);
-    uint64_t numbers[NUMBERS] = {2, 1, 0, 0, EXPLORE_STEPS, 2000000};
+    uint64_t numbers[NUMBERS] = {2, 1, 0, 0, EXPLORE_STEPS, 2000000, 0};
     uint32_t set_count = 0;
     bool json = false, is_read = true, has_bounds = false;
     const struct option_spec specs[] = {
@@ -137,6 +137,7 @@ static enum exit_status run_explore(int argc, char **argv) {
         {.name = names[LOSSES], .takes_value = true, .value = &texts[LOSSES]},
         {.name = names[STEPS], .takes_value = true, .value = &texts[STEPS]},
         {.name = names[STATES], .takes_value = true, .value = &texts[STATES]},
+        {.name = names[JOBS], .takes_value = true, .value = &texts[JOBS]},
         {.name = "--set", .takes_value = true, .values = sets, .value_count = &set_count},
         {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &path},
         {.name = "--json", .flag = &json},
@@ -164,6 +165,7 @@ static enum exit_status run_explore(int argc, char **argv) {
                                                            .losses = (uint32_t)numbers[LOSSES],
                                                            .steps = (uint32_t)numbers[STEPS]},
                                                 .most_states = numbers[STATES],
+ .jobs = numbers[JOBS] > 0 ? (uint32_t)numbers[JOBS] : cores_given(),
                                                 .progress = is_terminal(stderr) ? show_progress : NULL,
                                                 .written = path != NULL ? &written : NULL,
                                                 .models = built_in_models()};

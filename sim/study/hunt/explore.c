@@ -1,9 +1,10 @@
 #include "sim/study/hunt/explore.h"
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/study/hunt/explore_internal.h"
-#include "sim/study/sweep/stop.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,134 +25,86 @@ static void note_probe(void *context, const struct probe *probe) {
                              probe->kind == PROBE_ENTER || (probe->kind == PROBE_ROLE && probe->a == ROLE_LEADER);
     explored->has_elections = explored->has_elections || (probe->kind == PROBE_ROLE && probe->a == ROLE_CANDIDATE &&
                                                           is_asked_by_clients(explorer->run, probe->node));
-    explorer->has_news = true;
+    if (probe->kind != PROBE_MEASURE) {
+        const uint64_t words[] = {(uint64_t)probe->node << 32 | probe->kind, probe->a, probe->b, probe->c};
+        explorer->probes = hash_words(explorer->probes, words, 4);
+    }
     if (explorer->line != NULL) {
         explore_tell_probe(explorer, probe);
     }
 }
 
-static void note_judged(struct explorer *explorer) {
-    uint32_t left = run_judged_invariants(explorer->run) & ~explorer->explored->judged;
-    explorer->explored->judged |= explore_judged(explorer->run, left);
-    explorer->has_news = false;
-}
-
-/* ---- The search ---- */
-
-static void look_at(struct explorer *explorer, uint32_t length) {
-    struct explored *explored = explorer->explored;
-    if (explorer->has_news) {
-        note_judged(explorer);
-    }
-    if (world_is_stopped(explorer->run->world)) { /* an invariant broke */
-        explorer->is_found = explorer->is_over = true;
-        explorer->path_length = length;
-    }
-    explored->deepest = length > explored->deepest ? length : explored->deepest;
-}
-
-/* The choices that need not be tried after `choices->items[next]`: those that slept or were tried before it, unless the
- * order of the two matters. */
-static struct sleep sleep_below(const struct explorer *explorer, const struct sleep *sleep,
-                                const struct choices *choices, uint32_t next) {
-    struct sleep below = {.items = memory_new(sleep->count + next + 1, sizeof *below.items)};
-    for (uint32_t i = 0; i < sleep->count + next && explore_saves(explorer, EXPLORE_ORDERS); i++) {
-        const struct choice *other = i < sleep->count ? &sleep->items[i] : &choices->items[i - sleep->count];
-        if (explore_is_independent(explorer, choices->syncing, other, &choices->items[next])) {
-            below.items[below.count++] = *other;
+/* Searches again if a prediction was wrong, now without any; and if a worker died, now alone, so that a model that
+ * crashes is reported as in any run. */
+static void search(struct explorer *explorer) {
+    const struct explored before = *explorer->explored;
+    for (explore_search(explorer); explorer->end == SEARCH_MISLED || explorer->end == SEARCH_FAILED;) {
+        if (explorer->end == SEARCH_MISLED) {
+            effects_free(explorer->effects);
+            explorer->effects = NULL;
+        } else {
+            explorer->jobs = 1;
         }
+        *explorer->explored = before;
+        explore_search(explorer);
     }
-    return below;
 }
 
-/* Whether anything is to be tried from here, where a path of this length has led by `made` choices. */
-static bool goes_on(struct explorer *explorer, struct choices *choices, const struct sleep *sleep, uint32_t length,
-                    uint32_t made) {
-    struct explored *explored = explorer->explored;
-    if (!choices->has_urgent && explorer->options->came_to != NULL) {
-        explorer->options->came_to(explorer->options->came_to_context, explorer->run);
+/* A failing path. */
+struct failure {
+    struct choice path[EXPLORE_STEPS];
+    uint32_t length, made; /* all steps, and those that were not urgent */
+    bool was_shared;       /* which path was found depends on the speed of processes */
+};
+
+static void keep_failure(const struct explorer *explorer, struct failure *failure) {
+    *failure = (struct failure){.length = explorer->path_length, .was_shared = explorer->was_shared};
+    memcpy(failure->path, explorer->path, sizeof failure->path);
+    for (uint32_t i = 0; i < failure->length; i++) {
+        failure->made += !failure->path[i].is_urgent;
     }
-    if (choices->count == 0) {
-        return false;
-    }
-    if (length == explorer->longest || (made == explorer->most && !choices->has_urgent)) {
-        explored->was_cut = true;
-        return false;
-    }
-    explored->is_stopped = stop_signal() != 0;
-    if (explored->states >= explorer->options->most_states || explored->is_stopped) {
-        explorer->is_over = true;
-        return false;
-    }
-    /* A state whose next step follows by itself offers no choice, so it is not compared. */
-    return choices->has_urgent || explore_leave_out(explorer, choices, sleep, made);
 }
 
-static void search_from(struct explorer *explorer, const struct sleep *sleep, uint32_t length, uint32_t made,
-                        const struct snapshot *like) {
-    const struct explored *explored = explorer->explored;
-    struct choices choices = explore_choices(explorer);
-    if (!goes_on(explorer, &choices, sleep, length, made)) {
-        free(choices.items);
-        return;
+static void search_within(struct explorer *explorer, uint32_t most, struct failure *failure) {
+    explorer->most = most;
+    explorer->explored->states = 0;
+    search(explorer);
+    if (explorer->end == SEARCH_FOUND) {
+        keep_failure(explorer, failure);
     }
-    if (explorer->options->progress != NULL && explored->states % 1024 == 0) {
-        explorer->options->progress(explorer->options->progress_context, explored->states, length);
-    }
-    struct snapshot *here = choices.count > 1 ? run_save(explorer->run, like) : NULL;
-    const struct explore_bounds left = explorer->left;
-    const uint64_t touched = explorer->touched;
-    for (uint32_t i = 0; i < choices.count && !explorer->is_over; i++) {
-        if (i > 0) {
-            run_restore(explorer->run, here);
-            explorer->left = left;
-            explorer->touched = touched;
-        }
-        struct sleep below = sleep_below(explorer, sleep, &choices, i);
-        explorer->path[length] = choices.items[i];
-        explore_execute(explorer, &choices.items[i]);
-        look_at(explorer, length + 1);
-        if (!explorer->is_over) {
-            search_from(explorer, &below, length + 1, made + !choices.has_urgent, here != NULL ? here : like);
-        }
-        free(below.items);
-    }
-    snapshot_free(here);
-    free(choices.items);
-}
-
-static void search(struct explorer *explorer, const struct snapshot *start) {
-    visited_states_forget(&explorer->seen);
-    run_restore(explorer->run, start);
-    explorer->left = explorer->options->bounds;
-    explorer->touched = 0;
-    explorer->is_over = explorer->is_found = false;
-    search_from(explorer, &(struct sleep){0}, 0, 0, start);
 }
 
 /* The first failing behaviour that is found may be long. To find the shortest, this tries all behaviours again, with a
- * growing limit on their length. */
-static void find_shortest(struct explorer *explorer, const struct snapshot *start) {
+ * growing limit on their length. One process does the last search, so that every run tells the same steps. */
+static void find_shortest(struct explorer *explorer) {
     struct explored *explored = explorer->explored;
     const struct explored before = *explored;
-    struct choice path[EXPLORE_STEPS];
-    uint32_t length = explorer->path_length, made = 0;
-    memcpy(path, explorer->path, sizeof path);
-    for (uint32_t i = 0; i < length; i++) {
-        made += !path[i].is_urgent;
+    struct failure failure;
+    keep_failure(explorer, &failure);
+    explorer->end = SEARCH_GOES_ON;
+    for (uint32_t most = 1; most < failure.made && explorer->end == SEARCH_GOES_ON; most++) {
+        search_within(explorer, most, &failure);
     }
-    explorer->is_found = explorer->is_over = false;
-    for (explorer->most = 1; explorer->most < made && !explorer->is_over; explorer->most++) {
-        explored->states = 0;
-        search(explorer, start);
+    bool is_shortest = explorer->end != SEARCH_GAVE_UP;
+    if (is_shortest && failure.was_shared) {
+        explorer->jobs = 1;
+        search_within(explorer, failure.made, &failure);
     }
-    bool is_cut = explorer->is_over && !explorer->is_found;
-    if (!explorer->is_found) {
-        memcpy(explorer->path, path, sizeof path);
-        explorer->path_length = length;
-    }
+    explore_path_cut(explorer, 0);
+    memcpy(explorer->path, failure.path, sizeof failure.path);
+    explorer->path_length = failure.length;
     *explored = before;
-    explored->is_shortest = !is_cut;
+    explored->is_shortest = is_shortest;
+}
+
+/* What a reply means to a node depends on the calls that it has open, which the sender's state does not tell. */
+static bool has_calls_between_systems(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        if (scenario->systems[i].use_count > 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Without clients, two nodes that have done nothing cannot be told apart. */
@@ -163,27 +116,33 @@ static bool has_equal_nodes(const struct scenario *scenario, const struct explor
 
 void explore_scenario(const struct scenario *scenario, const struct explore_options *options,
                       struct explored *explored) {
-    struct run_options running = {.stop_at_violation = true};
+    assert(scenario->node_count <= EXPLORE_NODES);
     struct explorer *explorer = memory_new(1, sizeof *explorer);
     struct plain_scenario plain;
     explore_simplify(scenario, &plain);
     *explored = (struct explored){.is_merged = true};
-    *explorer = (struct explorer){.run = run_prepare(&plain.scenario, &running),
-                                  .options = options,
-                                  .explored = explored,
-                                  .longest = options->bounds.steps > 0 ? options->bounds.steps : EXPLORE_STEPS,
-                                  .most = UINT32_MAX,
-                                  .has_equals = has_equal_nodes(scenario, options)};
+    explorer->run = run_prepare(&plain.scenario, &(struct run_options){.stop_at_violation = true});
+    explorer->options = options;
+    explorer->explored = explored;
+    explorer->node_count = scenario->node_count;
+    explorer->longest = options->bounds.steps > 0 ? options->bounds.steps : EXPLORE_STEPS;
+    explorer->most = UINT32_MAX;
+    explorer->jobs = options->came_to == NULL ? options->jobs : 1;
+    explorer->has_equals = has_equal_nodes(scenario, options);
+    if (explore_saves(explorer, EXPLORE_EFFECTS) && !has_calls_between_systems(scenario)) {
+        explorer->effects = effects_new();
+    }
     cluster_observe(explorer->run->cluster, (struct cluster_observer){.context = explorer, .probe = note_probe});
     struct snapshot *start = run_save(explorer->run, NULL);
-    search(explorer, start);
-    explored->is_whole = !explorer->is_over && !explored->was_cut;
-    explored->bytes = visited_states_bytes(&explorer->seen);
-    if (explorer->is_found) {
-        find_shortest(explorer, start);
+    explore_path_begin(explorer);
+    search(explorer);
+    explored->is_whole = explorer->end == SEARCH_GOES_ON && !explored->was_cut;
+    if (explorer->end == SEARCH_FOUND) {
+        find_shortest(explorer);
         explore_retrace(explorer, start);
     }
-    visited_states_forget(&explorer->seen);
+    explore_path_free(explorer);
+    effects_free(explorer->effects);
     run_free(explorer->run);
     explore_free_simplified(&plain);
     free(explorer);

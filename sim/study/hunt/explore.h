@@ -10,13 +10,16 @@
  * Two states that are equal in everything that matters have the same future, so the second one is left out; models say
  * what matters (`digest` of struct model). If two events do not affect each other, one order of them is enough (sleep
  * sets: Godefroid, Partial-Order Methods for the Verification of Concurrent Systems, 1996). Only invariants are judged,
- * on the probes that nodes report. */
+ * on the probes that nodes report.
+ *
+ * Millions of states are made of a few thousand states of single nodes. So the search runs a model only the first time
+ * that an event meets a node in some state, and remembers the effect (explore_effects.c). */
 #ifndef SIM_STUDY_HUNT_EXPLORE_H
 #define SIM_STUDY_HUNT_EXPLORE_H
 
 #include "sim/study/run/run.h"
 
-enum { EXPLORE_STEPS = 400, EXPLORE_LINE = 240 };
+enum { EXPLORE_NODES = 64, EXPLORE_STEPS = 400, EXPLORE_LINE = 240 };
 
 struct explore_bounds {
     uint32_t operations; /* of clients */
@@ -31,12 +34,14 @@ enum explore_saving {
     EXPLORE_ORDERS = 1,  /* one order is enough for two events that do not affect each other */
     EXPLORE_COVERED = 2, /* a state that was visited with more of the bounds left need not be tried with less */
     EXPLORE_IGNORED = 4, /* a message that will have no effect is ignored */
-    EXPLORE_EQUALS = 8   /* one node stands for all equal ones that have done nothing yet */
+    EXPLORE_EQUALS = 8,  /* one node stands for all equal ones that have done nothing yet */
+    EXPLORE_EFFECTS = 16 /* an event does to a node what it did before to that node in the same state */
 };
 
 struct explore_options {
     struct explore_bounds bounds;
     uint64_t most_states; /* limit at which the search ends unfinished */
+    uint32_t jobs;        /* processes for a long search; 0: one. With several, counts can differ from run to run */
     uint32_t without;     /* reductions to switch off: a set of enum explore_saving */
     void (*progress)(void *context, uint64_t states, uint32_t depth); /* called during the search; NULL: no callback */
     void *progress_context;
@@ -48,7 +53,8 @@ struct explore_options {
 };
 
 struct explored {
-    uint64_t states, events; /* distinct states; executed events, faults included */
+    uint64_t states, events; /* distinct states; steps that were tried, faults included */
+    uint64_t executed;       /* events that ran in the world, replays included; the others were predicted */
     uint32_t deepest;
     uint64_t bytes;     /* memory for recognising visited states */
     bool is_whole;      /* all behaviours within the bounds were tried; else one failed, or there were too many */

@@ -21,6 +21,61 @@ enum { EXPLORE_SYNC = 10000 };
 void explore_simplify(const struct scenario *scenario, struct plain_scenario *plain);
 void explore_free_simplified(struct plain_scenario *plain);
 
+/* ---- explore_state.c: a state as the search sees it ---- */
+
+/* An event changes one part of the world: a node, or the last part, which is all clients together. */
+enum { EXPLORE_PARTS = EXPLORE_NODES + 1 };
+
+/* Messages come first. The other events belong to the part at which they happen. */
+enum pending_kind {
+    PENDING_MESSAGE,
+    PENDING_URGENT_MESSAGE, /* to its own sender, or to a client */
+    PENDING_SERVICE,
+    PENDING_DISK,
+    PENDING_TIMER,
+    PENDING_ARRIVAL
+};
+
+struct pending_event {
+    uint64_t what;     /* the same for the same event in other states, and at other nodes */
+    uint64_t name;     /* that of the choice that lets it happen */
+    uint64_t sequence; /* only in a state that was read from the world */
+    node_id node;
+    enum pending_kind kind;
+};
+
+struct explore_state {
+    struct explore_bounds left;
+    uint64_t touched, down; /* bit 1 << node: something has happened there; it is down */
+    uint64_t invariants;    /* digest of what they remember */
+    /* `count` events. A state that was read has `ignored` more: messages that the last step left without effect. */
+    struct pending_event *events;
+    uint32_t count, ignored, capacity;
+    bool is_read;    /* from the world; otherwise it was predicted */
+    bool is_strange; /* a model could not say what matters in it */
+
+    /* Set by explore_state_sum_up. */
+    bool has_choices;
+    uint32_t urgent;  /* the event that follows by itself; UINT32_MAX: none */
+    uint64_t hash;    /* without what is left of the bounds */
+    uint64_t timers;  /* hash of the timers and arrivals that the bounds allow */
+    uint64_t syncing; /* bit 1 << node: its disk has work */
+
+    uint64_t digests[EXPLORE_PARTS];
+};
+
+struct explorer;
+
+/* Keeps `left` and `touched`, and reads the rest from the world. Removes ignored messages from the world. */
+void explore_state_read(struct explorer *explorer, struct explore_state *state);
+void explore_state_sum_up(const struct explorer *explorer, struct explore_state *state);
+void explore_state_reserve(struct explore_state *state, uint32_t count); /* room for so many events */
+
+/* False for timers and arrivals whose bound is used up. */
+static inline bool explore_may_happen(const struct explore_bounds *left, enum pending_kind kind) {
+    return kind < PENDING_TIMER || (kind == PENDING_TIMER ? left->timeouts : left->operations) > 0;
+}
+
 /* ---- explore_choices.c: what may happen next ---- */
 
 /* In the order in which they are tried. Those that use up no bound come first, so that most states are first visited
@@ -30,26 +85,63 @@ enum act { ACT_HAPPENS, ACT_RESTARTS, ACT_BEGINS, ACT_FIRES, ACT_LOST, ACT_CRASH
 struct choice {
     enum act act;
     node_id node;      /* where it happens */
-    uint64_t sequence; /* of an event */
-    uint64_t what;     /* the same for the same event in other states, and at other nodes */
-    uint64_t name;     /* what and where */
+    uint64_t event;    /* name of the pending event; 0 for a crash or a restart */
+    uint64_t name;     /* the same for the same choice in other states */
+    uint64_t sequence; /* of the event, once the choice was executed in the world */
     bool is_urgent;    /* nothing else could have happened */
 };
 
 struct choices {
     struct choice *items;
-    uint32_t count;
-    uint64_t pending; /* a hash of events in flight, in no order; timers are in the digests of their nodes */
-    bool is_strange;  /* a model could not say what of that matters */
-    uint64_t syncing; /* bit 1 << node: its disk has work */
-    bool has_urgent;  /* then it is the only choice */
-    struct choice urgent;
+    uint32_t count, capacity;
 };
 
-/* Choices that need not be tried here, because another order of the same events was tried. */
-struct sleep {
-    struct choice *items;
-    uint32_t count;
+uint64_t explore_choice_name(uint64_t what, enum act act, node_id node);
+void explore_choices_reserve(struct choices *choices, uint32_t count);
+/* Replaces the choices by those of a state, in no order. */
+void explore_list_choices(const struct explorer *explorer, const struct explore_state *state, struct choices *choices);
+/* Puts them in the order in which they are tried, and keeps one of several equal ones. */
+void explore_sort_choices(struct choices *choices);
+/* Sets `left` and `touched` of the state after a choice. */
+void explore_spend(const struct explore_state *from, const struct choice *choice, struct explore_state *to);
+/* Sets the sequence of a choice from a state that was read. False: it has no such event. */
+bool explore_find_event(const struct explore_state *state, struct choice *choice);
+void explore_execute(struct run *run, const struct choice *choice);
+/* Either order of two such choices in this state leads to the same state. */
+bool explore_is_independent(const struct explore_state *state, const struct choice *a, const struct choice *b);
+
+/* ---- explore_effects.c: the next state without running a model ---- */
+
+struct effects; /* what events did earlier */
+
+struct effects *effects_new(void);
+void effects_free(struct effects *effects);
+/* Remembers a step that was executed in the world; both states were read. `probes`: a hash of what the node reported;
+ * 0: nothing. */
+void effects_learn(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
+                   const struct explore_state *to, uint64_t probes);
+/* Fills in the state after a choice. False: not all of it is known. */
+bool effects_predict(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
+                     struct explore_state *to);
+
+/* ---- explore_path.c: the path from the start to the present state ---- */
+
+/* The state after some steps of the path. */
+struct level {
+    struct explore_state state;
+    struct choices choices;
+    struct choices sleep; /* those that need not be tried here, because another order of the same events was tried */
+    uint32_t next;        /* the choice to try next */
+    uint32_t made;        /* steps up to here that were not urgent */
+    struct snapshot *snapshot; /* of the world in this state; NULL: none */
+};
+
+enum search_end {
+    SEARCH_GOES_ON, /* after a search: everything was tried */
+    SEARCH_GAVE_UP, /* too many states, or the process was told to stop */
+    SEARCH_FAILED,  /* a worker process died */
+    SEARCH_MISLED,  /* a prediction was wrong, so the search does not count */
+    SEARCH_FOUND    /* an invariant broke at the end of the path */
 };
 
 enum { EXPLORE_CONTENTS = 26 };
@@ -58,16 +150,23 @@ struct explorer {
     struct run *run;
     const struct explore_options *options;
     struct explored *explored;
-    struct explore_bounds left;
-    uint64_t touched; /* bit 1 << node: something has happened there */
+    uint32_t node_count;
     uint32_t longest; /* path of this search */
     uint32_t most;    /* limit on a path's choices during the search for the shortest; else UINT32_MAX */
+    uint32_t jobs;    /* processes that a search may use */
     bool has_equals;  /* some nodes are interchangeable */
-    bool is_over, is_found;
-    bool has_news; /* a node has reported a probe that is not judged yet */
-    struct visited_states seen;
+    bool was_shared;  /* several processes took part in the last search */
+    enum search_end end;
+    uint64_t probes; /* hash of those of the running step; 0: none */
+    uint64_t steps;  /* of all searches, replays left out */
+    struct visited_states *seen;
+    struct effects *effects; /* NULL: every step is executed in the world */
+    struct team *team;       /* NULL: this process searches alone */
+    struct level levels[EXPLORE_STEPS + 1];
+    struct explore_state predicted;
     struct choice path[EXPLORE_STEPS];
-    uint32_t path_length;                /* of a failing path */
+    uint32_t path_length;                /* of the present path; after SEARCH_FOUND, of the failing one */
+    uint32_t world_level;                /* the level whose state the world has; UINT32_MAX: none */
     char *line;                          /* text of the step that is replayed, to which probes are added; or NULL */
     uint64_t contents[EXPLORE_CONTENTS]; /* values proposed and decided on that path, named A, B, ... */
     uint32_t content_count;
@@ -77,30 +176,47 @@ static inline bool explore_saves(const struct explorer *explorer, enum explore_s
     return (explorer->options->without & saving) == 0;
 }
 
-/* To be freed: items. */
-struct choices explore_choices(const struct explorer *explorer);
-void explore_execute(struct explorer *explorer, const struct choice *choice);
-/* Either order of two such events leads to the same state. `syncing`: as in the choices among which they are. */
-bool explore_is_independent(const struct explorer *explorer, uint64_t syncing, const struct choice *a,
-                            const struct choice *b);
+static inline uint32_t explore_part(const struct explorer *explorer, node_id node) {
+    return node < explorer->node_count ? node : explorer->node_count;
+}
+
+void explore_path_begin(struct explorer *explorer); /* with the world at its start */
+void explore_path_free(struct explorer *explorer);
+/* Makes the path one step longer. May end the search: SEARCH_FOUND or SEARCH_MISLED. */
+void explore_path_step(struct explorer *explorer, const struct choice *choice);
+void explore_path_cut(struct explorer *explorer, uint32_t length);
+
+/* ---- explore_search.c: depth first ---- */
+
+/* Tries everything from the start, and sets explorer->end. */
+void explore_search(struct explorer *explorer);
+/* Lists the choices at the end of the path that have to be tried. Its level has its sleep set. */
+void explore_enter(struct explorer *explorer);
+/* Tries what is left at all levels of the path. False: it paused, because a team should take over. */
+bool explore_continue(struct explorer *explorer);
+/* Counts the next choice of a level as tried, and returns it. `sleep`: the sleep set of the state after it. */
+const struct choice *explore_take_next(const struct explorer *explorer, struct level *level, struct choices *sleep);
+/* Adds the counts and findings of another search, but not its steps or its failure. */
+void explore_add_up(struct explored *sum, const struct explored *other);
+
+/* ---- explore_team.c: several processes ---- */
+
+/* Lets explorer->jobs processes finish the search. False: this system cannot do that. */
+bool explore_in_team(struct explorer *explorer);
+/* In a worker, after every few steps: reports progress, gives work to idle workers, and notices the end. */
+void explore_team_meet(struct explorer *explorer);
 
 /* ---- explore_judged.c: what invariants look at ---- */
 
 /* Those of the set (bits 1 << enum invariant_kind) that had something to judge in some system. */
 uint32_t explore_judged(const struct run *run, uint32_t invariants);
 
-/* ---- explore_state.c: states that are alike ---- */
-
-/* Removes the choices that need not be tried: those asleep and, in a state that was visited before, all except those
- * that slept at every earlier visit and are awake now. `made`: choices up to here. False: nothing is left to try. */
-bool explore_leave_out(struct explorer *explorer, struct choices *choices, const struct sleep *sleep, uint32_t made);
-
 /* ---- explore_tell.c ---- */
 
 /* Adds a node's probe to explorer->line. */
 void explore_tell_probe(struct explorer *explorer, const struct probe *probe);
 
-/* Replays the path from the start, and records its steps and the failure at its end. */
+/* Replays the failing path from the start, and records its steps and the failure at its end. */
 void explore_retrace(struct explorer *explorer, const struct snapshot *start);
 
 /* ---- explore_write.c: a path as a scenario ---- */

@@ -1,5 +1,7 @@
 #include "sim/study/hunt/explore_stages.h"
 
+#include "sim/study/hunt/explore_internal.h"
+
 enum { LADDER = 7 };
 
 /* Where a leader must be elected before anything is served, two candidates reveal more than two clients. */
@@ -48,18 +50,6 @@ static uint64_t states_within(const struct explore_stage *stages, uint32_t count
     return most;
 }
 
-/* Adds the counts of earlier stages; the steps and the failure stay those of the last stage. */
-static void add_up(struct explored *sum, const struct explored *before) {
-    sum->states += before->states;
-    sum->events += before->events;
-    sum->deepest = before->deepest > sum->deepest ? before->deepest : sum->deepest;
-    sum->bytes = before->bytes > sum->bytes ? before->bytes : sum->bytes;
-    sum->is_merged = sum->is_merged && before->is_merged;
-    sum->was_cut = sum->was_cut || before->was_cut;
-    sum->judged |= before->judged;
-    sum->has_elections = sum->has_elections || before->has_elections;
-}
-
 /* Tries a stage if enough states are left for it: each further bound takes several times as many. False: it was not
  * tried. */
 static bool try_stage(const struct scenario *scenario, const struct explore_options *options,
@@ -80,7 +70,7 @@ static bool try_stage(const struct scenario *scenario, const struct explore_opti
     stage->is_whole = explored->is_whole;
     stage->has_come_far = explored->has_come_far;
     stage->is_broken = explored->step_count > 0;
-    add_up(explored, &before);
+    explore_add_up(explored, &before);
     return true;
 }
 

@@ -121,9 +121,7 @@ static void tell_violation(const struct run *run, struct explored *explored) {
 
 void explore_retrace(struct explorer *explorer, const struct snapshot *start) {
     struct explored *explored = explorer->explored;
-    const uint64_t events = explored->events;
     run_restore(explorer->run, start);
-    explorer->left = explorer->options->bounds;
     explored->step_count = 0;
     struct script *script = explorer->options->written != NULL ? script_new(explorer->run) : NULL;
     for (uint32_t i = 0; i < explorer->path_length; i++) {
@@ -135,7 +133,7 @@ void explore_retrace(struct explorer *explorer, const struct snapshot *start) {
         if (script != NULL) {
             script_note_choice(script, choice);
         }
-        explore_execute(explorer, choice);
+        explore_execute(explorer->run, choice);
         if (script != NULL) {
             script_note_pending(script);
         }
@@ -144,7 +142,6 @@ void explore_retrace(struct explorer *explorer, const struct snapshot *start) {
         }
     }
     explorer->line = NULL;
-    explored->events = events;
     tell_violation(explorer->run, explored);
     if (script != NULL) {
         explored->is_written =

@@ -1,98 +1,181 @@
+/* The table has many segments. Each has its own lock and grows by itself, so processes rarely wait for each other. */
 #include "sim/study/hunt/visited_states.h"
 
 #include "sim/base/memory.h"
+#include "sim/study/hunt/spin_lock.h"
+#include "sim/study/sweep/worker_process.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* True if `a` has at least as much left of every bound as `b`. */
-static bool covers(const uint16_t a[VISIT_BOUNDS], const uint16_t b[VISIT_BOUNDS]) {
-    for (int i = 0; i < VISIT_BOUNDS; i++) {
-        if (a[i] < b[i]) {
-            return false;
-        }
+enum { SEGMENT_BITS = 8, SEGMENTS = 1 << SEGMENT_BITS, FIRST_CAPACITY = 4, VISITS_PER_STATE = 4 };
+
+struct segment {
+    struct spin_lock lock;
+    uint32_t count, capacity;
+    struct visit *items; /* open addressing; a hash of 0 marks a free place */
+    uint8_t padding[40]; /* to a line of a cache, so that a lock disturbs no other */
+};
+
+struct visited_states {
+    struct segment segments[SEGMENTS];
+    uint32_t most_capacity; /* of a segment in shared memory, which grows in place; 0: the table is not shared */
+};
+
+struct visited_states *visited_states_new(void) {
+    struct visited_states *states = memory_new(1, sizeof *states);
+    for (int i = 0; i < SEGMENTS; i++) {
+        states->segments[i].capacity = FIRST_CAPACITY;
+        states->segments[i].items = memory_new(FIRST_CAPACITY, sizeof(struct visit));
     }
-    return true;
+    return states;
 }
 
-struct visit *visited_states_find(const struct visited_states *states, uint64_t hash, const uint16_t left[VISIT_BOUNDS],
-                                  bool exactly, bool *is_new) {
-    *is_new = true;
-    if (states->capacity == 0) {
+/* In shared memory, the visits begin at a whole page after the table. */
+enum { HEAD_BYTES = (sizeof(struct visited_states) + 4095) / 4096 * 4096 };
+
+static uint64_t shared_bytes(uint32_t most_capacity) {
+    return HEAD_BYTES + (uint64_t)SEGMENTS * most_capacity * sizeof(struct visit);
+}
+
+void visited_states_free(struct visited_states *states) {
+    if (states->most_capacity > 0) {
+        worker_process_unshare(states, shared_bytes(states->most_capacity));
+        return;
+    }
+    for (int i = 0; i < SEGMENTS; i++) {
+        free(states->segments[i].items);
+    }
+    free(states);
+}
+
+struct visited_states *visited_states_share(struct visited_states *states, uint64_t most) {
+    uint32_t capacity = FIRST_CAPACITY;
+    for (int i = 0; i < SEGMENTS; i++) {
+        while (capacity < states->segments[i].capacity || capacity < most * VISITS_PER_STATE / SEGMENTS) {
+            capacity *= 2;
+        }
+    }
+    struct visited_states *shared = worker_process_share(shared_bytes(capacity));
+    if (shared == NULL) {
         return NULL;
     }
-    size_t at = hash & (states->capacity - 1);
-    for (; states->items[at].hash != 0; at = (at + 1) & (states->capacity - 1)) {
-        struct visit *seen = &states->items[at];
-        if (seen->hash == hash) {
-            *is_new = false;
-            if (exactly ? memcmp(seen->left, left, sizeof seen->left) == 0 : covers(seen->left, left)) {
-                return seen;
-            }
-        }
+    struct visit *items = (void *)((uint8_t *)shared + HEAD_BYTES);
+    for (int i = 0; i < SEGMENTS; i++, items += capacity) {
+        const struct segment *old = &states->segments[i];
+        shared->segments[i].count = old->count;
+        shared->segments[i].capacity = old->capacity;
+        shared->segments[i].items = memcpy(items, old->items, old->capacity * sizeof *items);
     }
-    return NULL;
-}
-
-static struct visit *free_place(struct visit *items, size_t capacity, uint64_t hash) {
-    size_t at = hash & (capacity - 1);
-    while (items[at].hash != 0) {
-        at = (at + 1) & (capacity - 1);
-    }
-    return &items[at];
-}
-
-static void grow(struct visited_states *states) {
-    size_t capacity = states->capacity == 0 ? 1024 : 2 * states->capacity;
-    struct visit *items = memory_new(capacity, sizeof *items);
-    for (size_t i = 0; i < states->capacity; i++) {
-        if (states->items[i].hash != 0) {
-            *free_place(items, capacity, states->items[i].hash) = states->items[i];
-        }
-    }
-    free(states->items);
-    states->items = items;
-    states->capacity = capacity;
-}
-
-static uint32_t add_names(struct visited_states *states, const uint32_t *names, size_t count) {
-    if (states->name_count + count > states->name_capacity) {
-        states->name_capacity = 2 * states->name_capacity + count + 1024;
-        states->names = memory_resize(states->names, states->name_capacity, sizeof *states->names);
-    }
-    if (count > 0) {
-        memcpy(states->names + states->name_count, names, count * sizeof *names);
-    }
-    states->name_count += count;
-    return (uint32_t)(states->name_count - count);
-}
-
-/* A visit that the new one covers, or a free place. */
-static struct visit *place_for(struct visited_states *states, uint64_t hash, const uint16_t left[VISIT_BOUNDS]) {
-    size_t at = hash & (states->capacity - 1);
-    while (states->items[at].hash != 0 && (states->items[at].hash != hash || !covers(left, states->items[at].left))) {
-        at = (at + 1) & (states->capacity - 1);
-    }
-    return &states->items[at];
-}
-
-void visited_states_add(struct visited_states *states, uint64_t hash, const uint16_t left[VISIT_BOUNDS],
-                        const uint32_t *asleep, size_t count) {
-    if (4 * (states->count + 1) > 3 * states->capacity) {
-        grow(states);
-    }
-    struct visit *seen = place_for(states, hash, left);
-    states->count += seen->hash == 0;
-    *seen = (struct visit){.hash = hash, .asleep_count = (uint16_t)count, .asleep = add_names(states, asleep, count)};
-    memcpy(seen->left, left, sizeof seen->left);
+    shared->most_capacity = capacity;
+    visited_states_free(states);
+    return shared;
 }
 
 size_t visited_states_bytes(const struct visited_states *states) {
-    return states->capacity * sizeof *states->items + states->name_capacity * sizeof *states->names;
+    size_t places = 0;
+    for (int i = 0; i < SEGMENTS; i++) {
+        places += states->segments[i].capacity;
+    }
+    return places * sizeof(struct visit);
 }
 
-void visited_states_forget(struct visited_states *states) {
-    free(states->items);
-    free(states->names);
-    *states = (struct visited_states){0};
+/* ---- Visits ---- */
+
+bool visit_has_asleep(const struct visit *visit, uint16_t name) {
+    bool has = false;
+    for (int i = 0; i < VISIT_ASLEEP; i++) {
+        has |= visit->asleep[i] == name;
+    }
+    return has;
+}
+
+/* True if `a` has at least as much left of every bound as `b`. */
+static bool covers(const struct visit *a, const struct visit *b) {
+    bool does = true;
+    for (int i = 0; i < VISIT_BOUNDS; i++) {
+        does &= a->left[i] >= b->left[i];
+    }
+    return does;
+}
+
+/* Choices that were awake at this visit need not be tried at later ones. */
+static void forget_awake(struct visit *stored, const struct visit *visit) {
+    int kept = 0;
+    for (int i = 0; i < VISIT_ASLEEP && stored->asleep[i] != 0; i++) {
+        uint16_t name = stored->asleep[i];
+        stored->asleep[i] = 0;
+        if (visit_has_asleep(visit, name)) {
+            stored->asleep[kept++] = name;
+        }
+    }
+}
+
+static void grow(struct segment *segment, bool in_place) {
+    size_t bytes = segment->capacity * sizeof(struct visit);
+    struct visit *old = segment->items;
+    uint32_t count = segment->capacity, mask = 2 * count - 1;
+    if (in_place) {
+        old = memcpy(memory_resize(NULL, count, sizeof *old), old, bytes);
+        memset(segment->items, 0, bytes);
+    } else {
+        segment->items = memory_new(2 * (size_t)count, sizeof *old);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        if (old[i].hash != 0) {
+            uint32_t at = (uint32_t)old[i].hash & mask;
+            while (segment->items[at].hash != 0) {
+                at = (at + 1) & mask;
+            }
+            segment->items[at] = old[i];
+        }
+    }
+    segment->capacity = 2 * count;
+    free(old);
+}
+
+static enum visit_result enter(struct segment *segment, const struct visit *visit, bool exactly, struct visit *earlier) {
+    uint32_t mask = segment->capacity - 1, at = (uint32_t)visit->hash & mask;
+    struct visit *covered = NULL;
+    enum visit_result result = VISIT_FIRST;
+    for (; segment->items[at].hash != 0; at = (at + 1) & mask) {
+        struct visit *stored = &segment->items[at];
+        if (stored->hash != visit->hash) {
+            continue;
+        }
+        bool is_equal = memcmp(stored->left, visit->left, sizeof visit->left) == 0;
+        if (is_equal || (!exactly && covers(stored, visit))) {
+            *earlier = *stored;
+            if (is_equal) {
+                forget_awake(stored, visit);
+            }
+            return VISIT_COVERED;
+        }
+        result = VISIT_MORE_LEFT;
+        covered = covered == NULL && covers(visit, stored) ? stored : covered;
+    }
+    segment->count += covered == NULL;
+    *(covered != NULL ? covered : &segment->items[at]) = *visit;
+    return result;
+}
+
+enum visit_result visited_states_enter(struct visited_states *states, const struct visit *visit, bool exactly,
+                                       struct visit *earlier) {
+    struct segment *segment = &states->segments[visit->hash >> (64 - SEGMENT_BITS)];
+    bool is_shared = states->most_capacity > 0;
+    enum visit_result result = VISIT_NO_ROOM;
+    if (is_shared) {
+        spin_lock_acquire(&segment->lock);
+    }
+    bool is_full = segment->count >= segment->capacity - segment->capacity / 4;
+    if (!is_full || segment->capacity != states->most_capacity) {
+        if (is_full) {
+            grow(segment, is_shared);
+        }
+        result = enter(segment, visit, exactly, earlier);
+    }
+    if (is_shared) {
+        spin_lock_release(&segment->lock);
+    }
+    return result;
 }

@@ -1,4 +1,4 @@
-/* The states that an exploration has visited, by their hashes.
+/* The states that an exploration has visited, by their hashes. Several processes can use one table.
  *
  * A state may have several visits. Each says how much was left of each bound when everything was tried from there,
  * except what slept. A visit covers another one if it had at least as much left of every bound. */
@@ -9,33 +9,44 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { VISIT_BOUNDS = 5 };
+enum { VISIT_BOUNDS = 5, VISIT_ASLEEP = 7 };
 
+/* 32 bytes: half a line of a cache. */
 struct visit {
-    uint64_t hash; /* 0: a free place */
+    uint64_t hash; /* not 0 */
     uint16_t left[VISIT_BOUNDS];
-    uint16_t asleep_count;
-    uint32_t asleep; /* index into `names`: choices that did not have to be tried at any such visit */
+    uint16_t asleep[VISIT_ASLEEP]; /* short names of choices that were not tried; the rest is 0 */
 };
 
-/* Zeroed, it is empty. */
-struct visited_states {
-    struct visit *items; /* open addressing */
-    size_t count, capacity;
-    uint32_t *names; /* the lower half of each name: confusing two costs time, but loses nothing */
-    size_t name_count, name_capacity;
+/* The short name of a choice, never 0. Confusing two costs time, but loses nothing. */
+static inline uint16_t visit_name(uint64_t name) {
+    return (uint16_t)(name | 1);
+}
+
+bool visit_has_asleep(const struct visit *visit, uint16_t name);
+
+struct visited_states;
+
+struct visited_states *visited_states_new(void);
+void visited_states_free(struct visited_states *states);
+
+/* Moves the table into memory that worker processes share, with addresses for at least `most` states. Returns the new
+ * table; NULL: there is no such memory, and the old table stays. */
+struct visited_states *visited_states_share(struct visited_states *states, uint64_t most);
+
+enum visit_result {
+    VISIT_FIRST,     /* the state is new */
+    VISIT_MORE_LEFT, /* no earlier visit covers this one */
+    VISIT_COVERED,
+    VISIT_NO_ROOM /* a shared table is full */
 };
 
-/* The first visit to this state with at least `left` of the bounds (`exactly`: just as much); NULL: there is none.
- * `*is_new`: there was no visit at all. Valid until the next visited_states_add. */
-struct visit *visited_states_find(const struct visited_states *states, uint64_t hash, const uint16_t left[VISIT_BOUNDS],
-                                  bool exactly, bool *is_new);
-
-/* Adds a visit, which replaces one that it covers. */
-void visited_states_add(struct visited_states *states, uint64_t hash, const uint16_t left[VISIT_BOUNDS],
-                        const uint32_t *asleep, size_t count);
+/* Looks for a visit that covers this one (`exactly`: with just as much left), and copies it to `earlier`. If it had
+ * just as much left, only what sleeps in both goes on sleeping. If there is none, this visit is stored, and replaces
+ * one that it covers. */
+enum visit_result visited_states_enter(struct visited_states *states, const struct visit *visit, bool exactly,
+                                       struct visit *earlier);
 
 size_t visited_states_bytes(const struct visited_states *states);
-void visited_states_forget(struct visited_states *states);
 
 #endif

@@ -27,6 +27,17 @@ struct worker_process {
     char *note; /* shared with it */
 };
 
+void *worker_process_share(uint64_t bytes) {
+    void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    return memory == MAP_FAILED ? NULL : memory;
+}
+
+void worker_process_unshare(void *memory, uint64_t bytes) {
+    if (memory != NULL) {
+        munmap(memory, bytes);
+    }
+}
+
 /* ---- In the worker ---- */
 
 void worker_line_write(struct worker_line *line, const char *bytes, size_t length) {

@@ -14,6 +14,11 @@ struct worker_process;
 /* Starting a process takes as long as some short tasks: so one that is as young as this gets another. */
 extern const double worker_process_young_s;
 
+/* Zeroed memory that this process shares with the workers that it starts later. Only pages that are used cost memory.
+ * NULL: this system has none, or refuses so many addresses. */
+void *worker_process_share(uint64_t bytes);
+void worker_process_unshare(void *memory, uint64_t bytes); /* NULL is allowed */
+
 /* ---- In the worker ---- */
 
 struct worker_line; /* from the worker to the process that started it, and back */

@@ -30,6 +30,15 @@ struct job {
 
 static bool is_taken[MOST_WORKERS];
 
+void *worker_process_share(uint64_t bytes) {
+    (void)bytes;
+    return NULL;
+}
+
+void worker_process_unshare(void *memory, uint64_t bytes) {
+    (void)memory, (void)bytes;
+}
+
 /* ---- In the worker ---- */
 
 void worker_line_write(struct worker_line *line, const char *bytes, size_t length) {

@@ -1,0 +1,143 @@
+/* The path of a search, and the world that follows it. Most steps are predicted, so the world lags behind. When a step
+ * has to be executed, the world goes back to a snapshot on the path, and catches up from there. Every step that it
+ * executes is compared with its prediction. */
+#include "sim/study/hunt/explore_internal.h"
+
+#include <stdlib.h>
+
+enum {
+    CHECKED_FIRST = 2048, /* so many steps are executed although they could be predicted */
+    CHECKED_EVERY = 8192, /* and then one in so many, with the path that leads to it */
+    SAVED_EVERY = 4       /* levels, while the world catches up */
+};
+
+void explore_path_begin(struct explorer *explorer) {
+    struct level *start = &explorer->levels[0];
+    start->state.left = explorer->options->bounds;
+    explore_state_read(explorer, &start->state);
+    start->snapshot = run_save(explorer->run, NULL);
+    explorer->path_length = explorer->world_level = 0;
+}
+
+void explore_path_free(struct explorer *explorer) {
+    for (uint32_t i = 0; i <= EXPLORE_STEPS; i++) {
+        free(explorer->levels[i].state.events);
+        free(explorer->levels[i].choices.items);
+        free(explorer->levels[i].sleep.items);
+    }
+    free(explorer->predicted.events);
+}
+
+void explore_path_cut(struct explorer *explorer, uint32_t length) {
+    for (; explorer->path_length > length; explorer->path_length--) {
+        struct level *level = &explorer->levels[explorer->path_length];
+        if (level->snapshot != NULL) {
+            snapshot_free(level->snapshot);
+            level->snapshot = NULL;
+        }
+    }
+    if (explorer->world_level > length) {
+        explorer->world_level = UINT32_MAX;
+    }
+}
+
+/* ---- The world ---- */
+
+/* The last level up to this one that has a snapshot. The start has one. */
+static uint32_t last_saved(const struct explorer *explorer, uint32_t at) {
+    while (explorer->levels[at].snapshot == NULL) {
+        at--;
+    }
+    return at;
+}
+
+static void save_world(struct explorer *explorer) {
+    uint32_t at = explorer->world_level, like = last_saved(explorer, at);
+    if (like != at) {
+        explorer->levels[at].snapshot = run_save(explorer->run, explorer->levels[like].snapshot);
+    }
+}
+
+static bool is_same(const struct explore_state *a, const struct explore_state *b) {
+    return a->hash == b->hash && a->timers == b->timers && a->down == b->down && a->is_strange == b->is_strange;
+}
+
+/* Learns from the step that the world has just executed. False: what is known would have predicted something else. */
+static bool learn(struct explorer *explorer, uint32_t at) {
+    const struct explore_state *from = &explorer->levels[at].state, *to = &explorer->levels[at + 1].state;
+    const struct choice *choice = &explorer->path[at];
+    if (explorer->effects == NULL || from->is_strange || to->is_strange) {
+        return true;
+    }
+    bool ends_life = choice->act == ACT_CRASHES || choice->act == ACT_RESTARTS; /* invariants see these, too */
+    effects_learn(explorer, from, choice, to, explorer->probes + (ends_life ? choice->name : 0));
+    return effects_predict(explorer, from, choice, &explorer->predicted) && is_same(&explorer->predicted, to);
+}
+
+/* Executes the step of the path after the world's level, and reads the next state. False: there is no such step. */
+static bool execute(struct explorer *explorer) {
+    uint32_t at = explorer->world_level++;
+    struct explore_state *from = &explorer->levels[at].state, *to = &explorer->levels[at + 1].state;
+    struct choice *choice = &explorer->path[at];
+    if (!explore_find_event(from, choice)) {
+        return false;
+    }
+    explorer->probes = 0;
+    explorer->explored->executed++;
+    explore_execute(explorer->run, choice);
+    explore_spend(from, choice, to);
+    explore_state_read(explorer, to);
+    if (explorer->probes != 0) {
+        uint32_t left = run_judged_invariants(explorer->run) & ~explorer->explored->judged;
+        explorer->explored->judged |= explore_judged(explorer->run, left);
+    }
+    return true;
+}
+
+/* Brings the world to the end of the path. False: the world does not follow it. */
+static bool catch_up(struct explorer *explorer) {
+    if (explorer->world_level == UINT32_MAX) {
+        explorer->world_level = last_saved(explorer, explorer->path_length);
+        run_restore(explorer->run, explorer->levels[explorer->world_level].snapshot);
+    }
+    while (explorer->world_level < explorer->path_length) {
+        if (explorer->world_level - last_saved(explorer, explorer->world_level) >= SAVED_EVERY) {
+            save_world(explorer);
+        }
+        const struct explore_state *next = &explorer->levels[explorer->world_level + 1].state;
+        const struct explore_state expected = *next;
+        if (!execute(explorer) || !is_same(&expected, next) || world_is_stopped(explorer->run->world)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* ---- Steps ---- */
+
+static bool is_checked(const struct explorer *explorer) {
+    return explorer->steps < CHECKED_FIRST || explorer->steps % CHECKED_EVERY == 0 || explorer->options->came_to != NULL;
+}
+
+void explore_path_step(struct explorer *explorer, const struct choice *choice) {
+    uint32_t at = explorer->path_length;
+    struct level *level = &explorer->levels[at];
+    explorer->path[at] = *choice;
+    level[1].made = level->made + !choice->is_urgent;
+    if (explorer->effects != NULL && !level->state.is_strange && !is_checked(explorer) &&
+        effects_predict(explorer, &level->state, choice, &level[1].state)) {
+        explorer->path_length++;
+        return;
+    }
+    bool is_right = catch_up(explorer);
+    if (is_right && level->next < level->choices.count) {
+        save_world(explorer);
+    }
+    explorer->path_length++;
+    is_right = is_right && execute(explorer);
+    if (is_right && world_is_stopped(explorer->run->world)) {
+        explorer->end = SEARCH_FOUND;
+    } else if (!is_right || !learn(explorer, at)) {
+        explorer->end = SEARCH_MISLED;
+    }
+}

@@ -1,0 +1,240 @@
+/* Several processes that search together. They share the table of visited states. Each has its own world, its own path
+ * and its own predictions.
+ *
+ * The first worker goes on where the single process was. While a worker is idle, a busy one gives it the untried choice
+ * that is nearest to the start, with the path that leads there. The search is over when all are idle. The process that
+ * started them only waits, so it notices when one of them dies. */
+#include "sim/study/hunt/explore_internal.h"
+#include "sim/study/hunt/spin_lock.h"
+#include "sim/study/sweep/stop.h"
+#include "sim/study/sweep/worker_process.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+enum {
+    JOB_ASLEEP = 64,
+    IDLE_NS = 50000,
+    SIGN_OF_LIFE_EVERY = 1024, /* meetings or idle waits */
+    PROGRESS_MS = 100
+};
+
+/* A path, and the sleep set at its end. */
+struct job {
+    struct choice path[EXPLORE_STEPS], sleep[JOB_ASLEEP];
+    uint32_t length, sleep_count;
+};
+
+/* In shared memory. The lock guards everything but `states`; atomic members can be read without it. */
+struct shared {
+    struct spin_lock lock;
+    _Atomic uint64_t states;
+    _Atomic uint32_t idle;
+    _Atomic enum search_end end;
+    atomic_bool has_job;
+    uint32_t workers;
+    struct job job;        /* for an idle worker */
+    struct job failure;    /* after SEARCH_FOUND */
+    struct explored total; /* of workers that have ended, without their states */
+};
+
+/* As one worker sees it. */
+struct team {
+    struct shared *shared;
+    struct worker_line *line;
+    uint32_t calls;
+};
+
+/* ---- In a worker ---- */
+
+/* The write ends a worker whose parent was killed. */
+static void show_life(struct team *team) {
+    if (++team->calls % SIGN_OF_LIFE_EVERY == 0) {
+        worker_line_write(team->line, ".", 1);
+    }
+}
+
+static void give_job(struct explorer *explorer, struct job *job, uint32_t at) {
+    struct choices sleep = {0};
+    memcpy(job->path, explorer->path, at * sizeof *job->path);
+    job->path[at] = *explore_take_next(explorer, &explorer->levels[at], &sleep);
+    job->length = at + 1;
+    job->sleep_count = sleep.count < JOB_ASLEEP ? sleep.count : JOB_ASLEEP;
+    for (uint32_t i = 0; i < job->sleep_count; i++) {
+        job->sleep[i] = sleep.items[i];
+    }
+    free(sleep.items);
+}
+
+static void offer_job(struct explorer *explorer) {
+    struct shared *shared = explorer->team->shared;
+    uint32_t at = 0;
+    while (at < explorer->path_length && explorer->levels[at].next == explorer->levels[at].choices.count) {
+        at++;
+    }
+    spin_lock_acquire(&shared->lock);
+    if (at < explorer->path_length && !shared->has_job) {
+        give_job(explorer, &shared->job, at);
+        shared->has_job = true;
+    }
+    spin_lock_release(&shared->lock);
+}
+
+static uint64_t report_states(struct explorer *explorer) {
+    uint64_t states = explorer->explored->states;
+    explorer->explored->states = 0;
+    return explorer->team->shared->states += states;
+}
+
+void explore_team_meet(struct explorer *explorer) {
+    const struct shared *shared = explorer->team->shared;
+    if (report_states(explorer) >= explorer->options->most_states || shared->end != SEARCH_GOES_ON) {
+        explorer->end = SEARCH_GAVE_UP;
+    } else if (shared->idle > 0 && !shared->has_job) {
+        offer_job(explorer);
+    }
+    show_life(explorer->team);
+}
+
+/* False: the search is over. */
+static bool await_job(struct team *team, struct job *job) {
+    struct shared *shared = team->shared;
+    spin_lock_acquire(&shared->lock);
+    shared->idle++;
+    while (!shared->has_job && shared->idle < shared->workers && shared->end == SEARCH_GOES_ON) {
+        spin_lock_release(&shared->lock);
+        nanosleep(&(struct timespec){.tv_nsec = IDLE_NS}, NULL);
+        show_life(team);
+        spin_lock_acquire(&shared->lock);
+    }
+    bool has_job = shared->has_job && shared->end == SEARCH_GOES_ON;
+    if (has_job) {
+        *job = shared->job;
+        shared->has_job = false;
+        shared->idle--;
+    }
+    spin_lock_release(&shared->lock);
+    return has_job;
+}
+
+static void begin_job(struct explorer *explorer, const struct job *job) {
+    explore_path_cut(explorer, 0);
+    for (uint32_t i = 0; i < job->length && explorer->end == SEARCH_GOES_ON; i++) {
+        explorer->levels[i].next = explorer->levels[i].choices.count = 0;
+        explore_path_step(explorer, &job->path[i]);
+    }
+    struct choices *sleep = &explorer->levels[explorer->path_length].sleep;
+    explore_choices_reserve(sleep, JOB_ASLEEP);
+    memcpy(sleep->items, job->sleep, job->sleep_count * sizeof *job->sleep);
+    sleep->count = job->sleep_count;
+    explorer->explored->events++;
+    explore_enter(explorer);
+}
+
+/* A failure counts most, since the world itself went through it. */
+static void end_search(struct shared *shared, const struct explorer *explorer, enum search_end end) {
+    if (end > shared->end) {
+        shared->end = end;
+        shared->failure.length = explorer->path_length;
+        memcpy(shared->failure.path, explorer->path, sizeof explorer->path);
+    }
+}
+
+struct start {
+    struct explorer *explorer;
+    struct shared *shared;
+};
+
+static int work(const void *context, uint64_t number, struct worker_line *line) {
+    const struct start *start = context;
+    struct explorer *explorer = start->explorer;
+    struct team team = {.shared = start->shared, .line = line};
+    struct job job;
+    explorer->team = &team;
+    explorer->explored->states = explorer->explored->events = explorer->explored->executed = 0;
+    if (number == 0) {
+        explore_continue(explorer);
+    }
+    while (explorer->end == SEARCH_GOES_ON && await_job(&team, &job)) {
+        begin_job(explorer, &job);
+        explore_continue(explorer);
+    }
+    report_states(explorer);
+    spin_lock_acquire(&team.shared->lock);
+    explore_add_up(&team.shared->total, explorer->explored);
+    end_search(team.shared, explorer, explorer->end);
+    spin_lock_release(&team.shared->lock);
+    explorer->team = NULL;
+    return 0;
+}
+
+/* ---- In the process that starts them ---- */
+
+/* Reads what a worker wrote. True: it has ended, and is freed. */
+static bool has_ended(struct worker_process *worker, bool *has_died) {
+    struct text ignored = {0};
+    bool is_over = worker_process_read(worker, &ignored);
+    text_free(&ignored);
+    if (is_over) {
+        struct worker_end end = worker_process_end(worker);
+        *has_died = *has_died || end.signal != 0 || end.status != 0;
+        worker_process_free(worker);
+    }
+    return is_over;
+}
+
+/* False: a worker died. It may have held a lock, so the others are killed. */
+static bool await_workers(struct explorer *explorer, struct shared *shared, struct worker_process **workers) {
+    const struct explore_options *options = explorer->options;
+    bool has_died = false, has_news[MOST_WORKERS];
+    for (uint32_t count = shared->workers; count > 0;) {
+        worker_process_wait(workers, has_news, count, PROGRESS_MS);
+        for (uint32_t i = count; i-- > 0;) {
+            if (has_news[i] && has_ended(workers[i], &has_died)) {
+                workers[i] = workers[--count];
+            }
+        }
+        for (uint32_t i = 0; i < count && has_died; i++) {
+            worker_process_kill(workers[i], SIGKILL);
+        }
+        if (stop_signal() != 0) {
+            enum search_end goes_on = SEARCH_GOES_ON;
+            explorer->explored->is_stopped = true;
+            atomic_compare_exchange_strong(&shared->end, &goes_on, SEARCH_GAVE_UP);
+        } else if (options->progress != NULL) {
+            options->progress(options->progress_context, shared->states, explorer->explored->deepest);
+        }
+    }
+    return !has_died;
+}
+
+bool explore_in_team(struct explorer *explorer) {
+    struct shared *shared = worker_process_share(sizeof *shared);
+    struct visited_states *seen =
+        shared != NULL ? visited_states_share(explorer->seen, explorer->options->most_states) : NULL;
+    if (seen == NULL) {
+        worker_process_unshare(shared, sizeof *shared);
+        return false;
+    }
+    struct worker_process *workers[MOST_WORKERS];
+    explorer->seen = seen;
+    explorer->was_shared = true;
+    shared->states = explorer->explored->states;
+    shared->workers = explorer->jobs < MOST_WORKERS ? explorer->jobs : MOST_WORKERS;
+    shared->total.is_merged = true;
+    for (uint32_t i = 0; i < shared->workers; i++) {
+        workers[i] = worker_process_new(work, &(struct start){explorer, shared}, i);
+    }
+    explorer->end = await_workers(explorer, shared, workers) ? shared->end : SEARCH_FAILED;
+    explore_add_up(explorer->explored, &shared->total);
+    explorer->explored->states = shared->states;
+    explore_path_cut(explorer, 0);
+    if (explorer->end == SEARCH_FOUND) {
+        memcpy(explorer->path, shared->failure.path, sizeof explorer->path);
+        explorer->path_length = shared->failure.length;
+    }
+    worker_process_unshare(shared, sizeof *shared);
+    return true;
+}

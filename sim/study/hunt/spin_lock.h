@@ -1,0 +1,25 @@
+/* A lock in memory that processes share, for work that takes nanoseconds. Zeroed, it is free. */
+#ifndef SIM_STUDY_HUNT_SPIN_LOCK_H
+#define SIM_STUDY_HUNT_SPIN_LOCK_H
+
+#include <sched.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+
+struct spin_lock {
+    atomic_bool is_held;
+};
+
+static inline void spin_lock_acquire(struct spin_lock *lock) {
+    for (unsigned tries = 1; atomic_exchange_explicit(&lock->is_held, true, memory_order_acquire); tries++) {
+        if (tries % 64 == 0) {
+            sched_yield(); /* its holder may be waiting for a core */
+        }
+    }
+}
+
+static inline void spin_lock_release(struct spin_lock *lock) {
+    atomic_store_explicit(&lock->is_held, false, memory_order_release);
+}
+
+#endif
