@@ -414,6 +414,7 @@ foreach name : [
   'command/leaks',
   'command/hunt/hunting',
   'command/hunt/explore',
+  'study/hunt/explore_counts',
   'command/hunt/gameday',
   'command/hunt/goals',
   'command/hunt/why',
@@ -454,6 +455,8 @@ test('command-interrupted-often', find_program('command/interrupted'), args: [sp
 test('command-run-slow_run', find_program('command/run/slow_run'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 600)
 
 test('study-learn-way_back-all', find_program('study/learn/way_back'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 3600)
+test('study-hunt-explore_counts-all', find_program('study/hunt/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
+  suite: 'full', timeout: 600)
 test('command-run-course-all', find_program('command/run/course'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 1800)
 # No design of a challenge holds that its solutions do not explain.
 test('scenarios-all-designs', spacelike, args: ['test', meson.project_source_root() / 'scenarios/practice', '--all-designs'],

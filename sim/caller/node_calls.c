@@ -120,7 +120,10 @@ static uint64_t digest_call(void *context, node_id node, uint64_t name) {
         return 0;
     }
     bool is_newest = call_name(node_calls->calls, slot) == name;
-    return hash_add(call_digest(calls_at(node_calls->calls, slot)), is_newest) | 1;
+    const struct call *call = calls_at(node_calls->calls, slot);
+    /* A client's own digest has its calls; the reply only has to say which one it ends. */
+    bool is_client = node >= cluster_node_count(calls_cluster(node_calls->calls));
+    return hash_add(is_client ? call->request.sequence : call_digest(call), is_newest) | 1;
 }
 
 /* ---- Callbacks of calls ---- */

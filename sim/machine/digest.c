@@ -52,7 +52,7 @@ static bool digest_packet(const struct cluster *cluster, const struct packet *pa
                           7);
     } else if (packet->type == TYPE_REPLY) {
         const struct reply *it = (const struct reply *)(const void *)packet->body;
-        uint64_t call = to >= cluster->node_count ? 0 : it->is_asked ? digest_call(cluster, to, it->call) : it->call;
+        uint64_t call = to >= cluster->node_count || it->is_asked ? digest_call(cluster, to, it->call) : it->call;
         body = hash_words(0, (const uint64_t[]){it->status, (uint64_t)it->value, it->hint, it->version, call}, 5);
     } else if (is_of_model(cluster, packet)) {
         const struct node *node = &cluster->nodes[packet->from];
@@ -104,16 +104,21 @@ static uint64_t place_of_write(const struct disk *disk, const struct disk_write 
     return cuts ? write->number - disk->first : write->record;
 }
 
-static bool digest_disk(const struct cluster *cluster, const struct disk *disk, uint64_t *hash) {
-    bool is_known = true;
-    *hash =
-        hash_add(hash_add(disk->end - disk->first, disk->is_lost), disk->syncing > 0 ? disk->syncing - disk->done : 0);
+static uint64_t digest_durable(const struct disk *disk) {
+    uint64_t hash = hash_add(disk->end - disk->first, disk->is_lost);
     for (uint64_t i = 0; i < disk->end - disk->first; i++) {
-        *hash = hash_add(*hash, digest_block(&disk->log[i]));
+        hash = hash_add(hash, digest_block(&disk->log[i]));
     }
     for (uint32_t i = 0; i < disk->record_count; i++) {
-        *hash = hash_add(*hash, digest_block(&disk->records[i]));
+        hash = hash_add(hash, digest_block(&disk->records[i]));
     }
+    return hash;
+}
+
+/* `may_boot`: what is durable counts only if the node may read it again. */
+static bool digest_disk(const struct cluster *cluster, const struct disk *disk, bool may_boot, uint64_t *hash) {
+    bool is_known = true;
+    *hash = hash_add(may_boot ? digest_durable(disk) : 0, disk->syncing > 0 ? disk->syncing - disk->done : 0);
     for (uint32_t i = 0; i < disk->count; i++) {
         const struct disk_write *write = &disk->pending[(disk->head + i) & (disk->capacity - 1)];
         *hash =
@@ -132,9 +137,9 @@ bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_cra
     const struct model *model = node->system->model;
     uint64_t state = 0, disk = 0, armed = 0;
     bool is_known = !node->is_up || (model->digest != NULL && model->digest(node, node->state, NULL, &state));
-    bool counts_disk = node->disk != NULL && (has_crashes || !node->is_up || node->disk->count > 0);
-    if (is_known && counts_disk) {
-        is_known = digest_disk(cluster, node->disk, &disk);
+    bool may_boot = has_crashes || !node->is_up;
+    if (is_known && node->disk != NULL && (may_boot || node->disk->count > 0)) {
+        is_known = digest_disk(cluster, node->disk, may_boot, &disk);
     }
     for (uint32_t i = 0; i < node->timer_count; i++) {
         armed |= (uint64_t)timer_is_armed(&node->timers[i].timer) << (i & 63);

@@ -218,12 +218,22 @@ static void set_up(void) {
     lab_start(&lab, 1);
 }
 
+static uint64_t digest_all(bool has_crashes) {
+    uint64_t sum, node;
+    ck_assert(cluster_digest_parts(lab.cluster, &sum));
+    for (node_id id = 0; id < cluster_node_count(lab.cluster); id++) {
+        ck_assert(cluster_digest_node(lab.cluster, id, has_crashes, &node));
+        sum += node;
+    }
+    return sum;
+}
+
 START_TEST(states_that_go_on_alike_have_one_hash) {
     uint64_t hashes[WAYS];
     for (int i = 0; i < WAYS; i++) {
         set_up();
         ways[i].happens();
-        ck_assert(cluster_digest(lab.cluster, true, &hashes[i]));
+        hashes[i] = digest_all(true);
         lab_free(&lab);
         for (int k = 0; k < i; k++) {
             ck_assert_msg((hashes[i] == hashes[k]) == (ways[i].state == ways[k].state), "ways %d and %d", k, i);
@@ -234,16 +244,19 @@ END_TEST
 
 /* Durable data only matters for a node that may crash. */
 START_TEST(without_crashes_a_disk_that_is_done_does_not_count) {
-    uint64_t before, after, pending;
+    uint64_t before, after, pending, again;
     set_up();
-    ck_assert(cluster_digest(lab.cluster, false, &before));
+    before = digest_all(false);
     tell(TASK_APPEND, 7, 0);
-    ck_assert(cluster_digest(lab.cluster, false, &pending));
+    pending = digest_all(false);
     wait(20 * MS);
-    ck_assert(cluster_digest(lab.cluster, false, &after));
+    after = digest_all(false);
+    tell(TASK_APPEND, 7, 0);
+    again = digest_all(false);
     lab_free(&lab);
     ck_assert_uint_eq(before, after);
     ck_assert_uint_ne(before, pending);
+    ck_assert_uint_eq(pending, again); /* nor does it count while another write is pending */
 }
 END_TEST
 

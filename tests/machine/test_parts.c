@@ -130,7 +130,7 @@ static uint64_t digest_of_parts(int64_t first, int64_t second) {
     lab_start(&lab, 1);
     node_parts_add(lab.nodes[0], parts, 2);
     cluster_crash(lab.cluster, 0);
-    ck_assert(cluster_digest(lab.cluster, false, &hash));
+    ck_assert(cluster_digest_parts(lab.cluster, &hash));
     lab_free(&lab);
     return hash;
 }

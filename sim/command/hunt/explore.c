@@ -123,8 +123,8 @@ static bool is_small(const char *command, const struct scenario *scenario) {
 
 static enum exit_status run_explore(int argc, char **argv) {
     enum { OPERATIONS, TIMEOUTS, CRASHES, LOSSES, STEPS, STATES, JOBS, NUMBERS };
-    static const char *const names[NUMBERS] = {"--operations", "--timeouts", "--crashes",
-                                               "--losses",     "--steps",    "--states", "--jobs"};
+    static const char *const names[NUMBERS] = {"--operations", "--timeouts", "--crashes", "--losses",
+                                               "--steps",      "--states",   "--jobs"};
     static const uint64_t most[NUMBERS] = {1000, 1000, 100, 1000, EXPLORE_STEPS, 1000000000, MOST_WORKERS};
     const char *texts[NUMBERS] = {0}, *path = NULL, **sets = calloc((size_t)argc, sizeof *sets);
     uint64_t numbers[NUMBERS] = {2, 1, 0, 0, EXPLORE_STEPS, 2000000, 0};
@@ -165,7 +165,7 @@ static enum exit_status run_explore(int argc, char **argv) {
                                                            .losses = (uint32_t)numbers[LOSSES],
                                                            .steps = (uint32_t)numbers[STEPS]},
                                                 .most_states = numbers[STATES],
- .jobs = numbers[JOBS] > 0 ? (uint32_t)numbers[JOBS] : cores_given(),
+                                                .jobs = numbers[JOBS] > 0 ? (uint32_t)numbers[JOBS] : cores_given(),
                                                 .progress = is_terminal(stderr) ? show_progress : NULL,
                                                 .written = path != NULL ? &written : NULL,
                                                 .models = built_in_models()};
@@ -198,7 +198,7 @@ const struct command command_explore = {
             "nodes and one or two clients. Every addition multiplies the time.\n"
             "\n"
             "Without bounds, it starts with narrow ones, widens them step by step, and\n"
-            "reports for each step whether everything was tried. That takes about a minute.\n"
+            "reports for each step whether everything was tried. That takes some seconds.\n"
             "If you set one bound, the others have these defaults:\n"
             "\n"
             "  --operations N   operations of clients (default 2); 0 explores elections\n"
@@ -209,7 +209,9 @@ const struct command command_explore = {
             "\n"
             "  --steps N        longest execution (default and maximum 400)\n"
             "  --states N       stop after this many states (default 2 million, which take\n"
-            "                   about 200 MB)\n"
+            "                   about 150 MB)\n"
+            "  --jobs N         worker processes (default: one per core); with several, the\n"
+            "                   counts can differ a little from run to run\n"
             "  --set PATH=V     change a value of the scenario; may be given again\n"
             "  --out FILE       write a scenario that reproduces the violation: run exits\n"
             "                   with 1 until the bug is fixed\n"

@@ -259,10 +259,10 @@ void explore_print_json(const struct scenario *scenario, const struct explore_st
     text_add(&out, "{\"schema\": 1, \"scenario\": ");
     text_add_json(&out, scenario->path);
     text_add(&out,
-             ", \"whole\": %s, \"merged\": %s, \"states\": %" PRIu64 ", \"events\": %" PRIu64
-             ", \"deepest\": %u, \"broken\": ",
+             ", \"whole\": %s, \"merged\": %s, \"states\": %" PRIu64 ", \"events\": %" PRIu64 ", \"executed\": %" PRIu64
+             ", \"mispredicted\": %" PRIu64 ", \"deepest\": %u, \"broken\": ",
              explored->is_whole ? "true" : "false", explored->is_merged ? "true" : "false", explored->states,
-             explored->events, explored->deepest);
+             explored->events, explored->executed, explored->mispredicted, explored->deepest);
     if (explored->step_count > 0) {
         text_add_json(&out, explored->check);
         text_add(&out, ", \"detail\": ");

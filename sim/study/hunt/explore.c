@@ -34,18 +34,13 @@ static void note_probe(void *context, const struct probe *probe) {
     }
 }
 
-/* Searches again if a prediction was wrong, now without any; and if a worker died, now alone, so that a model that
- * crashes is reported as in any run. */
+/* If a worker dies, this process searches again alone, so that a model that crashes is reported as in any run. */
 static void search(struct explorer *explorer) {
     const struct explored before = *explorer->explored;
-    for (explore_search(explorer); explorer->end == SEARCH_MISLED || explorer->end == SEARCH_FAILED;) {
-        if (explorer->end == SEARCH_MISLED) {
-            effects_free(explorer->effects);
-            explorer->effects = NULL;
-        } else {
-            explorer->jobs = 1;
-        }
+    explore_search(explorer);
+    if (explorer->end == SEARCH_FAILED) {
         *explorer->explored = before;
+        explorer->jobs = 1;
         explore_search(explorer);
     }
 }
@@ -54,11 +49,12 @@ static void search(struct explorer *explorer) {
 struct failure {
     struct choice path[EXPLORE_STEPS];
     uint32_t length, made; /* all steps, and those that were not urgent */
-    bool was_shared;       /* which path was found depends on the speed of processes */
+    bool is_repeatable;    /* one process found it, within a limit on its length */
 };
 
 static void keep_failure(const struct explorer *explorer, struct failure *failure) {
-    *failure = (struct failure){.length = explorer->path_length, .was_shared = explorer->was_shared};
+    *failure = (struct failure){.length = explorer->path_length,
+                                .is_repeatable = !explorer->was_shared && explorer->most != UINT32_MAX};
     memcpy(failure->path, explorer->path, sizeof failure->path);
     for (uint32_t i = 0; i < failure->length; i++) {
         failure->made += !failure->path[i].is_urgent;
@@ -86,7 +82,7 @@ static void find_shortest(struct explorer *explorer) {
         search_within(explorer, most, &failure);
     }
     bool is_shortest = explorer->end != SEARCH_GAVE_UP;
-    if (is_shortest && failure.was_shared) {
+    if (is_shortest && !failure.is_repeatable) {
         explorer->jobs = 1;
         search_within(explorer, failure.made, &failure);
     }

@@ -55,6 +55,7 @@ struct explore_options {
 struct explored {
     uint64_t states, events; /* distinct states; steps that were tried, faults included */
     uint64_t executed;       /* events that ran in the world, replays included; the others were predicted */
+    uint64_t mispredicted;   /* times that the world did something else than was predicted */
     uint32_t deepest;
     uint64_t bytes;     /* memory for recognising visited states */
     bool is_whole;      /* all behaviours within the bounds were tried; else one failed, or there were too many */

@@ -3,6 +3,8 @@
 #include "sim/base/memory.h"
 #include "sim/study/hunt/explore_internal.h"
 
+#include <assert.h>
+
 uint64_t explore_choice_name(uint64_t what, enum act act, node_id node) {
     return hash_add(hash_add(what, act), node);
 }
@@ -121,7 +123,7 @@ void explore_spend(const struct explore_state *from, const struct choice *choice
 }
 
 /* The queue has no defined order, so of two equal messages the first one is taken. */
-bool explore_find_event(const struct explore_state *state, struct choice *choice) {
+void explore_find_event(const struct explore_state *state, struct choice *choice) {
     choice->sequence = UINT64_MAX;
     for (uint32_t i = 0; i < state->count; i++) {
         const struct pending_event *event = &state->events[i];
@@ -129,7 +131,7 @@ bool explore_find_event(const struct explore_state *state, struct choice *choice
             choice->sequence = event->sequence;
         }
     }
-    return choice->sequence != UINT64_MAX || choice->event == 0;
+    assert(choice->sequence != UINT64_MAX || choice->event == 0);
 }
 
 void explore_execute(struct run *run, const struct choice *choice) {

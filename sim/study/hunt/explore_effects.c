@@ -5,8 +5,8 @@
  * probes do to invariants with some digest. A step is predicted if all three are known. The idea is that of local
  * transition caching in Blom, van de Pol and Weber, LTSmin, CAV 2010.
  *
- * A model can break these assumptions, for example with a digest that depends on the clock. explore_path.c compares
- * predictions with the world, and the search starts again without them if one is wrong. */
+ * An effect can still vary, mostly because a handler looks at the clock. explore_path.c compares predictions with the
+ * world, and an effect that turns out to vary is never predicted again. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/study/hunt/explore_internal.h"
@@ -15,6 +15,8 @@
 #include <string.h>
 
 enum { MOST_FACTS = 1 << 22 }; /* then all are forgotten */
+
+#define VARIES UINT64_MAX /* instead of the index of an effect */
 
 /* What an event did to the part at which it happened. */
 struct effect {
@@ -157,6 +159,9 @@ void effects_learn(const struct explorer *explorer, const struct explore_state *
         effects->fact_count = effects->count = effects->event_count = 0;
     }
     uint64_t index = remember(effects, effect_key(explorer, from, choice, to), effects->count);
+    if (index == VARIES) {
+        return;
+    }
     if (index == effects->count) {
         add_effect(explorer, from, explore_part(explorer, choice->node), to, probes);
     }
@@ -168,6 +173,13 @@ void effects_learn(const struct explorer *explorer, const struct explore_state *
             remember(effects, ignored_key(to, &to->events[i]), i >= to->count);
         }
     }
+}
+
+void effects_distrust(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
+                      const struct explore_state *to) {
+    uint64_t key = effect_key(explorer, from, choice, to);
+    remember(explorer->effects, key, VARIES);
+    place_of(explorer->effects, key)->value = VARIES;
 }
 
 /* ---- Predicting ---- */
@@ -204,7 +216,7 @@ static bool apply(const struct explorer *explorer, const struct explore_state *f
                   struct explore_state *to) {
     const struct effects *effects = explorer->effects;
     const struct remembered *fact = place_of(effects, effect_key(explorer, from, choice, to));
-    if (fact->key == 0) {
+    if (fact->key == 0 || fact->value == VARIES) {
         return false;
     }
     const struct effect *effect = &effects->items[fact->value];

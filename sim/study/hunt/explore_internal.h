@@ -57,7 +57,7 @@ struct explore_state {
     /* Set by explore_state_sum_up. */
     bool has_choices;
     uint32_t urgent;  /* the event that follows by itself; UINT32_MAX: none */
-    uint64_t hash;    /* without what is left of the bounds */
+    uint64_t hash;    /* without what is left of the bounds; 0 if it is strange */
     uint64_t timers;  /* hash of the timers and arrivals that the bounds allow */
     uint64_t syncing; /* bit 1 << node: its disk has work */
 
@@ -104,8 +104,8 @@ void explore_list_choices(const struct explorer *explorer, const struct explore_
 void explore_sort_choices(struct choices *choices);
 /* Sets `left` and `touched` of the state after a choice. */
 void explore_spend(const struct explore_state *from, const struct choice *choice, struct explore_state *to);
-/* Sets the sequence of a choice from a state that was read. False: it has no such event. */
-bool explore_find_event(const struct explore_state *state, struct choice *choice);
+/* Sets the sequence of a choice from a state that was read. */
+void explore_find_event(const struct explore_state *state, struct choice *choice);
 void explore_execute(struct run *run, const struct choice *choice);
 /* Either order of two such choices in this state leads to the same state. */
 bool explore_is_independent(const struct explore_state *state, const struct choice *a, const struct choice *b);
@@ -120,6 +120,9 @@ void effects_free(struct effects *effects);
  * 0: nothing. */
 void effects_learn(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
                    const struct explore_state *to, uint64_t probes);
+/* From now on, this choice is not predicted for a part in this state, because its effect varies. */
+void effects_distrust(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
+                      const struct explore_state *to);
 /* Fills in the state after a choice. False: not all of it is known. */
 bool effects_predict(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
                      struct explore_state *to);
@@ -140,7 +143,6 @@ enum search_end {
     SEARCH_GOES_ON, /* after a search: everything was tried */
     SEARCH_GAVE_UP, /* too many states, or the process was told to stop */
     SEARCH_FAILED,  /* a worker process died */
-    SEARCH_MISLED,  /* a prediction was wrong, so the search does not count */
     SEARCH_FOUND    /* an invariant broke at the end of the path */
 };
 
@@ -182,7 +184,10 @@ static inline uint32_t explore_part(const struct explorer *explorer, node_id nod
 
 void explore_path_begin(struct explorer *explorer); /* with the world at its start */
 void explore_path_free(struct explorer *explorer);
-/* Makes the path one step longer. May end the search: SEARCH_FOUND or SEARCH_MISLED. */
+/* Brings the world to the end of the path. False: a prediction on the way was wrong. The path then ends with the state
+ * that the world has instead, which has to be entered. */
+bool explore_path_catch_up(struct explorer *explorer);
+/* Makes the path one step longer, unless it meets a wrong prediction. May set SEARCH_FOUND. */
 void explore_path_step(struct explorer *explorer, const struct choice *choice);
 void explore_path_cut(struct explorer *explorer, uint32_t length);
 
@@ -194,8 +199,6 @@ void explore_search(struct explorer *explorer);
 void explore_enter(struct explorer *explorer);
 /* Tries what is left at all levels of the path. False: it paused, because a team should take over. */
 bool explore_continue(struct explorer *explorer);
-/* Counts the next choice of a level as tried, and returns it. `sleep`: the sleep set of the state after it. */
-const struct choice *explore_take_next(const struct explorer *explorer, struct level *level, struct choices *sleep);
 /* Adds the counts and findings of another search, but not its steps or its failure. */
 void explore_add_up(struct explored *sum, const struct explored *other);
 

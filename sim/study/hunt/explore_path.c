@@ -1,6 +1,9 @@
 /* The path of a search, and the world that follows it. Most steps are predicted, so the world lags behind. When a step
  * has to be executed, the world goes back to a snapshot on the path, and catches up from there. Every step that it
- * executes is compared with its prediction. */
+ * executes is compared with its prediction.
+ *
+ * A wrong prediction is what the step did at another time. The search then drops the states after it, and goes on from
+ * the state that the world has. A failure is always found in the world, never in a prediction. */
 #include "sim/study/hunt/explore_internal.h"
 
 #include <stdlib.h>
@@ -58,30 +61,32 @@ static void save_world(struct explorer *explorer) {
     }
 }
 
-static bool is_same(const struct explore_state *a, const struct explore_state *b) {
-    return a->hash == b->hash && a->timers == b->timers && a->down == b->down && a->is_strange == b->is_strange;
-}
-
-/* Learns from the step that the world has just executed. False: what is known would have predicted something else. */
-static bool learn(struct explorer *explorer, uint32_t at) {
+/* Learns from the step that the world has just executed, and tries whether that would have predicted it. */
+static void learn(struct explorer *explorer) {
+    uint32_t at = explorer->world_level - 1;
     const struct explore_state *from = &explorer->levels[at].state, *to = &explorer->levels[at + 1].state;
+    struct explore_state *predicted = &explorer->predicted;
     const struct choice *choice = &explorer->path[at];
-    if (explorer->effects == NULL || from->is_strange || to->is_strange) {
-        return true;
+    if (explorer->effects == NULL || from->is_strange) {
+        return;
     }
-    bool ends_life = choice->act == ACT_CRASHES || choice->act == ACT_RESTARTS; /* invariants see these, too */
-    effects_learn(explorer, from, choice, to, explorer->probes + (ends_life ? choice->name : 0));
-    return effects_predict(explorer, from, choice, &explorer->predicted) && is_same(&explorer->predicted, to);
+    bool is_fault = choice->act == ACT_CRASHES || choice->act == ACT_RESTARTS; /* invariants see these, too */
+    bool is_comparable = !to->is_strange && explorer->end != SEARCH_FOUND;
+    if (is_comparable) {
+        effects_learn(explorer, from, choice, to, explorer->probes + (is_fault ? choice->name : 0));
+    }
+    if (!is_comparable || !effects_predict(explorer, from, choice, predicted) || predicted->hash != to->hash ||
+        predicted->timers != to->timers) {
+        effects_distrust(explorer, from, choice, to);
+    }
 }
 
-/* Executes the step of the path after the world's level, and reads the next state. False: there is no such step. */
-static bool execute(struct explorer *explorer) {
+/* Executes the step of the path after the world's level, and reads the next state. */
+static void execute(struct explorer *explorer) {
     uint32_t at = explorer->world_level++;
     struct explore_state *from = &explorer->levels[at].state, *to = &explorer->levels[at + 1].state;
     struct choice *choice = &explorer->path[at];
-    if (!explore_find_event(from, choice)) {
-        return false;
-    }
+    explore_find_event(from, choice);
     explorer->probes = 0;
     explorer->explored->executed++;
     explore_execute(explorer->run, choice);
@@ -91,11 +96,24 @@ static bool execute(struct explorer *explorer) {
         uint32_t left = run_judged_invariants(explorer->run) & ~explorer->explored->judged;
         explorer->explored->judged |= explore_judged(explorer->run, left);
     }
-    return true;
+    if (world_is_stopped(explorer->run->world)) {
+        explorer->end = SEARCH_FOUND;
+    }
 }
 
-/* Brings the world to the end of the path. False: the world does not follow it. */
-static bool catch_up(struct explorer *explorer) {
+/* Ends the path at the world's level, where the state with this hash was expected. That state and those after it were
+ * not explored to their end, so they no longer count as visited. */
+static void drop_predictions(struct explorer *explorer, uint64_t expected) {
+    visited_states_withdraw(explorer->seen, expected);
+    for (uint32_t at = explorer->world_level + 1; at <= explorer->path_length; at++) {
+        visited_states_withdraw(explorer->seen, explorer->levels[at].state.hash);
+    }
+    explorer->explored->mispredicted++;
+    explore_path_cut(explorer, explorer->world_level);
+    learn(explorer);
+}
+
+bool explore_path_catch_up(struct explorer *explorer) {
     if (explorer->world_level == UINT32_MAX) {
         explorer->world_level = last_saved(explorer, explorer->path_length);
         run_restore(explorer->run, explorer->levels[explorer->world_level].snapshot);
@@ -105,8 +123,10 @@ static bool catch_up(struct explorer *explorer) {
             save_world(explorer);
         }
         const struct explore_state *next = &explorer->levels[explorer->world_level + 1].state;
-        const struct explore_state expected = *next;
-        if (!execute(explorer) || !is_same(&expected, next) || world_is_stopped(explorer->run->world)) {
+        uint64_t hash = next->hash, timers = next->timers;
+        execute(explorer);
+        if (next->hash != hash || next->timers != timers || explorer->end == SEARCH_FOUND) {
+            drop_predictions(explorer, hash);
             return false;
         }
     }
@@ -116,7 +136,8 @@ static bool catch_up(struct explorer *explorer) {
 /* ---- Steps ---- */
 
 static bool is_checked(const struct explorer *explorer) {
-    return explorer->steps < CHECKED_FIRST || explorer->steps % CHECKED_EVERY == 0 || explorer->options->came_to != NULL;
+    return explorer->steps < CHECKED_FIRST || explorer->steps % CHECKED_EVERY == 0 ||
+           explorer->options->came_to != NULL;
 }
 
 void explore_path_step(struct explorer *explorer, const struct choice *choice) {
@@ -129,15 +150,13 @@ void explore_path_step(struct explorer *explorer, const struct choice *choice) {
         explorer->path_length++;
         return;
     }
-    bool is_right = catch_up(explorer);
-    if (is_right && level->next < level->choices.count) {
+    if (!explore_path_catch_up(explorer)) {
+        return;
+    }
+    if (level->next < level->choices.count) {
         save_world(explorer);
     }
     explorer->path_length++;
-    is_right = is_right && execute(explorer);
-    if (is_right && world_is_stopped(explorer->run->world)) {
-        explorer->end = SEARCH_FOUND;
-    } else if (!is_right || !learn(explorer, at)) {
-        explorer->end = SEARCH_MISLED;
-    }
+    execute(explorer);
+    learn(explorer);
 }

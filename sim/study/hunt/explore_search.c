@@ -28,7 +28,7 @@ static void add_independent(const struct explore_state *state, const struct choi
 }
 
 /* The choices that slept or were tried before sleep on, unless their order with this one matters. */
-const struct choice *explore_take_next(const struct explorer *explorer, struct level *level, struct choices *sleep) {
+static const struct choice *take_next(const struct explorer *explorer, struct level *level, struct choices *sleep) {
     const struct choice *choice = &level->choices.items[level->next];
     sleep->count = 0;
     if (explore_saves(explorer, EXPLORE_ORDERS)) {
@@ -61,8 +61,8 @@ static void visit_state(struct explorer *explorer, struct level *level) {
     const struct explore_bounds *left = &level->state.left;
     uint32_t choices_left = explorer->most != UINT32_MAX ? explorer->most - level->made : 0;
     struct visit earlier, visit = {.hash = level->state.hash,
-                                   .left = {(uint16_t)left->operations, (uint16_t)left->timeouts, (uint16_t)left->crashes,
-                                            (uint16_t)left->losses, (uint16_t)choices_left}};
+                                   .left = {(uint16_t)left->operations, (uint16_t)left->timeouts,
+                                            (uint16_t)left->crashes, (uint16_t)left->losses, (uint16_t)choices_left}};
     if (level->sleep.count > VISIT_ASLEEP) { /* the others wake up: that costs time, but loses nothing */
         level->sleep.count = VISIT_ASLEEP;
     }
@@ -144,7 +144,7 @@ bool explore_continue(struct explorer *explorer) {
             return false;
         }
         explorer->explored->events++;
-        explore_path_step(explorer, explore_take_next(explorer, level, &level[1].sleep));
+        explore_path_step(explorer, take_next(explorer, level, &level[1].sleep));
         explore_enter(explorer);
         if (++explorer->steps % MEET_EVERY == 0 && explorer->end == SEARCH_GOES_ON) {
             look_up(explorer);
@@ -170,6 +170,7 @@ void explore_add_up(struct explored *sum, const struct explored *other) {
     sum->states += other->states;
     sum->events += other->events;
     sum->executed += other->executed;
+    sum->mispredicted += other->mispredicted;
     sum->deepest = other->deepest > sum->deepest ? other->deepest : sum->deepest;
     sum->bytes = other->bytes > sum->bytes ? other->bytes : sum->bytes;
     sum->is_merged = sum->is_merged && other->is_merged;

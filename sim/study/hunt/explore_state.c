@@ -74,12 +74,14 @@ static void read_digests(const struct explorer *explorer, struct explore_state *
     state->down = state->invariants = 0;
     for (node_id id = 0; id < explorer->node_count; id++) {
         state->down |= (uint64_t)!cluster_is_up(run->cluster, id) << id;
-        state->is_strange = state->is_strange || !cluster_digest_node(run->cluster, id, has_crashes, &state->digests[id]);
+        state->is_strange =
+            state->is_strange || !cluster_digest_node(run->cluster, id, has_crashes, &state->digests[id]);
     }
     if (state->is_strange) {
         return;
     }
-    state->digests[explorer->node_count] = hash_add(hash_mix(parts), load_digest(run->load, state->left.operations > 0));
+    state->digests[explorer->node_count] =
+        hash_add(hash_mix(parts), load_digest(run->load, state->left.operations > 0));
     for (uint32_t s = 0; s < run->scenario->system_count; s++) {
         state->invariants = hash_add(state->invariants, invariants_digest(run->invariants[s]));
     }
@@ -132,7 +134,7 @@ void explore_state_sum_up(const struct explorer *explorer, struct explore_state 
     for (uint32_t part = 0; part <= explorer->node_count; part++) {
         sum += state->digests[part]; /* a node's digest has its number */
     }
-    state->hash = sum + (sum == 0);
+    state->hash = state->is_strange ? 0 : sum + (sum == 0);
     state->timers = timers;
     state->syncing = syncing;
     state->urgent = urgent;

@@ -10,7 +10,6 @@
 #include "sim/study/sweep/worker_process.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -21,9 +20,13 @@ enum {
     PROGRESS_MS = 100
 };
 
-/* A path, and the sleep set at its end. */
+/* A choice at the end of a path. */
 struct job {
-    struct choice path[EXPLORE_STEPS], sleep[JOB_ASLEEP];
+    struct choice path[EXPLORE_STEPS], choice;
+    struct {
+        uint64_t hash, timers;
+    } states[EXPLORE_STEPS];         /* after each step */
+    struct choice sleep[JOB_ASLEEP]; /* those that sleep there, or are tried by others */
     uint32_t length, sleep_count;
 };
 
@@ -35,8 +38,9 @@ struct shared {
     _Atomic enum search_end end;
     atomic_bool has_job;
     uint32_t workers;
-    struct job job;        /* for an idle worker */
-    struct job failure;    /* after SEARCH_FOUND */
+    struct job job;                       /* for an idle worker */
+    struct choice failure[EXPLORE_STEPS]; /* the path after SEARCH_FOUND */
+    uint32_t failure_length;
     struct explored total; /* of workers that have ended, without their states */
 };
 
@@ -56,16 +60,24 @@ static void show_life(struct team *team) {
     }
 }
 
-static void give_job(struct explorer *explorer, struct job *job, uint32_t at) {
-    struct choices sleep = {0};
-    memcpy(job->path, explorer->path, at * sizeof *job->path);
-    job->path[at] = *explore_take_next(explorer, &explorer->levels[at], &sleep);
-    job->length = at + 1;
-    job->sleep_count = sleep.count < JOB_ASLEEP ? sleep.count : JOB_ASLEEP;
-    for (uint32_t i = 0; i < job->sleep_count; i++) {
-        job->sleep[i] = sleep.items[i];
+static void add_asleep(struct job *job, const struct choice *choices, uint32_t count) {
+    for (uint32_t i = 0; i < count && job->sleep_count < JOB_ASLEEP; i++) {
+        job->sleep[job->sleep_count++] = choices[i];
     }
-    free(sleep.items);
+}
+
+static void give_job(struct explorer *explorer, struct job *job, uint32_t at) {
+    struct level *level = &explorer->levels[at];
+    for (uint32_t i = 0; i < at; i++) {
+        job->path[i] = explorer->path[i];
+        job->states[i].hash = explorer->levels[i + 1].state.hash;
+        job->states[i].timers = explorer->levels[i + 1].state.timers;
+    }
+    job->length = at;
+    job->sleep_count = 0;
+    add_asleep(job, level->sleep.items, level->sleep.count);
+    add_asleep(job, level->choices.items, level->next);
+    job->choice = level->choices.items[level->next++];
 }
 
 static void offer_job(struct explorer *explorer) {
@@ -119,26 +131,37 @@ static bool await_job(struct team *team, struct job *job) {
     return has_job;
 }
 
+/* The world follows the job's path as it follows a predicted one. */
 static void begin_job(struct explorer *explorer, const struct job *job) {
+    struct level *level = explorer->levels;
     explore_path_cut(explorer, 0);
-    for (uint32_t i = 0; i < job->length && explorer->end == SEARCH_GOES_ON; i++) {
-        explorer->levels[i].next = explorer->levels[i].choices.count = 0;
-        explore_path_step(explorer, &job->path[i]);
+    for (uint32_t i = 0; i < job->length; i++, level++) {
+        explorer->path[i] = job->path[i];
+        level->next = level->choices.count = level[1].sleep.count = 0;
+        level[1].state.hash = job->states[i].hash;
+        level[1].state.timers = job->states[i].timers;
+        level[1].made = level->made + !job->path[i].is_urgent;
     }
-    struct choices *sleep = &explorer->levels[explorer->path_length].sleep;
-    explore_choices_reserve(sleep, JOB_ASLEEP);
-    memcpy(sleep->items, job->sleep, job->sleep_count * sizeof *job->sleep);
-    sleep->count = job->sleep_count;
-    explorer->explored->events++;
-    explore_enter(explorer);
+    explorer->path_length = job->length;
+    if (!explore_path_catch_up(explorer)) {
+        explore_enter(explorer);
+        return;
+    }
+    explore_choices_reserve(&level->sleep, JOB_ASLEEP);
+    memcpy(level->sleep.items, job->sleep, job->sleep_count * sizeof *job->sleep);
+    level->sleep.count = job->sleep_count;
+    explore_choices_reserve(&level->choices, 1);
+    level->choices.items[0] = job->choice;
+    level->choices.count = 1;
+    level->next = 0;
 }
 
 /* A failure counts most, since the world itself went through it. */
 static void end_search(struct shared *shared, const struct explorer *explorer, enum search_end end) {
     if (end > shared->end) {
         shared->end = end;
-        shared->failure.length = explorer->path_length;
-        memcpy(shared->failure.path, explorer->path, sizeof explorer->path);
+        shared->failure_length = explorer->path_length;
+        memcpy(shared->failure, explorer->path, sizeof explorer->path);
     }
 }
 
@@ -153,7 +176,7 @@ static int work(const void *context, uint64_t number, struct worker_line *line) 
     struct team team = {.shared = start->shared, .line = line};
     struct job job;
     explorer->team = &team;
-    explorer->explored->states = explorer->explored->events = explorer->explored->executed = 0;
+    *explorer->explored = (struct explored){.is_merged = true};
     if (number == 0) {
         explore_continue(explorer);
     }
@@ -232,8 +255,8 @@ bool explore_in_team(struct explorer *explorer) {
     explorer->explored->states = shared->states;
     explore_path_cut(explorer, 0);
     if (explorer->end == SEARCH_FOUND) {
-        memcpy(explorer->path, shared->failure.path, sizeof explorer->path);
-        explorer->path_length = shared->failure.length;
+        memcpy(explorer->path, shared->failure, sizeof explorer->path);
+        explorer->path_length = shared->failure_length;
     }
     worker_process_unshare(shared, sizeof *shared);
     return true;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 enum { SEGMENT_BITS = 8, SEGMENTS = 1 << SEGMENT_BITS, FIRST_CAPACITY = 4, VISITS_PER_STATE = 4 };
+enum { WITHDRAWN = 2 }; /* in `asleep[0]`; short names are odd */
 
 struct segment {
     struct spin_lock lock;
@@ -134,13 +135,19 @@ static void grow(struct segment *segment, bool in_place) {
     free(old);
 }
 
-static enum visit_result enter(struct segment *segment, const struct visit *visit, bool exactly, struct visit *earlier) {
+static enum visit_result enter(struct segment *segment, const struct visit *visit, bool exactly,
+                               struct visit *earlier) {
     uint32_t mask = segment->capacity - 1, at = (uint32_t)visit->hash & mask;
     struct visit *covered = NULL;
     enum visit_result result = VISIT_FIRST;
     for (; segment->items[at].hash != 0; at = (at + 1) & mask) {
         struct visit *stored = &segment->items[at];
         if (stored->hash != visit->hash) {
+            continue;
+        }
+        result = VISIT_MORE_LEFT;
+        if (stored->asleep[0] == WITHDRAWN) {
+            covered = stored;
             continue;
         }
         bool is_equal = memcmp(stored->left, visit->left, sizeof visit->left) == 0;
@@ -151,7 +158,6 @@ static enum visit_result enter(struct segment *segment, const struct visit *visi
             }
             return VISIT_COVERED;
         }
-        result = VISIT_MORE_LEFT;
         covered = covered == NULL && covers(visit, stored) ? stored : covered;
     }
     segment->count += covered == NULL;
@@ -159,23 +165,35 @@ static enum visit_result enter(struct segment *segment, const struct visit *visi
     return result;
 }
 
-enum visit_result visited_states_enter(struct visited_states *states, const struct visit *visit, bool exactly,
-                                       struct visit *earlier) {
-    struct segment *segment = &states->segments[visit->hash >> (64 - SEGMENT_BITS)];
-    bool is_shared = states->most_capacity > 0;
-    enum visit_result result = VISIT_NO_ROOM;
-    if (is_shared) {
+/* The segment of a hash, for this process alone until its lock is released. */
+static struct segment *acquire(struct visited_states *states, uint64_t hash) {
+    struct segment *segment = &states->segments[hash >> (64 - SEGMENT_BITS)];
+    if (states->most_capacity > 0) {
         spin_lock_acquire(&segment->lock);
     }
+    return segment;
+}
+
+enum visit_result visited_states_enter(struct visited_states *states, const struct visit *visit, bool exactly,
+                                       struct visit *earlier) {
+    struct segment *segment = acquire(states, visit->hash);
     bool is_full = segment->count >= segment->capacity - segment->capacity / 4;
-    if (!is_full || segment->capacity != states->most_capacity) {
-        if (is_full) {
-            grow(segment, is_shared);
-        }
-        result = enter(segment, visit, exactly, earlier);
+    bool has_room = !is_full || segment->capacity != states->most_capacity;
+    if (is_full && has_room) {
+        grow(segment, states->most_capacity > 0);
     }
-    if (is_shared) {
-        spin_lock_release(&segment->lock);
-    }
+    enum visit_result result = has_room ? enter(segment, visit, exactly, earlier) : VISIT_NO_ROOM;
+    spin_lock_release(&segment->lock);
     return result;
+}
+
+void visited_states_withdraw(struct visited_states *states, uint64_t hash) {
+    struct segment *segment = acquire(states, hash);
+    uint32_t mask = segment->capacity - 1;
+    for (uint32_t at = (uint32_t)hash & mask; segment->items[at].hash != 0; at = (at + 1) & mask) {
+        if (segment->items[at].hash == hash) {
+            segment->items[at].asleep[0] = WITHDRAWN;
+        }
+    }
+    spin_lock_release(&segment->lock);
 }

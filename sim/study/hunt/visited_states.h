@@ -47,6 +47,9 @@ enum visit_result {
 enum visit_result visited_states_enter(struct visited_states *states, const struct visit *visit, bool exactly,
                                        struct visit *earlier);
 
+/* The visits to a state, if it has any, cover no others from now on. The state is not new again. */
+void visited_states_withdraw(struct visited_states *states, uint64_t hash);
+
 size_t visited_states_bytes(const struct visited_states *states);
 
 #endif

@@ -211,6 +211,70 @@ START_TEST(what_only_takes_time_or_comes_by_chance_changes_nothing) {
 }
 END_TEST
 
+/* ---- Predictions and teams ---- */
+
+static const struct {
+    const char *systems;
+    struct explore_bounds bounds;
+} predicted[] = {{raft, {.timeouts = 2, .losses = 1}},
+                 {raft, {.timeouts = 1, .crashes = 2, .losses = 1}},
+                 {paxos, {.operations = 1, .timeouts = 1, .losses = 1}}};
+
+START_TEST(predictions_take_the_same_steps_as_the_world) {
+    struct explore_options options = {.bounds = predicted[_i].bounds, .most_states = 8000};
+    struct explored *fast = explore(predicted[_i].systems, "", options);
+    options.without = EXPLORE_EFFECTS;
+    struct explored *slow = explore(predicted[_i].systems, "", options);
+    ck_assert_uint_eq(fast->states, slow->states);
+    ck_assert_uint_eq(fast->events, slow->events);
+    ck_assert_uint_eq(fast->deepest, slow->deepest);
+    ck_assert_uint_eq(fast->judged, slow->judged);
+    ck_assert_uint_eq(fast->mispredicted, 0);
+    ck_assert_uint_eq(slow->executed, slow->events);
+    ck_assert_uint_lt(fast->executed, fast->events / 2);
+    free(fast);
+    free(slow);
+}
+END_TEST
+
+/* Whether a follower grants a pre-vote depends on how long ago it heard its leader. */
+START_TEST(the_search_goes_on_after_a_wrong_prediction) {
+    static const char with_pre_vote[] = "\"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3%s}}, "
+                                        "\"network\": {\"latency\": {\"uniform\": [\"5ms\", \"90ms\"]}}";
+    struct explored *explored = explore(with_pre_vote, "", (struct explore_options){.bounds = {.timeouts = 2}});
+    ck_assert_uint_gt(explored->mispredicted, 0);
+    ck_assert(explored->is_whole && explored->has_come_far);
+    ck_assert_uint_eq(explored->step_count, 0);
+    free(explored);
+}
+END_TEST
+
+START_TEST(a_team_tells_the_same_failure_as_one_process) {
+    struct explore_options options = {.bounds = {.timeouts = 2, .crashes = 1}};
+    struct explored *alone = explore(raft, ", \"bug\": \"R02\"", options);
+    options.jobs = 3;
+    struct explored *team = explore(raft, ", \"bug\": \"R02\"", options);
+    ck_assert_uint_gt(alone->events, 65536); /* others join after so many */
+    ck_assert(team->is_shortest);
+    ck_assert_uint_eq(team->step_count, 9);
+    for (uint32_t i = 0; i < team->step_count; i++) {
+        ck_assert_str_eq(team->steps[i], alone->steps[i]);
+    }
+    free(alone);
+    free(team);
+}
+END_TEST
+
+START_TEST(a_team_stops_soon_after_the_limit) {
+    struct explored *explored =
+        explore(raft, "", (struct explore_options){.bounds = {.timeouts = 3}, .most_states = 40000, .jobs = 2});
+    ck_assert(!explored->is_whole && explored->has_come_far && explored->has_elections && explored->is_merged);
+    ck_assert_uint_ge(explored->states, 40000);
+    ck_assert_uint_le(explored->states, 40000 + 2 * 256);
+    free(explored);
+}
+END_TEST
+
 /* ---- Rules ---- */
 
 static const struct {
@@ -266,6 +330,10 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(tests, what_only_takes_time_or_comes_by_chance_changes_nothing, 0, 2);
     tcase_add_loop_test(tests, right_rules_hold_and_a_broken_one_fails_in_the_fewest_steps, 0,
                         sizeof rules / sizeof rules[0]);
+    tcase_add_loop_test(tests, predictions_take_the_same_steps_as_the_world, 0, sizeof predicted / sizeof predicted[0]);
+    tcase_add_test(tests, the_search_goes_on_after_a_wrong_prediction);
+    tcase_add_test(tests, a_team_tells_the_same_failure_as_one_process);
+    tcase_add_test(tests, a_team_stops_soon_after_the_limit);
     tcase_add_test(tests, it_says_when_not_all_was_tried);
     suite_add_tcase(suite, tests);
     return suite;

@@ -33,15 +33,32 @@ static int by_text(const void *a, const void *b) {
     return strcmp(((const struct text *)a)->bytes, ((const struct text *)b)->bytes);
 }
 
+static struct explore_state *state_of(struct explorer *explorer) {
+    return &explorer->levels[0].state;
+}
+
+/* Those of the world as it is now, with their sequences. To be freed: items. */
+static struct choices choices_of(struct explorer *explorer) {
+    struct choices choices = {0};
+    explore_state_read(explorer, state_of(explorer));
+    explore_list_choices(explorer, state_of(explorer), &choices);
+    explore_sort_choices(&choices);
+    for (uint32_t i = 0; i < choices.count; i++) {
+        explore_find_event(state_of(explorer), &choices.items[i]);
+    }
+    return choices;
+}
+
 /* One choice per line, in alphabetical order. */
-static char *print_choices(const struct explorer *explorer) {
+static char *print_choices(struct explorer *explorer) {
     static const char *const acts[] = {
         [ACT_HAPPENS] = "happens", [ACT_RESTARTS] = "restarts", [ACT_BEGINS] = "begins",
         [ACT_FIRES] = "fires",     [ACT_LOST] = "is lost",      [ACT_CRASHES] = "crashes"};
-    struct choices choices = explore_choices(explorer);
+    struct choices choices = choices_of(explorer);
     struct text lines[MOST_LINES] = {{0}}, all = {0};
     ck_assert_uint_le(choices.count, MOST_LINES);
-    text_add(&all, "%s%s", choices.is_strange ? "strange\n" : "", choices.has_urgent ? "urgent\n" : "");
+    text_add(&all, "%s%s", state_of(explorer)->is_strange ? "strange\n" : "",
+             state_of(explorer)->urgent != UINT32_MAX ? "urgent\n" : "");
     for (uint32_t i = 0; i < choices.count; i++) {
         const struct choice *choice = &choices.items[i];
         struct naming naming = {.run = explorer->run, .sequence = choice->sequence};
@@ -49,7 +66,7 @@ static char *print_choices(const struct explorer *explorer) {
             world_each_pending(explorer->run->world, name_event, &naming);
         }
         ck_assert(i == 0 || choice->act >= choices.items[i - 1].act);
-        ck_assert_uint_eq(choice->name, hash_add(choice->what, choice->node));
+        ck_assert(i == 0 || choice->act > choices.items[i - 1].act || choice->name > choices.items[i - 1].name);
         text_add(&lines[i], "%s %s%s\n", cluster_name(explorer->run->cluster, choice->node), acts[choice->act],
                  naming.text);
     }
@@ -64,13 +81,14 @@ static char *print_choices(const struct explorer *explorer) {
 
 /* Takes the first choice with this act and node. */
 static void take(struct explorer *explorer, enum act act, node_id node) {
-    struct choices choices = explore_choices(explorer);
+    struct choices choices = choices_of(explorer);
     uint32_t i = 0;
     while (i < choices.count && (choices.items[i].act != act || choices.items[i].node != node)) {
         i++;
     }
     ck_assert_uint_lt(i, choices.count);
-    explore_execute(explorer, &choices.items[i]);
+    explore_execute(explorer->run, &choices.items[i]);
+    explore_spend(state_of(explorer), &choices.items[i], state_of(explorer));
     free(choices.items);
 }
 
@@ -82,20 +100,20 @@ static struct explorer *begin(const char *text, struct scenario **scenario, stru
     explore_simplify(*scenario, plain);
     explorer->run = run_prepare(&plain->scenario, &(struct run_options){0});
     explorer->options = &options;
-    explorer->explored = calloc(1, sizeof *explorer->explored);
-    explorer->left = left;
+    explorer->node_count = (*scenario)->node_count;
+    state_of(explorer)->left = left;
     return explorer;
 }
 
 static void end(struct explorer *explorer, struct scenario *scenario, struct plain_scenario *plain) {
     run_free(explorer->run);
-    free(explorer->explored);
+    explore_path_free(explorer);
     free(explorer);
     explore_free_simplified(plain);
     scenario_free(scenario);
 }
 
-static void expect_choices(const struct explorer *explorer, const char *wanted) {
+static void expect_choices(struct explorer *explorer, const char *wanted) {
     char *found = print_choices(explorer);
     ck_assert_str_eq(found, wanted);
     free(found);
@@ -117,8 +135,8 @@ START_TEST(what_is_left_of_the_bounds_may_happen) {
                              "g/3 crashes\n"
                              "g/3 fires: timer late fires at g/3\n");
     take(explorer, ACT_FIRES, 0); /* a message to each of the other nodes is in flight */
-    ck_assert_uint_eq(explorer->touched, 1);
-    ck_assert_uint_eq(explorer->left.timeouts, 1);
+    ck_assert_uint_eq(state_of(explorer)->touched, 1);
+    ck_assert_uint_eq(state_of(explorer)->left.timeouts, 1);
     expect_choices(explorer, "client/1 begins: client/1 starts the next operation or message\n"
                              "g/1 crashes\n"
                              "g/2 crashes\n"
@@ -138,22 +156,22 @@ START_TEST(what_is_left_of_the_bounds_may_happen) {
                              "g/2 is lost: deliver brittle.ping g/1 -> g/2 (10 B)\n");
     explorer->has_equals = false;
     take(explorer, ACT_LOST, 2);
-    ck_assert_uint_eq(explorer->touched, 1);
+    ck_assert_uint_eq(state_of(explorer)->touched, 1);
     take(explorer, ACT_CRASHES, 1);
     take(explorer, ACT_BEGINS, 3);
-    ck_assert(explorer->left.losses == 0 && explorer->left.crashes == 0 && explorer->left.operations == 0);
+    ck_assert(state_of(explorer)->left.losses == 0 && state_of(explorer)->left.crashes == 0 &&
+              state_of(explorer)->left.operations == 0);
     const char *down = "g/2 happens: deliver brittle.ping g/1 -> g/2 (10 B)\n"
                        "g/2 happens: deliver request client/1 -> g/2 (40 B): request\n"
                        "g/2 restarts\n"
                        "g/3 fires: timer late fires at g/3\n";
     expect_choices(explorer, down);
-    explorer->left.losses = 1; /* messages to a node that is down are lost anyway */
+    state_of(explorer)->left.losses = 1; /* messages to a node that is down are lost anyway */
     expect_choices(explorer, down);
     take(explorer, ACT_RESTARTS, 1);
-    explorer->left = (struct explore_bounds){0};
+    state_of(explorer)->left = (struct explore_bounds){0};
     expect_choices(explorer, "g/2 happens: deliver brittle.ping g/1 -> g/2 (10 B)\n"
                              "g/2 happens: deliver request client/1 -> g/2 (40 B): request\n");
-    ck_assert_uint_eq(explorer->explored->events, 5);
     end(explorer, scenario, &plain);
 }
 END_TEST
@@ -166,18 +184,19 @@ START_TEST(of_what_follows_by_itself_one_comes_first) {
     struct explorer *explorer = begin("{'title':'t','duration':'1s','systems':{'g':{'model':'brittle','nodes':4,"
                                       "'params':{'on':'disk'}}}}",
                                       &scenario, &plain, (struct explore_bounds){.crashes = 1});
-    struct choices each = explore_choices(explorer), only;
+    struct choices each = choices_of(explorer), only;
     uint64_t least = UINT64_MAX;
     ck_assert_uint_eq(each.count, 3 + 4); /* and four crashes */
-    ck_assert_uint_eq(each.syncing, 1 << 1 | 1 << 2 | 1 << 3);
-    for (int i = 0; i < 3; i++) { /* the name of an urgent event does not show its effect */
-        explorer->left.crashes = 0;
-        only = explore_choices(explorer);
-        ck_assert(only.count == 1 && only.items[0].is_urgent && only.items[0].name > 0);
-        ck_assert_uint_eq(only.items[0].name, hash_add(only.items[0].what, only.items[0].node));
-        ck_assert(i == 0 || only.items[0].name > least); /* the smallest first */
-        least = only.items[0].name;
-        explore_execute(explorer, only.items);
+    ck_assert_uint_eq(state_of(explorer)->syncing, 1 << 1 | 1 << 2 | 1 << 3);
+    for (int i = 0; i < 3; i++) {
+        state_of(explorer)->left.crashes = 0;
+        only = choices_of(explorer);
+        ck_assert(only.count == 1 && only.items[0].is_urgent);
+        const struct pending_event *urgent = &state_of(explorer)->events[state_of(explorer)->urgent];
+        ck_assert_uint_eq(only.items[0].sequence, urgent->sequence);
+        ck_assert(i == 0 || hash_add(urgent->what, urgent->node) > least); /* the smallest first */
+        least = hash_add(urgent->what, urgent->node);
+        explore_execute(explorer->run, only.items);
         free(only.items);
     }
     free(each.items);

@@ -17,36 +17,32 @@ static const struct {
     bool is_independent;
 } pairs[] = {
     /* The order matters at one node, but not at two. */
-    {{ACT_HAPPENS, .node = 1, .sequence = 5}, {ACT_HAPPENS, .node = 1, .sequence = 6}, {0}, 0, false},
-    {{ACT_HAPPENS, .node = 1, .sequence = 5}, {ACT_HAPPENS, .node = 2, .sequence = 6}, {0}, 0, true},
-    {{ACT_HAPPENS, .node = 1, .sequence = 5}, {ACT_RESTARTS, .node = 1}, {0}, 0, false},
+    {{ACT_HAPPENS, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 1, .event = 6}, {0}, 0, false},
+    {{ACT_HAPPENS, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 2, .event = 6}, {0}, 0, true},
+    {{ACT_HAPPENS, .node = 1, .event = 5}, {ACT_RESTARTS, .node = 1}, {0}, 0, false},
     /* Losing a message only conflicts with its own arrival. */
-    {{ACT_LOST, .node = 1, .sequence = 5}, {ACT_HAPPENS, .node = 1, .sequence = 5}, {.losses = 2}, 0, false},
-    {{ACT_LOST, .node = 1, .sequence = 5}, {ACT_HAPPENS, .node = 1, .sequence = 6}, {.losses = 2}, 0, true},
-    {{ACT_LOST, .node = 1, .sequence = 5}, {ACT_CRASHES, .node = 1}, {.losses = 1, .crashes = 1}, 0, true},
+    {{ACT_LOST, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 1, .event = 5}, {.losses = 2}, 0, false},
+    {{ACT_LOST, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 1, .event = 6}, {.losses = 2}, 0, true},
+    {{ACT_LOST, .node = 1, .event = 5}, {ACT_CRASHES, .node = 1}, {.losses = 1, .crashes = 1}, 0, true},
     /* Only one of the two can use up the last one that the limit allows. */
-    {{ACT_FIRES, .node = 1, .sequence = 5}, {ACT_FIRES, .node = 2, .sequence = 6}, {.timeouts = 1}, 0, false},
-    {{ACT_FIRES, .node = 1, .sequence = 5}, {ACT_FIRES, .node = 2, .sequence = 6}, {.timeouts = 2}, 0, true},
-    {{ACT_BEGINS, .node = 5, .sequence = 5}, {ACT_BEGINS, .node = 6, .sequence = 6}, {.operations = 1}, 0, false},
-    {{ACT_LOST, .node = 1, .sequence = 5}, {ACT_LOST, .node = 2, .sequence = 6}, {.losses = 1}, 0, false},
+    {{ACT_FIRES, .node = 1, .event = 5}, {ACT_FIRES, .node = 2, .event = 6}, {.timeouts = 1}, 0, false},
+    {{ACT_FIRES, .node = 1, .event = 5}, {ACT_FIRES, .node = 2, .event = 6}, {.timeouts = 2}, 0, true},
+    {{ACT_BEGINS, .node = 5, .event = 5}, {ACT_BEGINS, .node = 6, .event = 6}, {.operations = 1}, 0, false},
+    {{ACT_LOST, .node = 1, .event = 5}, {ACT_LOST, .node = 2, .event = 6}, {.losses = 1}, 0, false},
     {{ACT_CRASHES, .node = 1}, {ACT_CRASHES, .node = 2}, {.crashes = 1}, 0, false},
     {{ACT_CRASHES, .node = 1}, {ACT_CRASHES, .node = 2}, {.crashes = 2}, 0, true},
-    {{ACT_FIRES, .node = 1, .sequence = 5}, {ACT_BEGINS, .node = 5, .sequence = 6}, {1, 1, 1, 1, 0}, 0, true},
+    {{ACT_FIRES, .node = 1, .event = 5}, {ACT_BEGINS, .node = 5, .event = 6}, {1, 1, 1, 1, 0}, 0, true},
     /* After a crash, disks may finish at once. */
-    {{ACT_CRASHES, .node = 1}, {ACT_HAPPENS, .node = 2, .sequence = 6}, {.crashes = 2}, 1 << 2, false},
-    {{ACT_CRASHES, .node = 1}, {ACT_HAPPENS, .node = 2, .sequence = 6}, {.crashes = 2}, 1 << 1 | 1 << 3, true},
-    {{ACT_CRASHES, .node = 1}, {ACT_HAPPENS, .node = 64, .sequence = 6}, {.crashes = 2}, 0, false},
-    {{ACT_FIRES, .node = 1, .sequence = 5}, {ACT_HAPPENS, .node = 2, .sequence = 6}, {.timeouts = 1}, 1 << 2, true},
+    {{ACT_CRASHES, .node = 1}, {ACT_HAPPENS, .node = 2, .event = 6}, {.crashes = 2}, 1 << 2, false},
+    {{ACT_CRASHES, .node = 1}, {ACT_HAPPENS, .node = 2, .event = 6}, {.crashes = 2}, 1 << 1 | 1 << 3, true},
+    {{ACT_CRASHES, .node = 1}, {ACT_HAPPENS, .node = 64, .event = 6}, {.crashes = 2}, 0, false},
+    {{ACT_FIRES, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 2, .event = 6}, {.timeouts = 1}, 1 << 2, true},
 };
 
 START_TEST(two_events_commute_if_neither_touches_the_other) {
-    struct explorer *explorer = calloc(1, sizeof *explorer);
-    explorer->left = pairs[_i].left;
-    ck_assert_int_eq(explore_is_independent(explorer, pairs[_i].syncing, &pairs[_i].a, &pairs[_i].b),
-                     pairs[_i].is_independent);
-    ck_assert_int_eq(explore_is_independent(explorer, pairs[_i].syncing, &pairs[_i].b, &pairs[_i].a),
-                     pairs[_i].is_independent);
-    free(explorer);
+    const struct explore_state state = {.left = pairs[_i].left, .syncing = pairs[_i].syncing};
+    ck_assert_int_eq(explore_is_independent(&state, &pairs[_i].a, &pairs[_i].b), pairs[_i].is_independent);
+    ck_assert_int_eq(explore_is_independent(&state, &pairs[_i].b, &pairs[_i].a), pairs[_i].is_independent);
 }
 END_TEST
 
@@ -89,50 +85,75 @@ END_TEST
 
 /* ---- Known states ---- */
 
+static enum visit_result enter(struct visited_states *states, struct visit visit, struct visit *earlier) {
+    return visited_states_enter(states, &visit, false, earlier);
+}
+
 START_TEST(a_visit_covers_those_with_less_left) {
-    struct visited_states states = {0};
-    const uint16_t one[VISIT_BOUNDS] = {1, 2, 0, 0, 3}, less[VISIT_BOUNDS] = {1, 1, 0, 0, 3},
-                   other[VISIT_BOUNDS] = {0, 3, 0, 0, 3}, more[VISIT_BOUNDS] = {1, 3, 0, 0, 3};
-    const uint32_t asleep[] = {7, 8};
-    bool is_new;
-    ck_assert_ptr_null(visited_states_find(&states, 5, one, false, &is_new));
-    ck_assert(is_new);
-    ck_assert_uint_eq(visited_states_bytes(&states), 0);
-    visited_states_add(&states, 5, one, asleep, 2);
-    struct visit *seen = visited_states_find(&states, 5, less, false, &is_new);
-    ck_assert(seen != NULL && !is_new && seen->asleep_count == 2 && states.names[seen->asleep + 1] == 8);
-    ck_assert_ptr_null(visited_states_find(&states, 5, less, true, &is_new));
-    ck_assert_ptr_eq(visited_states_find(&states, 5, one, true, &is_new), seen);
-    ck_assert_ptr_null(visited_states_find(&states, 5, other, false, &is_new));
-    ck_assert(!is_new);
-    ck_assert_ptr_null(visited_states_find(&states, 6, one, false, &is_new));
-    ck_assert(is_new);
-    visited_states_add(&states, 5, other, NULL, 0);
-    ck_assert_uint_eq(states.count, 2);
-    visited_states_add(&states, 5, more, asleep + 1, 1); /* covers the first one, and replaces it */
-    ck_assert_uint_eq(states.count, 2);
-    seen = visited_states_find(&states, 5, one, false, &is_new);
-    ck_assert(seen != NULL && seen->asleep_count == 1 && states.names[seen->asleep] == 8);
-    visited_states_forget(&states);
-    ck_assert_uint_eq(states.count, 0);
+    struct visited_states *states = visited_states_new();
+    struct visit earlier;
+    ck_assert_int_eq(enter(states, (struct visit){5, {1, 2, 0, 0, 3}, {7, 9}}, &earlier), VISIT_FIRST);
+    ck_assert_int_eq(enter(states, (struct visit){5, {1, 1, 0, 0, 3}, {0}}, &earlier), VISIT_COVERED);
+    ck_assert(earlier.left[1] == 2 && earlier.asleep[0] == 7 && earlier.asleep[1] == 9 && earlier.asleep[2] == 0);
+    ck_assert_int_eq(visited_states_enter(states, &(struct visit){5, {1, 1, 0, 0, 3}, {0}}, true, &earlier),
+                     VISIT_MORE_LEFT);
+    ck_assert_int_eq(enter(states, (struct visit){5, {0, 3, 0, 0, 3}, {0}}, &earlier), VISIT_MORE_LEFT);
+    ck_assert_int_eq(enter(states, (struct visit){5, {0, 0, 0, 0, 4}, {0}}, &earlier), VISIT_MORE_LEFT);
+    ck_assert_int_eq(enter(states, (struct visit){6, {1, 2, 0, 0, 3}, {0}}, &earlier), VISIT_FIRST);
+    /* This one covers the first one, and replaces it. */
+    ck_assert_int_eq(enter(states, (struct visit){5, {1, 3, 0, 0, 3}, {9}}, &earlier), VISIT_MORE_LEFT);
+    ck_assert_int_eq(enter(states, (struct visit){5, {1, 2, 0, 0, 3}, {0}}, &earlier), VISIT_COVERED);
+    ck_assert(earlier.left[1] == 3 && earlier.asleep[0] == 9 && earlier.asleep[1] == 0);
+    visited_states_free(states);
 }
 END_TEST
 
-START_TEST(many_states_are_found_again) {
-    enum { COUNT = 769 }; /* a table of 1024 places counts as full at three quarters */
-    struct visited_states states = {0};
-    const uint16_t left[VISIT_BOUNDS] = {1};
-    for (uint32_t i = 1; i <= COUNT; i++) {
-        ck_assert_uint_eq(states.capacity, i == 1 ? 0 : 1024);
-        visited_states_add(&states, (uint64_t)i << 32 | i % 100, left, &i, 1);
+START_TEST(a_choice_that_was_awake_once_sleeps_no_more) {
+    struct visited_states *states = visited_states_new();
+    struct visit earlier;
+    enter(states, (struct visit){5, {1}, {1, 3, 5, 7, 9, 11, 13}}, &earlier);
+    enter(states, (struct visit){5, {0}, {0}}, &earlier); /* with less left, its tries do not count */
+    ck_assert_int_eq(enter(states, (struct visit){5, {1}, {13, 15, 3}}, &earlier), VISIT_COVERED);
+    ck_assert(visit_has_asleep(&earlier, 1) && visit_has_asleep(&earlier, 13) && !visit_has_asleep(&earlier, 15));
+    enter(states, (struct visit){5, {1}, {0}}, &earlier);
+    ck_assert_mem_eq(earlier.asleep, ((uint16_t[VISIT_ASLEEP]){3, 13}), sizeof earlier.asleep);
+    enter(states, (struct visit){5, {1}, {3}}, &earlier);
+    ck_assert_uint_eq(earlier.asleep[0], 0);
+    visited_states_free(states);
+}
+END_TEST
+
+START_TEST(a_withdrawn_visit_covers_nothing) {
+    struct visited_states *states = visited_states_new();
+    struct visit earlier;
+    enter(states, (struct visit){5, {2}, {0}}, &earlier);
+    enter(states, (struct visit){9, {2}, {0}}, &earlier); /* in the next place */
+    visited_states_withdraw(states, 5);
+    ck_assert_int_eq(enter(states, (struct visit){9, {1}, {0}}, &earlier), VISIT_COVERED);
+    ck_assert_int_eq(enter(states, (struct visit){5, {1}, {0}}, &earlier), VISIT_MORE_LEFT);
+    ck_assert_int_eq(enter(states, (struct visit){5, {1}, {0}}, &earlier), VISIT_COVERED);
+    ck_assert_int_eq(enter(states, (struct visit){5, {2}, {0}}, &earlier), VISIT_MORE_LEFT);
+    visited_states_free(states);
+}
+END_TEST
+
+static struct visit numbered(uint32_t number) {
+    return (struct visit){(uint64_t)number << 32 | number % 100, {1}, {(uint16_t)(2 * number + 1)}};
+}
+
+/* All of them lie in the first of 256 segments. Shared for 65,536 states, that has up to 1,024 places, and counts as
+ * full at three quarters. */
+START_TEST(many_states_are_found_again_also_in_shared_memory) {
+    struct visited_states *states = visited_states_new();
+    struct visit earlier;
+    for (uint32_t i = 1; i <= 768; i++) {
+        states = i == 100 ? visited_states_share(states, 65536) : states;
+        ck_assert_int_eq(enter(states, numbered(i), &earlier), VISIT_FIRST);
+        ck_assert_int_eq(enter(states, numbered((i + 1) / 2), &earlier), i < 768 ? VISIT_COVERED : VISIT_NO_ROOM);
+        ck_assert(i == 768 || earlier.asleep[0] == numbered((i + 1) / 2).asleep[0]);
     }
-    ck_assert_uint_eq(states.capacity, 2048);
-    for (uint32_t i = 1; i <= COUNT; i++) {
-        bool is_new;
-        const struct visit *seen = visited_states_find(&states, (uint64_t)i << 32 | i % 100, left, true, &is_new);
-        ck_assert(seen != NULL && !is_new && states.names[seen->asleep] == i);
-    }
-    visited_states_forget(&states);
+    ck_assert_uint_eq(visited_states_bytes(states), (1024 + 255 * 4) * sizeof(struct visit));
+    visited_states_free(states);
 }
 END_TEST
 
@@ -279,7 +300,9 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(tests, two_events_commute_if_neither_touches_the_other, 0, sizeof pairs / sizeof pairs[0]);
     tcase_add_test(tests, every_system_and_link_loses_what_only_takes_time);
     tcase_add_test(tests, a_visit_covers_those_with_less_left);
-    tcase_add_test(tests, many_states_are_found_again);
+    tcase_add_test(tests, a_choice_that_was_awake_once_sleeps_no_more);
+    tcase_add_test(tests, a_withdrawn_visit_covers_nothing);
+    tcase_add_test(tests, many_states_are_found_again_also_in_shared_memory);
     tcase_add_loop_test(tests, the_shortest_order_that_breaks_something_is_written, 0, sizeof found / sizeof found[0]);
     tcase_add_test(tests, what_was_said_before_is_not_judged);
     suite_add_tcase(suite, tests);
