@@ -402,6 +402,17 @@ static void fetch_ahead(struct world *world) {
     queue->row_near = middle;
 }
 
+/* Prefetches into the nearest cache what the next event of the row needs, while the present one runs. */
+static inline void fetch_next(const struct world *world) {
+    const struct queue *queue = &world->queue;
+    const struct event *next = &world->slots[queue_entry_slot(&queue->row[queue->row_at])];
+    __builtin_prefetch(&world->slots[queue_entry_slot(&queue->row[least(queue->row_at + 1, queue->row_end - 1)])]);
+    __builtin_prefetch(next->payload);
+    if (world->fetcher != NULL) {
+        world->fetcher(world->fetcher_context, next->node, true);
+    }
+}
+
 static inline void happen(struct world *world, sim_time now, uint64_t place, const struct event *event) {
     world->now = now;
     world->hash = hash_event(world->hash, now, event);
@@ -425,6 +436,9 @@ uint64_t world_run(struct world *world, sim_time until, uint64_t most) {
     while (executed < most && !world->is_stopped && !world->is_interrupted && queue_pop(&world->queue, until, &entry)) {
         if (world->queue.row_at > world->queue.row_near && world->slot_count > NEAR_SLOTS) {
             fetch_ahead(world);
+        }
+        if (world->queue.row_at < world->queue.row_end) {
+            fetch_next(world);
         }
         struct event event;
         if (take_event(world, queue_entry_slot(&entry), &event)) {
