@@ -34,7 +34,7 @@ static void note_probe(void *context, const struct probe *probe) {
     }
 }
 
-/* If a worker dies, this process searches again alone, so that a model that crashes is reported as in any run. */
+/* If a worker crashes, this process searches again alone, so that a model that crashes is reported as in any run. */
 static void search(struct explorer *explorer) {
     const struct explored before = *explorer->explored;
     explore_search(explorer);

@@ -69,7 +69,7 @@ struct explorer;
 /* Keeps `left` and `touched`, and reads the rest from the world. Removes ignored messages from the world. */
 void explore_state_read(struct explorer *explorer, struct explore_state *state);
 void explore_state_sum_up(const struct explorer *explorer, struct explore_state *state);
-void explore_state_reserve(struct explore_state *state, uint32_t count); /* room for so many events */
+void explore_state_reserve(struct explore_state *state, uint32_t count); /* room for `count` events */
 
 /* False for timers and arrivals whose bound is used up. */
 static inline bool explore_may_happen(const struct explore_bounds *left, enum pending_kind kind) {
@@ -142,7 +142,7 @@ struct level {
 enum search_end {
     SEARCH_GOES_ON, /* after a search: everything was tried */
     SEARCH_GAVE_UP, /* too many states, or the process was told to stop */
-    SEARCH_FAILED,  /* a worker process died */
+    SEARCH_FAILED,  /* a worker process crashed */
     SEARCH_FOUND    /* an invariant broke at the end of the path */
 };
 

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 
 enum {
-    CHECKED_FIRST = 2048, /* so many steps are executed although they could be predicted */
-    CHECKED_EVERY = 8192, /* and then one in so many, with the path that leads to it */
+    CHECKED_FIRST = 2048, /* steps that are executed although they could be predicted */
+    CHECKED_EVERY = 8192, /* steps between later checks, each of a whole path */
     SAVED_EVERY = 4       /* levels, while the world catches up */
 };
 

@@ -3,7 +3,7 @@
  *
  * The first worker goes on where the single process was. While a worker is idle, a busy one gives it the untried choice
  * that is nearest to the start, with the path that leads there. The search is over when all are idle. The process that
- * started them only waits, so it notices when one of them dies. */
+ * started them only waits, so it notices when one of them crashes. */
 #include "sim/study/hunt/explore_internal.h"
 #include "sim/study/hunt/spin_lock.h"
 #include "sim/study/sweep/stop.h"
@@ -196,30 +196,30 @@ static int work(const void *context, uint64_t number, struct worker_line *line) 
 /* ---- In the process that starts them ---- */
 
 /* Reads what a worker wrote. True: it has ended, and is freed. */
-static bool has_ended(struct worker_process *worker, bool *has_died) {
+static bool has_ended(struct worker_process *worker, bool *has_crashed) {
     struct text ignored = {0};
     bool is_over = worker_process_read(worker, &ignored);
     text_free(&ignored);
     if (is_over) {
         struct worker_end end = worker_process_end(worker);
-        *has_died = *has_died || end.signal != 0 || end.status != 0;
+        *has_crashed = *has_crashed || end.signal != 0 || end.status != 0;
         worker_process_free(worker);
     }
     return is_over;
 }
 
-/* False: a worker died. It may have held a lock, so the others are killed. */
+/* False: a worker crashed. It may have held a lock, so the others are killed. */
 static bool await_workers(struct explorer *explorer, struct shared *shared, struct worker_process **workers) {
     const struct explore_options *options = explorer->options;
-    bool has_died = false, has_news[MOST_WORKERS];
+    bool has_crashed = false, has_news[MOST_WORKERS];
     for (uint32_t count = shared->workers; count > 0;) {
         worker_process_wait(workers, has_news, count, PROGRESS_MS);
         for (uint32_t i = count; i-- > 0;) {
-            if (has_news[i] && has_ended(workers[i], &has_died)) {
+            if (has_news[i] && has_ended(workers[i], &has_crashed)) {
                 workers[i] = workers[--count];
             }
         }
-        for (uint32_t i = 0; i < count && has_died; i++) {
+        for (uint32_t i = 0; i < count && has_crashed; i++) {
             worker_process_kill(workers[i], SIGKILL);
         }
         if (stop_signal() != 0) {
@@ -230,7 +230,7 @@ static bool await_workers(struct explorer *explorer, struct shared *shared, stru
             options->progress(options->progress_context, shared->states, explorer->explored->deepest);
         }
     }
-    return !has_died;
+    return !has_crashed;
 }
 
 bool explore_in_team(struct explorer *explorer) {

@@ -254,7 +254,7 @@ START_TEST(a_team_tells_the_same_failure_as_one_process) {
     struct explored *alone = explore(raft, ", \"bug\": \"R02\"", options);
     options.jobs = 3;
     struct explored *team = explore(raft, ", \"bug\": \"R02\"", options);
-    ck_assert_uint_gt(alone->events, 65536); /* others join after so many */
+    ck_assert_uint_gt(alone->events, 65536); /* other processes join after this number */
     ck_assert(team->is_shortest);
     ck_assert_uint_eq(team->step_count, 9);
     for (uint32_t i = 0; i < team->step_count; i++) {
