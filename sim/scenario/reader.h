@@ -114,6 +114,7 @@ void read_consumers(struct reader *reader, const cJSON *workload_item, struct wo
 void check_messages(struct reader *reader, const cJSON *workload_item, const struct workload_config *workload);
 void read_mix(struct reader *reader, const cJSON *workload_item, struct workload_config *workload);
 void read_keys(struct reader *reader, const cJSON *item, const char *name, struct keys_config *keys);
+void read_pods(struct reader *reader, const cJSON *item); /* NULL: none */
 void read_phases(struct reader *reader, const cJSON *phases);
 void read_faults(struct reader *reader, const cJSON *faults);
 void read_objective(struct reader *reader, const cJSON *item, struct objective_config *objective); /* NULL: none */
@@ -145,7 +146,7 @@ extern const struct object_type dist_type, network_type, path_type, link_type, m
     workload_type, arrivals_type, keys_type, retries_type, phase_type, fault_type, partition_type, one_way_type,
     random_faults_type, expectation_type, bounds_type, target_type, scenario_type, mix_type, prices_type, inputs_type,
     graph_type, followers_type, limit_type, objective_type, chance_type, challenge_type, challenge_choice_type,
-    challenge_option_type, challenge_design_type;
+    challenge_option_type, challenge_design_type, pods_type;
 extern const struct object_type *const scenario_object_types[]; /* all of them; ends with NULL */
 /* The object type of the field's value, or of the values in it; NULL: none. */
 const struct object_type *field_part(const struct field *field);

@@ -41,6 +41,21 @@ struct chance_config {
     uint64_t seed; /* 0: the run keeps its own */
 };
 
+/* ---- Where systems run in reality ---- */
+
+struct pod_label {
+    const char *name, *value;
+};
+
+struct pods_config {
+    const char *namespace; /* NULL: the scenario does not say where this system runs */
+    const struct pod_label *labels;
+    uint32_t label_count;
+    const char *stateful_set; /* NULL: not given */
+    uint32_t count;           /* of pods with these labels; 0: as many as the system has nodes */
+    uint32_t balancer;        /* the system that models their Service; UINT32_MAX: none */
+};
+
 /* ---- The whole scenario ---- */
 
 struct scenario {
@@ -58,6 +73,7 @@ struct scenario {
     struct network_config network;
     const struct system_config *systems;
     uint32_t system_count;
+    const struct pods_config *pods; /* one per system */
     const struct workload_config *workloads;
     uint32_t workload_count;
     const struct fault_config *faults;
@@ -107,6 +123,9 @@ struct scenario *scenario_read(const char *path, const struct scenario_options *
 struct scenario *scenario_parse(const char *text, size_t length, const char *path,
                                 const struct scenario_options *options, struct text *errors);
 void scenario_free(struct scenario *scenario);
+
+/* The system whose Service this system models; UINT32_MAX: it models none. */
+uint32_t scenario_pods_behind(const struct scenario *scenario, uint32_t balancer);
 
 /* True if the model's tables are valid; else one line in `error` says what is wrong. */
 bool model_check(const struct model *model, struct text *error);

@@ -24,6 +24,8 @@ study_sources = [
   'hunt/goal.c',
   'hunt/hunt.c',
   'hunt/pin_faults.c',
+  'hunt/recovery.c',
+  'hunt/setting_search.c',
   'hunt/shrink.c',
   'hunt/shrink_load.c',
   'hunt/shrink_sets.c',
@@ -53,6 +55,16 @@ study_sources = [
   'learn/learned_write.c',
   'learn/spans_read.c',
   'learn/visits.c',
+  'manifests/compose.c',
+  'manifests/deploy.c',
+  'manifests/deploy_match.c',
+  'manifests/deploy_outline.c',
+  'manifests/kubernetes.c',
+  'manifests/manifests.c',
+  'manifests/name_table.c',
+  'manifests/reading.c',
+  'manifests/scenario_edit.c',
+  'manifests/variables.c',
   'operators/log.c',
   'operators/metrics.c',
   'operators/scrape.c',
@@ -83,6 +95,7 @@ study_sources = [
   'statistics/theory_range.c',
   'staging/chaos_mesh.c',
   'staging/jepsen.c',
+  'staging/pod_groups.c',
   'staging/staging.c',
   'staging/steps.c',
   'staging/toxiproxy.c',
@@ -123,15 +136,19 @@ many_sources = [
   'sweep/workers.c',
 ]
 if is_web
+  yaml = []
+  study_sources += 'web/yaml_tree.c'
   # A page has none of it; the command line of the npm package has threads instead of processes.
   study_page_lib = static_library('study_page', ['web/processes.c', 'web/workers.c'], include_directories: root_includes)
   study_package_lib = static_library('study_package', many_sources + ['wasi/processes.c', 'wasi/store_files.c',
     'wasi/worker_process.c'],
     c_args: '-D_WASI_EMULATED_MMAN', include_directories: root_includes, dependencies: [cjson, sqlite], build_by_default: false)
 else
+  yaml = dependency('yaml-0.1')
+  study_sources += 'manifests/yaml_tree.c'
   study_sources += many_sources + ['run/crash.c', 'sweep/cores.c', 'sweep/stop.c', 'sweep/store_files.c',
     'sweep/worker_process.c']
 endif
 study_lib = static_library('study', study_sources,
-  include_directories: root_includes, dependencies: [cjson, sqlite])
-study = declare_dependency(link_with: study_lib, dependencies: [scenarios, checks, measure, statistics, sqlite])
+  include_directories: root_includes, dependencies: [cjson, sqlite, yaml])
+study = declare_dependency(link_with: study_lib, dependencies: [scenarios, checks, measure, statistics, sqlite, yaml])

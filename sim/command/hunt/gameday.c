@@ -3,6 +3,7 @@
 #include "sim/command/base/command.h"
 #include "sim/command/base/single.h"
 #include "sim/command/base/stopped.h"
+#include "sim/command/hunt/gameday_recovery.h"
 #include "sim/command/run/report_advice.h"
 #include "sim/study/sweep/stop.h"
 
@@ -180,7 +181,7 @@ static void print_json(const struct scenario *scenario, const struct gameday *da
 /* ---- The command ---- */
 
 struct arguments {
-    const char *seeds, *together, *jobs;
+    const char *seeds, *together, *jobs, *out;
     const char **sets;
     uint32_t set_count;
     bool json;
@@ -203,7 +204,18 @@ static void tell_stop(const struct gameday *day, const struct gameday_options *o
     }
 }
 
-static enum exit_status play(const struct scenario *scenario, const struct gameday_options *options, bool json) {
+static enum exit_status play(const struct scenario *scenario, const struct gameday_options *options,
+                             const struct arguments *arguments) {
+    bool json = arguments->json;
+    if (scenario->fault_count == 0 && scenario->expectation_count == 0 && scenario->workload_count > 0) {
+        return arguments->together != NULL
+                   ? usage_error("gameday", "--together: %s has no faults to combine", scenario->path)
+                   : gameday_recovery(scenario, options, arguments->out, json);
+    }
+    if (arguments->out != NULL) {
+        return usage_error("gameday", "--out: %s has faults or expectations; expected a scenario with neither",
+                           scenario->path);
+    }
     if (scenario->fault_count == 0 || scenario->fault_count > GAMEDAY_MOST_FAULTS) {
         return usage_error("gameday", "%s has %u faults; expected 1 to %d", scenario->path, scenario->fault_count,
                            GAMEDAY_MOST_FAULTS);
@@ -245,6 +257,7 @@ static enum exit_status run_gameday(int argc, char **argv) {
         {.name = "--together", .takes_value = true, .value = &arguments.together},
         {.name = "--set", .takes_value = true, .values = arguments.sets, .value_count = &arguments.set_count},
         {.name = "--jobs", .takes_value = true, .value = &arguments.jobs},
+        {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.out},
         {.name = "--json", .flag = &arguments.json},
         {.name = NULL},
     };
@@ -274,7 +287,7 @@ static enum exit_status run_gameday(int argc, char **argv) {
             if (scenario != NULL && arguments.seeds == NULL) {
                 choose_seeds(scenario, &options);
             }
-            status = scenario != NULL ? play(scenario, &options, arguments.json) : status;
+            status = scenario != NULL ? play(scenario, &options, &arguments) : status;
             scenario_free(scenario);
         }
     }
@@ -298,12 +311,17 @@ const struct command command_gameday = {
             "faults keep their own times. Expectations of metrics and faults are ignored\n"
             "then.\n"
             "\n"
+            "A scenario with neither faults nor expectations, such as a learned one, gets its\n"
+            "own: for 10 s, each system loses a node, sends late, or is slow. A minute later,\n"
+            "operations have to succeed again. A collapse is written to a scenario file.\n"
+            "\n"
             "  --seeds A-B      seeds for each combination (default: the scenario's own and\n"
             "                   the next two)\n"
             "  --together N     try up to N faults at the same time, even if fewer have\n"
             "                   broken the system\n"
             "  --set PATH=V     change a value of the scenario; may be given again\n"
             "  --jobs N         worker processes (default: one per core)\n"
+            "  --out FILE       file for a collapse (default: NAME.collapse.json)\n"
             "  --json           print JSON\n"
             "\n"
             "Exit status: 0 if nothing breaks the system, 1 if something does, 3 if no fault\n"

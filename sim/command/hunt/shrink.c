@@ -6,6 +6,7 @@
 #include "sim/command/base/decisions_format.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
+#include "sim/command/hunt/why_settings.h"
 #include "sim/command/run/report.h"
 #include "sim/study/run/output.h"
 #include "sim/study/run/summary.h"
@@ -118,6 +119,9 @@ static enum exit_status write_and_tell(const struct scenario *scenario, const st
             tell_story(path.bytes);
         }
         printf("\nrun it: %sspacelike run %s%s\n", program_folder(), path.bytes, summary_plugins());
+        if (!is_stopped && strncmp(result->fingerprint.text, "expected ", 9) == 0) { /* no check broke */
+            why_settings_suggest(scenario, scenario->path, &arguments->failing);
+        }
         if (is_stopped) {
             stopped_tell("stopped early, after %" PRIu64 " runs", result->runs);
             fprintf(stderr, "continue: %sspacelike shrink %s%s\n", program_folder(), path.bytes, summary_plugins());

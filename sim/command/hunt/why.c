@@ -4,6 +4,7 @@
 #include "sim/command/base/single.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
+#include "sim/command/hunt/why_settings.h"
 #include "sim/command/run/report.h"
 #include "sim/study/hunt/turning_point.h"
 #include "sim/study/run/output.h"
@@ -17,7 +18,7 @@
 struct arguments {
     struct failing_order failing;
     const char *futures, *jobs, *png, *svg;
-    bool json;
+    bool json, settings;
 };
 
 /* ---- For people ---- */
@@ -237,6 +238,8 @@ static enum exit_status find(const struct scenario *scenario, const struct turni
         tell_stop(turning);
     } else if (turning->count > 0 && !show_run(scenario, turning, arguments)) {
         status = EXIT_INPUT;
+    } else if (turning->count > 0 && turning->trial.expectation >= 0 && !arguments->json) {
+        why_settings_suggest(scenario, scenario->path, &arguments->failing);
     }
     free(turning);
     stop_as(stopped);
@@ -255,6 +258,7 @@ static enum exit_status run_why(int argc, char **argv) {
          .value_count = &arguments.failing.set_count},
         {.name = "--futures", .takes_value = true, .value = &arguments.futures},
         {.name = "--jobs", .takes_value = true, .value = &arguments.jobs},
+        {.name = "--settings", .flag = &arguments.settings},
         {.name = "--json", .flag = &arguments.json},
         {.name = "--png", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.png},
         {.name = "--svg", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.svg},
@@ -267,12 +271,17 @@ static enum exit_status run_why(int argc, char **argv) {
     if (is_read && ((arguments.futures != NULL && (futures < 4 || futures > 10000)) || jobs > 256)) {
         usage_error(argv[0], jobs > 256 ? "--jobs %s: expected at most 256" : "--futures %s: expected 4 to 10000",
                     jobs > 256 ? arguments.jobs : arguments.futures);
+    } else if (arguments.settings && (arguments.futures != NULL || arguments.png != NULL || arguments.svg != NULL)) {
+        usage_error(argv[0], "--settings starts no branches and draws nothing; expected no --futures, --png or --svg");
     } else if (is_read) {
         struct scenario *scenario = failing_read(operands, argv, &arguments.failing, !arguments.json);
         struct turning_options options = {.futures = (uint32_t)futures,
                                           .jobs = (uint32_t)jobs,
                                           .progress = is_terminal(stderr) ? progress_show_futures : NULL};
-        status = scenario != NULL ? find(scenario, &options, &arguments) : status;
+        if (scenario != NULL) {
+            status = arguments.settings ? why_settings(scenario, &arguments.failing, options.jobs, arguments.json)
+                                        : find(scenario, &options, &arguments);
+        }
         scenario_free(scenario);
     }
     free(arguments.failing.sets);
@@ -295,6 +304,11 @@ const struct command command_why = {
             "scenario expects a violation, that violation counts as the failure. In the\n"
             "window of spacelike view, press Y for the same search.\n"
             "\n"
+            "With --settings, it looks for a setting instead: it repeats the run with one\n"
+            "timeout, number of attempts or probe changed at a time, and names the one whose\n"
+            "change makes the run hold.\n"
+            "\n"
+            "  --settings       find the timeout or retry setting that causes the failure\n"
             "  --seed N         use this seed instead of the scenario's\n"
             "  --set PATH=V     change a value of the scenario; may be given again\n"
             "  --futures N      branches from each moment (default 24): more of them reveal\n"

@@ -1,7 +1,10 @@
-/* spacelike learn: a scenario from traces of a real system. */
+/* spacelike learn: a scenario from the traces and manifests of a real system. */
 #include "sim/study/learn/learn.h"
+#include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
+#include "sim/command/learn/learn_files.h"
+#include "sim/study/manifests/deploy.h"
 #include "sim/study/run/output.h"
 
 #include <stdlib.h>
@@ -36,6 +39,7 @@ static enum exit_status write_scenario(const char *command, const struct text *s
         struct text word = {0};
         shell_word(&word, to);
         printf("Wrote %s. Read its first lines, then: %sspacelike run %s\n", to, program_folder(), word.bytes);
+        printf("To see whether it recovers from faults: %sspacelike gameday %s\n", program_folder(), word.bytes);
         text_free(&word);
     } else {
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
@@ -44,90 +48,169 @@ static enum exit_status write_scenario(const char *command, const struct text *s
     return is_written ? EXIT_HELD : EXIT_INPUT;
 }
 
-static enum exit_status learn(const char *command, const struct seen_spans *spans, double share, const char *files,
-                              const char *to) {
-    struct visits visits = visits_of((struct seen_spans *)spans);
+/* False if no span shows a request. */
+static bool learn_traces(struct seen_spans *spans, double share, const char *names, struct text *scenario) {
+    struct visits visits = visits_of(spans);
     if (share == 1) {
         visits_add_hidden(&visits);
     }
     visits_split_nodes(&visits);
     struct learned learned = learn_from(spans, &visits);
-    struct text scenario = {0};
-    enum exit_status status;
-    if (learned.load_count == 0) {
-        status = usage_error(command,
-                             "%s: no span shows a service that handles a request; expected spans of the kinds "
-                             "server and client",
-                             files);
-    } else {
-        learned_write(&learned, spans, &visits, share, files, &scenario);
-        status = write_scenario(command, &scenario, to);
+    bool has_load = learned.load_count > 0;
+    if (has_load) {
+        learned_write(&learned, spans, &visits, share, names, scenario);
     }
-    text_free(&scenario);
     learned_free(&learned);
     visits_free(&visits);
+    return has_load;
+}
+
+/* The names of the services that have spans, or that spans call. The caller frees the array. */
+static const char **list_services(const struct seen_spans *spans, uint32_t *count) {
+    bool *is_service = memory_new(spans->words.count, sizeof *is_service);
+    const char **names = memory_new(spans->words.count, sizeof *names);
+    for (uint32_t i = 0; i < spans->count; i++) {
+        is_service[spans->items[i].service] = is_service[spans->items[i].peer] = true;
+    }
+    for (uint32_t word = SPANS_NO_WORD + 1; word < spans->words.count; word++) {
+        if (is_service[word]) {
+            names[(*count)++] = spans->words.items[word];
+        }
+    }
+    free(is_service);
+    return names;
+}
+
+/* Replaces `scenario`. */
+static bool add_manifests(const struct learn_files *files, struct text *scenario, struct text *summary) {
+    struct deploy_order order = {.manifests = files->manifests, .models = built_in_models()};
+    const char **traced = files->spans.count > 0 ? list_services(&files->spans, &order.traced_count) : NULL;
+    struct text deployed = {0};
+    order.traced = traced;
+    bool is_good = deploy_apply(&order, scenario->bytes, &deployed, summary);
+    text_free(scenario);
+    *scenario = deployed;
+    free(traced);
+    return is_good;
+}
+
+struct learn_order {
+    const char *command, *names, *to; /* names: of the files and folders, for the title */
+    double share;
+    sim_time skip;
+};
+
+static enum exit_status learn(const struct learn_order *order, struct learn_files *files) {
+    struct text scenario = {0}, summary = {0};
+    bool has_traces = files->spans.count > 0, has_manifests = files->manifests != NULL && files->manifests->files > 0;
+    enum exit_status status = EXIT_INPUT;
+    spans_skip(&files->spans, order->skip);
+    if (has_manifests && files->manifests->count == 0) {
+        usage_error(order->command,
+                    "%s: found no service that runs%s%s; expected a service of Compose, or a Deployment, StatefulSet, "
+                    "DaemonSet or Pod",
+                    order->names, files->namespace != NULL ? " in the namespace " : "",
+                    files->namespace != NULL ? files->namespace : "");
+        fputs(files->manifests->notes.length > 0 ? files->manifests->notes.bytes : "", stderr);
+    } else if (has_traces && !learn_traces(&files->spans, order->share, order->names, &scenario)) {
+        usage_error(order->command,
+                    "%s: no span shows a service that handles a request; expected spans of the kinds server and client",
+                    order->names);
+    } else {
+        if (!has_traces) {
+            deploy_outline(files->manifests, order->names, &scenario);
+        }
+        bool is_good = !has_manifests || add_manifests(files, &scenario, &summary);
+        text_add(&summary, "%s", files->left_out.length > 0 ? files->left_out.bytes : "");
+        fputs(summary.length > 0 ? summary.bytes : "", is_good && order->to != NULL ? stdout : stderr);
+        status = is_good ? write_scenario(order->command, &scenario, order->to) : EXIT_INPUT;
+    }
+    text_free(&scenario);
+    text_free(&summary);
     return status;
 }
 
+/* "traces" of "monday/traces/" */
+static void add_last_part(struct text *names, const char *path) {
+    size_t end = strlen(path);
+    while (end > 1 && path[end - 1] == '/') {
+        end--;
+    }
+    size_t begin = end;
+    while (begin > 0 && path[begin - 1] != '/') {
+        begin--;
+    }
+    text_add(names, "%s%.*s", names->length > 0 ? ", " : "", (int)(end - begin), path + begin);
+}
+
 static enum exit_status run_learn(int argc, char **argv) {
-    const char *out = NULL, *share_text = "1", *skip_text = "0s";
-    double share = 1;
-    sim_time skip = 0;
+    const char *share_text = "1", *skip_text = "0s";
+    struct learn_order order = {.command = argv[0]};
+    struct learn_files files = {0};
     char problem[160];
     const struct option_spec specs[] = {
-        {.name = "--out", .takes_value = true, .value = &out, .output = OPTION_WRITES_FILE},
+        {.name = "--out", .takes_value = true, .value = &order.to, .output = OPTION_WRITES_FILE},
         {.name = "--share", .takes_value = true, .value = &share_text},
         {.name = "--skip", .takes_value = true, .value = &skip_text},
+        {.name = "--namespace", .takes_value = true, .value = &files.namespace},
         {.name = NULL}};
     int operands = options_parse(argc, argv, specs);
     if (operands <= 0) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "expected at least one file of traces");
+        return operands < 0 ? EXIT_INPUT
+                            : usage_error(argv[0], "expected at least one file or folder of traces or manifests");
     }
-    if (!read_share(argv[0], share_text, &share)) {
+    if (!read_share(argv[0], share_text, &order.share)) {
         return EXIT_INPUT;
     }
-    if (!units_read_duration(skip_text, &skip, problem, sizeof problem)) {
+    if (!units_read_duration(skip_text, &order.skip, problem, sizeof problem)) {
         return usage_error(argv[0], "--skip %s: %s", skip_text, problem);
     }
-    struct seen_spans spans = {0};
-    struct text error = {0}, files = {0};
+    struct text error = {0}, names = {0};
     bool is_good = true;
     for (int i = 1; i <= operands && is_good; i++) {
-        const char *slash = strrchr(argv[i], '/');
-        text_add(&files, "%s%s", i > 1 ? ", " : "", slash != NULL ? slash + 1 : argv[i]);
-        is_good = spans_read_file(&spans, argv[i], &error);
+        add_last_part(&names, argv[i]);
+        is_good = learn_files_read(&files, argv[i], &error);
     }
     enum exit_status status = EXIT_INPUT;
-    if (is_good) {
-        spans_skip(&spans, skip);
-        status = learn(argv[0], &spans, share, files.bytes, out);
+    if (is_good && (files.manifests == NULL || manifests_finish(files.manifests, &error))) {
+        order.names = names.bytes;
+        status = learn(&order, &files);
     } else {
         fprintf(stderr, "spacelike %s: %s", argv[0], error.bytes);
     }
-    seen_spans_free(&spans);
+    learn_files_free(&files);
     text_free(&error);
-    text_free(&files);
+    text_free(&names);
     return status;
 }
 
 const struct command command_learn = {
     .name = "learn",
-    .arguments = "TRACES... [options]",
-    .summary = "write a scenario of your system from its traces",
+    .arguments = "FILES... [options]",
+    .summary = "write a scenario of your system from its traces and manifests",
     .help = "Reads traces of OpenTelemetry (OTLP as JSON: one object, or one on each line)\n"
             "and of Jaeger (JSON), also packed with gzip. Writes a scenario with the\n"
             "services, their calls (how often, and whether in parallel), service times,\n"
             "errors and arrivals. Comments say how many spans each value comes from,\n"
             "and what traces cannot tell.\n"
             "\n"
+            "Files of Docker Compose and Kubernetes (YAML or JSON) add replicas, cores and\n"
+            "probes to the services with the same names. Without traces, they give a\n"
+            "scenario to start from, with assumed times and load. A folder stands for all\n"
+            "traces and manifests in it and below it.\n"
+            "\n"
             "  --out FILE     write the scenario there; by default to standard output\n"
             "  --share SHARE  the traces cover this share of all requests, such as 10%; by\n"
             "                 default all\n"
             "  --skip TIME    leave out requests from the first part, such as 30s in which\n"
             "                 caches filled\n"
+            "  --namespace NAME   read only this namespace of Kubernetes; objects without a\n"
+            "                 namespace are in it\n"
             "\n"
             "examples:\n"
             "  spacelike learn traces.json --out shop.json\n"
+            "  spacelike learn traces/ deploy/ --namespace staging --out shop.json\n"
+            "  spacelike learn docker-compose.yml --out shop.json\n"
             "  spacelike learn monday.json.gz tuesday.json.gz --share 1% > shop.json\n",
     .run = run_learn,
 };

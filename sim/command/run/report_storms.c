@@ -4,6 +4,8 @@
 #include "sim/command/run/report.h"
 #include "sim/measure/retry_storm.h"
 
+#include <string.h>
+
 void report_storms(const struct run *run, FILE *to) {
     for (uint32_t s = 0; s < run->scenario->system_count; s++) {
         struct retry_storm storm;
@@ -16,6 +18,10 @@ void report_storms(const struct run *run, FILE *to) {
                  "%.1f times as often as before, and %s is %.0f %% busy (before: %.0f %%).",
                  run->scenario->systems[s].name, units_print_moment(since, sizeof since, storm.since), storm.repeats,
                  cluster_name(run->cluster, storm.node), 100 * storm.busy, 100 * storm.busy_before);
+        if (run->verdict == VERDICT_VIOLATED) {
+            strncat(what, " `spacelike why --settings` finds the setting that causes it.",
+                    sizeof what - strlen(what) - 1);
+        }
         fprintf(to, "  ");
         report_wrapped(to, what, 2, 4);
     }

@@ -1,47 +1,46 @@
-/* Chaos Mesh (2.x): a Workflow that waits for each fault's time and then injects it. Node store/2 is the pod store-1,
- * as a StatefulSet names its pods. Sources: chaos-mesh/chaos-mesh, api/v1alpha1 and config/crd/bases. */
+/* Chaos Mesh (2.x): a Workflow that waits for each fault's time and then injects it. Pods are selected as the
+ * scenario's "pods" say; otherwise node store/2 is the pod store-1, as a StatefulSet names its pods. Sources:
+ * chaos-mesh/chaos-mesh, api/v1alpha1 and config/crd/bases. */
 #include "sim/study/staging/schedule.h"
 
 #include "sim/base/dist.h"
+#include "sim/study/run/expectation.h"
+#include "sim/study/staging/pod_groups.h"
 
 #include <ctype.h>
 #include <string.h>
 
-enum { MOST_ERRNO = 28 /* no space left on device */ };
+enum { MOST_ERRNO = 28 /* no space left on device */, MOST_WORKERS = 8192 };
 
-static void add_pods(const struct schedule *schedule, const node_id *nodes, uint32_t count, const char *indent,
-                     struct text *out) {
-    const struct cluster *cluster = schedule->run->cluster;
-    text_add(out, "%smode: all\n%sselector:\n%s  pods:\n%s    default: [", indent, indent, indent, indent);
-    for (uint32_t i = 0; i < count; i++) {
-        const struct system_config *system = cluster_system(cluster, cluster_system_of(cluster, nodes[i]));
-        text_add(out, "%s%s-%u", i > 0 ? ", " : "", system->name, nodes[i] - system->first_node);
-    }
-    text_add(out, "]\n");
-}
+/* The templates of one fault. */
+struct templates {
+    const struct schedule *schedule;
+    const struct staged_fault *fault;
+    uint32_t number, count;
+    struct text *out;
+    const char *namespace; /* of the first pods that a fault hits; NULL: none yet */
+};
 
-static void begin_template(uint32_t number, uint32_t part, const struct staged_fault *fault, const char *kind,
-                           struct text *out) {
+static void begin_template(struct templates *templates, const char *kind) {
+    const struct staged_fault *fault = templates->fault;
     sim_time length = fault->end > fault->start ? fault->end - fault->start : SIM_SECOND;
-    text_add(out, "    - name: fault-%u-%u\n      templateType: %s\n      deadline: %.0fms\n", number, part, kind,
-             (double)length / (double)SIM_MILLISECOND);
+    text_add(templates->out, "    - name: fault-%u-%u\n      templateType: %s\n      deadline: %.0fms\n",
+             templates->number, ++templates->count, kind, (double)length / (double)SIM_MILLISECOND);
     bool is_short = kind[1] == 'O'; /* "ioChaos", but "podChaos" */
-    text_add(out, "      %c%c%s:\n", tolower((unsigned char)kind[0]), is_short ? 'o' : kind[1], kind + 2);
+    text_add(templates->out, "      %c%c%s:\n", tolower((unsigned char)kind[0]), is_short ? 'o' : kind[1], kind + 2);
 }
 
-static void add_partition(const struct schedule *schedule, const struct cut *cut, struct text *out) {
-    text_add(out, "        action: partition\n        direction: %s\n", cut->is_both ? "both" : "to");
-    add_pods(schedule, cut->from, cut->from_count, "        ", out);
-    text_add(out, "        target:\n");
-    add_pods(schedule, cut->to, cut->to_count, "          ", out);
+static void add_pods(struct templates *templates, const struct pod_group *group) {
+    const struct run *run = templates->schedule->run;
+    templates->namespace = templates->namespace != NULL ? templates->namespace : pod_group_namespace(run, group);
+    pod_group_write(run, group, "        ", templates->out);
 }
 
-static void add_degrade(const struct schedule *schedule, const struct staged_fault *fault, const struct cut *cut,
-                        struct text *out) {
-    const struct fault_config *config = fault->config;
+/* ---- Faults of links ---- */
+
+static void add_netem(const struct fault_config *config, struct text *out) {
     double delay = dist_mean(&config->delay),
            loss = config->kind == FAULT_DROP_MESSAGES ? config->probability : config->loss;
-    text_add(out, "        action: netem\n        direction: %s\n", cut->is_both ? "both" : "to");
     if (delay > 0) {
         text_add(out, "        delay:\n          latency: %.3fms\n", delay / (double)SIM_MILLISECOND);
     }
@@ -51,46 +50,97 @@ static void add_degrade(const struct schedule *schedule, const struct staged_fau
     if (config->duplicate > 0) {
         text_add(out, "        duplicate:\n          duplicate: \"%.4g\"\n", config->duplicate * 100);
     }
-    add_pods(schedule, cut->from, cut->from_count, "        ", out);
-    text_add(out, "        target:\n");
-    add_pods(schedule, cut->to, cut->to_count, "          ", out);
 }
 
-/* Writes the fault as templates. Returns how many; 0: the tool cannot do it. */
-static uint32_t add_fault(const struct schedule *schedule, uint32_t number, const struct staged_fault *fault,
-                          struct text *out) {
-    const struct fault_config *config = fault->config;
-    switch (config->kind) {
-    case FAULT_PARTITION:
-    case FAULT_DEGRADE:
-    case FAULT_DROP_MESSAGES:
-        for (uint32_t i = 0; i < fault->cut_count; i++) {
-            begin_template(number, i + 1, fault, "NetworkChaos", out);
-            if (config->kind == FAULT_PARTITION) {
-                add_partition(schedule, &fault->cuts[i], out);
-            } else {
-                add_degrade(schedule, fault, &fault->cuts[i], out);
-            }
+/* `to` NULL: everything that the pods send. */
+static void add_link_fault(struct templates *templates, const struct pod_group *from, const struct pod_group *to,
+                           bool is_both) {
+    const struct fault_config *config = templates->fault->config;
+    begin_template(templates, "NetworkChaos");
+    text_add(templates->out, "        action: %s\n        direction: %s\n",
+             config->kind == FAULT_PARTITION ? "partition" : "netem", is_both ? "both" : "to");
+    if (config->kind != FAULT_PARTITION) {
+        add_netem(config, templates->out);
+    }
+    add_pods(templates, from);
+    if (to != NULL) {
+        text_add(templates->out, "        target:\n");
+        pod_group_write(templates->schedule->run, to, "          ", templates->out);
+    }
+}
+
+static void add_cut(struct templates *templates, const struct cut *cut) {
+    struct pod_groups from = pod_groups_of_end(templates->schedule->run, cut, true),
+                      to = pod_groups_of_end(templates->schedule->run, cut, false);
+    for (uint32_t i = 0; i < from.count; i++) {
+        for (uint32_t k = 0; k < to.count; k++) {
+            add_link_fault(templates, &from.items[i], &to.items[k], cut->is_both);
         }
-        return fault->cut_count;
+    }
+    pod_groups_free(&from);
+    pod_groups_free(&to);
+}
+
+/* A fault of all messages from some nodes needs no target. So it also hits replies to clients, which are no pods. */
+static void add_link_faults(struct templates *templates) {
+    const struct staged_fault *fault = templates->fault;
+    const struct selector_group *to = &fault->config->to;
+    bool is_to_all = fault->config->kind == FAULT_DEGRADE && to->count == 1 && to->members[0].kind == SELECT_ALL;
+    struct pod_groups senders = {0};
+    for (uint32_t i = 0; i < fault->cut_count; i++) {
+        const struct cut *cut = &fault->cuts[i];
+        if (!is_to_all) {
+            add_cut(templates, cut);
+            continue;
+        }
+        pod_groups_add(&senders, templates->schedule->run, cut->from, cut->from_count);
+        pod_groups_add(&senders, templates->schedule->run, cut->to, cut->is_both ? cut->to_count : 0);
+    }
+    for (uint32_t i = 0; i < senders.count; i++) {
+        add_link_fault(templates, &senders.items[i], NULL, false);
+    }
+    pod_groups_free(&senders);
+}
+
+/* ---- Faults of nodes ---- */
+
+/* Linux shares a container's processor time equally among its busy threads. So `times` - 1 workers for each core leave
+ * the program 1 / `times` of it. */
+static void add_stress(struct templates *templates, const struct pod_group *group) {
+    double workers =
+        templates->schedule->run->scenario->systems[group->system].cores * (templates->fault->config->times - 1);
+    begin_template(templates, "StressChaos");
+    text_add(templates->out, "        stressors:\n          cpu:\n            workers: %.0f\n            load: %.0f\n",
+             workers < 1              ? 1
+             : workers < MOST_WORKERS ? workers
+                                      : MOST_WORKERS,
+             workers < 1 ? 100 * workers : 100);
+}
+
+/* Adds nothing if the tool cannot do it. */
+static void add_node_fault(struct templates *templates, const struct pod_group *group) {
+    const struct staged_fault *fault = templates->fault;
+    const struct fault_config *config = fault->config;
+    struct text *out = templates->out;
+    switch (config->kind) {
     case FAULT_CRASH:
     case FAULT_KILL_PROCESS:
     case FAULT_RESTART:
     case FAULT_TORN_WRITE:
-        begin_template(number, 1, fault, "PodChaos", out);
+        begin_template(templates, "PodChaos");
         text_add(out, "        action: %s\n", fault->end > fault->start ? "pod-failure" : "pod-kill");
         break;
     case FAULT_SLOW_DISK:
     case FAULT_STALL_DISK:
-        begin_template(number, 1, fault, "IOChaos", out);
+        begin_template(templates, "IOChaos");
         text_add(out,
                  "        action: latency\n        delay: %.3fms\n        volumePath: /data\n        percent: 100\n",
                  (double)(config->kind == FAULT_STALL_DISK ? fault->end - fault->start
-                                                           : staged_disk_delay(schedule, fault)) /
+                                                           : staged_disk_delay(templates->schedule, fault)) /
                      (double)SIM_MILLISECOND);
         break;
     case FAULT_FULL_DISK:
-        begin_template(number, 1, fault, "IOChaos", out);
+        begin_template(templates, "IOChaos");
         text_add(
             out,
             "        action: fault\n        errno: %d\n        methods: [WRITE, FSYNC]\n        volumePath: /data\n"
@@ -98,19 +148,33 @@ static uint32_t add_fault(const struct schedule *schedule, uint32_t number, cons
             MOST_ERRNO);
         break;
     case FAULT_CLOCK_JUMP:
-        begin_template(number, 1, fault, "TimeChaos", out);
+        begin_template(templates, "TimeChaos");
         text_add(out, "        timeOffset: %.0fms\n", (double)config->by / (double)SIM_MILLISECOND);
         break;
     case FAULT_SLOW_NODE:
-        begin_template(number, 1, fault, "StressChaos", out);
-        text_add(out, "        stressors:\n          cpu:\n            workers: 1\n            load: %.0f\n",
-                 100 - 100 / (config->times > 1 ? config->times : 1));
+        add_stress(templates, group);
         break;
     default:
-        return 0;
+        return;
     }
-    add_pods(schedule, fault->targets, fault->target_count, "        ", out);
-    return 1;
+    add_pods(templates, group);
+}
+
+/* ---- The workflow ---- */
+
+static void add_fault(struct templates *templates) {
+    const struct staged_fault *fault = templates->fault;
+    enum fault_kind kind = fault->config->kind;
+    struct pod_groups groups = {0};
+    if (kind == FAULT_PARTITION || kind == FAULT_DEGRADE || kind == FAULT_DROP_MESSAGES) {
+        add_link_faults(templates);
+        return;
+    }
+    pod_groups_add(&groups, templates->schedule->run, fault->targets, fault->target_count);
+    for (uint32_t i = 0; i < groups.count; i++) {
+        add_node_fault(templates, &groups.items[i]);
+    }
+    pod_groups_free(&groups);
 }
 
 /* What the tool does differently; "": nothing. */
@@ -123,7 +187,8 @@ static const char *difference(const struct staged_fault *fault) {
     case FAULT_FULL_DISK:
         return "it expects the data in the volume /data";
     case FAULT_SLOW_NODE:
-        return "it burns processor time, which slows the node down by about as much if it has one core";
+        return "it burns processor time, which slows the node down by about as much if the pod has as many CPUs as the "
+               "node has cores";
     case FAULT_DROP_MESSAGES:
         return fault->config->message != NULL ? "Chaos Mesh knows no types of messages, and loses any" : "";
     case FAULT_CLOCK_JUMP:
@@ -145,13 +210,50 @@ static void add_name(const char *title, struct text *out) {
     text_add(out, "%s", has_gap ? "faults" : "");
 }
 
+/* How pods are selected, and what to look for in the real system. */
+static void add_heading(const struct run *run, struct text *out) {
+    const struct scenario *scenario = run->scenario;
+    struct text unknown = {0};
+    uint32_t known = 0;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        known += scenario->pods[i].namespace != NULL;
+        if (scenario->pods[i].namespace == NULL && scenario_pods_behind(scenario, i) == UINT32_MAX) {
+            text_add(&unknown, "%s%s", unknown.length > 0 ? ", " : "", scenario->systems[i].name);
+        }
+    }
+    text_add(out, "# Faults of a simulated run for Chaos Mesh 2: kubectl apply -f FILE\n");
+    if (known > 0) {
+        text_add(out, "# Namespaces and labels are those under \"pods\" in the scenario. With mode fixed, Chaos Mesh "
+                      "chooses the pods.\n");
+    }
+    if (known > 0 && unknown.length > 0) {
+        text_add(out, "# It does not have the pods of %s, so these are guessed:\n", unknown.bytes);
+    }
+    if (unknown.length > 0) {
+        text_add(out, "# Node store/2 is the pod store-1 in the namespace default, as a StatefulSet names its pods.\n");
+    }
+    for (uint32_t i = 0; i < run->expectation_count; i++) {
+        if (run->expectations[i].verdict == VERDICT_VIOLATED &&
+            run->expectations[i].expectation->kind == EXPECT_METRIC) {
+            text_add(out, "# Apply it under the same load. In the simulation, this fails: ");
+            expectation_outcome(&run->expectations[i], out);
+            text_add(out, "\n");
+        }
+    }
+    text_free(&unknown);
+}
+
 void schedule_for_chaos_mesh(const struct schedule *schedule, struct text *out) {
     struct text templates = {0}, children = {0};
-    text_add(out, "# Faults of a simulated run for Chaos Mesh 2: kubectl apply -f FILE\n"
-                  "# Node store/2 is the pod store-1 in the namespace default, as a StatefulSet names its pods.\n");
+    struct templates of_fault = {.schedule = schedule, .out = &templates};
+    add_heading(schedule->run, out);
     for (uint32_t i = 0; i < schedule->count; i++) {
         const struct staged_fault *fault = &schedule->faults[i];
-        uint32_t number = i + 1, parts = add_fault(schedule, number, fault, &templates);
+        of_fault.fault = fault;
+        of_fault.number = i + 1;
+        of_fault.count = 0;
+        add_fault(&of_fault);
+        uint32_t number = of_fault.number, parts = of_fault.count;
         if (parts == 0) {
             schedule_note(schedule, fault, "# left out,", "Chaos Mesh cannot do this", out);
             continue;
@@ -170,11 +272,12 @@ void schedule_for_chaos_mesh(const struct schedule *schedule, struct text *out) 
     }
     text_add(out, "apiVersion: chaos-mesh.org/v1alpha1\nkind: Workflow\nmetadata:\n  name: ");
     add_name(schedule->title, out);
-    text_add(
-        out,
-        "\n  namespace: default\nspec:\n  entry: all\n  templates:\n    - name: all\n      templateType: Parallel\n"
-        "      children: [%s]\n%s",
-        children.bytes != NULL ? children.bytes : "", templates.bytes != NULL ? templates.bytes : "");
+    text_add(out, "\n  namespace: ");
+    pod_write_text(of_fault.namespace != NULL ? of_fault.namespace : "default", out);
+    text_add(out,
+             "\nspec:\n  entry: all\n  templates:\n    - name: all\n      templateType: Parallel\n"
+             "      children: [%s]\n%s",
+             children.bytes != NULL ? children.bytes : "", templates.bytes != NULL ? templates.bytes : "");
     text_free(&templates);
     text_free(&children);
 }

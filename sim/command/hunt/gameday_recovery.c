@@ -1,0 +1,162 @@
+#include "sim/command/hunt/gameday_recovery.h"
+
+#include "sim/base/units.h"
+#include "sim/command/base/stopped.h"
+#include "sim/command/hunt/why_settings.h"
+#include "sim/command/run/report.h"
+#include "sim/study/hunt/recovery.h"
+#include "sim/study/hunt/setting_search.h"
+#include "sim/study/run/output.h"
+#include "sim/study/run/summary.h"
+#include "sim/study/sweep/stop.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static const char *share_words(char text[32], double share) {
+    return share < 0 ? "-" : units_print_share(text, 32, share);
+}
+
+static void print_cases(const struct recovery *recovery, uint64_t seeds) {
+    int width = 0;
+    for (uint32_t i = 0; i < recovery->count; i++) {
+        int length = (int)strlen(recovery->cases[i].words);
+        width = length > width ? length : width;
+    }
+    printf("\n  %9s  %*s  %9s  %10s\n", "", width, "", "meanwhile", "afterwards");
+    for (uint32_t i = 0; i < recovery->count; i++) {
+        const struct recovery_case *one = &recovery->cases[i];
+        char during[32], after[32];
+        printf("  %-9s  %-*s  %9s  %10s",
+               i == 0               ? ""
+               : one->collapsed > 0 ? "collapses"
+                                    : "recovers",
+               width, one->words, share_words(during, one->during), share_words(after, one->after));
+        if (one->collapsed > 0 && seeds > 1) {
+            printf("  (%u of %" PRIu64 " seeds)", one->collapsed, seeds);
+        }
+        printf("\n");
+    }
+    printf("\n");
+}
+
+static void print_recovery(const struct scenario *scenario, const struct recovery *recovery, uint64_t seeds) {
+    struct text words = {0};
+    char share[32];
+    printf("%s\n", scenario->title);
+    if (!recovery->is_steady) {
+        text_add(&words,
+                 "Without any fault, %s of the operations succeed in the long run, so faults would prove nothing. "
+                 "`spacelike run` shows where they wait.",
+                 recovery->cases[0].after < 0 ? "none" : share_words(share, recovery->cases[0].after));
+        report_wrapped(stdout, words.bytes, 0, 0);
+        text_free(&words);
+        return;
+    }
+    text_add(&words,
+             "The scenario has no faults, so each system gets some, for %d s each. The table shows %s meanwhile, and "
+             "%d s afterwards. Less than %s afterwards is a collapse.",
+             (int)(RECOVERY_FAULT_TIME / SIM_SECOND), recovery->metric, (int)(RECOVERY_WAIT / SIM_SECOND),
+             share_words(share, recovery->least));
+    report_wrapped(stdout, words.bytes, 0, 0);
+    print_cases(recovery, seeds);
+    if (recovery_worst(scenario, recovery) == NULL) {
+        printf("It recovers from each of these faults, with %" PRIu64 " seed%s.\n", seeds, seeds == 1 ? "" : "s each");
+        if (!setting_search_applies(scenario)) {
+            printf("No caller in it has a timeout or retries. If yours do, add them: spacelike explain retries\n");
+        }
+    }
+    text_free(&words);
+}
+
+static void print_json(const struct scenario *scenario, const struct recovery *recovery, uint64_t seeds) {
+    struct text out = {0};
+    text_add(&out, "{\"schema\": 1, \"scenario\": ");
+    text_add_json(&out, scenario->path);
+    text_add(&out, ", \"seeds\": %" PRIu64 ", \"metric\": ", seeds);
+    text_add_json(&out, recovery->metric);
+    text_add(&out, ", \"at_least\": %g,\n \"recovery\": [", recovery->least);
+    for (uint32_t i = 0; i < recovery->count; i++) {
+        const struct recovery_case *one = &recovery->cases[i];
+        const double shares[] = {one->during, one->after};
+        text_add(&out, "%s{\"fault\": \"%s\", \"system\": ", i == 0 ? "" : ",\n  ", recovery_kind_name(one->kind));
+        text_add_json(&out, i == 0 ? "" : scenario->systems[one->system].name);
+        text_add(&out, ", \"collapsed\": %u, \"seed\": %" PRIu64, one->collapsed, one->seed);
+        for (int k = 0; k < 2; k++) {
+            text_add(&out, ", \"%s\": %s", k == 0 ? "during" : "after", shares[k] < 0 ? "null" : "");
+            if (shares[k] >= 0) {
+                text_add_json_number(&out, shares[k]);
+            }
+        }
+        text_add(&out, "}");
+    }
+    printf("%s]}\n", out.bytes);
+    text_free(&out);
+}
+
+/* "shop.json" becomes "shop.collapse.json". For a scenario that comes with the program, that is in the current folder.
+ */
+static void choose_path(const char *path, const struct text *content, struct text *out) {
+    const char *slash = strrchr(path, '/');
+    struct text usual = {0};
+    path = slash != NULL && is_shipped(path) ? slash + 1 : path;
+    size_t length = strlen(path);
+    bool has_ending = length > 5 && strcmp(path + length - 5, ".json") == 0;
+    text_add(&usual, "%.*s%scollapse.json", has_ending ? (int)(length - 5) : 0, path, has_ending ? "." : "");
+    output_unused_path(usual.bytes, content, out);
+    text_free(&usual);
+}
+
+static bool write_collapse(const struct scenario *scenario, const struct recovery *recovery, const char *out,
+                           bool is_quiet) {
+    const struct recovery_case *worst = recovery_worst(scenario, recovery);
+    struct text content = {0}, path = {0}, error = {0};
+    recovery_write(scenario, recovery, worst, worst->seed, &content);
+    if (out != NULL) {
+        text_add(&path, "%s", out);
+    } else {
+        choose_path(scenario->path, &content, &path);
+    }
+    bool is_written = output_write_file(path.bytes, &content, &error);
+    if (!is_written) {
+        fprintf(stderr, "spacelike gameday: %s", error.bytes);
+    } else if (!is_quiet) {
+        struct text word = {0};
+        shell_word(&word, path.bytes);
+        printf("Wrote %s, in which %s. To see the collapse: %sspacelike run %s%s\n", path.bytes, worst->words,
+               program_folder(), word.bytes, summary_plugins());
+        why_settings_suggest(scenario, path.bytes, NULL);
+        text_free(&word);
+    }
+    text_free(&content);
+    text_free(&path);
+    text_free(&error);
+    return is_written;
+}
+
+enum exit_status gameday_recovery(const struct scenario *scenario, const struct gameday_options *options,
+                                  const char *out, bool json) {
+    stop_watch();
+    struct recovery recovery = recovery_run(scenario, built_in_models(), options);
+    int stopped = stop_end();
+    bool has_collapsed = recovery_worst(scenario, &recovery) != NULL;
+    enum exit_status status = has_collapsed ? EXIT_BROKE : recovery.is_steady ? EXIT_HELD : EXIT_INCONCLUSIVE;
+    if (options->progress != NULL) {
+        fprintf(stderr, TERMINAL_CLEAR);
+    }
+    if (stopped != 0) {
+        stopped_tell("stopped before all faults were tried");
+        stopped_begin_again("--seeds", "%" PRIu64, options->first);
+    } else if (recovery.problem[0] != '\0') {
+        fprintf(stderr, "spacelike gameday: no verdict, because %s\n", recovery.problem);
+        status = EXIT_OWN_FAULT;
+    } else {
+        (json ? print_json : print_recovery)(scenario, &recovery, options->last - options->first + 1);
+        if (has_collapsed && (out != NULL || !json) && !write_collapse(scenario, &recovery, out, json)) {
+            status = EXIT_INPUT;
+        }
+    }
+    recovery_free(&recovery);
+    stop_as(stopped);
+    return status;
+}

@@ -1,0 +1,12 @@
+/* spacelike gameday for a scenario without faults and expectations: whether the system recovers from usual faults. */
+#ifndef SIM_COMMAND_HUNT_GAMEDAY_RECOVERY_H
+#define SIM_COMMAND_HUNT_GAMEDAY_RECOVERY_H
+
+#include "sim/command/base/command.h"
+#include "sim/study/hunt/gameday.h"
+
+/* `out`: the file for the scenario of a collapse; NULL: one beside the scenario, or with `json` none. */
+enum exit_status gameday_recovery(const struct scenario *scenario, const struct gameday_options *options,
+                                  const char *out, bool json);
+
+#endif

@@ -1,0 +1,220 @@
+#include "sim/command/hunt/why_settings.h"
+
+#include "sim/command/base/stopped.h"
+#include "sim/command/run/report.h"
+#include "sim/study/hunt/setting_search.h"
+#include "sim/study/run/summary.h"
+#include "sim/study/sweep/stop.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+/* ---- Commands ---- */
+
+/* "spacelike run shop.json", with the options that chose the run. */
+static void add_command(const char *command, const char *path, const struct failing_order *order, struct text *out) {
+    text_add(out, "%sspacelike %s %s", program_folder(), command, path[0] == '-' ? "./" : "");
+    shell_word(out, path);
+    if (order != NULL && order->seed != NULL) {
+        summary_add_option(out, "--seed", order->seed);
+    }
+    for (uint32_t i = 0; order != NULL && i < order->set_count; i++) {
+        summary_add_option(out, "--set", order->sets[i]);
+    }
+    text_add(out, "%s", summary_plugins());
+}
+
+void why_settings_suggest(const struct scenario *scenario, const char *path, const struct failing_order *order) {
+    struct text command = {0};
+    if (setting_search_applies(scenario)) {
+        add_command("why", path, order, &command);
+        printf("To see whether a timeout or retries cause it: %s --settings\n", command.bytes);
+    }
+    text_free(&command);
+}
+
+static void print_commands(const struct scenario *scenario, const struct failing_order *order,
+                           const struct setting *cause) {
+    struct text line = {0}, file = {0};
+    if (cause != NULL) {
+        text_add(&line, "To see it hold: ");
+        add_command("run", scenario->path, order, &line);
+        for (uint32_t i = 0; i < cause->path_count; i++) {
+            struct text set = {0};
+            text_add(&set, "%s=%s", cause->paths[i], cause->best.value);
+            summary_add_option(&line, "--set", set.bytes);
+            text_free(&set);
+        }
+        text_add(&line, "\n");
+    }
+    if (scenario->fault_count > 0) {
+        const char *slash = strrchr(scenario->path, '/'), *name = slash != NULL ? slash + 1 : scenario->path;
+        size_t length = strlen(name);
+        length -= length > 5 && strcmp(name + length - 5, ".json") == 0 ? 5 : 0;
+        text_add(&file, "%.*s.chaos.yaml", (int)(length < 100 ? length : 100), name);
+        text_add(&line, "To repeat the faults in staging%s: ", cause != NULL ? ", before and after the change" : "");
+        add_command("run", scenario->path, order, &line);
+        text_add(&line, " --faults-as chaos-mesh > ");
+        shell_word(&line, file.bytes);
+        text_add(&line, "\n");
+    }
+    printf("%s%s", line.length > 0 ? "\n" : "", line.length > 0 ? line.bytes : "");
+    text_free(&line);
+    text_free(&file);
+}
+
+/* ---- For people ---- */
+
+static void add_caller(const struct setting *setting, struct text *out) {
+    text_add(out, "%s%s%s", setting->is_workload ? "clients" : "",
+             setting->is_workload && setting->caller != NULL ? " of " : "",
+             setting->caller != NULL ? setting->caller : "");
+}
+
+static void add_change(const struct setting *setting, struct text *out) {
+    add_caller(setting, out);
+    text_add(out, " to %s: %s %s instead of %s", setting->called, setting_kind_name(setting->kind), setting->best.value,
+             setting->old);
+}
+
+static void print_table(const struct setting_search *search) {
+    int width = 0;
+    printf("\nThe same seed and faults, with one setting changed\n");
+    for (uint32_t pass = 0; pass < 3; pass++) { /* the width; changes that help; the others */
+        for (uint32_t i = 0; i < search->count; i++) {
+            const struct setting *setting = &search->settings[i];
+            struct text change = {0};
+            add_change(setting, &change);
+            width = (int)change.length > width ? (int)change.length : width;
+            if (pass > 0 && setting->best.value[0] != '\0' && (setting->best.held > 0) == (pass == 1)) {
+                printf("  %s  %-*s  %7s", pass == 1 ? "holds" : "fails", width, change.bytes, setting->best.result);
+                if (pass == 1 && search->seed_count > 1) {
+                    printf("  (%u of %u seeds)", setting->best.held, search->seed_count);
+                }
+                printf("\n");
+            }
+            text_free(&change);
+        }
+    }
+}
+
+static void add_cause(const struct setting_search *search, const struct setting *cause, struct text *out) {
+    uint32_t others = 0;
+    if (cause->kind == SETTING_LIVENESS || cause->kind == SETTING_READINESS) {
+        text_add(out, "The cause: %s is %s after it misses %s %s.", cause->called,
+                 cause->kind == SETTING_LIVENESS ? "restarted" : "taken out of service", cause->old,
+                 setting_kind_name(cause->kind));
+    } else {
+        text_add(out, "The cause: the %s of %s%s in the calls of ",
+                 cause->kind == SETTING_ATTEMPTS ? "limit" : setting_kind_name(cause->kind), cause->old,
+                 cause->kind == SETTING_ATTEMPTS ? " attempts" : "");
+        add_caller(cause, out);
+        text_add(out, " to %s.", cause->called);
+    }
+    text_add(out, " With %s and nothing else changed, the same run holds.", cause->best.value);
+    if (cause->best.held < search->seed_count) {
+        text_add(out, " But it still fails with %u of %u seeds, so that is not enough.",
+                 search->seed_count - cause->best.held, search->seed_count);
+    }
+    for (uint32_t i = 0; i < search->count; i++) {
+        others += &search->settings[i] != cause && search->settings[i].best.held == search->seed_count;
+    }
+    if (others > 0) {
+        text_add(out, others == 1 ? " %u other change is enough, too." : " Each of %u other changes is enough, too.",
+                 others);
+    }
+}
+
+static void print_search(const struct scenario *scenario, const struct failing_order *order,
+                         const struct setting_search *search) {
+    const struct setting *cause = setting_search_cause(search);
+    struct text words = {0};
+    printf("%s\nFails with seed %" PRIu64 ": %s\n", scenario->title, scenario->seed, search->failure);
+    printf("Of the next %d seeds, %u %s in the same way.\n", SETTING_SEEDS - 1, search->seed_count - 1,
+           search->seed_count == 2 ? "fails" : "fail");
+    if (search->count > 0) {
+        print_table(search);
+    }
+    if (cause != NULL) {
+        add_cause(search, cause, &words);
+    } else {
+        text_add(&words, "%s `spacelike why` without --settings finds the moment that decided it.",
+                 search->count == 0 ? "No caller has a timeout or retries."
+                                    : "No timeout or number of attempts causes it alone.");
+    }
+    printf("\n");
+    report_wrapped(stdout, words.bytes, 0, 0);
+    print_commands(scenario, order, cause);
+    text_free(&words);
+}
+
+/* ---- As JSON ---- */
+
+static void add_setting_json(const struct setting *setting, struct text *out) {
+    const char *const texts[][2] = {{"setting", setting_kind_name(setting->kind)},
+                                    {"caller", setting->caller != NULL ? setting->caller : ""},
+                                    {"called", setting->called},
+                                    {"was", setting->old},
+                                    {"value", setting->best.value},
+                                    {"result", setting->best.result}};
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        text_add(out, "%s\"%s\": ", i == 0 ? "{" : ", ", texts[i][0]);
+        text_add_json(out, texts[i][1]);
+    }
+    text_add(out, ", \"held\": %u, \"paths\": [", setting->best.held);
+    for (uint32_t i = 0; i < setting->path_count; i++) {
+        text_add(out, "%s", i > 0 ? ", " : "");
+        text_add_json(out, setting->paths[i]);
+    }
+    text_add(out, "]}");
+}
+
+static void print_json(const struct scenario *scenario, const struct setting_search *search) {
+    const struct setting *cause = setting_search_cause(search);
+    struct text out = {0};
+    text_add(&out, "{\"schema\": 1, \"scenario\": ");
+    text_add_json(&out, scenario->path);
+    text_add(&out, ", \"seed\": %" PRIu64 ", \"failing_seeds\": %u, \"failure\": ", scenario->seed, search->seed_count);
+    if (search->seed_count > 0) {
+        text_add_json(&out, search->failure);
+    } else {
+        text_add(&out, "null");
+    }
+    text_add(&out, ",\n \"changes\": [");
+    for (uint32_t i = 0; i < search->count && search->seed_count > 0; i++) {
+        text_add(&out, "%s", i > 0 ? ",\n  " : "");
+        add_setting_json(&search->settings[i], &out);
+    }
+    text_add(&out, "],\n \"cause\": %s", cause == NULL ? "null" : "");
+    if (cause != NULL) {
+        add_setting_json(cause, &out);
+    }
+    printf("%s}\n", out.bytes);
+    text_free(&out);
+}
+
+enum exit_status why_settings(const struct scenario *scenario, const struct failing_order *order, uint32_t jobs,
+                              bool json) {
+    stop_watch();
+    struct setting_search search = setting_search_run(scenario, built_in_models(), jobs);
+    int stopped = stop_end();
+    enum exit_status status = search.seed_count > 0 ? EXIT_BROKE : EXIT_HELD;
+    if (stopped != 0) {
+        stopped_tell("stopped before all settings were tried");
+        stopped_begin_again(NULL, "%s", "");
+    } else if (search.is_incomplete) {
+        fprintf(stderr, "spacelike why: no result, because a run crashed or had too little memory; --jobs 1 leaves "
+                        "more for each run\n");
+        status = EXIT_OWN_FAULT;
+    } else if (json) {
+        print_json(scenario, &search);
+    } else if (search.seed_count == 0) {
+        printf("%s with seed %" PRIu64 " does not fail, so there is nothing to explain\n", scenario->path,
+               scenario->seed);
+    } else {
+        print_search(scenario, order, &search);
+    }
+    setting_search_free(&search);
+    stop_as(stopped);
+    return status;
+}

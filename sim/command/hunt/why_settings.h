@@ -1,0 +1,14 @@
+/* spacelike why --settings: the timeout or retry setting that causes a failure. */
+#ifndef SIM_COMMAND_HUNT_WHY_SETTINGS_H
+#define SIM_COMMAND_HUNT_WHY_SETTINGS_H
+
+#include "sim/command/base/command.h"
+#include "sim/command/hunt/failing.h"
+
+enum exit_status why_settings(const struct scenario *scenario, const struct failing_order *order, uint32_t jobs,
+                              bool json);
+
+/* Prints how to run it, if the scenario has such settings. `path`: of the scenario; `order` NULL: without options. */
+void why_settings_suggest(const struct scenario *scenario, const char *path, const struct failing_order *order);
+
+#endif

@@ -1,0 +1,21 @@
+/* The files and folders that spacelike learn is given: traces and manifests, told apart by what is in them. */
+#ifndef SIM_COMMAND_LEARN_LEARN_FILES_H
+#define SIM_COMMAND_LEARN_LEARN_FILES_H
+
+#include "sim/study/learn/spans_read.h"
+#include "sim/study/manifests/manifests.h"
+
+struct learn_files {
+    const char *namespace; /* --namespace; NULL: not given */
+    struct seen_spans spans;
+    struct manifests *manifests; /* NULL: there were none */
+    struct text left_out;        /* sentences about files in folders that were not read, one on each line */
+    uint32_t left_out_count;
+};
+
+/* Reads a file, or the files in a folder and below it. In a folder, files that are neither traces nor manifests are
+ * ignored. False with a message in `error`. */
+bool learn_files_read(struct learn_files *files, const char *path, struct text *error);
+void learn_files_free(struct learn_files *files);
+
+#endif

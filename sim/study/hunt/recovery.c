@@ -1,0 +1,308 @@
+#include "sim/study/hunt/recovery.h"
+
+#include "sim/base/memory.h"
+#include "sim/base/units.h"
+#include "sim/machine/fault_kind.h"
+#include "sim/scenario/json.h"
+#include "sim/study/hunt/trial.h"
+#include "sim/study/sweep/stop.h"
+#include "sim/study/sweep/workers.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { SLOWDOWN = 10, RECOVERED_PERCENT = 90 /* of the availability without faults */ };
+
+static const sim_time calm_time = 10 * SIM_SECOND, judged_time = 10 * SIM_SECOND;
+static const double least_steady = 0.5;
+
+const char *recovery_kind_name(enum recovery_kind kind) {
+    static const char *const names[] = {"steady", "down", "late", "slow"};
+    return names[kind];
+}
+
+/* ---- The faults ---- */
+
+static sim_time longer_timeout(sim_time longest, const struct call_policy *policy) {
+    sim_time timeout = policy != NULL ? policy->retries.timeout : SIM_NEVER;
+    return timeout != SIM_NEVER && timeout > longest ? timeout : longest;
+}
+
+/* One second, or twice as long as any caller waits for an attempt. */
+static sim_time delay_of(const struct scenario *scenario, uint32_t system) {
+    uint32_t called = scenario->pods[system].balancer != UINT32_MAX ? scenario->pods[system].balancer : system;
+    sim_time longest = SIM_SECOND / 2;
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        for (uint32_t k = 0; k < scenario->systems[i].use_count; k++) {
+            const struct use_config *use = &scenario->systems[i].uses[k];
+            longest = use->system == called ? longer_timeout(longest, use->policy) : longest;
+        }
+    }
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        longest =
+            scenario->workloads[i].target == called ? longer_timeout(longest, &scenario->workloads[i].policy) : longest;
+    }
+    return 2 * (longest < RECOVERY_FAULT_TIME ? longest : RECOVERY_FAULT_TIME);
+}
+
+static void add_case(const struct scenario *scenario, struct recovery *recovery, enum recovery_kind kind,
+                     uint32_t system) {
+    const struct system_config *config = &scenario->systems[system];
+    char delay[32];
+    recovery->cases = memory_grow(recovery->cases, recovery->count, sizeof *recovery->cases);
+    struct recovery_case *one = &recovery->cases[recovery->count++];
+    *one = (struct recovery_case){.kind = kind, .system = system, .seed = UINT64_MAX};
+    if (kind == RECOVERY_CRASH) {
+        snprintf(one->words, sizeof one->words, "%s%.130s is down", config->nodes > 1 ? "a node of " : "",
+                 config->name);
+    } else if (kind == RECOVERY_DELAY) {
+        snprintf(one->words, sizeof one->words, "messages of %.130s are %s late", config->name,
+                 units_print_duration(delay, sizeof delay, (double)delay_of(scenario, system) / 1e9));
+    } else if (kind == RECOVERY_SLOW) {
+        snprintf(one->words, sizeof one->words, "%.130s is %d times slower", config->name, SLOWDOWN);
+    } else {
+        snprintf(one->words, sizeof one->words, "no fault");
+    }
+}
+
+/* A Service of Kubernetes is no machine, so it has no faults of its own. */
+static void add_faults(const struct scenario *scenario, struct recovery *recovery) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        const struct system_config *system = &scenario->systems[i];
+        if (scenario_pods_behind(scenario, i) != UINT32_MAX) {
+            continue;
+        }
+        add_case(scenario, recovery, RECOVERY_CRASH, i);
+        add_case(scenario, recovery, RECOVERY_DELAY, i);
+        if (dist_mean(system->has_request_service ? &system->request_service : &system->service) > 0) {
+            add_case(scenario, recovery, RECOVERY_SLOW, i);
+        }
+    }
+}
+
+/* ---- A case as a scenario ---- */
+
+static struct interval fault_interval(const struct scenario *scenario) {
+    return (struct interval){scenario->warmup + calm_time, scenario->warmup + calm_time + RECOVERY_FAULT_TIME};
+}
+
+static struct interval judged_interval(const struct scenario *scenario) {
+    sim_time from = fault_interval(scenario).until + RECOVERY_WAIT;
+    return (struct interval){from, from + judged_time};
+}
+
+/* The operations that are judged have time to end. */
+static sim_time duration_of(const struct scenario *scenario) {
+    sim_time longest = 0;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        sim_time deadline = scenario->workloads[i].policy.deadline;
+        longest = deadline > longest ? deadline : longest;
+    }
+    return judged_interval(scenario).until + (longest < RECOVERY_WAIT ? longest : RECOVERY_WAIT);
+}
+
+static cJSON *new_fault(const struct scenario *scenario, const struct recovery_case *one) {
+    const char *system = scenario->systems[one->system].name;
+    cJSON *fault = cJSON_CreateObject();
+    cJSON_AddStringToObject(fault, "name", recovery_kind_name(one->kind));
+    json_set_time(fault, "at", fault_interval(scenario).from);
+    json_set_time(fault, "for", RECOVERY_FAULT_TIME);
+    if (one->kind == RECOVERY_CRASH) {
+        struct text node = {0};
+        text_add(&node, "%s/1", system);
+        cJSON_AddStringToObject(fault, fault_kinds[FAULT_CRASH].name, node.bytes);
+        text_free(&node);
+    } else if (one->kind == RECOVERY_DELAY) {
+        cJSON *degrade = cJSON_AddObjectToObject(fault, fault_kinds[FAULT_DEGRADE].name);
+        cJSON_AddStringToObject(degrade, "from", system);
+        json_set_time(degrade, "delay", delay_of(scenario, one->system));
+    } else {
+        cJSON *slow = cJSON_AddObjectToObject(fault, fault_kinds[FAULT_SLOW_NODE].name);
+        cJSON_AddStringToObject(slow, "of", system);
+        cJSON_AddNumberToObject(slow, "times", SLOWDOWN);
+    }
+    return fault;
+}
+
+static cJSON *new_expectation(const struct scenario *scenario, const struct recovery *recovery) {
+    cJSON *expectation = cJSON_CreateObject();
+    cJSON_AddStringToObject(expectation, "metric", recovery->metric);
+    cJSON *window = cJSON_AddObjectToObject(expectation, "window");
+    json_set_time(window, "from", judged_interval(scenario).from);
+    json_set_time(window, "to", judged_interval(scenario).until);
+    cJSON_AddNumberToObject(expectation, "at_least", recovery->least);
+    return expectation;
+}
+
+void recovery_write(const struct scenario *scenario, const struct recovery *recovery, const struct recovery_case *one,
+                    uint64_t seed, struct text *out) {
+    static const char *const replaced[] = {"$schema", "question", "answer", "seed", "faults", "expect"};
+    cJSON *tree = cJSON_Parse(scenario->resolved);
+    char text[300];
+    for (size_t i = 0; i < sizeof replaced / sizeof *replaced; i++) {
+        cJSON_DeleteItemFromObjectCaseSensitive(tree, replaced[i]);
+    }
+    snprintf(text, sizeof text, "For %d s, %s", (int)(RECOVERY_FAULT_TIME / SIM_SECOND), one->words);
+    cJSON_ReplaceItemInObjectCaseSensitive(tree, "title", cJSON_CreateString(text));
+    json_set_time(tree, "duration", duration_of(scenario));
+    snprintf(text, sizeof text, "%" PRIu64, seed);
+    cJSON_AddItemToObject(tree, "seed",
+                          seed < UINT32_MAX ? cJSON_CreateNumber((double)seed) : cJSON_CreateString(text));
+    if (one->kind != RECOVERY_NO_FAULT) {
+        cJSON_AddItemToArray(cJSON_AddArrayToObject(tree, "faults"), new_fault(scenario, one));
+        cJSON_AddItemToArray(cJSON_AddArrayToObject(tree, "expect"), new_expectation(scenario, recovery));
+    }
+    json_print(tree, out);
+    text_add(out, "\n");
+    cJSON_Delete(tree);
+}
+
+/* ---- Runs ---- */
+
+struct trying {
+    const struct scenario *scenario;
+    const struct model_list *models;
+    const struct gameday_options *options;
+    struct recovery *recovery;
+    uint32_t first; /* case */
+    uint64_t seeds, done, runs;
+};
+
+struct finding {
+    double during, after;
+    char metric[64], problem[300];
+};
+
+static double availability_in(const struct run *run, const char *metric, struct interval interval) {
+    double value = 0;
+    return measures_value(run->measures, metric, &(struct window){.intervals = &interval, .count = 1}, &value) ? value
+                                                                                                               : -1;
+}
+
+/* That of the first kind of operation that clients ask for. */
+static void choose_metric(const struct run *run, char *metric, size_t size) {
+    for (uint32_t i = 0; i < measures_metric_count(run->measures) && metric[0] == '\0'; i++) {
+        const char *name = measures_metric_name(run->measures, i), *dot = strchr(name, '.');
+        if (dot != NULL && strcmp(dot, ".availability") == 0 &&
+            availability_in(run, name, fault_interval(run->scenario)) >= 0) {
+            snprintf(metric, size, "%s", name);
+        }
+    }
+}
+
+static int try_case(void *context, uint64_t task, struct text *out) {
+    const struct trying *trying = context;
+    struct finding finding = {0};
+    struct text text = {0}, errors = {0};
+    recovery_write(trying->scenario, trying->recovery, &trying->recovery->cases[trying->first + task / trying->seeds],
+                   trying->options->first + task % trying->seeds, &text);
+    struct scenario *scenario = scenario_parse(text.bytes, text.length, trying->scenario->path,
+                                               &(struct scenario_options){.models = trying->models}, &errors);
+    if (scenario != NULL) {
+        trial_watch();
+        struct run *run = run_execute(scenario, &(struct run_options){0});
+        memcpy(finding.metric, trying->recovery->metric, sizeof finding.metric);
+        choose_metric(run, finding.metric, sizeof finding.metric);
+        finding.during =
+            finding.metric[0] != '\0' ? availability_in(run, finding.metric, fault_interval(scenario)) : -1;
+        finding.after =
+            finding.metric[0] != '\0' ? availability_in(run, finding.metric, judged_interval(scenario)) : -1;
+        run_free(run);
+    } else {
+        snprintf(finding.problem, sizeof finding.problem, "%.*s", (int)strcspn(errors.bytes, "\n"), errors.bytes);
+    }
+    text_add_bytes(out, (const char *)&finding, sizeof finding);
+    scenario_free(scenario);
+    text_free(&text);
+    text_free(&errors);
+    return 0;
+}
+
+/* Results arrive in any order. */
+static void note_finding(struct recovery *recovery, struct recovery_case *one, uint64_t seed,
+                         const struct finding *finding) {
+    bool has_collapsed = one->kind != RECOVERY_NO_FAULT && finding->after < recovery->least;
+    bool is_lower =
+        one->seed == UINT64_MAX || finding->after < one->after || (finding->after == one->after && seed < one->seed);
+    bool is_first = has_collapsed ? one->collapsed == 0 || seed <= one->seed : one->collapsed == 0 && seed <= one->seed;
+    if (one->kind == RECOVERY_NO_FAULT ? is_lower : is_first) {
+        one->seed = seed;
+        one->during = finding->during;
+        one->after = finding->after;
+        memcpy(recovery->metric, finding->metric, sizeof recovery->metric);
+    }
+    one->collapsed += has_collapsed;
+}
+
+static bool record_case(void *context, const struct worker_result *result) {
+    struct trying *trying = context;
+    struct recovery *recovery = trying->recovery;
+    struct recovery_case *one = &recovery->cases[trying->first + result->task / trying->seeds];
+    struct finding finding = {0};
+    if (result->length == sizeof finding) {
+        memcpy(&finding, result->bytes, sizeof finding);
+    } else {
+        snprintf(finding.problem, sizeof finding.problem, "%s",
+                 worker_lacked_memory(result) ? TOO_LITTLE_MEMORY
+                 : result->note[0] != '\0'    ? result->note
+                                              : strsignal(result->signal));
+    }
+    if (finding.problem[0] != '\0') {
+        snprintf(recovery->problem, sizeof recovery->problem, "the run \"%.70s\" did not end: %s", one->words,
+                 finding.problem);
+        return false;
+    }
+    note_finding(recovery, one, trying->options->first + result->task % trying->seeds, &finding);
+    if (trying->options->progress != NULL) {
+        trying->options->progress(++trying->done, trying->runs, trying->first);
+    }
+    return true;
+}
+
+static void try_cases(struct trying *trying, uint32_t first) {
+    trying->first = first;
+    trying->done = 0;
+    trying->runs = (trying->recovery->count - first) * trying->seeds;
+    workers_run(trying->runs, trying->options->jobs, try_case, record_case, trying);
+}
+
+struct recovery recovery_run(const struct scenario *scenario, const struct model_list *models,
+                             const struct gameday_options *options) {
+    struct recovery recovery = {0};
+    struct trying trying = {.scenario = scenario,
+                            .models = models,
+                            .options = options,
+                            .recovery = &recovery,
+                            .seeds = options->last - options->first + 1};
+    add_case(scenario, &recovery, RECOVERY_NO_FAULT, 0);
+    try_cases(&trying, 0);
+    recovery.is_steady = recovery.cases[0].after >= least_steady;
+    if (recovery.is_steady && recovery.problem[0] == '\0' && stop_signal() == 0) {
+        recovery.least = (int)(RECOVERED_PERCENT * recovery.cases[0].after) / 100.0;
+        add_faults(scenario, &recovery);
+        try_cases(&trying, 1);
+    }
+    return recovery;
+}
+
+void recovery_free(struct recovery *recovery) {
+    free(recovery->cases);
+    *recovery = (struct recovery){0};
+}
+
+static uint64_t rank_of(const struct scenario *scenario, const struct recovery_case *one) {
+    bool has_pods = scenario->pods[one->system].namespace != NULL;
+    return (uint64_t)one->collapsed * 8 + (has_pods ? 4 : 0) + (RECOVERY_SLOW - one->kind);
+}
+
+const struct recovery_case *recovery_worst(const struct scenario *scenario, const struct recovery *recovery) {
+    const struct recovery_case *worst = NULL;
+    for (uint32_t i = 0; i < recovery->count; i++) {
+        const struct recovery_case *one = &recovery->cases[i];
+        worst =
+            one->collapsed > 0 && (worst == NULL || rank_of(scenario, one) > rank_of(scenario, worst)) ? one : worst;
+    }
+    return worst;
+}

@@ -1,0 +1,48 @@
+/* A game day for a scenario without faults and expectations, such as a learned one: does the system recover?
+ *
+ * Each system meets a few usual faults, one at a time, for RECOVERY_FAULT_TIME. RECOVERY_WAIT after the fault has
+ * ended, requests have to succeed nearly as often as without it. A system that fails this has collapsed: its overload
+ * has outlasted its cause (Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021). */
+#ifndef SIM_STUDY_HUNT_RECOVERY_H
+#define SIM_STUDY_HUNT_RECOVERY_H
+
+#include "sim/study/hunt/gameday.h"
+
+#define RECOVERY_FAULT_TIME (10 * SIM_SECOND)
+#define RECOVERY_WAIT (60 * SIM_SECOND)
+
+/* In the order of how exactly a tool can do the same to a real system. */
+enum recovery_kind { RECOVERY_NO_FAULT, RECOVERY_CRASH, RECOVERY_DELAY, RECOVERY_SLOW };
+
+struct recovery_case {
+    enum recovery_kind kind;
+    uint32_t system;
+    char words[200];      /* "db is 10 times slower" */
+    uint32_t collapsed;   /* seeds */
+    uint64_t seed;        /* the first of these, or else the first of all */
+    double during, after; /* availability with that seed; -1: there were no operations */
+};
+
+struct recovery {
+    struct recovery_case *cases; /* the first has no fault, and its `after` is the lowest of all seeds */
+    uint32_t count;
+    char metric[64];   /* "request.availability" */
+    double least;      /* the availability that counts as recovered */
+    bool is_steady;    /* most operations succeed without faults; if not, no fault was tried */
+    char problem[400]; /* why there is no result; "": there is one */
+};
+
+/* Of the options, `least` and `most` have no meaning. Free with recovery_free. */
+struct recovery recovery_run(const struct scenario *scenario, const struct model_list *models,
+                             const struct gameday_options *options);
+void recovery_free(struct recovery *recovery);
+
+/* The collapse to look at first: one that most seeds show, and that can be repeated in reality. NULL: there is none. */
+const struct recovery_case *recovery_worst(const struct scenario *scenario, const struct recovery *recovery);
+
+/* The scenario with this fault and seed, and with the expectation that it recovers. */
+void recovery_write(const struct scenario *scenario, const struct recovery *recovery, const struct recovery_case *one,
+                    uint64_t seed, struct text *out);
+const char *recovery_kind_name(enum recovery_kind kind); /* "slow" */
+
+#endif

@@ -1,0 +1,67 @@
+/* Which timeout or retry setting causes a failure: the same run again, with one setting changed at a time.
+ *
+ * A timeout is doubled until the run holds, and halved; attempts are reduced. A retry budget and cancellation are
+ * added where they are missing. A change counts only if it also helps with the next seeds that fail without it. */
+#ifndef SIM_STUDY_HUNT_SETTING_SEARCH_H
+#define SIM_STUDY_HUNT_SETTING_SEARCH_H
+
+#include "sim/scenario/scenario.h"
+
+enum { SETTING_SEEDS = 3 };
+
+/* Those before SETTING_BUDGET are settings that the scenario has, and so can be a cause. */
+enum setting_kind {
+    SETTING_TIMEOUT,
+    SETTING_DEADLINE,
+    SETTING_LIVENESS,
+    SETTING_READINESS,
+    SETTING_ATTEMPTS,
+    SETTING_HEDGE,
+    SETTING_BUDGET,
+    SETTING_CANCEL
+};
+
+struct setting_result {
+    char value[32];  /* the smallest change that helps with most seeds, or else the largest one: "2s" */
+    uint32_t step;   /* changes that were smaller */
+    uint32_t held;   /* seeds with which the run holds then; 0 unless the scenario's own is one of them */
+    char result[64]; /* of the expectation that failed, with the scenario's own seed: "99.8 %"; "": none */
+};
+
+/* A setting of the calls of one caller to one system, which may have several entries in "uses". */
+struct setting {
+    enum setting_kind kind;
+    char *caller, *called; /* names; caller NULL: the only workload */
+    bool is_workload;
+    char **paths; /* for --set */
+    uint32_t path_count;
+    int64_t value; /* nanoseconds, or attempts */
+    char old[32];  /* as in a scenario; "none" */
+    struct setting_result best;
+};
+
+struct setting_search {
+    struct setting *settings;
+    uint32_t count;
+    char failure[400];             /* in words; "": the scenario does not fail */
+    int32_t expectation;           /* that failed; -1: a check did */
+    uint64_t seeds[SETTING_SEEDS]; /* that fail in this way, the scenario's own first */
+    uint32_t seed_count;
+    bool is_incomplete; /* a run crashed, or had too little memory */
+};
+
+/* Whether the scenario has a setting that can be a cause. */
+bool setting_search_applies(const struct scenario *scenario);
+
+/* `jobs`: worker processes; 0: one per core. Free with setting_search_free. */
+struct setting_search setting_search_run(const struct scenario *scenario, const struct model_list *models,
+                                         uint32_t jobs);
+void setting_search_free(struct setting_search *search);
+
+/* The setting to name as the cause: of those that help with most seeds, the first kind, and then the smallest change.
+ * NULL: none helps. */
+const struct setting *setting_search_cause(const struct setting_search *search);
+
+const char *setting_kind_name(enum setting_kind kind); /* "timeout" */
+
+#endif

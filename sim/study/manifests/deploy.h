@@ -1,0 +1,37 @@
+/* Manifests in scenarios: a first scenario from manifests alone, and their replicas, cores, probes and pods for the
+ * systems of a scenario that was learned from traces. */
+#ifndef SIM_STUDY_MANIFESTS_DEPLOY_H
+#define SIM_STUDY_MANIFESTS_DEPLOY_H
+
+#include "sim/scenario/scenario.h"
+#include "sim/study/manifests/manifests.h"
+
+struct deploy_order {
+    const struct manifests *manifests; /* finished, with at least one service */
+    const struct model_list *models;
+    const char *const *traced; /* names of the services in the traces; NULL: the scenario is from deploy_outline */
+    uint32_t traced_count;
+};
+
+/* A scenario with a station for each service, in their order, and with assumed times and load. `files`: for the title.
+ */
+void deploy_outline(const struct manifests *manifests, const char *files, struct text *out);
+
+/* Adds what the manifests say to the text of a scenario. `summary` gets sentences on which names matched and what was
+ * left out, one on each line. False if the scenario is not valid, with the reasons in `summary`. */
+bool deploy_apply(const struct deploy_order *order, const char *scenario, struct text *out, struct text *summary);
+
+/* ---- For the files of this folder ---- */
+
+struct deploy_match {
+    const struct deployed *service; /* NULL: none */
+    bool is_part;                   /* the system is one node of the service, or its inner calls */
+    uint32_t equals;                /* services that match as well as this one, itself included */
+};
+
+/* The service of each system; the caller frees the array. */
+struct deploy_match *deploy_match_systems(const struct deploy_order *order, const struct scenario *scenario);
+void deploy_tell_matches(const struct deploy_order *order, const struct scenario *scenario,
+                         const struct deploy_match *matches, struct text *out);
+
+#endif

@@ -1,0 +1,254 @@
+#include "sim/study/manifests/manifests.h"
+
+#include "sim/base/memory.h"
+#include "sim/scenario/json_pull.h"
+#include "sim/study/manifests/reading.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define ARENA_BYTES ((size_t)1 << (sizeof(size_t) > 4 ? 31 : 24))
+
+enum { MOST_ADDRESS_BYTES = 2000 };
+
+struct manifests *manifests_new(const char *namespace) {
+    struct manifests *manifests = memory_new(1, sizeof *manifests);
+    arena_init(&manifests->arena, "reading manifests", ARENA_BYTES);
+    manifests->namespace = namespace;
+    manifests->state = arena_alloc(&manifests->arena, sizeof *manifests->state);
+    *manifests->state = (struct reading_state){.manifests = manifests, .budget = YAML_TREE_MOST_VALUES};
+    return manifests;
+}
+
+void manifests_free(struct manifests *manifests) {
+    if (manifests == NULL) {
+        return;
+    }
+    name_table_free(&manifests->state->variables);
+    name_table_free(&manifests->state->unset);
+    name_table_free(&manifests->state->trees);
+    name_table_free(&manifests->state->by_name);
+    text_free(&manifests->notes);
+    arena_free_all(&manifests->arena);
+    free(manifests);
+}
+
+/* ---- Files ---- */
+
+static bool recognise_json(struct json_pull *pull) {
+    char key[32];
+    json_pull_enter(pull, '{');
+    while (json_pull_member(pull, key, sizeof key)) {
+        if (strcmp(key, "apiVersion") == 0 || (strcmp(key, "services") == 0 && json_pull_peek(pull) == '{')) {
+            return true;
+        }
+        if (text_has_word("resourceSpans batches spans", key) ||
+            (strcmp(key, "data") == 0 && json_pull_peek(pull) == '[')) {
+            return false; /* traces, which may be long */
+        }
+        json_pull_skip(pull);
+    }
+    return false;
+}
+
+bool manifests_recognise(const char *text, size_t length) {
+    static const char *const keys[] = {"apiVersion:", "services:", "include:"};
+    struct json_pull pull = json_pull_of(text, length);
+    if (json_pull_peek(&pull) == '{' && recognise_json(&pull)) {
+        return true;
+    }
+    for (const char *line = text, *end = text + length;
+         line != NULL && line < end && line - text < MANIFESTS_MOST_BYTES;) {
+        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+            if ((size_t)(end - line) >= strlen(keys[i]) && memcmp(line, keys[i], strlen(keys[i])) == 0) {
+                return true;
+            }
+        }
+        line = memchr(line, '\n', (size_t)(end - line));
+        line = line != NULL ? line + 1 : NULL;
+    }
+    return false;
+}
+
+/* Whether it is a document of Compose or Kubernetes. */
+static bool read_document(struct reading_state *state, const struct yaml_value *document) {
+    const struct keyed root = {.value = document};
+    if (document->shape != SHAPE_MAPPING) {
+        return false;
+    }
+    struct keyed kind = reading_get(state, &root, "kind"), services = reading_get(state, &root, "services"),
+                 include = reading_get(state, &root, "include");
+    if (reading_has(&kind)) {
+        kubernetes_read(state, document);
+    } else if (services.value != NULL || include.value != NULL) {
+        compose_read(state, document);
+    }
+    return reading_has(&kind) || services.value != NULL || include.value != NULL;
+}
+
+bool manifests_read(struct manifests *manifests, const char *path, const char *text, size_t length,
+                    struct text *error) {
+    struct reading_state *state = manifests->state;
+    const struct yaml_value *documents =
+        yaml_tree_read(&manifests->arena, arena_text(&manifests->arena, path), text, length, &state->budget, error);
+    bool is_known = false;
+    state->error = error;
+    state->has_failed = documents == NULL;
+    for (uint32_t i = 0; documents != NULL && i < documents->count && !state->has_failed; i++) {
+        is_known = read_document(state, documents->members[i].value) || is_known;
+    }
+    manifests->files += is_known;
+    return !state->has_failed;
+}
+
+/* ---- Services that do not run ---- */
+
+static void remove_idle(struct manifests *manifests) {
+    bool has_kubernetes = false, has_compose = false;
+    struct text idle = {0}, optional = {0};
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < manifests->count; i++) {
+        has_kubernetes = has_kubernetes || manifests->services[i]->namespace != NULL;
+        has_compose = has_compose || manifests->services[i]->namespace == NULL;
+    }
+    for (uint32_t i = 0; i < manifests->count; i++) {
+        struct deployed *service = manifests->services[i];
+        struct text *names = service->replicas == 0                           ? &idle
+                             : !compose_is_started(manifests->state, service) ? &optional
+                                                                              : NULL;
+        if (has_kubernetes && service->namespace == NULL) {
+            continue;
+        }
+        if (names != NULL) {
+            text_add(names, "%s%s", names->length > 0 ? ", " : "", service->name);
+        } else {
+            manifests->services[kept++] = service;
+        }
+    }
+    manifests->count = kept;
+    if (has_kubernetes && has_compose) {
+        text_add(&manifests->notes, "The files of Compose are left out, because there are manifests of Kubernetes.\n");
+    }
+    if (idle.length > 0) {
+        text_add(&manifests->notes, "Left out, with 0 replicas: %s.\n", idle.bytes);
+    }
+    if (optional.length > 0) {
+        text_add(&manifests->notes, "Left out, because COMPOSE_PROFILES names none of their profiles: %s.\n",
+                 optional.bytes);
+    }
+    text_free(&idle);
+    text_free(&optional);
+}
+
+/* ---- Which services a service names ---- */
+
+struct hosts {
+    struct manifests *manifests;
+    struct name_table table; /* "namespace/name": the service's place in manifests->services */
+};
+
+static void add_host(struct hosts *hosts, uint32_t index, const char *name) {
+    struct deployed **service = &hosts->manifests->services[index];
+    const char *key = arena_format(&hosts->manifests->arena, "%s/%.253s",
+                                   (*service)->namespace != NULL ? (*service)->namespace : "", name);
+    if (name_table_get(&hosts->table, key) == NULL) {
+        name_table_put(&hosts->table, key, service);
+    }
+}
+
+/* `host`: "cart", or in Kubernetes also "cart.shop" and "cart.shop.svc.cluster.local". */
+static void add_call(struct hosts *hosts, struct deployed *caller, const char *host) {
+    char key[600];
+    int name_length = (int)strcspn(host, ".");
+    if (caller->namespace != NULL && host[name_length] == '.') {
+        const char *namespace = host + name_length + 1;
+        snprintf(key, sizeof key, "%.*s/%.*s", (int)strcspn(namespace, "."), namespace, name_length, host);
+    } else {
+        snprintf(key, sizeof key, "%.253s/%.253s", caller->namespace != NULL ? caller->namespace : "", host);
+    }
+    struct deployed *const *called = name_table_get(&hosts->table, key);
+    if (called == NULL || *called == caller) {
+        return;
+    }
+    uint32_t index = (uint32_t)(called - hosts->manifests->services), at = 0;
+    while (at < caller->call_count && caller->calls[at] != index) {
+        at++;
+    }
+    caller->calls[at] = index;
+    caller->call_count += at == caller->call_count;
+}
+
+static bool is_address_variable(const char *name) {
+    static const char *const words[] = {"HOST", "ADDR", "URL", "URI", "SERVER", "ENDPOINT", "BROKER"};
+    char upper[100] = "";
+    for (size_t i = 0; i + 1 < sizeof upper && name[i] != '\0'; i++) {
+        upper[i] = (char)toupper((unsigned char)name[i]);
+    }
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+        if (strstr(upper, words[i]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Hosts in "cart:7070", "postgres://user:secret@db/shop" and DB_HOST=db, but not in POSTGRES_USER=db. Requests do not
+ * wait for the collector of traces. */
+static void add_calls_of_variable(struct hosts *hosts, struct deployed *caller, const struct named_text *variable) {
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+    const char *text = variable->text;
+    if (strncmp(variable->name, "OTEL_", 5) == 0 || strnlen(text, MOST_ADDRESS_BYTES) == MOST_ADDRESS_BYTES) {
+        return;
+    }
+    for (const char *at = text; *at != '\0'; at += *at != '\0') {
+        size_t length = strspn(at, letters);
+        const char *end = at + length;
+        bool has_port = end[0] == ':' && isdigit((unsigned char)end[1]) != 0;
+        bool is_in_url = at > text && (at[-1] == '@' || (at > text + 1 && at[-1] == '/' && at[-2] == '/')) &&
+                         end[0] != ':' && end[0] != '@';
+        bool is_alone = (at == text || at[-1] == ',') && (end[0] == '\0' || end[0] == ',');
+        if (length > 0 && length < 256 &&
+            (has_port || is_in_url || (is_alone && is_address_variable(variable->name)))) {
+            char host[256];
+            snprintf(host, sizeof host, "%.*s", (int)length, at);
+            add_call(hosts, caller, host);
+        }
+        at = end;
+    }
+}
+
+static void find_calls(struct manifests *manifests) {
+    struct hosts hosts = {.manifests = manifests};
+    for (uint32_t i = 0; i < manifests->count; i++) {
+        add_host(&hosts, i, manifests->services[i]->name);
+    }
+    for (uint32_t i = 0; i < manifests->count; i++) {
+        for (uint32_t k = 0; k < manifests->services[i]->aliases.count; k++) {
+            add_host(&hosts, i, manifests->services[i]->aliases.items[k].name);
+        }
+    }
+    for (uint32_t i = 0; i < manifests->count; i++) {
+        struct deployed *service = manifests->services[i];
+        service->calls = arena_alloc(&manifests->arena, manifests->count * sizeof *service->calls);
+        for (uint32_t k = 0; k < service->needs.count; k++) {
+            add_call(&hosts, service, service->needs.items[k].name);
+        }
+        for (uint32_t k = 0; k < service->environment.count; k++) {
+            add_calls_of_variable(&hosts, service, &service->environment.items[k]);
+        }
+    }
+    name_table_free(&hosts.table);
+}
+
+bool manifests_finish(struct manifests *manifests, struct text *error) {
+    manifests->state->error = error;
+    kubernetes_connect(manifests->state);
+    if (manifests->state->has_failed) {
+        return false;
+    }
+    remove_idle(manifests);
+    find_calls(manifests);
+    return true;
+}

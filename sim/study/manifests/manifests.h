@@ -1,0 +1,79 @@
+/* What the files of Docker Compose and Kubernetes say about services: names, replicas, limits, probes, and which other
+ * services they name. Everything else in them is left unread, and so is not checked. */
+#ifndef SIM_STUDY_MANIFESTS_MANIFESTS_H
+#define SIM_STUDY_MANIFESTS_MANIFESTS_H
+
+#include "sim/base/arena.h"
+#include "sim/base/text.h"
+#include "sim/spacelike.h"
+
+enum { MANIFESTS_MOST_BYTES = 32 << 20, MANIFESTS_MOST_SERVICES = 1000, MANIFESTS_MOST_REPLICAS = 10000 };
+
+struct health_probe {
+    bool is_given;
+    sim_time every, timeout, delay; /* delay: after a start, until it is probed */
+    uint32_t failures, successes;   /* in a row, until the verdict changes */
+};
+
+/* How a service mesh calls a service. */
+struct mesh_route {
+    const char *place;          /* "mesh.yaml:3"; NULL: there is no route */
+    uint32_t attempts;          /* with the first one; 0: not given */
+    sim_time timeout, deadline; /* of an attempt, and of the call; 0: not given */
+};
+
+struct named_text {
+    const char *name, *text;
+};
+
+struct named_texts {
+    struct named_text *items;
+    uint32_t count, capacity;
+};
+
+/* A service of Compose, or a Deployment, StatefulSet or the like. */
+struct deployed {
+    const char *name;
+    const char *kind;      /* "Deployment"; for Compose "service" */
+    const char *namespace; /* NULL for Compose */
+    const char *place;     /* "deploy/cart.yaml:3" */
+    const char *image;     /* without registry and tag: "postgres"; NULL: not given */
+    uint32_t replicas;     /* 0: it does not run */
+    bool has_replicas;
+    uint32_t most_replicas; /* with an autoscaler, whose least number is `replicas`; otherwise 0 */
+    double cpus, memory;    /* limits of a replica, memory in bytes; 0: none */
+    struct health_probe readiness, liveness;
+    struct mesh_route route;
+    bool is_exposed;                     /* clients outside can reach it */
+    struct named_texts labels, selector; /* all labels of its pods; those by which it finds them */
+    struct named_texts aliases;          /* its other names, without texts */
+    struct named_texts environment;
+    struct named_texts needs; /* names of services, without texts */
+    struct named_texts profiles;
+    uint32_t *calls, call_count; /* after manifests_finish: the services that it names, by index */
+};
+
+struct manifests {
+    struct arena arena;
+    const char *namespace; /* only this one is read, and it is that of objects without one; NULL: all, and "default" */
+    struct deployed *services[MANIFESTS_MOST_SERVICES];
+    uint32_t count;
+    uint32_t files;    /* that had something of Compose or Kubernetes */
+    struct text notes; /* what was left out or assumed: a sentence on each line */
+    struct reading_state *state;
+};
+
+struct manifests *manifests_new(const char *namespace);
+void manifests_free(struct manifests *manifests); /* NULL is allowed */
+
+/* Whether the text looks like a file of Compose or Kubernetes, in YAML or JSON. */
+bool manifests_recognise(const char *text, size_t length);
+
+/* Adds what a file says; later files override earlier ones. `path` is for messages, and its folder for .env and for
+ * the files that it names. False with "file:line:column: key: found ...; expected ..." in `error`. */
+bool manifests_read(struct manifests *manifests, const char *path, const char *text, size_t length, struct text *error);
+
+/* Call it once, after the last file: connects objects that name each other, and removes services that do not run. */
+bool manifests_finish(struct manifests *manifests, struct text *error);
+
+#endif

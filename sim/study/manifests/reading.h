@@ -1,0 +1,95 @@
+/* What the readers of Compose and Kubernetes share: typed values of a tree, and the first problem with them.
+ *
+ * A value that is missing or null leaves the result unchanged. After a problem, reading goes on without effect, so
+ * callers only ask `has_failed` at the end. */
+#ifndef SIM_STUDY_MANIFESTS_READING_H
+#define SIM_STUDY_MANIFESTS_READING_H
+
+#include "sim/study/manifests/manifests.h"
+#include "sim/study/manifests/name_table.h"
+#include "sim/study/manifests/yaml_tree.h"
+
+/* A value, with the keys that lead to it. */
+struct keyed {
+    const struct yaml_value *value; /* NULL: missing */
+    char path[160];                 /* "services.cart.deploy.replicas" */
+};
+
+/* An object of Kubernetes that says something about the pods of others. */
+struct related_object {
+    const struct yaml_value *value;
+    const char *kind, *namespace;
+    const char *name; /* NULL: it has none */
+};
+
+struct reading_state {
+    struct manifests *manifests;
+    struct text *error;
+    bool has_failed;
+    uint32_t budget;             /* values that may still be read */
+    uint64_t steps;              /* bytes of texts and names compared so far: small files can ask for very many */
+    bool interpolates;           /* ${NAME} in values is replaced */
+    struct name_table variables; /* of .env files */
+    struct name_table unset;     /* variables that were needed, and have no value */
+    struct name_table trees;     /* by path: files that others name */
+    struct name_table by_name;   /* services; those of Kubernetes as "namespace/name" */
+    bool has_variables;          /* the first file of Compose has been read, and the .env beside it */
+    struct related_object *objects;
+    uint32_t object_count, object_capacity;
+};
+
+__attribute__((format(printf, 3, 4))) void reading_fail(struct reading_state *state, const struct keyed *at,
+                                                        const char *format, ...);
+void reading_fail_expected(struct reading_state *state, const struct keyed *at, const char *expected);
+/* Counts work; false after a problem, also if that is too much work. */
+bool reading_spend(struct reading_state *state, const struct keyed *at, uint64_t steps);
+
+/* The value at a path such as "deploy.replicas". Everything on the way has to be a mapping. If one on the way has the
+ * tag !reset, that is the result. */
+struct keyed reading_get(struct reading_state *state, const struct keyed *from, const char *path);
+/* The number of members of a list or mapping, which the value has to be; 0 if it is missing. */
+uint32_t reading_count(struct reading_state *state, const struct keyed *at, enum yaml_shape shape);
+struct keyed reading_member(const struct keyed *of, uint32_t index);
+bool reading_has(const struct keyed *at); /* neither missing nor null */
+
+/* NULL if it is missing, or empty. */
+const char *reading_text(struct reading_state *state, const struct keyed *at);
+const char *reading_text_at(struct reading_state *state, const struct keyed *from, const char *path);
+/* Each returns whether it set the result. */
+bool reading_whole(struct reading_state *state, const struct keyed *at, uint32_t least, uint32_t most, uint32_t *to);
+bool reading_duration(struct reading_state *state, const struct keyed *at, sim_time *to); /* as in Go: "1m30s" */
+
+struct unit_factor {
+    const char *suffix; /* NULL ends a table */
+    double factor;
+};
+/* A number from 0 to `most` after its suffix was applied. */
+bool reading_quantity(struct reading_state *state, const struct keyed *at, const struct unit_factor *units, double most,
+                      const char *expected, double *to);
+
+void reading_image(struct reading_state *state, const struct keyed *at, struct deployed *service);
+const char *reading_place(struct reading_state *state, const struct yaml_value *value); /* "cart.yaml:3" */
+/* Replaces the text of this name, or adds it. */
+void reading_put(struct reading_state *state, const struct keyed *at, struct named_texts *texts, const char *name,
+                 const char *text);
+/* The service of this name, which is added if it is new. NULL after a problem. `namespace`: NULL for Compose. */
+struct deployed *reading_service(struct reading_state *state, const struct keyed *at, const char *namespace,
+                                 const char *name);
+
+/* ---- variables.c ---- */
+
+/* Reads the file of variables at `path`, if there is one. */
+void variables_read(struct reading_state *state, const char *path);
+const char *variables_get(const struct reading_state *state, const char *name); /* the environment first; NULL: unset */
+/* The text with its variables replaced, in the arena; NULL after a problem. If `is_needed`, variables without a value
+ * are noted, or are a problem if the text requires them. */
+const char *variables_replace(struct reading_state *state, const struct keyed *at, const char *text, bool is_needed);
+
+/* ---- compose.c, kubernetes.c ---- */
+
+void compose_read(struct reading_state *state, const struct yaml_value *document);
+bool compose_is_started(const struct reading_state *state, const struct deployed *service); /* by its profiles */
+void kubernetes_read(struct reading_state *state, const struct yaml_value *document);
+void kubernetes_connect(struct reading_state *state);
+
+#endif

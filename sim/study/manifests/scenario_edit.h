@@ -1,0 +1,40 @@
+/* Changes the text of a scenario, and keeps its comments and layout. All changes refer to the original text. */
+#ifndef SIM_STUDY_MANIFESTS_SCENARIO_EDIT_H
+#define SIM_STUDY_MANIFESTS_SCENARIO_EDIT_H
+
+#include "sim/scenario/source.h"
+
+struct text_change {
+    size_t at, removed; /* bytes */
+    uint32_t order;     /* of changes at the same place */
+    char *added;
+};
+
+struct scenario_edit {
+    const char *text;
+    struct source source; /* its tree has the items that the functions below take */
+    size_t *lines;        /* where each begins */
+    struct text_change *changes;
+    uint32_t count;
+};
+
+/* `text` is a valid scenario, and lasts until the end. */
+void scenario_edit_begin(struct scenario_edit *edit, const char *text);
+void scenario_edit_end(struct scenario_edit *edit, struct text *out);
+
+/* Gives a key a new value, which is JSON. An old value is a number, or a string without escapes. */
+__attribute__((format(printf, 4, 5))) void scenario_edit_set(struct scenario_edit *edit, const cJSON *object,
+                                                             const char *key, const char *format, ...);
+/* Removes the comment that follows a member's number or string in its line, if there is one. */
+void scenario_edit_drop_comment(struct scenario_edit *edit, const cJSON *member);
+/* Adds text at the beginning of an object or array. */
+void scenario_edit_prepend(struct scenario_edit *edit, const cJSON *container, const char *text);
+/* Adds whole lines before the line in which a member begins. */
+void scenario_edit_add_lines(struct scenario_edit *edit, const cJSON *member, const char *lines);
+/* Adds whole lines before the brace that ends the scenario; its last member gets a comma. */
+void scenario_edit_append(struct scenario_edit *edit, const char *lines);
+
+/* Each line of `sentences` as a comment of at most 120 columns; each of its lines begins with `first` or `further`. */
+void scenario_edit_comment(struct text *out, const char *first, const char *further, const char *sentences);
+
+#endif
