@@ -404,6 +404,8 @@ foreach name : [
   'command/run/course',
   'command/run/operators',
   'command/learn/learning',
+  'command/learn/manifests',
+  'command/hunt/collapse',
   'command/run/traces',
   'command/run/transactions',
   'command/cli',
@@ -454,6 +456,7 @@ test('command-interrupted-often', find_program('command/interrupted'), args: [sp
 test('command-run-slow_run', find_program('command/run/slow_run'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 600)
 
 test('study-learn-way_back-all', find_program('study/learn/way_back'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 3600)
+test('command-learn-walk', find_program('command/learn/walk'), args: [spacelike], protocol: 'tap', suite: 'full', timeout: 1800)
 test('command-run-course-all', find_program('command/run/course'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 1800)
 # No design of a challenge holds that its solutions do not explain.
 test('scenarios-all-designs', spacelike, args: ['test', meson.project_source_root() / 'scenarios/practice', '--all-designs'],
@@ -552,6 +555,11 @@ endforeach
 test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: 'quick', timeout: 120)
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full', timeout: 1200,
   env: {'FUZZ_ROUNDS': '20000'})
+fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', 'fuzz/mutate.c'], dependencies: [study, models])
+manifests = files('data/manifests/compose.yaml', 'data/manifests/kubectl.json', 'data/manifests/shop.yaml')
+test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'quick', timeout: 120)
+test('fuzz-manifests-long', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'full', timeout: 1200,
+  env: {'FUZZ_ROUNDS': '30000'})
 fuzz_history = executable('fuzz_history', 'fuzz/fuzz_history.c', dependencies: checks)
 histories_of_others = []
 foreach name : ['syntax.edn', 'list-g1c.edn', 'rw-update-skew.edn', 'queue-repeated.edn', 'kv-good.txt', 'cas-good.json',

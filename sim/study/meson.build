@@ -54,6 +54,7 @@ study_sources = [
   'learn/learn.c',
   'learn/learned_write.c',
   'learn/spans_read.c',
+  'learn/timeouts.c',
   'learn/visits.c',
   'manifests/compose.c',
   'manifests/deploy.c',

@@ -360,6 +360,7 @@ static void relate_calls(struct visits *visits) {
     struct calls *clients = memory_new(visits->request_count, sizeof *clients);
     struct sort_entry *order = memory_new(visits->count, sizeof *order);
     struct sort_entry *spare = memory_new(visits->count, sizeof *spare);
+    visits_find_timeouts(visits);
     for (uint32_t i = 0; i < visits->count; i++) {
         order[i] = (struct sort_entry){.key = sort_key_of(visits->items[i].called), .what = i};
         calls[i] = (struct calls){.covered = visits->items[i].from, .last = NO_VISIT};

@@ -75,4 +75,7 @@ void visits_add_hidden(struct visits *visits);
 struct visits visits_of(struct seen_spans *spans);
 void visits_free(struct visits *visits);
 
+/* For visits_of: marks the failed calls in other systems' traces that timed out (timeouts.c). */
+void visits_find_timeouts(struct visits *visits);
+
 #endif

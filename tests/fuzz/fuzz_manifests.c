@@ -1,0 +1,96 @@
+/* Whatever a file contains, reading it as a manifest ends with services or with a message that says where, never with a
+ * crash. The scenario of these services is valid.
+ *
+ * Compiled with -DFUZZ_WITH_LIBFUZZER, this is a target for libFuzzer. Otherwise its own main function damages the
+ * files given as arguments, in the same way in every run, and prints TAP. The environment variable FUZZ_ROUNDS sets the
+ * number of rounds. */
+#include "models/registry.h"
+#include "sim/study/manifests/deploy.h"
+#include "tests/fuzz/mutate.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static void fail(const char *what, const struct text *message) {
+    fprintf(stderr, "%s: %s\n", what, message->bytes != NULL ? message->bytes : "");
+    abort();
+}
+
+static void check_scenario(const struct manifests *manifests) {
+    const struct model_list models = {.models = model_registry, .count = model_registry_count};
+    struct text outline = {0}, deployed = {0}, messages = {0};
+    deploy_outline(manifests, "damaged.yaml", &outline);
+    if (!deploy_apply(&(struct deploy_order){.manifests = manifests, .models = &models}, outline.bytes, &deployed,
+                      &messages)) {
+        fprintf(stderr, "%s", outline.bytes);
+        fail("the outline is not valid", &messages);
+    }
+    struct scenario *scenario = scenario_parse(deployed.bytes, deployed.length, "learned.json",
+                                               &(struct scenario_options){.models = &models}, &messages);
+    if (scenario == NULL) {
+        fprintf(stderr, "%s", deployed.bytes);
+        fail("the scenario is not valid", &messages);
+    }
+    scenario_free(scenario);
+    text_free(&outline);
+    text_free(&deployed);
+    text_free(&messages);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    struct manifests *manifests = manifests_new(NULL);
+    struct text error = {0};
+    manifests_recognise((const char *)data, size);
+    bool is_good = manifests_read(manifests, "no-such-folder/damaged.yaml", (const char *)data, size, &error) &&
+                   manifests_finish(manifests, &error);
+    if (is_good != (error.length == 0)) {
+        fail("neither services nor a message, or both", &error);
+    }
+    if (!is_good && strstr(error.bytes, "expected") == NULL) {
+        fail("the message does not say what was expected", &error);
+    }
+    if (is_good && manifests->count > 0) {
+        check_scenario(manifests);
+    }
+    manifests_free(manifests);
+    text_free(&error);
+    return 0;
+}
+
+#ifndef FUZZ_WITH_LIBFUZZER
+
+enum { ROUNDS = 200 };
+
+static const char *const words[] = {
+    "{",       "}",      "[",   "]",    ", ",   ": ",           "- ",      "\n",         "\n  ",
+    "\n---\n", "\"",     "&a ", "*a",   "<<: ", "*labels",      "!reset ", "!override ", "${",
+    "${A:-",   "${A:?}", "$$",  "null", "0",    "-1",           "1e308",   "nan",        "10000",
+    "1ns",     "1h",     "all", "web",  "db",   "extends: web", "\xff",    "\\0",        NULL};
+
+int main(int count, char **paths) {
+    static char seed[MUTATE_MOST_BYTES], bytes[MUTATE_MOST_BYTES];
+    const char *wanted = getenv("FUZZ_ROUNDS");
+    uint64_t rounds = wanted != NULL ? strtoull(wanted, NULL, 10) : ROUNDS;
+    printf("1..%d\n", count - 1); /* first, so that a crash shows up as missing cases */
+    for (int i = 1; i < count; i++) {
+        size_t seed_size = mutate_read(paths[i], seed);
+        LLVMFuzzerTestOneInput((const uint8_t *)seed, seed_size);
+        for (uint64_t round = 0; round < rounds; round++) {
+            struct draw draw = draw_at(draw_key((uint64_t)i, DRAW_TEST, 2), round);
+            size_t size = seed_size;
+            memcpy(bytes, seed, seed_size);
+            for (uint64_t left = 1 + draw_below(&draw, 2); left > 0; left--) {
+                size = mutate(&draw, bytes, size, words);
+            }
+            LLVMFuzzerTestOneInput((const uint8_t *)bytes, size);
+        }
+        printf("ok %d - %llu mutations of seed %d\n", i, (unsigned long long)rounds, i);
+        fflush(stdout);
+    }
+    return 0;
+}
+
+#endif
