@@ -57,8 +57,8 @@ static void add_link_fault(struct templates *templates, const struct pod_group *
                            bool is_both) {
     const struct fault_config *config = templates->fault->config;
     begin_template(templates, "NetworkChaos");
-    text_add(templates->out, "        action: %s\n        direction: %s\n",
-             config->kind == FAULT_PARTITION ? "partition" : "netem", is_both ? "both" : "to");
+    text_add(templates->out, "        %s\n        direction: %s\n",
+             config->kind == FAULT_PARTITION ? "action: partition" : "action: netem", is_both ? "both" : "to");
     if (config->kind != FAULT_PARTITION) {
         add_netem(config, templates->out);
     }

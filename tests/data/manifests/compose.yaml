@@ -32,5 +32,5 @@ services:
     mem_limit: 1g
     ports: ["5432:5432"]
     healthcheck: {test: [CMD, pg_isready]}
-  cache: {image: redis, container_name: store, scale: 2, healthcheck: {disable: true}}
+  cache: {image: redis, hostname: store, scale: 2, healthcheck: {disable: true}}
   debugger: {image: busybox, profiles: [debug]}
