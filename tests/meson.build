@@ -416,6 +416,7 @@ foreach name : [
   'command/leaks',
   'command/hunt/hunting',
   'command/hunt/explore',
+  'study/hunt/explore_counts',
   'command/hunt/gameday',
   'command/hunt/goals',
   'command/hunt/why',
@@ -457,6 +458,8 @@ test('command-run-slow_run', find_program('command/run/slow_run'), args: spaceli
 
 test('study-learn-way_back-all', find_program('study/learn/way_back'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 3600)
 test('command-learn-walk', find_program('command/learn/walk'), args: [spacelike], protocol: 'tap', suite: 'full', timeout: 1800)
+test('study-hunt-explore_counts-all', find_program('study/hunt/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
+  suite: 'full', timeout: 600)
 test('command-run-course-all', find_program('command/run/course'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 1800)
 # No design of a challenge holds that its solutions do not explain.
 test('scenarios-all-designs', spacelike, args: ['test', meson.project_source_root() / 'scenarios/practice', '--all-designs'],
