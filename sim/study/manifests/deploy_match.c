@@ -108,6 +108,17 @@ static struct deploy_match match_part(const struct deploy_order *order, const ch
     return match;
 }
 
+/* A system that does no work, and only chooses among the parts of its own service, has no replicas. */
+static bool chooses_part(const struct scenario *scenario, const struct deploy_match *matches, uint32_t index) {
+    const struct system_config *system = &scenario->systems[index];
+    bool chooses = system->use_count > 1 && !system->has_request_service;
+    for (uint32_t i = 0; i < system->use_count && chooses; i++) {
+        uint32_t called = system->uses[i].system;
+        chooses = called != UINT32_MAX && matches[called].is_part && matches[called].service == matches[index].service;
+    }
+    return chooses;
+}
+
 struct deploy_match *deploy_match_systems(const struct deploy_order *order, const struct scenario *scenario) {
     struct deploy_match *matches = memory_new(scenario->system_count, sizeof *matches);
     for (uint32_t i = 0; i < scenario->system_count; i++) {
@@ -120,6 +131,9 @@ struct deploy_match *deploy_match_systems(const struct deploy_order *order, cons
         if (matches[i].equals == 0 && !is_traced_service(order, name)) {
             matches[i] = match_part(order, name);
         }
+    }
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        matches[i].is_part = matches[i].is_part || chooses_part(scenario, matches, i);
     }
     return matches;
 }
