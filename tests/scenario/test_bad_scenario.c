@@ -30,7 +30,7 @@ static const struct {
      "tie_salt, chance, reseed, duration, warmup, outage_after, available_at, inputs, network, systems, workload, "
      "workloads, "
      "phases, "
-     "faults, expect, vary, challenge, prices, size; did you mean 'seed'?\n"},
+     "faults, expect, vary, challenge, prices, pods, size; did you mean 'seed'?\n"},
     {"unknown key of a system", SYSTEM("'nodez': 3"),
      "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, nodes, params, disk, clock, cores, "
      "service, queue, placement, uses, bandwidth; did you mean 'nodes'?\n"},
