@@ -6,7 +6,7 @@
 static const char *const fanout_choices[] = {"push", "pull", "hybrid", NULL};
 static const char *const fanout_meanings[] = {
     "a new post goes to the timelines of all followers",
-    "posts are not pushed: a page is assembled from the lists of all authors whom its reader follows",
+    "posts are not pushed: a page is assembled from the lists of all authors that its reader follows",
     "push, but readers fetch the posts of users with `threshold` followers or more", NULL};
 
 static const char *const acknowledge_choices[] = {"together", "each", NULL};

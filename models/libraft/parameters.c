@@ -87,8 +87,8 @@ const struct parameter lr_parameters[] = {
         check, MACHINE_FAULTS, NO_BUG                                                                                  \
     }
 
-/* Convergence is not claimed: replicas do converge, but that takes longer the more entries a former leader has to
- * drop (README). */
+/* Convergence is not claimed: replicas do converge, but slowly if a former leader has to drop many entries
+ * (README). */
 const struct claim lr_claims[] = {
     CLAIM("election-safety"),
     CLAIM("leader-append-only"),

@@ -82,7 +82,7 @@ struct lg_consumer {
     uint64_t answered; /* sequence of the last answered request for messages, and the reply */
     int64_t answer;
     uint32_t owned_in, answered_in; /* generation of its partitions, and generation of that reply */
-    uint64_t token;                 /* of that reply: a client that has seen the reply returns the token */
+    uint64_t token;                 /* sent with that reply; a client that has seen it returns the token */
     struct lg_asking {
         bool is_asking;
         uint64_t call;

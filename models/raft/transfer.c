@@ -6,7 +6,7 @@
  * message may arrive late. So once a leader has sent it, it serves no more reads by lease in its term (R15 does). */
 #include "models/raft/raft.h"
 
-/* Of the voters in the request, the one with the longest matching log. */
+/* The voter in the request that has the longest matching log. */
 static uint32_t best_successor(const struct node *node, const struct raft *raft, const struct admin_request *request) {
     uint32_t best = raft->peer_count;
     for (size_t i = 0; i < request->target_count; i++) {

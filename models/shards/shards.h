@@ -210,7 +210,7 @@ enum shards_phase {
 struct shards_transaction {
     uint64_t id;
     struct request request;
-    int64_t name;    /* of this attempt: parts that say where its outcome is stored */
+    int64_t name;    /* this attempt's name: parts that say where its outcome is stored */
     int64_t record;  /* the stored record; see commit_record.c */
     int64_t outcome; /* the outcome to store; see commit_record.c */
     enum shards_phase phase;

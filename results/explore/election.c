@@ -8,7 +8,7 @@ enum { TIMER_ELECTION };
 struct voter {
     uint64_t term;
     uint64_t vote;  /* 1 + index of the node that it voted for in this term; 0: none */
-    uint64_t votes; /* of a candidate: bit 1 << index */
+    uint64_t votes; /* nodes that voted for this candidate: bit 1 << index */
     uint64_t timeouts;
     enum node_role role;
 };

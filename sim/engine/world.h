@@ -46,7 +46,7 @@ struct world; /* lives in its own state arena */
 
 typedef void (*world_handler)(void *context, const struct event *event);
 
-/* Called with the node of an event some dozens of events before it happens, and again shortly before, to prefetch what
+/* Called with the node of an event some dozens of events before it happens, and again nearer to it, to prefetch what
  * its handler will read. It must not influence the run. */
 typedef void (*world_fetcher)(void *context, uint32_t node, bool is_near);
 void world_on_fetch(struct world *world, world_fetcher fetcher, void *context);

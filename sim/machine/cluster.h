@@ -271,7 +271,7 @@ struct queue_measures {    /* a node's cores, since the reset */
     double mean_length;    /* waiting, time average */
     double mean_number;    /* waiting and in service, time average */
     double mean_wait_s;    /* of inputs that began service */
-    double mean_sojourn_s; /* of inputs that left: time spent waiting and in service */
+    double mean_sojourn_s; /* time spent waiting and in service, for inputs that left */
     double utilisation;    /* busy cores over cores */
     uint64_t arrivals, served, dropped;
 };

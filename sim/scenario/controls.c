@@ -213,7 +213,7 @@ static void add_loads(struct controls *controls, const cJSON *root) {
     }
 }
 
-/* Of a distribution, {"lognormal": {"median": "0.5ms", "sigma": 0.3}}, the duration that scales it. */
+/* Adds the duration that scales a distribution: the median in {"lognormal": {"median": "0.5ms", "sigma": 0.3}}. */
 static void add_latency(struct controls *controls, const cJSON *latency) {
     struct text path = {0}, value = {0};
     text_add(&path, "network.latency");

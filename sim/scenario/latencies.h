@@ -18,7 +18,7 @@ enum { LATENCIES_MOST = 100000000, LATENCIES_KEPT = 10000 };
 struct latencies_wish {
     const char *column; /* of a table */
     const char *metric; /* of k6; default http_req_duration */
-    const char *unit;   /* of numbers without one: "ms" */
+    const char *unit;   /* unit for numbers that have none: "ms" */
 };
 
 /* A point of the cumulative distribution. */

@@ -17,7 +17,7 @@ struct reader {
     char path[1024];        /* path of the value being read: "systems.store.nodes" */
     size_t path_length;
     struct system_config *systems; /* of the scenario, while it is being filled */
-    bool tries_options;            /* of a challenge: the rest of the scenario is valid, and as its author wrote it */
+    bool tries_options;            /* a challenge's options are tried; the rest is valid, and unchanged */
 };
 
 /* ---- The reader's position, and problems there ---- */

@@ -62,7 +62,7 @@ START_TEST(what_the_store_holds_at_the_start_is_loaded_once) {
     struct plan plan = {.params = "\"stampede\": \"lock\", \"ttl\": \"100s\"", .keys = TEN, .existing_keys = 10};
     ck_assert_double_eq(measure(plan, "cache.loads.count"), 10);
     plan.existing_keys = 4;
-    double share = measure(plan, "cache.hit.share.mean"); /* of 3400 reads: four standard deviations */
+    double share = measure(plan, "cache.hit.share.mean"); /* bounds: four standard deviations for 3400 reads */
     ck_assert_double_ge(share, 0.366);
     ck_assert_double_le(share, 0.434);
 }

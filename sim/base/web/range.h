@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-enum { RANGE_PAGES = 1 << 16 }; /* of 64 KiB: all that a module can have */
+enum { RANGE_PAGES = 1 << 16 }; /* pages of 64 KiB that a module can have */
 
 /* 1 for each page that is still zero, so that a copy of the module can leave it out; the others may be zero, too. */
 const uint8_t *range_untouched(void);

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-int __main_void(void); /* of the C library: asks the launcher for the arguments, and calls main */
+int __main_void(void); /* in the C library: asks the launcher for the arguments, and calls main */
 
 HOST_CALLS(run_program) void run_program(void) {
     exit(__main_void());

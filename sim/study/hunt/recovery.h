@@ -32,7 +32,7 @@ struct recovery {
     char problem[400]; /* why there is no result; "": there is one */
 };
 
-/* Of the options, `least` and `most` have no meaning. Free with recovery_free. */
+/* The options `least` and `most` have no meaning here. Free with recovery_free. */
 struct recovery recovery_run(const struct scenario *scenario, const struct model_list *models,
                              const struct gameday_options *options);
 void recovery_free(struct recovery *recovery);

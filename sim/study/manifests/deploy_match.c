@@ -68,7 +68,7 @@ static enum likeness likeness_of(const struct deployed *service, const char *sys
     return service->image != NULL && is_image_of(service->image, system) ? LIKE_IMAGE : LIKE_NOT;
 }
 
-/* Of several equally good services, none is chosen: a wrong guess would send faults to the wrong pods. */
+/* If several services match equally well, none is chosen: a wrong guess would send faults to the wrong pods. */
 static struct deploy_match match_name(const struct manifests *manifests, const char *system) {
     struct deploy_match match = {0};
     enum likeness best = LIKE_NOT;

@@ -21,7 +21,7 @@ struct deciding_moment {
 /* `run`: concluded, with its probes kept. Repeats it in part, to see what operations waited for. */
 void moment_of_goal(const struct run *run, uint32_t expectation, struct deciding_moment *moment);
 
-/* Of the first guarantee that the run broke although no goal names it. */
+/* Finds the moment for the first guarantee that the run broke although no goal names it. */
 void moment_of_broken(const struct run *run, struct deciding_moment *moment);
 
 #endif
