@@ -13,10 +13,14 @@ study_sources = [
   'hunt/decisions.c',
   'hunt/explore.c',
   'hunt/explore_choices.c',
+  'hunt/explore_effects.c',
   'hunt/explore_judged.c',
+  'hunt/explore_path.c',
+  'hunt/explore_search.c',
   'hunt/explore_simplify.c',
   'hunt/explore_stages.c',
   'hunt/explore_state.c',
+  'hunt/explore_team.c',
   'hunt/explore_tell.c',
   'hunt/explore_write.c',
   'hunt/fingerprint.c',
@@ -24,6 +28,8 @@ study_sources = [
   'hunt/goal.c',
   'hunt/hunt.c',
   'hunt/pin_faults.c',
+  'hunt/recovery.c',
+  'hunt/setting_search.c',
   'hunt/shrink.c',
   'hunt/shrink_load.c',
   'hunt/shrink_sets.c',
@@ -62,11 +68,22 @@ study_sources = [
   'learn/paths.c',
   'learn/retries.c',
   'learn/spans_read.c',
+  'learn/timeouts.c',
   'learn/visits.c',
   'learn/write_calls.c',
   'learn/write_loads.c',
   'learn/write_network.c',
   'learn/write_system.c',
+  'manifests/compose.c',
+  'manifests/deploy.c',
+  'manifests/deploy_match.c',
+  'manifests/deploy_outline.c',
+  'manifests/kubernetes.c',
+  'manifests/manifests.c',
+  'manifests/name_table.c',
+  'manifests/reading.c',
+  'manifests/scenario_edit.c',
+  'manifests/variables.c',
   'operators/log.c',
   'operators/metrics.c',
   'operators/scrape.c',
@@ -97,6 +114,7 @@ study_sources = [
   'statistics/theory_range.c',
   'staging/chaos_mesh.c',
   'staging/jepsen.c',
+  'staging/pod_groups.c',
   'staging/staging.c',
   'staging/steps.c',
   'staging/toxiproxy.c',
@@ -137,15 +155,19 @@ many_sources = [
   'sweep/workers.c',
 ]
 if is_web
+  yaml = []
+  study_sources += 'web/yaml_tree.c'
   # A page has none of it; the command line of the npm package has threads instead of processes.
   study_page_lib = static_library('study_page', ['web/processes.c', 'web/workers.c'], include_directories: root_includes)
   study_package_lib = static_library('study_package', many_sources + ['wasi/processes.c', 'wasi/store_files.c',
     'wasi/worker_process.c'],
     c_args: '-D_WASI_EMULATED_MMAN', include_directories: root_includes, dependencies: [cjson, sqlite], build_by_default: false)
 else
+  yaml = dependency('yaml-0.1')
+  study_sources += 'manifests/yaml_tree.c'
   study_sources += many_sources + ['run/crash.c', 'sweep/cores.c', 'sweep/stop.c', 'sweep/store_files.c',
     'sweep/worker_process.c']
 endif
 study_lib = static_library('study', study_sources,
-  include_directories: root_includes, dependencies: [cjson, sqlite])
-study = declare_dependency(link_with: study_lib, dependencies: [scenarios, checks, measure, statistics, sqlite])
+  include_directories: root_includes, dependencies: [cjson, sqlite, yaml])
+study = declare_dependency(link_with: study_lib, dependencies: [scenarios, checks, measure, statistics, sqlite, yaml])
