@@ -97,7 +97,7 @@ static void offer_job(struct explorer *explorer) {
 static uint64_t report_states(struct explorer *explorer) {
     uint64_t states = explorer->explored->states;
     explorer->explored->states = 0;
-    return explorer->team->shared->states += states;
+    return atomic_fetch_add(&explorer->team->shared->states, states) + states;
 }
 
 void explore_team_meet(struct explorer *explorer) {
