@@ -95,8 +95,10 @@ static void follow(struct invariants *invariants, const struct probe *probe) {
     case PROBE_APPEND:
         /* An entry after a gap was judged already. */
         if (probe->a > mirror->base && probe->a <= (uint64_t)mirror->length + 1) {
+            bool is_at_end = probe->a > mirror->length;
             mirror_cut(mirror, probe->a - 1);
             mirror_append(invariants, mirror, probe->b, probe->c);
+            mirror->judged += is_at_end && mirror->base == 0 && mirror->judged + 1 == mirror->length;
         }
         break;
     case PROBE_TRUNCATE:
@@ -124,16 +126,80 @@ static void follow(struct invariants *invariants, const struct probe *probe) {
     }
 }
 
-uint32_t invariants_judge(struct invariants *invariants, const struct probe *probe) {
-    if (probe->node < invariants->first || probe->node - invariants->first >= invariants->count) {
-        return 0;
+/* ---- Repetitions
+ * -----------------------------------------------------------------------------------------------------
+ *
+ * A node without a snapshot publishes its whole log again after each restart. Each of these probes is compared with
+ * what was judged before. If it is the same, the judges would find nothing new, and it is only counted and followed. */
+
+static bool repeats_append(struct invariants *invariants, struct log_mirror *mirror, const struct probe *probe) {
+    if (mirror->length >= mirror->judged || probe->a != (uint64_t)mirror->length + 1 || mirror->leads ||
+        mirror->entries[mirror->length].term != probe->b || mirror->entries[mirror->length].content != probe->c) {
+        return false;
     }
+    invariants->results[INVARIANT_LOG_MATCHING].looked_at++;
+    mirror->length++;
+    return true;
+}
+
+static bool repeats_commit(struct invariants *invariants, const struct log_mirror *mirror, const struct probe *probe) {
+    if (probe->a == 0 || probe->a > mirror->length || probe->a >= invariants->committed_count ||
+        mirror_entry(invariants, mirror, probe->a)->chain != invariants->committed[probe->a - 1].entry.chain) {
+        return false;
+    }
+    for (uint32_t i = 0; i < invariants->leader_count; i++) {
+        if (invariants->mirrors[invariants->leaders[i]].term > probe->b) {
+            return false;
+        }
+    }
+    invariants->results[INVARIANT_LEADER_COMPLETENESS].looked_at++;
+    invariants->results[INVARIANT_STATE_MACHINE_SAFETY].looked_at++;
+    return true;
+}
+
+static bool repeats_apply(struct invariants *invariants, struct log_mirror *mirror, const struct probe *probe) {
+    if (probe->a != (uint64_t)mirror->applied + 1 || probe->a > mirror->length ||
+        probe->a > invariants->applied_count || mirror_entry(invariants, mirror, probe->a)->content != probe->c ||
+        invariants->applied[probe->a - 1].content != probe->c) {
+        return false;
+    }
+    invariants->results[INVARIANT_STATE_MACHINE_SAFETY].looked_at++;
+    mirror->applied++;
+    return true;
+}
+
+static bool repeats_decision(struct invariants *invariants, const struct probe *probe) {
+    const struct fact_table *decided = &invariants->decided;
+    if (probe->a >= decided->listed_capacity || !decided->listed[probe->a].is_used ||
+        decided->listed[probe->a].value != probe->c) {
+        return false;
+    }
+    invariants->results[INVARIANT_AGREEMENT].looked_at++;
+    invariants->results[INVARIANT_VALIDITY].looked_at++;
+    return true;
+}
+
+/* ---- Judging ----------------------------------------------------------------------------------------------------- */
+
+__attribute__((noinline)) uint32_t invariants_judge_fully(struct invariants *invariants, const struct probe *probe) {
     invariants->broke = 0;
     for (int kind = 0; kind < INVARIANT_COUNT; kind++) {
         judges[kind](invariants, probe);
     }
     follow(invariants, probe);
     return invariants->broke;
+}
+
+uint32_t invariants_judge(struct invariants *invariants, const struct probe *probe) {
+    if (probe->node < invariants->first || probe->node - invariants->first >= invariants->count) {
+        return 0;
+    }
+    struct log_mirror *mirror = mirror_of(invariants, probe->node);
+    bool repeats = probe->kind == PROBE_APPEND   ? repeats_append(invariants, mirror, probe)
+                   : probe->kind == PROBE_APPLY  ? repeats_apply(invariants, mirror, probe)
+                   : probe->kind == PROBE_COMMIT ? repeats_commit(invariants, mirror, probe)
+                                                 : probe->kind == PROBE_DECIDE && repeats_decision(invariants, probe);
+    return repeats ? 0 : invariants_judge_fully(invariants, probe);
 }
 
 void invariants_crashed(struct invariants *invariants, node_id node) {

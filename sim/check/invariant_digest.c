@@ -4,24 +4,24 @@
 #include "sim/check/invariant_state.h"
 
 /* Independent of the order of facts, since their places in the table are arbitrary. */
-static uint64_t digest_facts(const struct fact_table *table) {
+static uint64_t digest_table(const struct fact_table *table, uint64_t (*digest)(const struct fact *fact)) {
     uint64_t sum = 0;
-    for (uint32_t i = 0; table->count > 0 && i < table->capacity; i++) {
-        const struct fact *fact = &table->facts[i];
-        if (fact->is_used) {
-            sum += hash_add(hash_add(hash_mix(fact->a), fact->b), fact->value);
-        }
+    for (uint32_t i = 0; i < table->listed_capacity; i++) {
+        sum += table->listed[i].is_used ? digest(&table->listed[i]) : 0;
+    }
+    for (uint32_t i = 0; i < table->capacity; i++) {
+        sum += table->facts[i].is_used ? digest(&table->facts[i]) : 0;
     }
     return sum;
 }
 
+static uint64_t digest_fact(const struct fact *fact) {
+    return hash_add(hash_add(hash_mix(fact->a), fact->b), fact->value);
+}
+
 /* For leaders of terms, the hash includes which node led. */
-static uint64_t digest_leaders(const struct fact_table *table) {
-    uint64_t sum = 0;
-    for (uint32_t i = 0; table->count > 0 && i < table->capacity; i++) {
-        sum += table->facts[i].is_used ? hash_add(hash_mix(table->facts[i].a), table->facts[i].node) : 0;
-    }
-    return sum;
+static uint64_t digest_leader(const struct fact *fact) {
+    return hash_add(hash_mix(fact->a), fact->node);
 }
 
 static uint64_t digest_mirror(const struct invariants *invariants, const struct log_mirror *mirror) {
@@ -31,11 +31,11 @@ static uint64_t digest_mirror(const struct invariants *invariants, const struct 
 }
 
 uint64_t invariants_digest(const struct invariants *invariants) {
-    uint64_t hash = digest_leaders(&invariants->leader_of);
+    uint64_t hash = digest_table(&invariants->leader_of, digest_leader);
     const struct fact_table *const tables[] = {&invariants->chain_of, &invariants->decided, &invariants->proposed,
                                                &invariants->state_of};
     for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
-        hash = hash_add(hash, digest_facts(tables[i]));
+        hash = hash_add(hash, digest_table(tables[i], digest_fact));
     }
     for (uint32_t i = 0; i < invariants->count; i++) {
         hash = hash_add(hash, digest_mirror(invariants, &invariants->mirrors[i]));

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { FIRST_FACTS = 64 };
+enum { FIRST_FACTS = 16 };
 
 static struct fact *place_of(struct fact *facts, uint32_t capacity, uint64_t a, uint64_t b) {
     uint32_t at = (uint32_t)hash_add(hash_mix(a), b) & (capacity - 1);
@@ -30,30 +30,44 @@ static void grow(struct arena *arena, struct fact_table *table) {
     table->capacity = capacity;
 }
 
-struct fact *fact_of(struct arena *arena, struct fact_table *table, uint64_t a, uint64_t b, bool *is_new) {
-    if (table->count >= table->capacity / 4 * 3) {
-        grow(arena, table);
+/* The free place in the list for a new fact about `a`; NULL: it is taken, or the list would be mostly empty. */
+static struct fact *free_listed(struct arena *arena, struct fact_table *table, uint64_t a) {
+    if (a >= table->listed_capacity) {
+        if (a > 2 * (uint64_t)table->listed_count + 1) {
+            return NULL;
+        }
+        table->listed =
+            arena_array_reserve(arena, table->listed, (uint32_t)a, &table->listed_capacity, sizeof *table->listed);
     }
-    struct fact *fact = place_of(table->facts, table->capacity, a, b);
-    *is_new = !fact->is_used;
-    if (*is_new) {
-        *fact = (struct fact){.a = a, .b = b, .is_used = true};
-        table->count++;
-    }
-    return fact;
+    return table->listed[a].is_used ? NULL : &table->listed[a];
 }
 
-struct log_mirror *mirror_of(struct invariants *invariants, node_id node) {
-    return &invariants->mirrors[node - invariants->first];
+struct fact *fact_of(struct arena *arena, struct fact_table *table, uint64_t a, uint64_t b, bool *is_new) {
+    *is_new = false;
+    if (a < table->listed_capacity && table->listed[a].is_used && table->listed[a].b == b) {
+        return &table->listed[a];
+    }
+    struct fact *fact = table->count > 0 ? place_of(table->facts, table->capacity, a, b) : NULL;
+    if (fact != NULL && fact->is_used) {
+        return fact;
+    }
+    fact = free_listed(arena, table, a);
+    if (fact != NULL) {
+        table->listed_count++;
+    } else {
+        if (table->count >= table->capacity / 4 * 3) {
+            grow(arena, table);
+        }
+        fact = place_of(table->facts, table->capacity, a, b);
+        table->count++;
+    }
+    *is_new = true;
+    *fact = (struct fact){.a = a, .b = b, .is_used = true};
+    return fact;
 }
 
 const char *invariants_node_name(const struct invariants *invariants, node_id node) {
     return invariants->name_of(invariants->context, node);
-}
-
-const struct log_entry *mirror_entry(const struct invariants *invariants, const struct log_mirror *mirror,
-                                     uint64_t index) {
-    return index <= mirror->base ? &invariants->committed[index - 1].entry : &mirror->entries[index - mirror->base - 1];
 }
 
 void mirror_append(struct invariants *invariants, struct log_mirror *mirror, uint64_t term, uint64_t content) {
@@ -61,6 +75,7 @@ void mirror_append(struct invariants *invariants, struct log_mirror *mirror, uin
     mirror->entries = arena_array_reserve(invariants->arena, mirror->entries, mirror->length - mirror->base,
                                           &mirror->capacity, sizeof *mirror->entries);
     mirror->entries[mirror->length - mirror->base] = (struct log_entry){term, content, chain};
+    mirror->judged = mirror->judged < mirror->length ? mirror->judged : mirror->length;
     mirror->length++;
 }
 
@@ -87,6 +102,7 @@ void mirror_rebase(struct invariants *invariants, struct log_mirror *mirror, uin
     if (kept > 0) {
         memmove(mirror->entries, mirror->entries + (base - mirror->base), kept * sizeof *mirror->entries);
     }
+    mirror->judged = 0;
     mirror->base = base;
     mirror->length = base + kept;
     uint64_t chain = invariants->committed[base - 1].entry.chain;

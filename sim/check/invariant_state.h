@@ -17,13 +17,14 @@ struct log_mirror {
     uint32_t base;
     uint32_t length; /* including the base */
     uint32_t capacity;
+    uint32_t judged;  /* entries[] up to this many passed log-matching in their places; a crash leaves them there */
     uint32_t applied; /* entries applied since the log was last empty */
     bool leads;
     uint64_t term; /* the term in which it leads */
     sim_time since;
 };
 
-/* A fact about a pair of numbers, in a table of open addressing. */
+/* A fact about a pair of numbers. */
 struct fact {
     uint64_t a, b, value;
     sim_time at;
@@ -31,9 +32,11 @@ struct fact {
     bool is_used;
 };
 
+/* Most facts are about consecutive indices or slots, and are looked up in that order. So the first fact about a small
+ * `a` is `listed[a]`, and only the others are in a table of open addressing. */
 struct fact_table {
-    struct fact *facts;
-    uint32_t count, capacity;
+    struct fact *facts, *listed;
+    uint32_t count, capacity, listed_count, listed_capacity;
 };
 
 struct committed_entry {
@@ -89,12 +92,17 @@ struct invariants {
 /* The fact about (a, b). Creates it if there is none, and sets *is_new. */
 struct fact *fact_of(struct arena *arena, struct fact_table *table, uint64_t a, uint64_t b, bool *is_new);
 
-struct log_mirror *mirror_of(struct invariants *invariants, node_id node);
+static inline struct log_mirror *mirror_of(struct invariants *invariants, node_id node) {
+    return &invariants->mirrors[node - invariants->first];
+}
+
 const char *invariants_node_name(const struct invariants *invariants, node_id node);
 
 /* The entry at an index, from 1 to the log's length. */
-const struct log_entry *mirror_entry(const struct invariants *invariants, const struct log_mirror *mirror,
-                                     uint64_t index);
+static inline const struct log_entry *mirror_entry(const struct invariants *invariants, const struct log_mirror *mirror,
+                                                   uint64_t index) {
+    return index <= mirror->base ? &invariants->committed[index - 1].entry : &mirror->entries[index - mirror->base - 1];
+}
 
 /* The chain of an entry that follows the first `length` entries of the log. */
 uint64_t log_chain(const struct invariants *invariants, const struct log_mirror *mirror, uint32_t length, uint64_t term,
@@ -116,6 +124,10 @@ void invariants_break(struct invariants *invariants, enum invariant_kind kind, s
     __attribute__((format(printf, 4, 5)));
 
 /* ---- The judges: each sees a probe before the mirrors change. ------------------------------------------------- */
+
+/* Like invariants_judge for a node of the system, but shows the probe to all judges even if it repeats an earlier one.
+ */
+uint32_t invariants_judge_fully(struct invariants *invariants, const struct probe *probe);
 
 void judge_election_safety(struct invariants *invariants, const struct probe *probe);
 void judge_leader_append_only(struct invariants *invariants, const struct probe *probe);

@@ -39,7 +39,7 @@ static uint64_t advance(struct place *places, const struct system_config *system
 static void follow_logs(const struct run *run, struct place *places) {
     uint64_t *firsts = memory_new(run->cluster_config.system_count, sizeof *firsts);
     struct probe_reader reader = probes_read(&run->probes, cluster_node_count(run->cluster));
-    for (struct probe probe; probes_next(&reader, &probe);) {
+    for (struct probe probe; probes_skim(&reader, &probe);) {
         uint32_t system = cluster_system_of(run->cluster, probe.node);
         if (probe.kind == PROBE_LOG_RESET) {
             forget(&places[probe.node], firsts[system], probe.at);

@@ -4,30 +4,65 @@
 
 #include <stdlib.h>
 
-/* ---- Known log entries: the same during writing and reading ---- */
+/* ---- Predicting: the same during writing and reading ---- */
 
-static const struct probe_record *find_entry(const struct probes *probes, const struct known_log *log, uint64_t index) {
-    return index >= log->first && index - log->first < log->count ? &probes->records[log->records[index - log->first]]
-                                                                  : NULL;
+enum { RING = PROBES_MOST_PERIOD + 1 };
+
+static const struct known_entry *find_entry(const struct known_log *log, uint64_t index) {
+    return index >= log->first && index - log->first < log->count ? &log->entries[index - log->first] : NULL;
 }
 
-/* An entry after a gap starts the known log again, because a snapshot replaced everything before it. */
-static void learn(struct known_log *log, struct arena *arena, uint64_t index, uint32_t record) {
-    if (index < log->first || index - log->first > log->count) {
-        log->first = index;
+/* An entry after a gap starts the known log again, because a snapshot replaced everything before it. `arena` is NULL
+ * for a log on the C heap. */
+static void learn_entry(struct known_log *log, struct arena *arena, const struct probe *append) {
+    if (append->a < log->first || append->a - log->first > log->count) {
+        log->first = append->a;
         log->count = 0;
     }
-    uint32_t place = (uint32_t)(index - log->first);
+    uint32_t place = (uint32_t)(append->a - log->first);
     if (place == log->count) {
         if (arena != NULL) {
-            log->records = arena_array_reserve(arena, log->records, place, &log->capacity, sizeof *log->records);
+            log->entries = arena_array_reserve(arena, log->entries, place, &log->capacity, sizeof *log->entries);
         } else if (place == log->capacity) {
             log->capacity = place == 0 ? 64 : 2 * place;
-            log->records = memory_resize(log->records, log->capacity, sizeof *log->records);
+            log->entries = memory_resize(log->entries, log->capacity, sizeof *log->entries);
         }
         log->count++;
     }
-    log->records[place] = record;
+    log->entries[place] = (struct known_entry){append->b, append->c};
+}
+
+/* Notes the first probe of a record. */
+static void learn(struct recent_probes *recent, struct known_log *log, struct arena *arena, const struct probe *probe) {
+    if (probe->kind == PROBE_APPEND) {
+        learn_entry(log, arena, probe);
+    }
+    const struct known_entry *entry = probe->kind == PROBE_APPLY ? find_entry(log, probe->a) : NULL;
+    bool has_term = probe->kind == PROBE_APPEND || (entry != NULL && entry->term == probe->b);
+    recent->ring[recent->count++ % RING] = (struct recent_probe){*probe, has_term};
+}
+
+static struct recent_probe *recent_at(struct recent_probes *recent, uint32_t places_back) {
+    return &recent->ring[(recent->count - places_back) % RING];
+}
+
+/* The probe that repeats `before`; false if there is none. */
+static inline bool predict(const struct recent_probe *before, const struct known_log *log, struct probe *next) {
+    *next = before->probe;
+    if (next->kind == PROBE_MEASURE) {
+        return true;
+    }
+    next->a++;
+    if (next->kind == PROBE_COMMIT) {
+        return true;
+    }
+    const struct known_entry *entry = find_entry(log, next->a);
+    if (entry == NULL || (next->kind != PROBE_APPEND && next->kind != PROBE_APPLY && next->kind != PROBE_DECIDE)) {
+        return false;
+    }
+    next->b = before->has_term ? entry->term : next->b;
+    next->c = entry->content;
+    return true;
 }
 
 /* ---- Keeping ---- */
@@ -37,55 +72,44 @@ void probes_begin(struct probes *probes, struct arena *stream, struct arena *sta
     probes->logs = arena_alloc(state, nodes * sizeof *probes->logs);
 }
 
-static void add_record(struct probes *probes, struct probe_record record) {
-    probes->records =
-        arena_array_reserve(probes->stream, probes->records, probes->count, &probes->capacity, sizeof *probes->records);
-    probes->records[probes->count++] = record;
-}
-
-/* Whether a reader can restore the probe from its kind and position alone. */
-static bool can_be_in_row(const struct probes *probes, const struct probe *probe) {
-    const struct probe_record *entry = find_entry(probes, &probes->logs[probe->node], probe->a);
-    switch (probe->kind) {
-    case PROBE_APPEND:
-        return entry != NULL && entry->b == probe->b && entry->c == probe->c;
-    case PROBE_APPLY:
-        return entry != NULL && entry->c == probe->c;
-    case PROBE_MEASURE:
-        return probe->c == 0;
-    default:
+static inline bool extend_row(struct probes *probes, const struct probe *probe, uint32_t period) {
+    const struct recent_probe *before = recent_at(&probes->recent, period);
+    struct probe next;
+    if (before->probe.kind != probe->kind || before->probe.node != probe->node || before->probe.at != probe->at ||
+        !predict(before, &probes->logs[probe->node], &next) || next.a != probe->a || next.b != probe->b ||
+        next.c != probe->c) {
         return false;
     }
+    *recent_at(&probes->recent, 0) = (struct recent_probe){next, before->has_term};
+    probes->recent.count++;
+    probes->newest.period = (uint8_t)period;
+    probes->newest.row++;
+    return true;
 }
 
-static bool goes_on(const struct probe_record *row, const struct probe *probe) {
-    if (row->kind != probe->kind || row->node != probe->node || row->at != probe->at) {
-        return false;
+/* Not inlined, so that a probe in a row takes a short path. */
+static __attribute__((noinline)) void begin_row_or_record(struct probes *probes, const struct probe *probe) {
+    uint64_t count = probes->recent.count;
+    for (uint32_t period = 1; probes->newest.row == 0 && period <= PROBES_MOST_PERIOD && period <= count; period++) {
+        if (extend_row(probes, probe, period)) {
+            return;
+        }
     }
-    return probe->kind == PROBE_MEASURE ? row->a == probe->a && row->b == probe->b
-                                        : row->c + 1 == probe->a && (probe->kind == PROBE_APPEND || row->b == probe->b);
+    if (count > 0) {
+        probes->records = arena_array_reserve(probes->stream, probes->records, probes->count, &probes->capacity,
+                                              sizeof *probes->records);
+        probes->records[probes->count++] = probes->newest;
+    }
+    probes->newest =
+        (struct probe_record){probe->at, probe->node, (uint8_t)probe->kind, 0, 0, probe->a, probe->b, probe->c};
+    learn(&probes->recent, &probes->logs[probe->node], probes->state, probe);
 }
 
 void probes_keep(struct probes *probes, const struct probe *probe) {
-    bool can_be = can_be_in_row(probes, probe), is_sample = probe->kind == PROBE_MEASURE;
-    if (probes->has_row && can_be && goes_on(&probes->row, probe)) {
-        probes->row.c++;
-        return;
+    const struct probe_record *newest = &probes->newest;
+    if (newest->row == 0 || newest->row == UINT16_MAX || !extend_row(probes, probe, newest->period)) {
+        begin_row_or_record(probes, probe);
     }
-    if (probes->has_row) {
-        add_record(probes, probes->row);
-    }
-    struct probe_record record = {probe->at, probe->node, (uint16_t)probe->kind, can_be, probe->a, probe->b, probe->c};
-    probes->has_row = can_be;
-    if (can_be) {
-        record.c = is_sample ? 1 : probe->a;
-        probes->row = record;
-        return;
-    }
-    if (probe->kind == PROBE_APPEND) {
-        learn(&probes->logs[probe->node], probes->state, probe->a, probes->count);
-    }
-    add_record(probes, record);
 }
 
 /* ---- Reading ---- */
@@ -94,52 +118,50 @@ struct probe_reader probes_read(const struct probes *probes, uint32_t nodes) {
     return (struct probe_reader){.probes = probes, .nodes = nodes, .logs = memory_new(nodes, sizeof(struct known_log))};
 }
 
-/* Probe number `done` of a row; false if it has no more. */
-static bool next_of_row(struct probe_reader *reader, const struct probe_record *row, struct probe *probe) {
-    if (row->kind == PROBE_MEASURE) {
-        probe->c = 0;
-        return reader->done++ < row->c;
+bool probes_next(struct probe_reader *reader, struct probe *probe) {
+    const struct probes *probes = reader->probes;
+    if (reader->left > 0) {
+        const struct recent_probe *before = recent_at(&reader->recent, reader->period);
+        predict(before, &reader->logs[before->probe.node], probe);
+        *recent_at(&reader->recent, 0) = (struct recent_probe){*probe, before->has_term};
+        reader->recent.count++;
+        reader->left--;
+        return true;
     }
-    probe->a = row->a + reader->done++;
-    if (probe->a > row->c) {
+    if (reader->next > probes->count || probes->recent.count == 0) {
         return false;
     }
-    const struct probe_record *entry = find_entry(reader->probes, &reader->logs[row->node], probe->a);
-    probe->b = row->kind == PROBE_APPEND ? entry->b : row->b;
-    probe->c = entry->c;
+    const struct probe_record *record = reader->next < probes->count ? &probes->records[reader->next] : &probes->newest;
+    *probe = (struct probe){record->at, record->node, (enum probe_kind)record->kind, record->a, record->b, record->c};
+    learn(&reader->recent, &reader->logs[probe->node], NULL, probe);
+    reader->period = record->period;
+    reader->left = record->row;
+    reader->next++;
     return true;
 }
 
-bool probes_next(struct probe_reader *reader, struct probe *probe) {
-    const struct probes *probes = reader->probes;
-    while (reader->next < probes->count + probes->has_row) {
-        const struct probe_record *record =
-            reader->next < probes->count ? &probes->records[reader->next] : &probes->row;
-        *probe =
-            (struct probe){record->at, record->node, (enum probe_kind)record->kind, record->a, record->b, record->c};
-        if (record->is_row && next_of_row(reader, record, probe)) {
-            return true;
+/* Predictions only use the index of an earlier probe, and what stays the same in a row. The last probes of the row are
+ * read, so that the next row finds all recent probes as they were. */
+bool probes_skim(struct probe_reader *reader, struct probe *probe) {
+    if (reader->left >= PROBES_MOST_PERIOD + reader->period) {
+        uint32_t rounds = (reader->left - PROBES_MOST_PERIOD) / reader->period;
+        for (uint32_t back = 1; back <= reader->period; back++) {
+            struct probe *before = &recent_at(&reader->recent, back)->probe;
+            before->a += before->kind == PROBE_MEASURE ? 0 : rounds;
         }
-        reader->done = 0;
-        reader->next++;
-        if (!record->is_row) {
-            if (record->kind == PROBE_APPEND) {
-                learn(&reader->logs[record->node], NULL, record->a, reader->next - 1);
-            }
-            return true;
-        }
+        reader->left -= rounds * reader->period;
     }
-    return false;
+    return probes_next(reader, probe);
 }
 
 uint64_t probes_term_at(const struct probe_reader *reader, node_id node, uint64_t index) {
-    const struct probe_record *entry = find_entry(reader->probes, &reader->logs[node], index);
-    return entry != NULL ? entry->b : 0;
+    const struct known_entry *entry = find_entry(&reader->logs[node], index);
+    return entry != NULL ? entry->term : 0;
 }
 
 void probes_end(struct probe_reader *reader) {
     for (uint32_t i = 0; i < reader->nodes; i++) {
-        free(reader->logs[i].records);
+        free(reader->logs[i].entries);
     }
     free(reader->logs);
     reader->logs = NULL;

@@ -175,7 +175,7 @@ static void add_violations(const struct run *run, struct draft *draft) {
 static void add_votes(const struct run *run, struct draft *draft, sim_time violated_at) {
     const sim_time moments = 2 * SIM_SECOND;
     struct probe_reader reader = probes_read(&run->probes, cluster_node_count(run->cluster));
-    for (struct probe probe; probes_next(&reader, &probe) && probe.at <= violated_at;) {
+    for (struct probe probe; probes_skim(&reader, &probe) && probe.at <= violated_at;) {
         if (probe.kind == PROBE_VOTE && probe.at >= violated_at - moments) {
             struct story_line *line = add_line(draft, probe.at);
             snprintf(line->text, sizeof line->text, "%s votes for %s in term %llu",
@@ -193,7 +193,7 @@ static void add_log_changes(const struct run *run, struct draft *draft, sim_time
     const sim_time moments = 2 * SIM_SECOND;
     bool *is_new = memory_new(cluster_node_count(run->cluster) + (size_t)1, sizeof *is_new);
     struct probe_reader reader = probes_read(&run->probes, cluster_node_count(run->cluster));
-    for (struct probe probe; probes_next(&reader, &probe) && probe.at <= violated_at;) {
+    for (struct probe probe; probes_skim(&reader, &probe) && probe.at <= violated_at;) {
         const char *name = cluster_name(run->cluster, probe.node);
         bool is_late = probe.at >= violated_at - moments;
         if (probe.kind == PROBE_ROLE) {
