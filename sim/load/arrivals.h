@@ -6,15 +6,28 @@
 
 #include "sim/load/load.h"
 
-/* The factor on the rate at a time: ramp times phases. */
-double arrivals_factor(const struct workload_config *workload, const struct load_config *config, sim_time at);
+/* The rate of a workload over time, prepared so that an arrival takes about the same time with any number of phases. */
+struct arrivals {
+    const struct workload_config *workload;
+    sim_time duration;
+    struct phase_step {
+        sim_time from; /* a phase begins or ends; it lasts until the next step */
+        double factor; /* product of the rates of all phases in progress */
+    } * steps;         /* by time; before the first, the factor is 1 */
+    uint32_t step_count;
+    double most; /* no factor is greater */
+};
 
-/* The most that arrivals_factor can give. */
-double arrivals_most(const struct workload_config *workload, const struct load_config *config);
+/* The workload must outlive the result. */
+struct arrivals arrivals_prepare(struct arena *arena, const struct workload_config *workload,
+                                 const struct load_config *config);
+
+/* The factor on the rate at a time: ramp times phases. */
+double arrivals_factor(const struct arrivals *arrivals, sim_time at);
 
 /* The first arrival of client `client` of the workload after `before`, for open arrivals; SIM_NEVER: none. `key`
  * addresses its draws, `*number` counts them. */
-sim_time arrivals_next(const struct workload_config *workload, const struct load_config *config, uint32_t client,
-                       sim_time before, uint64_t key, uint64_t *number);
+sim_time arrivals_next(const struct arrivals *arrivals, uint32_t client, sim_time before, uint64_t key,
+                       uint64_t *number);
 
 #endif

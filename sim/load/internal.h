@@ -4,6 +4,7 @@
 
 #include "sim/caller/caller.h"
 #include "sim/engine/snapshot.h"
+#include "sim/load/arrivals.h"
 #include "sim/load/keys.h"
 #include "sim/load/load.h"
 
@@ -52,6 +53,7 @@ struct client {
 
 struct workload_state {
     struct keys keys;
+    struct arrivals arrivals;
     uint32_t *changes; /* changes by transactions of all clients so far: by key for WORKLOAD_APPEND, in total for
                           WORKLOAD_ROWS */
     struct feed *feed; /* for WORKLOAD_FEED */

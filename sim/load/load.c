@@ -20,8 +20,9 @@ void load_arrange_arrival(struct load *load, uint32_t index, sim_time after) {
 static void arrange_next(struct load *load, uint32_t index, sim_time before) {
     struct client *client = &load->clients[index];
     const struct workload_config *workload = load_workload_of(load, client);
-    sim_time at = arrivals_next(workload, load->config, index - (uint32_t)(workload->first_client - load->first_client),
-                                before, world_key(load->world, client->arrival_key), &client->arrivals);
+    sim_time at = arrivals_next(&load->states[client->workload].arrivals,
+                                index - (uint32_t)(workload->first_client - load->first_client), before,
+                                world_key(load->world, client->arrival_key), &client->arrivals);
     if (at != SIM_NEVER) {
         load_arrange_arrival(load, index, at - world_now(load->world));
     }
@@ -143,6 +144,7 @@ struct load *load_new(struct calls *calls, const struct load_config *config) {
     load->states = arena_alloc(arena, config->workload_count * sizeof *load->states);
     uint32_t index = 0;
     for (uint32_t i = 0; i < config->workload_count; i++) {
+        load->states[i].arrivals = arrivals_prepare(arena, &config->workloads[i], config);
         keys_init(&load->states[i].keys, &config->workloads[i].keys);
         limits_init(&load->states[i].limits, arena, &config->workloads[i].policy);
         if (workload_has_transactions(&config->workloads[i])) {
@@ -233,6 +235,9 @@ void load_change(struct load *load, const struct load_config *config) {
     const struct load_config *before = load->config;
     load->config = config;
     calls_change(load->calls);
+    for (uint32_t i = 0; i < config->workload_count; i++) {
+        load->states[i].arrivals = arrivals_prepare(world_state(load->world), &config->workloads[i], config);
+    }
     for (uint32_t i = 0; i < load->client_count; i++) {
         uint32_t workload = load->clients[i].workload;
         set_policy(load, i);

@@ -5,6 +5,8 @@
 #include <gsl/gsl_cdf.h>
 #include <math.h>
 
+#include "tests/load/prepared.h"
+
 #include "tests/check_main.h"
 
 enum { MOST = 200000 };
@@ -17,8 +19,9 @@ static uint32_t collect(const struct workload_config *workload, const struct loa
                         uint32_t count) {
     uint64_t number = 0;
     sim_time at = workload->from;
+    const struct arrivals *arrivals = prepared(workload, config);
     for (;;) {
-        at = arrivals_next(workload, config, client, at, draw_key(1, DRAW_ARRIVAL, client), &number);
+        at = arrivals_next(arrivals, client, at, draw_key(1, DRAW_ARRIVAL, client), &number);
         if (at == SIM_NEVER || at >= config->duration) {
             return count;
         }
@@ -116,13 +119,13 @@ START_TEST(the_greatest_factor_bounds_all_factors) {
     struct workload_config workload = {.ramp = ramp, .ramp_count = 2};
     double most = 0;
     for (sim_time at = 0; at < shaped.duration; at += SIM_SECOND / 10) {
-        double factor = arrivals_factor(&workload, &shaped, at);
+        double factor = arrivals_factor(prepared(&workload, &shaped), at);
         most = factor > most ? factor : most;
     }
     ck_assert_double_eq(most, 10);
-    ck_assert_double_ge(arrivals_most(&workload, &shaped), most);
-    ck_assert_double_eq(arrivals_factor(&workload, &shaped, 25 * SIM_SECOND), 3);
-    ck_assert_double_eq(arrivals_factor(&workload, &shaped, 92 * SIM_SECOND), 0);
+    ck_assert_double_ge(prepared(&workload, &shaped)->most, most);
+    ck_assert_double_eq(arrivals_factor(prepared(&workload, &shaped), 25 * SIM_SECOND), 3);
+    ck_assert_double_eq(arrivals_factor(prepared(&workload, &shaped), 92 * SIM_SECOND), 0);
 }
 END_TEST
 
@@ -239,7 +242,7 @@ START_TEST(a_ramp_goes_on_at_both_ends) {
                   {31 * SIM_SECOND, 1}};
     struct workload_config workload = {.ramp = late, .ramp_count = 2};
     for (size_t i = 0; i < sizeof points / sizeof points[0]; i++) {
-        ck_assert_double_eq(arrivals_factor(&workload, &with_peak, points[i].at), points[i].factor);
+        ck_assert_double_eq(arrivals_factor(prepared(&workload, &with_peak), points[i].at), points[i].factor);
     }
 }
 END_TEST

@@ -111,8 +111,8 @@ START_TEST(poisson_arrivals_come_at_the_rate_of_ramp_times_phases) {
     double mean[12] = {0};
     uint32_t counts[12] = {0};
     for (sim_time at = 0; at < 12 * SIM_SECOND; at += MS) {
-        double factor = arrivals_factor(&workload, &config, at);
-        ck_assert_double_le(factor, arrivals_most(&workload, &config));
+        double factor = arrivals_factor(prepared(&workload, &config), at);
+        ck_assert_double_le(factor, prepared(&workload, &config)->most);
         mean[at / SIM_SECOND] += factor;
     }
     for (uint32_t i = 0; i < history->count; i++) {
@@ -131,7 +131,7 @@ START_TEST(phases_one_after_the_other_do_not_multiply_the_bound) {
     }
     config.phases = phases;
     config.phase_count = 30;
-    ck_assert_double_eq(arrivals_most(&workload, &config), 3);
+    ck_assert_double_eq(prepared(&workload, &config)->most, 3);
     run_for(MS);
 }
 END_TEST
@@ -421,5 +421,7 @@ static Suite *make_suite(void) {
     suite_add_tcase(suite, tcase);
     return suite;
 }
+
+#include "tests/load/prepared.h"
 
 #include "tests/check_main.h"
