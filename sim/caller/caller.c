@@ -26,7 +26,7 @@ void caller_init(struct caller *caller, const struct cluster *cluster, const str
     uint64_t seed = world_seed(cluster_world(cluster));
     caller->policy = policy;
     caller->endpoint = endpoint;
-    caller->oldest = caller->newest = UINT32_MAX;
+    caller->oldest = caller->newest = caller->oldest_named = UINT32_MAX;
     caller->route_key = draw_key(seed, DRAW_ROUTE, name);
     caller->backoff_key = draw_key(seed, DRAW_BACKOFF, name);
     route_init(&caller->route, cluster, policy->route, system, endpoint, index);
@@ -72,10 +72,18 @@ static void link_call(struct calls *calls, uint32_t slot) {
         caller->oldest = slot;
     }
     caller->newest = slot;
+    if (call->is_named && caller->oldest_named == UINT32_MAX) {
+        caller->oldest_named = slot;
+    }
 }
 
 static void unlink_call(struct calls *calls, const struct call *call) {
     struct caller *caller = call->caller;
+    if (call->is_named && calls->pool[caller->oldest_named] == call) {
+        do {
+            caller->oldest_named = calls->pool[caller->oldest_named]->next;
+        } while (caller->oldest_named != UINT32_MAX && !calls->pool[caller->oldest_named]->is_named);
+    }
     if (call->previous != UINT32_MAX) {
         calls->pool[call->previous]->next = call->next;
     } else {
@@ -145,11 +153,7 @@ static void send_attempt(struct calls *calls, uint32_t slot) {
     request.call = call_name(calls, slot);
     request.is_asked = true;
     if (call->is_named) {
-        const struct call *oldest = calls->pool[caller->oldest];
-        while (!oldest->is_named) {
-            oldest = calls->pool[oldest->next];
-        }
-        request.settled = oldest->request.sequence - 1;
+        request.settled = calls->pool[caller->oldest_named]->request.sequence - 1;
     }
     request.deadline = timer_is_armed(&call->deadline) ? call->deadline.deadline - now : 0;
     sim_time wait = policy->retries.timeout > 0 ? policy->retries.timeout : SIM_NEVER;

@@ -33,6 +33,7 @@ struct caller {
     struct limits *limits; /* the owner decides which callers share them */
     struct route route;
     node_id endpoint;
+    uint32_t oldest_named; /* first open call with `is_named`, by slot; UINT32_MAX: none */
     uint64_t route_key, backoff_key, route_draws, backoffs;
     uint64_t token;          /* the greatest token in any reply; the next requests carry it */
     uint32_t oldest, newest; /* first and last open call, by slot; UINT32_MAX: none */

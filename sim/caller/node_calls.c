@@ -3,11 +3,25 @@
 #include "sim/base/hash.h"
 #include "sim/machine/operation.h"
 
+/* A node's calls to one dependency, by the request on whose behalf they were made. It is built when the first request
+ * is cancelled. Calls that have ended stay in it until it is full, and is built again from the open ones. */
+struct call_index {
+    struct indexed_call {
+        uint32_t slot, serial;
+        uint32_t next; /* the next younger call in the bucket, plus 1; 0: none */
+    } * calls;
+    struct bucket {
+        uint32_t first, last; /* places in `calls`, plus 1; 0: none */
+    } * buckets;
+    uint32_t count, capacity; /* there are `capacity` buckets, too: a power of two, or 0 */
+};
+
 /* A node and one of its dependencies. */
 struct user {
     struct caller caller;
     struct limits limits;
     struct node_call_counts counts;
+    struct call_index index;
     uint64_t session, sequence; /* for the node's own work, since its last start */
 };
 
@@ -66,6 +80,61 @@ static void restart(struct node_calls *node_calls, node_id node) {
     }
 }
 
+/* ---- Calls by their requests ---- */
+
+static uint64_t count_open(const struct node_calls *node_calls, const struct user *user) {
+    uint64_t open = 0;
+    uint32_t slot = user->caller.policy != NULL ? user->caller.oldest : UINT32_MAX;
+    for (; slot != UINT32_MAX; slot = calls_at(node_calls->calls, slot)->next) {
+        open++;
+    }
+    return open;
+}
+
+static struct bucket *bucket_of(const struct call_index *index, node_id from, uint64_t request) {
+    return &index->buckets[hash_add(hash_mix(from), request) & (index->capacity - 1)];
+}
+
+static void index_call(struct call_index *index, uint32_t slot, const struct call *call) {
+    struct bucket *bucket = bucket_of(index, call->request.from, call->request.call);
+    index->calls[index->count++] = (struct indexed_call){slot, call->index, 0};
+    *(bucket->last == 0 ? &bucket->first : &index->calls[bucket->last - 1].next) = index->count;
+    bucket->last = index->count;
+}
+
+/* Leaves room for as many calls as are open, so that building takes constant time per call. */
+static void build_index(const struct node_calls *node_calls, struct user *user) {
+    struct arena *arena = world_state(cluster_world(calls_cluster(node_calls->calls)));
+    struct call_index *index = &user->index;
+    arena_free(arena, index->calls, index->capacity * sizeof *index->calls);
+    arena_free(arena, index->buckets, index->capacity * sizeof *index->buckets);
+    *index = (struct call_index){.capacity = 16};
+    for (uint64_t open = count_open(node_calls, user); index->capacity < 2 * open;) {
+        index->capacity *= 2;
+    }
+    index->calls = arena_alloc(arena, index->capacity * sizeof *index->calls);
+    index->buckets = arena_alloc(arena, index->capacity * sizeof *index->buckets);
+    for (uint32_t slot = user->caller.oldest; slot != UINT32_MAX; slot = calls_at(node_calls->calls, slot)->next) {
+        index_call(index, slot, calls_at(node_calls->calls, slot));
+    }
+}
+
+/* Oldest first. */
+static void end_calls_for(const struct node_calls *node_calls, struct user *user, node_id from, uint64_t request) {
+    const struct call_index *index = &user->index;
+    if (index->capacity == 0) {
+        build_index(node_calls, user);
+    }
+    for (uint32_t place = bucket_of(index, from, request)->first; place != 0; place = index->calls[place - 1].next) {
+        const struct indexed_call *indexed = &index->calls[place - 1];
+        const struct call *call = calls_at(node_calls->calls, indexed->slot);
+        if (call_is_open(call) && call->caller == &user->caller && call->index == indexed->serial &&
+            call->request.from == from && call->request.call == request) {
+            call_end_soon(node_calls->calls, indexed->slot);
+        }
+    }
+}
+
 /* ---- Events of the machine ---- */
 
 static void on_boot(void *context, node_id node) {
@@ -88,13 +157,8 @@ static void on_cancel(void *context, node_id node, node_id from, uint64_t reques
     const struct cluster *cluster = calls_cluster(node_calls->calls);
     const struct system_config *system = cluster_system(cluster, cluster_system_of(cluster, node));
     for (uint32_t i = 0; node_calls->users[node] != NULL && i < system->use_count; i++) {
-        uint32_t slot = system->uses[i].policy != NULL ? node_calls->users[node][i].caller.oldest : UINT32_MAX;
-        while (slot != UINT32_MAX) {
-            struct call *call = calls_at(node_calls->calls, slot);
-            if (call->request.from == from && call->request.call == request) {
-                call_end_soon(node_calls->calls, slot);
-            }
-            slot = call->next;
+        if (system->uses[i].policy != NULL) {
+            end_calls_for(node_calls, &node_calls->users[node][i], from, request);
         }
     }
 }
@@ -179,15 +243,6 @@ void node_calls_new(struct calls *calls) {
                                                         .digest_call = digest_call});
 }
 
-static uint64_t count_open(const struct node_calls *node_calls, const struct user *user) {
-    uint64_t open = 0;
-    uint32_t slot = user->caller.policy != NULL ? user->caller.oldest : UINT32_MAX;
-    for (; slot != UINT32_MAX; slot = calls_at(node_calls->calls, slot)->next) {
-        open++;
-    }
-    return open;
-}
-
 struct node_call_counts node_calls_counts(const struct cluster *cluster, uint32_t system, uint32_t use) {
     const struct node_calls *node_calls = cluster_call_hooks(cluster)->context;
     const struct system_config *config = cluster_system(cluster, system);
@@ -231,6 +286,12 @@ static uint64_t start_call(struct node *node, uint32_t use, node_id first, const
     call->request = *request;
     call->index = node_calls->serial++;
     call->tag = tag;
+    if (user->index.capacity > 0) {
+        if (user->index.count == user->index.capacity) {
+            build_index(node_calls, user);
+        }
+        index_call(&user->index, slot, call);
+    }
     call->is_named = request->session == 0;
     if (call->is_named) {
         call->request.session = user->session;
