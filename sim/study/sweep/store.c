@@ -182,6 +182,18 @@ bool store_has(struct store *store, uint64_t point, uint64_t seed) {
     return has;
 }
 
+bool store_count_shard(struct store *store, uint64_t first, uint64_t last, uint32_t shard, uint32_t shards,
+                       uint64_t *count, struct text *error) {
+    struct text sql = {0};
+    text_add(&sql,
+             "SELECT count(*) FROM runs WHERE verdict<>'crashed' AND seed BETWEEN %" PRIu64 " AND %" PRIu64
+             " AND (point * %" PRIu64 " + (seed - %" PRIu64 ") %% %u) %% %u = %u",
+             first, last, (last - first + 1) % shards, first, shards, shards, shard - 1);
+    bool is_counted = store_count(store, sql.bytes, count, error);
+    text_free(&sql);
+    return is_counted;
+}
+
 static void bind_key(sqlite3_stmt *statement, const struct record *record) {
     sqlite3_bind_int64(statement, 1, (sqlite3_int64)record->point);
     sqlite3_bind_int64(statement, 2, (sqlite3_int64)record->seed);

@@ -38,6 +38,9 @@ const char *store_provenance(struct store *store, const char *key);
 
 /* True if the store has the run, and the run did not crash. */
 bool store_has(struct store *store, uint64_t point, uint64_t seed);
+/* Counts such runs among those of a shard (sweep.h) with the seeds from `first` to `last`. */
+bool store_count_shard(struct store *store, uint64_t first, uint64_t last, uint32_t shard, uint32_t shards,
+                       uint64_t *count, struct text *error);
 
 /* Writes a run in a transaction of its own, and replaces an existing one. */
 bool store_put(struct store *store, const struct record *record, struct text *error);

@@ -11,7 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST_BATCH = 64, BATCHES_PER_JOB = 8 };
+/* Items are listed in rounds, so that the first run need not wait for a list of millions. Jobs idle at the end of a
+ * round for half a batch on average: less than 1% of it. */
+enum { MOST_BATCH = 64, BATCHES_PER_JOB = 8, ROUND_PER_JOB = 64 * MOST_BATCH };
 
 struct item {
     uint64_t point, seed;
@@ -20,9 +22,11 @@ struct item {
 struct sweep {
     const struct sweep_options *options;
     struct store *store;
-    struct item *items; /* remaining items, in order */
+    struct item *items; /* remaining items of this round, in order */
     bool *is_done;      /* beside them */
     uint64_t count;
+    uint64_t next; /* number of the first item that no round has listed */
+    uint64_t jobs;
     uint64_t batch; /* runs a task */
     struct sweep_progress progress;
     struct text *error;
@@ -176,22 +180,40 @@ static bool check_points(const struct sweep_options *options, struct text *error
     return true;
 }
 
-static void list_items(struct sweep *sweep) {
+static uint64_t seed_count(const struct sweep_options *options) {
+    return options->seed_last - options->seed_first + 1;
+}
+
+static uint64_t item_count(const struct sweep_options *options) {
+    return seed_count(options) * grid_point_count(options->grid);
+}
+
+static bool count_items(struct sweep *sweep) {
     const struct sweep_options *options = sweep->options;
-    uint64_t seeds = options->seed_last - options->seed_first + 1;
-    uint64_t all = seeds * grid_point_count(options->grid);
-    uint64_t mine = all / options->shards + 1;
-    sweep->items = memory_new(mine, sizeof *sweep->items);
-    sweep->is_done = memory_new(mine, sizeof *sweep->is_done);
-    for (uint64_t i = options->shard - 1; i < all; i += options->shards) {
-        struct item item = {i / seeds, options->seed_first + i % seeds};
-        if (store_has(sweep->store, item.point, item.seed)) {
-            sweep->progress.before++;
-        } else {
+    uint64_t all = item_count(options);
+    uint64_t mine = all < options->shard ? 0 : (all - options->shard) / options->shards + 1;
+    bool is_counted = store_count_shard(sweep->store, options->seed_first, options->seed_last, options->shard,
+                                        options->shards, &sweep->progress.before, sweep->error);
+    sweep->progress.runs = mine - sweep->progress.before;
+    return is_counted;
+}
+
+/* False if no item is left. */
+static bool list_round(struct sweep *sweep) {
+    const struct sweep_options *options = sweep->options;
+    uint64_t seeds = seed_count(options), all = item_count(options);
+    uint64_t left = sweep->progress.runs - sweep->progress.done, most = sweep->jobs * ROUND_PER_JOB;
+    most = left < most ? left : most;
+    sweep->items = memory_resize(sweep->items, most + 1, sizeof *sweep->items);
+    sweep->is_done = memory_resize(sweep->is_done, most + 1, sizeof *sweep->is_done);
+    for (; sweep->next < all && sweep->count < most; sweep->next += options->shards) {
+        struct item item = {sweep->next / seeds, options->seed_first + sweep->next % seeds};
+        if (!store_has(sweep->store, item.point, item.seed)) {
+            sweep->is_done[sweep->count] = false;
             sweep->items[sweep->count++] = item;
         }
     }
-    sweep->progress.runs = sweep->count;
+    return sweep->count > 0;
 }
 
 static void drop_done(struct sweep *sweep) {
@@ -206,10 +228,10 @@ static void drop_done(struct sweep *sweep) {
 }
 
 static void run_items(struct sweep *sweep) {
-    uint64_t jobs = sweep->options->jobs > 0 ? sweep->options->jobs : cores_given();
+    uint64_t jobs = sweep->jobs;
     const struct worker_part_task task = {
         .run = run_batch, .part = run_done, .done = batch_done, .context = sweep, .idle = settle};
-    while (sweep->count > 0 && !sweep->is_stopped && stop_signal() == 0) {
+    while (!sweep->is_stopped && stop_signal() == 0 && (sweep->count > 0 || list_round(sweep))) {
         sweep->batch = sweep->count / (jobs * BATCHES_PER_JOB);
         sweep->batch = sweep->batch < 1 ? 1 : sweep->batch > MOST_BATCH ? MOST_BATCH : sweep->batch;
         workers_run_parts((sweep->count + sweep->batch - 1) / sweep->batch, (uint32_t)jobs, &task);
@@ -219,13 +241,16 @@ static void run_items(struct sweep *sweep) {
 
 bool sweep_run(struct store *store, const struct sweep_options *options, struct sweep_progress *result,
                struct text *error) {
-    struct sweep sweep = {.options = options, .store = store, .error = error};
+    struct sweep sweep = {.options = options,
+                          .store = store,
+                          .next = options->shard - 1,
+                          .jobs = options->jobs > 0 ? options->jobs : cores_given(),
+                          .error = error};
     *result = (struct sweep_progress){0};
-    if (!check_points(options, error)) {
+    if (!check_points(options, error) || !count_items(&sweep)) {
         return false;
     }
     size_t messages = error->length;
-    list_items(&sweep);
     run_items(&sweep);
     *result = sweep.progress;
     free(sweep.items);
