@@ -66,21 +66,21 @@ bool traces_check(const struct traces_order *order) {
 
 /* ---- Writing ---- */
 
-static void write_ways(const struct run *run, const struct critical_paths *paths, const struct traces_order *order,
-                       struct impossible *impossible, struct text *content) {
+static void write_ways(const struct run *run, const struct choice *choice, const struct traces_order *order,
+                       struct impossible *impossible, struct output_stream *stream) {
     struct impossible *counted = wants_own_clocks(order) ? impossible : NULL;
     if (is_perfetto(order)) {
-        trace_events(run, paths, content);
+        trace_events(run, choice, stream);
     } else if (order->format != NULL && strcmp(order->format, "otlp-lines") == 0) {
-        trace_otlp_lines(run, paths, counted, content);
+        trace_otlp_lines(run, choice, counted, stream);
     } else {
-        trace_otlp(run, paths, counted, content);
+        trace_otlp(run, choice, counted, stream);
     }
 }
 
-static void print_summary(const struct critical_paths *paths, const struct traces_order *order,
+static void print_summary(const struct choice *choice, const struct traces_order *order,
                           const struct impossible *impossible, FILE *say_to) {
-    fprintf(say_to, "traces: %s, %u operation%s\n", order->path, paths->count, paths->count == 1 ? "" : "s");
+    fprintf(say_to, "traces: %s, %u operation%s\n", order->path, choice->count, choice->count == 1 ? "" : "s");
     if (wants_own_clocks(order)) {
         fprintf(say_to,
                 "clocks: %" PRIu64 " of %" PRIu64 " spans look impossible: %" PRIu64 " end before they begin, %" PRIu64
@@ -94,7 +94,7 @@ enum exit_status traces_write(const struct run *run, const struct traces_order *
     static const char *const usual = "slowest";
     struct choice choice;
     struct impossible impossible = {0};
-    struct text error = {0}, content = {0};
+    struct text error = {0};
     bool is_asked = order->wish_count > 0;
     if (!choose_operations(run, is_asked ? order->wishes : (const char *const *)&usual,
                            is_asked ? order->wish_count : 1, MOST_OF_A_KIND, &choice, &error)) {
@@ -102,17 +102,15 @@ enum exit_status traces_write(const struct run *run, const struct traces_order *
         text_free(&error);
         return status;
     }
-    struct critical_paths paths = critical_paths_of(run, choice.indices, choice.count);
-    write_ways(run, &paths, order, &impossible, &content);
-    bool is_written = output_write_file(order->path, &content, &error);
+    struct output_stream stream = output_open(order->path);
+    write_ways(run, &choice, order, &impossible, &stream);
+    bool is_written = output_close(&stream, &error);
     if (is_written) {
-        print_summary(&paths, order, &impossible, say_to);
+        print_summary(&choice, order, &impossible, say_to);
     } else {
         fprintf(stderr, "spacelike %s: %s", order->command, error.bytes);
     }
-    critical_paths_free(&paths);
     free(choice.indices);
-    text_free(&content);
     text_free(&error);
     return is_written ? EXIT_HELD : EXIT_INPUT;
 }

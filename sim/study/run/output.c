@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -137,25 +138,77 @@ bool output_check_folder(const char *path, struct text *error) {
 
 /* ---- Writing ---- */
 
-bool output_write_file(const char *path, const struct text *content, struct text *error) {
-    char temporary[PATH_BYTES];
-    int reason;
-    if (is_special(path)) {
-        if (!write_to(path, content, &reason)) {
-            text_add(error, "%s: cannot write here: %s\n", path, strerror(reason));
-            return false;
-        }
-        return true;
+void output_fail(struct output_stream *stream) {
+    if (stream->reason == 0) {
+        stream->reason = errno != 0 ? errno : EIO;
     }
-    if (!write_temporary(path, content, temporary, error)) {
-        return false;
+}
+
+struct output_stream output_open(const char *path) {
+    struct output_stream stream = {.path = path};
+    if (!is_special(path)) {
+        text_add(&stream.temporary, "%s.%ld.tmp", path, (long)getpid());
     }
-    if (rename(temporary, path) != 0) {
-        text_add(error, "%s: cannot put the file in place: %s\n", path, strerror(errno));
+    stream.file = fopen(stream.temporary.length > 0 ? stream.temporary.bytes : path, "wb");
+    if (stream.file == NULL) {
+        output_fail(&stream);
+    }
+    return stream;
+}
+
+void output_add(struct output_stream *stream, const char *bytes, size_t length) {
+    if (stream->reason == 0 && length > 0 && fwrite(bytes, 1, length, stream->file) != length) {
+        output_fail(stream);
+    }
+}
+
+FILE *output_open_scratch(struct output_stream *stream) {
+    struct text name = {0};
+    if (stream->temporary.length > 0) {
+        text_add(&name, "%s.parts", stream->temporary.bytes);
+    } else {
+        const char *folder = getenv("TMPDIR");
+        text_add(&name, "%s/spacelike.%ld.parts", folder != NULL && folder[0] != '\0' ? folder : "/tmp",
+                 (long)getpid());
+    }
+    FILE *file = fopen(name.bytes, "w+bx");
+    if (file == NULL) {
+        output_fail(stream);
+    } else {
+        unlink(name.bytes);
+    }
+    text_free(&name);
+    return file;
+}
+
+bool output_close(struct output_stream *stream, struct text *error) {
+    const char *path = stream->path, *temporary = stream->temporary.bytes;
+    if (stream->reason == 0 && !write_all(stream->file, &(struct text){0})) {
+        output_fail(stream);
+    }
+    if (stream->file != NULL && fclose(stream->file) != 0) {
+        output_fail(stream);
+    }
+    if (stream->temporary.length >= PATH_BYTES) {
+        text_add(error, "%s: the path is too long\n", path);
+    } else if (stream->reason != 0) {
+        text_add(error, "%s: cannot write here: %s%s\n", path, strerror(stream->reason),
+                 temporary != NULL ? "; nothing was saved" : "");
+    } else if (temporary != NULL && rename(temporary, path) != 0) {
+        output_fail(stream);
+        text_add(error, "%s: cannot put the file in place: %s\n", path, strerror(stream->reason));
+    }
+    if (stream->reason != 0 && temporary != NULL) {
         unlink(temporary);
-        return false;
     }
-    return true;
+    text_free(&stream->temporary);
+    return stream->reason == 0;
+}
+
+bool output_write_file(const char *path, const struct text *content, struct text *error) {
+    struct output_stream stream = output_open(path);
+    output_add(&stream, content->bytes, content->length);
+    return output_close(&stream, error);
 }
 
 bool output_write(const char *folder, const struct output_file *files, size_t count, struct text *error) {

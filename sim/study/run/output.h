@@ -4,6 +4,8 @@
 
 #include "sim/base/text.h"
 
+#include <stdio.h>
+
 struct output_file {
     const char *name; /* in the folder */
     struct text content;
@@ -16,6 +18,23 @@ bool output_write(const char *folder, const struct output_file *files, size_t co
 
 /* Writes one file at `path` in the same way; if `path` is a device or a pipe, writes to it directly. */
 bool output_write_file(const char *path, const struct text *content, struct text *error);
+
+/* The same for a file that is too large to be built in memory. */
+struct output_stream {
+    const char *path;
+    struct text temporary; /* name until the file is complete; empty for a device or a pipe */
+    FILE *file;
+    int reason; /* errno of the first failure; 0: none */
+};
+
+/* Failures are kept, and output_close reports the first: it returns false with a message, and leaves no file. */
+struct output_stream output_open(const char *path);
+void output_add(struct output_stream *stream, const char *bytes, size_t length);
+bool output_close(struct output_stream *stream, struct text *error);
+/* A file without a name, for parts that must wait for their turn. It is on the stream's disk, or in the folder for
+ * temporary files. NULL: the stream has failed. */
+FILE *output_open_scratch(struct output_stream *stream);
+void output_fail(struct output_stream *stream); /* notes errno as a failure */
 
 /* Call these before long work: they check whether a file can be written at `path`, or files into this folder, which
  * need not exist yet. False with a message in `error`. */

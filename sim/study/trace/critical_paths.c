@@ -26,7 +26,21 @@ struct pursuit {
     step_name forget_at; /* old steps are forgotten when this many are known */
     void (*visit)(void *context, const struct critical_path *path); /* NULL: the paths are kept */
     void *context;
+    bool is_in_order;
+    uint32_t visited; /* number of paths, if they are visited in order */
 };
+
+static void visit_path(const struct pursuit *pursuit, struct critical_path *path) {
+    pursuit->visit(pursuit->context, path);
+    free(path->segments.items);
+    path->segments = (struct path_segments){0};
+}
+
+static void visit_paths_before(struct pursuit *pursuit, uint32_t place) {
+    while (pursuit->is_in_order && pursuit->visited < place) {
+        visit_path(pursuit, &pursuit->paths.items[pursuit->visited++]);
+    }
+}
 
 static void end_way(struct pursuit *pursuit, const struct open *open, const struct operation *operation) {
     const struct scenario *scenario = pursuit->run->scenario;
@@ -40,10 +54,8 @@ static void end_way(struct pursuit *pursuit, const struct open *open, const stru
         critical_path_find(pursuit->steps, pursuit->run->cluster, scenario->node_count + operation->process, open->root,
                            steps_last(pursuit->steps));
     pursuit->ended++;
-    if (pursuit->visit != NULL) {
-        pursuit->visit(pursuit->context, path);
-        free(path->segments.items);
-        path->segments = (struct path_segments){0};
+    if (pursuit->visit != NULL && !pursuit->is_in_order) {
+        visit_path(pursuit, path);
     }
 }
 
@@ -64,6 +76,7 @@ static void end_ways(struct pursuit *pursuit, const struct history *history) {
         }
     }
     pursuit->open_count = kept;
+    visit_paths_before(pursuit, kept > 0 ? pursuit->open[0].place : pursuit->begun);
 }
 
 static void forget(struct pursuit *pursuit) {
@@ -128,6 +141,14 @@ void critical_paths_each(const struct run *run, const uint32_t *indices, uint32_
                          void (*visit)(void *context, const struct critical_path *path), void *context) {
     struct pursuit pursuit = {.first = run, .visit = visit, .context = context};
     pursue(&pursuit, indices, count);
+    critical_paths_free(&pursuit.paths);
+}
+
+void critical_paths_in_order(const struct run *run, const uint32_t *indices, uint32_t count,
+                             void (*visit)(void *context, const struct critical_path *path), void *context) {
+    struct pursuit pursuit = {.first = run, .visit = visit, .context = context, .is_in_order = true};
+    pursue(&pursuit, indices, count);
+    visit_paths_before(&pursuit, count);
     critical_paths_free(&pursuit.paths);
 }
 

@@ -24,6 +24,9 @@ void critical_paths_free(struct critical_paths *paths);
 /* The same for many operations, in the order of their ends: each path is freed when `visit` returns. */
 void critical_paths_each(const struct run *run, const uint32_t *indices, uint32_t count,
                          void (*visit)(void *context, const struct critical_path *path), void *context);
+/* Like critical_paths_each, but in the order of `indices`: a path is kept until the operations before it have ended. */
+void critical_paths_in_order(const struct run *run, const uint32_t *indices, uint32_t count,
+                             void (*visit)(void *context, const struct critical_path *path), void *context);
 
 sim_time critical_path_time(const struct critical_path *path, enum part part); /* the sum of these segments */
 

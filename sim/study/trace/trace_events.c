@@ -54,10 +54,25 @@ static void add_way(const struct run *run, const struct critical_path *path, uin
     free(spans.items);
 }
 
-void trace_events(const struct run *run, const struct critical_paths *paths, struct text *out) {
-    text_add(out, "{\"displayTimeUnit\": \"ns\", \"traceEvents\": [");
-    for (uint32_t i = 0; i < paths->count; i++) {
-        add_way(run, &paths->items[i], i + 1, out);
-    }
-    text_add(out, "\n]}\n");
+struct writer {
+    const struct run *run;
+    struct output_stream *stream;
+    struct text text;
+    uint32_t count; /* of operations so far */
+};
+
+static void write_path(void *context, const struct critical_path *path) {
+    struct writer *writer = context;
+    writer->text.length = 0;
+    add_way(writer->run, path, ++writer->count, &writer->text);
+    output_add(writer->stream, writer->text.bytes, writer->text.length);
+}
+
+void trace_events(const struct run *run, const struct choice *choice, struct output_stream *stream) {
+    static const char head[] = "{\"displayTimeUnit\": \"ns\", \"traceEvents\": [", tail[] = "\n]}\n";
+    struct writer writer = {.run = run, .stream = stream};
+    output_add(stream, head, sizeof head - 1);
+    critical_paths_in_order(run, choice->indices, choice->count, write_path, &writer);
+    output_add(stream, tail, sizeof tail - 1);
+    text_free(&writer.text);
 }

@@ -95,17 +95,6 @@ static void add_span(const struct run *run, const struct trace *trace, uint32_t 
 
 /* ---- Resources ---- */
 
-static bool acts(const struct trace *traces, uint32_t count, node_id node) {
-    for (uint32_t i = 0; i < count; i++) {
-        for (uint32_t s = 0; s < traces[i].spans.count; s++) {
-            if (traces[i].spans.items[s].node == node) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 /* A service is a system, or the clients of a workload. The caller adds its spans, and closes three lists. */
 static void begin_resource(const struct run *run, node_id node, struct text *out) {
     const char *name = cluster_name(run->cluster, node);
@@ -117,58 +106,121 @@ static void begin_resource(const struct run *run, node_id node, struct text *out
     text_add(out, "]}, \"scopeSpans\": [{\"scope\": {\"name\": \"spacelike\"}, \"spans\": [");
 }
 
-static void add_resource(const struct run *run, const struct trace *traces, uint32_t count, node_id node,
-                         struct text *out) {
-    const char *separator = "\n      ";
-    begin_resource(run, node, out);
-    for (uint32_t i = 0; i < count; i++) {
-        for (uint32_t s = 0; s < traces[i].spans.count; s++) {
-            if (traces[i].spans.items[s].node == node) {
-                text_add(out, "%s", separator);
-                add_span(run, &traces[i], s, out);
-                separator = ",\n      ";
-            }
+/* The spans of a node. Those of all nodes come mixed, but the file lists them by node. */
+struct resource {
+    struct text newest;
+    struct stored_part {
+        off_t at; /* in the scratch file */
+        size_t length;
+    } * parts; /* the earlier spans */
+    uint32_t part_count;
+};
+
+struct writer {
+    const struct run *run;
+    struct impossible *impossible;
+    struct output_stream *stream;
+    struct text text;
+    struct resource *resources; /* by node; only for trace_otlp */
+    size_t held;                /* bytes in their texts */
+    FILE *scratch;
+    off_t stored; /* bytes in it */
+};
+
+/* free() the items of its spans. */
+static struct trace make_trace(const struct writer *writer, const struct critical_path *path) {
+    struct trace trace = {path, spans_of(writer->run, path), sampling_id(writer->run, path->index)};
+    if (writer->impossible != NULL) {
+        clocks_apply(writer->run, &trace.spans);
+        clocks_count(&trace.spans, writer->impossible);
+    }
+    return trace;
+}
+
+static void store_parts(struct writer *writer) {
+    writer->scratch = writer->scratch != NULL ? writer->scratch : output_open_scratch(writer->stream);
+    for (node_id node = 0; node < writer->run->scenario->endpoint_count; node++) {
+        struct resource *resource = &writer->resources[node];
+        size_t length = resource->newest.length;
+        if (length == 0) {
+            continue;
         }
-    }
-    text_add(out, "]}]}");
-}
-
-static struct trace *make_traces(const struct run *run, const struct critical_paths *paths,
-                                 struct impossible *impossible) {
-    struct trace *traces = memory_new(paths->count, sizeof *traces);
-    for (uint32_t i = 0; i < paths->count; i++) {
-        traces[i].path = &paths->items[i];
-        traces[i].spans = spans_of(run, &paths->items[i]);
-        if (impossible != NULL) {
-            clocks_apply(run, &traces[i].spans);
-            clocks_count(&traces[i].spans, impossible);
+        if (writer->scratch == NULL || fwrite(resource->newest.bytes, 1, length, writer->scratch) != length) {
+            output_fail(writer->stream);
         }
-        traces[i].id = sampling_id(run, paths->items[i].index);
+        resource->parts = memory_grow(resource->parts, resource->part_count, sizeof *resource->parts);
+        resource->parts[resource->part_count++] = (struct stored_part){writer->stored, length};
+        writer->stored += (off_t)length;
+        text_free(&resource->newest);
     }
-    return traces;
+    writer->held = 0;
 }
 
-static void free_traces(struct trace *traces, uint32_t count) {
-    for (uint32_t i = 0; i < count; i++) {
-        free(traces[i].spans.items);
+static void sort_spans(void *context, const struct critical_path *path) {
+    struct writer *writer = context;
+    if (writer->stream->reason != 0) {
+        return;
     }
-    free(traces);
+    struct trace trace = make_trace(writer, path);
+    for (uint32_t i = 0; i < trace.spans.count; i++) {
+        struct resource *resource = &writer->resources[trace.spans.items[i].node];
+        size_t before = resource->newest.length;
+        text_add(&resource->newest, "%s\n      ", before > 0 || resource->part_count > 0 ? "," : "");
+        add_span(writer->run, &trace, i, &resource->newest);
+        writer->held += resource->newest.length - before;
+    }
+    free(trace.spans.items);
+    if (writer->held > TRACE_HELD_BYTES) {
+        store_parts(writer);
+    }
 }
 
-void trace_otlp(const struct run *run, const struct critical_paths *paths, struct impossible *impossible,
-                struct text *out) {
-    struct trace *traces = make_traces(run, paths, impossible);
+static void write_text(struct writer *writer) {
+    output_add(writer->stream, writer->text.bytes, writer->text.length);
+    writer->text.length = 0;
+}
+
+static void write_spans(const struct writer *writer, const struct resource *resource) {
+    for (uint32_t i = 0; i < resource->part_count && writer->stream->reason == 0; i++) {
+        const struct stored_part *part = &resource->parts[i];
+        char *bytes = memory_resize(NULL, part->length, 1);
+        if (fseeko(writer->scratch, part->at, SEEK_SET) != 0 ||
+            fread(bytes, 1, part->length, writer->scratch) != part->length) {
+            output_fail(writer->stream);
+        }
+        output_add(writer->stream, bytes, part->length);
+        free(bytes);
+    }
+    output_add(writer->stream, resource->newest.bytes, resource->newest.length);
+}
+
+void trace_otlp(const struct run *run, const struct choice *choice, struct impossible *impossible,
+                struct output_stream *stream) {
+    struct writer writer = {.run = run, .impossible = impossible, .stream = stream};
     const char *separator = "\n    ";
-    text_add(out, "{\"resourceSpans\": [");
+    writer.resources = memory_new(run->scenario->endpoint_count, sizeof *writer.resources);
+    critical_paths_in_order(run, choice->indices, choice->count, sort_spans, &writer);
+    text_add(&writer.text, "{\"resourceSpans\": [");
     for (node_id node = 0; node < run->scenario->endpoint_count; node++) {
-        if (acts(traces, paths->count, node)) {
-            text_add(out, "%s", separator);
-            add_resource(run, traces, paths->count, node, out);
+        struct resource *resource = &writer.resources[node];
+        if (resource->newest.length > 0 || resource->part_count > 0) {
+            text_add(&writer.text, "%s", separator);
+            begin_resource(run, node, &writer.text);
+            write_text(&writer);
+            write_spans(&writer, resource);
+            text_add(&writer.text, "]}]}");
             separator = ",\n    ";
         }
+        text_free(&resource->newest);
+        free(resource->parts);
     }
-    text_add(out, "]}\n");
-    free_traces(traces, paths->count);
+    text_add(&writer.text, "]}\n");
+    write_text(&writer);
+    if (writer.scratch != NULL) {
+        fclose(writer.scratch);
+    }
+    text_free(&writer.text);
+    free(writer.resources);
 }
 
 /* ---- An object a line ---- */
@@ -198,14 +250,28 @@ static void add_lines(const struct run *run, const struct trace *trace, node_id 
     text_free(&span);
 }
 
-void trace_otlp_lines(const struct run *run, const struct critical_paths *paths, struct impossible *impossible,
-                      struct text *out) {
-    struct trace *traces = make_traces(run, paths, impossible);
-    text_add(out, "%s", "");
-    for (uint32_t i = 0; i < paths->count; i++) {
-        for (node_id node = 0; node < run->scenario->endpoint_count; node++) {
-            add_lines(run, &traces[i], node, out);
-        }
+/* The lowest node from `least` on that has a span; NODE_NONE: none. */
+static node_id next_node(const struct spans *spans, node_id least) {
+    node_id next = NODE_NONE;
+    for (uint32_t i = 0; i < spans->count; i++) {
+        next = spans->items[i].node >= least && spans->items[i].node < next ? spans->items[i].node : next;
     }
-    free_traces(traces, paths->count);
+    return next;
+}
+
+static void write_lines(void *context, const struct critical_path *path) {
+    struct writer *writer = context;
+    struct trace trace = make_trace(writer, path);
+    for (node_id node = next_node(&trace.spans, 0); node != NODE_NONE; node = next_node(&trace.spans, node + 1)) {
+        add_lines(writer->run, &trace, node, &writer->text);
+    }
+    write_text(writer);
+    free(trace.spans.items);
+}
+
+void trace_otlp_lines(const struct run *run, const struct choice *choice, struct impossible *impossible,
+                      struct output_stream *stream) {
+    struct writer writer = {.run = run, .impossible = impossible, .stream = stream};
+    critical_paths_in_order(run, choice->indices, choice->count, write_lines, &writer);
+    text_free(&writer.text);
 }
