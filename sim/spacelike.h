@@ -173,6 +173,9 @@ int64_t node_parts_lend(struct node *node, const struct operation_part *parts, u
 
 /* The last elements of a list, by its digest: newest first, at most `most`. Returns their number. */
 size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most);
+/* The same, and the greatest element before those, or 0 if there is no greater one. A search for the greatest elements
+ * can stop there. */
+size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, size_t most, int64_t *greatest_before);
 /* Like operation_append, but node_list also knows the new list. stored_apply calls it; a store with its own code for
  * OP_APPEND has to call it too. */
 int64_t node_list_append(struct node *node, int64_t list, int64_t value);
@@ -420,6 +423,29 @@ void *node_table_find(const struct node_table *table, uint64_t key); /* NULL: no
 void *node_table_add(struct node *node, struct node_table *table, uint64_t key, size_t entry_bytes);
 void node_table_remove(struct node *node, struct node_table *table, void *entry); /* the last entry takes its place */
 void node_table_clear(struct node *node, struct node_table *table);
+
+/* The times at which entries of a table need attention, on the node's monotonic clock. With it, one timer serves any
+ * number of entries, and its handler looks only at those that are due. Each entry keeps its own time in a member. Add
+ * the key whenever that member is set; nothing has to be removed when it changes. All zero: an empty queue. */
+struct wake_queue {
+    struct wake {
+        sim_time at;
+        uint64_t key;
+    } * heap;
+    uint32_t count, capacity;
+};
+
+enum wake_order { WAKE_FORWARDS, WAKE_BACKWARDS }; /* through the entries of the table */
+
+void wake_add(struct node *node, struct wake_queue *queue, uint64_t key, sim_time at);
+/* Removes a key whose time has come; false: there is none. */
+bool wake_take(const struct node *node, struct wake_queue *queue, uint64_t *key);
+/* Removes all keys whose time has come, and calls `visit` once for each that has an entry. The entry's time may have
+ * changed since its key was added, so `visit` has to check it. It may change the table and add to the queue. */
+void wake_each_due(struct node *node, void *state, struct wake_queue *queue, const struct node_table *table,
+                   enum wake_order order, void (*visit)(struct node *node, void *state, void *entry));
+/* The earliest time in the queue that its entry still has, in the sim_time at `time_offset`; SIM_NEVER: none. */
+sim_time wake_next(struct wake_queue *queue, const struct node_table *table, size_t time_offset);
 
 /* An entry of a table of values by key, and the effect of an operation on such a table. `kind`, `key`, `value`,
  * `expected`, `value_bytes`, `version` and `lifetime` of the operation count, as in operation_apply. Returns the

@@ -2,7 +2,7 @@
  *
  * A list is in order of arrival, which is nearly the order of post numbers. So only the end of an author's list is
  * read, and more of it only if the page needs older posts. In a timeline, old posts of a new followee arrive late
- * (follow.c), so as much of it is read as a page may examine. */
+ * (follow.c), so its end is read back to where no earlier post is new enough for the page. */
 #include "models/feed/feed.h"
 
 #include <stdlib.h>
@@ -38,14 +38,16 @@ static size_t collect(struct node *node, struct feed *feed, const struct feed_ta
     for (uint32_t i = 0; i < load->lists; i++) {
         const struct feed_read *list = &load->reads[i];
         bool is_timeline = list->key == feed_key(FEED_LIST_TIMELINE, load->request.key);
-        size_t most = is_timeline || depth > cap ? cap : depth;
+        size_t most = depth > cap ? cap : depth;
         if (list->value == 0 || list->key == feed_key(FEED_LIST_FOLLOWEES, load->request.key)) {
             continue;
         }
         make_room(node, feed, count + most);
-        size_t found = node_list(node, list->value, feed->found + count, most);
+        int64_t unread;
+        size_t found = node_list_end(node, list->value, feed->found + count, most, &unread);
         if (found == most && most < cap) {
-            int64_t sure = sure_down_to(feed->found + count, found);
+            int64_t sure =
+                is_timeline ? unread + (unread > 0 && unread < INT64_MAX) : sure_down_to(feed->found + count, found);
             *floor = sure > *floor ? sure : *floor;
         }
         count += found;

@@ -183,6 +183,7 @@ void saga_runs_written(struct node *node, struct saga *saga, disk_ticket ticket,
         if (failed && run->ticket == ticket) {
             run->ticket = 0;
             run->wake_at = node_monotonic(node) + saga_params(node)->retry;
+            wake_add(node, &saga->run_wakes, run->id, run->wake_at);
             saga_wake(node, saga, run->wake_at);
         } else if (!failed && run->ticket != 0 && run->ticket <= ticket) {
             run->ticket = 0;
@@ -191,16 +192,17 @@ void saga_runs_written(struct node *node, struct saga *saga, disk_ticket ticket,
     }
 }
 
-void saga_runs_wake(struct node *node, struct saga *saga) {
-    sim_time now = node_monotonic(node);
-    for (uint32_t i = 0; i < saga->runs.count; i++) {
-        struct saga_run *run = &((struct saga_run *)saga->runs.entries)[i];
-        if (run->wake_at <= now) {
-            write_state(node, run);
-        } else if (run->wake_at != SIM_NEVER) {
-            saga_wake(node, saga, run->wake_at);
-        }
+static void wake(struct node *node, void *state, void *entry) {
+    struct saga_run *run = entry;
+    (void)state;
+    if (run->wake_at <= node_monotonic(node)) {
+        write_state(node, run);
     }
+}
+
+void saga_runs_wake(struct node *node, struct saga *saga) {
+    wake_each_due(node, saga, &saga->run_wakes, &saga->runs, WAKE_FORWARDS, wake);
+    saga_wake(node, saga, wake_next(&saga->run_wakes, &saga->runs, offsetof(struct saga_run, wake_at)));
 }
 
 static void read_log(struct node *node, struct saga *saga) {

@@ -92,6 +92,7 @@ struct saga {
     struct saga_place *places; /* one for each step */
     uint32_t steps;
     struct node_table tasks, runs, results, events;
+    struct wake_queue task_wakes, run_wakes;
     uint64_t last_id;
     sim_time next_wake;
     bool is_receiving;               /* events, from their queue */

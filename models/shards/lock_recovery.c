@@ -32,6 +32,12 @@ static struct request settle(struct node *node, const struct shards *shards,
                             .value_bytes = written > 0 ? (uint32_t)outcome[0].expected * values : 0};
 }
 
+static void wait_until(struct node *node, struct shards *shards, struct shards_lock_recovery *recovery, sim_time at) {
+    recovery->wake_at = at;
+    wake_add(node, &shards->recovery_wakes, recovery->id, at);
+    shards_wake_at(node, shards, at);
+}
+
 static void send_recovery_step(struct node *node, struct shards *shards, struct shards_lock_recovery *recovery) {
     struct shards_name name = name_of(node, recovery);
     uint32_t shard = shards_record_shard(shards, name.transaction);
@@ -39,8 +45,7 @@ static void send_recovery_step(struct node *node, struct shards *shards, struct 
     recovery->wake_at = SIM_NEVER;
     if (recovery->step == SHARDS_RECOVERY_ASK) {
         shards_ask_coordinator(node, recovery);
-        recovery->wake_at = node_monotonic(node) + shards_params(node)->patience;
-        shards_wake_at(node, shards, recovery->wake_at);
+        wait_until(node, shards, recovery, node_monotonic(node) + shards_params(node)->patience);
         return;
     }
     if (recovery->step == SHARDS_RECOVERY_MARK) {
@@ -131,8 +136,7 @@ void shards_lock_recovery_answered(struct node *node, struct shards *shards, uin
         return;
     }
     if (reply->status != REPLY_OK) {
-        recovery->wake_at = shards_draw_backoff(node, &recovery->failures);
-        shards_wake_at(node, shards, recovery->wake_at);
+        wait_until(node, shards, recovery, shards_draw_backoff(node, &recovery->failures));
     } else if (recovery->step == SHARDS_RECOVERY_READ) {
         on_record(node, shards, recovery, reply->value);
     } else if (recovery->step == SHARDS_RECOVERY_MARK) {
@@ -143,14 +147,16 @@ void shards_lock_recovery_answered(struct node *node, struct shards *shards, uin
     }
 }
 
-void shards_lock_recoveries_wake(struct node *node, struct shards *shards) {
-    sim_time now = node_monotonic(node);
-    for (uint32_t i = shards->lock_recoveries.count; i-- > 0;) {
-        struct shards_lock_recovery *recovery = &((struct shards_lock_recovery *)shards->lock_recoveries.entries)[i];
-        if (recovery->wake_at <= now) {
-            send_recovery_step(node, shards, recovery);
-        } else if (recovery->wake_at != SIM_NEVER) {
-            shards_wake_at(node, shards, recovery->wake_at);
-        }
+static void wake(struct node *node, void *state, void *entry) {
+    struct shards_lock_recovery *recovery = entry;
+    if (recovery->wake_at <= node_monotonic(node)) {
+        send_recovery_step(node, state, recovery);
     }
+}
+
+void shards_lock_recoveries_wake(struct node *node, struct shards *shards) {
+    struct wake_queue *wakes = &shards->recovery_wakes;
+    wake_each_due(node, shards, wakes, &shards->lock_recoveries, WAKE_BACKWARDS, wake);
+    shards_wake_at(node, shards,
+                   wake_next(wakes, &shards->lock_recoveries, offsetof(struct shards_lock_recovery, wake_at)));
 }

@@ -96,6 +96,10 @@ static void send_attempt(struct node *node, struct shards *shards, struct shards
 
 static void wait(struct node *node, struct shards *shards, struct shards_operation *operation) {
     operation->wake_at = shards_draw_retry(node);
+    wake_add(node, &shards->operation_wakes, operation->id, operation->wake_at);
+    if (operation->request.deadline != 0) {
+        wake_add(node, &shards->operation_deadlines, operation->id, operation->request.deadline);
+    }
     shards_wake_at(node, shards, operation->wake_at);
 }
 
@@ -145,6 +149,8 @@ static void go_on_after(struct node *node, struct shards *shards, struct shards_
         /* The map will show it, so not every operation has to ask the shard. */
         if (shards_fence_of(fence).gate == SHARDS_CLOSED) {
             operation->wake_at += shards_params(node)->patience;
+            wake_add(node, &shards->operation_wakes, operation->id, operation->wake_at);
+            node_table_add(node, &shards->parked, operation->id, sizeof operation->id);
             shards->has_parked = true;
         }
     }
@@ -219,24 +225,57 @@ void shards_operation_answered(struct node *node, struct shards *shards, uint64_
 }
 
 /* Iterates backwards: a removed operation's place is filled by one that has been handled already. */
-void shards_operations_wake(struct node *node, struct shards *shards, bool all) {
-    sim_time now = node_monotonic(node);
-    shards->has_parked = false;
-    for (uint32_t i = shards->operations.count; i-- > 0;) {
-        struct shards_operation *operation = &((struct shards_operation *)shards->operations.entries)[i];
-        if (operation->wake_at == SIM_NEVER) {
-            continue;
+/* Whether an operation waits for longer than a retry would. Forgets those at the end of the list that no longer do. */
+static bool has_parked(struct node *node, struct shards *shards) {
+    while (shards->parked.count > 0) {
+        uint64_t *id = &((uint64_t *)shards->parked.entries)[shards->parked.count - 1];
+        const struct shards_operation *operation = node_table_find(&shards->operations, *id);
+        if (operation != NULL && operation->wake_at != SIM_NEVER &&
+            operation->wake_at > node_monotonic(node) + shards_params(node)->retry) {
+            return true;
         }
-        shards->has_parked = shards->has_parked || operation->wake_at > now + shards_params(node)->retry;
-        if (operation->request.deadline != 0 && operation->request.deadline <= now) {
-            finish(node, shards, operation, (struct reply){.status = REPLY_UNKNOWN});
-        } else if (!all && operation->wake_at > now) {
-            shards_wake_at(node, shards, operation->wake_at);
-        } else if (!operation->has_begun) {
-            begin(node, shards, operation);
-        } else {
-            follow(node, shards, operation);
-            send_attempt(node, shards, operation);
-        }
+        node_table_remove(node, &shards->parked, id);
     }
+    return false;
+}
+
+static bool is_expired(const struct node *node, const struct shards_operation *operation) {
+    return operation->request.deadline != 0 && operation->request.deadline <= node_monotonic(node);
+}
+
+static void stop_waiting(struct node *node, struct shards *shards, struct shards_operation *operation) {
+    if (operation->wake_at == SIM_NEVER) {
+        return;
+    }
+    if (is_expired(node, operation)) {
+        finish(node, shards, operation, (struct reply){.status = REPLY_UNKNOWN});
+    } else if (!operation->has_begun) {
+        begin(node, shards, operation);
+    } else {
+        follow(node, shards, operation);
+        send_attempt(node, shards, operation);
+    }
+}
+
+static void wake(struct node *node, void *state, void *entry) {
+    struct shards_operation *operation = entry;
+    if (operation->wake_at <= node_monotonic(node) || is_expired(node, operation)) {
+        stop_waiting(node, state, operation);
+    }
+}
+
+void shards_operations_wake(struct node *node, struct shards *shards, bool all) {
+    struct wake_queue *wakes = &shards->operation_wakes;
+    shards->has_parked = has_parked(node, shards);
+    if (all) {
+        for (uint32_t i = shards->operations.count; i-- > 0;) {
+            stop_waiting(node, shards, &((struct shards_operation *)shards->operations.entries)[i]);
+        }
+        return;
+    }
+    for (uint64_t id; wake_take(node, &shards->operation_deadlines, &id);) {
+        wake_add(node, wakes, id, node_monotonic(node));
+    }
+    wake_each_due(node, shards, wakes, &shards->operations, WAKE_BACKWARDS, wake);
+    shards_wake_at(node, shards, wake_next(wakes, &shards->operations, offsetof(struct shards_operation, wake_at)));
 }

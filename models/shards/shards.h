@@ -258,10 +258,12 @@ struct shards {
     struct node_table outcomes;        /* outcomes that this router coordinates: struct shards_outcome */
     struct node_table blocks;          /* struct shards_block */
     struct node_table indexed;         /* keys that are in their slot's list */
-    uint16_t *plan;                    /* owner of each slot after resharding */
-    uint32_t planned;                  /* slots of the plan that were checked */
-    uint32_t placed;                   /* slots at the start of the plan that have been in place at some time */
-    bool has_left_out;                 /* the last check found a slot that was not in place */
+    struct node_table parked;          /* ids of operations that may still wait for news in the map */
+    struct wake_queue operation_wakes, operation_deadlines, transaction_wakes, recovery_wakes;
+    uint16_t *plan;    /* owner of each slot after resharding */
+    uint32_t planned;  /* slots of the plan that were checked */
+    uint32_t placed;   /* slots at the start of the plan that have been in place at some time */
+    bool has_left_out; /* the last check found a slot that was not in place */
     struct shards_span {
         uint32_t next, end, shard;
     } span;              /* slots that move to a shard, one after another; see ranges.c */

@@ -191,10 +191,15 @@ static void look(struct node *node, const struct shards *shards, struct shards_t
     ask_shards(node, transaction);
 }
 
+static void back_off(struct node *node, struct shards *shards, struct shards_transaction *transaction) {
+    transaction->wake_at = shards_draw_backoff(node, &transaction->rests);
+    wake_add(node, &shards->transaction_wakes, transaction->id, transaction->wake_at);
+    shards_wake_at(node, shards, transaction->wake_at);
+}
+
 static void rest(struct node *node, struct shards *shards, struct shards_transaction *transaction) {
     transaction->phase = SHARDS_RESTING;
-    transaction->wake_at = shards_draw_backoff(node, &transaction->rests);
-    shards_wake_at(node, shards, transaction->wake_at);
+    back_off(node, shards, transaction);
 }
 
 /* A retry that arrives while the transaction is in progress waits for the same reply. */
@@ -374,8 +379,7 @@ static void on_decided(struct node *node, struct shards *shards, struct shards_t
                        const struct reply *reply) {
     if (reply->status != REPLY_OK) {
         transaction->phase = SHARDS_CHECKING;
-        transaction->wake_at = shards_draw_backoff(node, &transaction->rests);
-        shards_wake_at(node, shards, transaction->wake_at);
+        back_off(node, shards, transaction);
     } else if (transaction->phase == SHARDS_DECIDING && reply->value == 1) {
         commit(node, shards, transaction);
     } else if (transaction->phase == SHARDS_DECIDING) {
@@ -434,22 +438,24 @@ void shards_transactions_synced(struct node *node, struct shards *shards, disk_t
     }
 }
 
-void shards_transactions_wake(struct node *node, struct shards *shards) {
+static void wake(struct node *node, void *state, void *entry) {
+    struct shards_transaction *transaction = entry;
     sim_time now = node_monotonic(node);
-    for (uint32_t i = shards->transactions.count; i-- > 0;) {
-        struct shards_transaction *transaction = &((struct shards_transaction *)shards->transactions.entries)[i];
-        if (transaction->wake_at == SIM_NEVER) {
-            continue;
-        }
-        if (transaction->wake_at > now) {
-            shards_wake_at(node, shards, transaction->wake_at);
-        } else if (transaction->phase == SHARDS_CHECKING) {
-            transaction->wake_at = SIM_NEVER;
-            ask_record(node, shards, transaction);
-        } else if (transaction->request.deadline != 0 && transaction->request.deadline <= now) {
-            end(node, shards, transaction, REPLY_UNKNOWN, 0);
-        } else {
-            look(node, shards, transaction);
-        }
+    if (transaction->wake_at > now) {
+        return;
     }
+    if (transaction->phase == SHARDS_CHECKING) {
+        transaction->wake_at = SIM_NEVER;
+        ask_record(node, state, transaction);
+    } else if (transaction->request.deadline != 0 && transaction->request.deadline <= now) {
+        end(node, state, transaction, REPLY_UNKNOWN, 0);
+    } else {
+        look(node, state, transaction);
+    }
+}
+
+void shards_transactions_wake(struct node *node, struct shards *shards) {
+    struct wake_queue *wakes = &shards->transaction_wakes;
+    wake_each_due(node, shards, wakes, &shards->transactions, WAKE_BACKWARDS, wake);
+    shards_wake_at(node, shards, wake_next(wakes, &shards->transactions, offsetof(struct shards_transaction, wake_at)));
 }

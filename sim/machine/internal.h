@@ -308,6 +308,7 @@ struct parts {
     } * spans;
     struct appended_list {
         int64_t list, before, element; /* `list` is `before` with `element` appended */
+        int64_t greatest;              /* of its elements and 0; INT64_MAX: not all of them are known */
     } * lists;
     uint32_t *places, *list_places;
     uint32_t item_count, item_capacity, span_count, span_capacity, place_count;

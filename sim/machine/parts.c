@@ -181,13 +181,20 @@ static uint32_t *place_of_list(const struct parts *parts, int64_t list) {
     return &parts->list_places[at];
 }
 
+static int64_t greatest_of(const struct parts *parts, int64_t list) {
+    uint32_t place = list == 0 || parts->list_count == 0 ? 0 : *place_of_list(parts, list);
+    return list == 0 ? 0 : place == 0 ? INT64_MAX : parts->lists[place - 1].greatest;
+}
+
 void parts_note_list(struct cluster *cluster, int64_t before, int64_t element) {
     struct parts *parts = &cluster->parts;
     parts->list_places =
         make_places(cluster, parts->list_places, &parts->list_place_count, parts->list_count, hash_of_list);
-    struct appended_list list = {operation_append(before, element), before, element};
+    struct appended_list list = {operation_append(before, element), before, element, 0};
     uint32_t *place = place_of_list(parts, list.list);
     if (*place == 0) {
+        list.greatest = greatest_of(parts, before);
+        list.greatest = element > list.greatest ? element : list.greatest;
         parts->lists = arena_array_reserve(cluster->arena, parts->lists, parts->list_count, &parts->list_capacity,
                                            sizeof *parts->lists);
         parts->lists[parts->list_count++] = list;
@@ -210,10 +217,21 @@ int64_t node_list_append(struct node *node, int64_t list, int64_t value) {
     return operation_append(list, value);
 }
 
-size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most) {
+/* Leaves the list before the elements in `*list`. */
+static size_t read_end(const struct node *node, int64_t *list, int64_t *elements, size_t most) {
     size_t count = 0;
-    while (count < most && cluster_list(node->cluster, list, &list, &elements[count])) {
+    while (count < most && cluster_list(node->cluster, *list, list, &elements[count])) {
         count++;
     }
+    return count;
+}
+
+size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most) {
+    return read_end(node, &list, elements, most);
+}
+
+size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, size_t most, int64_t *greatest_before) {
+    size_t count = read_end(node, &list, elements, most);
+    *greatest_before = greatest_of(&node->cluster->parts, list);
     return count;
 }
