@@ -15,10 +15,7 @@ uint64_t leader_epoch_at(const struct leader_node *ld, uint64_t index) {
 uint64_t leader_entry_hash(const struct leader_entry *entry) {
     const uint64_t words[] = {entry->session, entry->sequence,           entry->key,        (uint64_t)entry->value,
                               entry->kind,    (uint64_t)entry->expected, entry->value_bytes};
-    uint64_t hash = probe_hash(0, entry->epoch);
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        hash = probe_hash(hash, words[i]);
-    }
+    uint64_t hash = probe_hash_words(probe_hash(0, entry->epoch), words, sizeof words / sizeof words[0]);
     hash = entry->compares_version ? probe_hash(hash, 1) : hash;
     return entry->has_lifetime ? probe_hash(hash, (uint64_t)entry->lifetime) : hash;
 }

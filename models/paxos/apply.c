@@ -4,9 +4,9 @@
 #include <assert.h>
 
 uint64_t px_command_hash(const struct px_command *command) {
-    uint64_t hash = probe_hash(probe_hash(0, command->session), command->sequence);
-    hash = probe_hash(probe_hash(hash, command->key), (uint64_t)command->value);
-    return probe_hash(probe_hash(hash, (uint64_t)command->expected), command->kind);
+    const uint64_t words[] = {command->session,         command->sequence,           command->key,
+                              (uint64_t)command->value, (uint64_t)command->expected, command->kind};
+    return probe_hash_words(0, words, sizeof words / sizeof words[0]);
 }
 
 uint32_t px_command_bytes(const struct px_command *command) {
@@ -38,12 +38,16 @@ void px_apply(struct node *node, struct paxos *px) {
             continue;
         }
         assert(slot->is_decided);
-        uint64_t hash = px_command_hash(&slot->command);
+        uint64_t hash = slot->hash;
         px->chain = probe_hash(probe_hash(px->chain, 0), hash);
         node_probe(node, PROBE_APPEND, px->applied, 0, hash);
         node_probe(node, PROBE_COMMIT, px->applied, px->highest, 0);
         node_probe(node, PROBE_APPLY, px->applied, 0, hash);
-        px_answer(node, px, px->applied, apply(node, px, &slot->command));
+        if (px->waiters.count > 0) {
+            px_answer(node, px, px->applied, apply(node, px, &slot->command));
+        } else if (slot->command.kind != OP_READ) { /* a read changes nothing, and no client waits for it here */
+            apply(node, px, &slot->command);
+        }
         if (every > 0 && px->applied % every == 0) {
             px_take_snapshot(node, px);
         }

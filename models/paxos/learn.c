@@ -7,7 +7,7 @@
 void px_note_decided(struct node *node, struct paxos *px, uint64_t at) {
     struct px_slot *slot = px_slot_find(px, at);
     slot->is_decided = true;
-    node_probe(node, PROBE_DECIDE, at, px->highest, px_command_hash(&slot->command));
+    node_probe(node, PROBE_DECIDE, at, px->highest, slot->hash);
 }
 
 /* P06: a slot without a proposal is skipped when there are later ones. */

@@ -31,6 +31,7 @@ struct px_slot *px_store(struct node *node, struct paxos *px, uint64_t slot, uin
     struct record record = {.slot = slot, .ballot = ballot, .decided = decided, .command = *command};
     place->ballot = ballot;
     place->command = *command;
+    place->hash = px_command_hash(command);
     node_disk_extra(node, command->value_bytes);
     durable_log_write(node, &px->log, slot, &record, sizeof record);
     return place;
@@ -55,7 +56,8 @@ void px_recover(struct node *node, struct paxos *px) {
         decided = record.decided > decided ? record.decided : decided;
         if (record.slot >= px->log.first) {
             struct px_slot *slot = durable_log_restore(node, &px->log, record.slot);
-            *slot = (struct px_slot){.ballot = record.ballot, .command = record.command};
+            *slot = (struct px_slot){
+                .ballot = record.ballot, .command = record.command, .hash = px_command_hash(&record.command)};
         } else {
             px->log.next_record++;
         }

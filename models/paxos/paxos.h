@@ -19,6 +19,7 @@ enum { PX_MOST_WAITING = 1 << 16 }; /* operations at one node; more are refused 
 struct px_slot {
     uint64_t ballot; /* ballot in which this node accepted the slot's command; 0: none accepted */
     struct px_command command;
+    uint64_t hash;        /* px_command_hash of the command */
     sim_time proposed_at; /* by this node */
     uint64_t acceptors;   /* at a leader: the nodes known to have accepted it in this leader's ballot */
     bool is_decided;

@@ -28,14 +28,10 @@ disk_ticket rf_ticket_at(const struct raft *raft, uint64_t index) {
 }
 
 uint64_t rf_entry_hash(const struct rf_entry *entry) {
-    uint64_t hash = probe_hash(0, entry->term);
-    hash = probe_hash(hash, (uint64_t)entry->compares_version << 16 | (uint64_t)entry->type << 8 | entry->kind);
-    hash = probe_hash(hash, entry->session);
-    hash = probe_hash(hash, entry->sequence);
-    hash = probe_hash(hash, entry->settled);
-    hash = probe_hash(hash, entry->key);
-    hash = probe_hash(hash, (uint64_t)entry->value);
-    hash = probe_hash(hash, (uint64_t)entry->expected);
+    uint64_t kinds = (uint64_t)entry->compares_version << 16 | (uint64_t)entry->type << 8 | entry->kind;
+    const uint64_t words[] = {entry->term,    kinds,      entry->session,         entry->sequence,
+                              entry->settled, entry->key, (uint64_t)entry->value, (uint64_t)entry->expected};
+    uint64_t hash = probe_hash_words(0, words, sizeof words / sizeof words[0]);
     return entry->has_lifetime ? probe_hash(hash, (uint64_t)entry->lifetime) : hash;
 }
 

@@ -4,10 +4,15 @@
 #include <assert.h>
 
 uint64_t zb_txn_hash(const struct zb_txn *txn) {
-    uint64_t hash = probe_hash(probe_hash(0, txn->session), txn->sequence);
-    hash = probe_hash(probe_hash(hash, txn->key), (uint64_t)txn->value);
-    hash = probe_hash(probe_hash(hash, (uint64_t)txn->expected), (uint64_t)txn->lifetime);
-    return probe_hash(probe_hash(hash, txn->zxid), (uint64_t)txn->version << 32 | txn->kind);
+    const uint64_t words[] = {txn->session,
+                              txn->sequence,
+                              txn->key,
+                              (uint64_t)txn->value,
+                              (uint64_t)txn->expected,
+                              (uint64_t)txn->lifetime,
+                              txn->zxid,
+                              (uint64_t)txn->version << 32 | txn->kind};
+    return probe_hash_words(0, words, sizeof words / sizeof words[0]);
 }
 
 uint32_t zb_txn_bytes(const struct zb_txn *txn) {

@@ -40,6 +40,7 @@ struct message_notice {
 struct cluster_observer {
     void *context;
     void (*probe)(void *context, const struct probe *probe);
+    uint32_t ignored_probes; /* bit 1 << kind for each kind that `probe` need not get */
     void (*crashed)(void *context, node_id node);
     void (*booted)(void *context, node_id node, bool is_restart); /* the node has read its disk (cluster_boot_began) */
     void (*paused)(void *context, node_id node, bool begins);

@@ -390,7 +390,7 @@ uint32_t disk_crash(struct node *node) {
 
 sim_time disk_reading_time(const struct node *node) {
     const struct disk *disk = node->disk;
-    if (disk == NULL) {
+    if (disk == NULL || node->system->disk_bits_per_second <= 0) {
         return 0;
     }
     uint64_t bytes = 0;
@@ -408,6 +408,16 @@ static const void *read_block(const struct disk_block *block, size_t *bytes) {
     return block->is_unreadable ? NULL : block->bytes;
 }
 
+/* Recovery reads records in order, but they are scattered in memory. So the processor is asked for each a little
+ * before it is needed. */
+enum { READ_AHEAD = 16, CACHE_LINE_BYTES = 64, PREFETCHED_BYTES = 4 * CACHE_LINE_BYTES };
+
+static inline __attribute__((always_inline)) void prefetch(const struct disk_block *block) {
+    for (size_t at = 0; at < block->size && at < PREFETCHED_BYTES; at += CACHE_LINE_BYTES) {
+        __builtin_prefetch((const char *)block->bytes + at);
+    }
+}
+
 uint64_t node_log_first(const struct node *node) {
     return node->disk == NULL ? 0 : node->disk->first;
 }
@@ -421,6 +431,9 @@ const void *node_log_read(const struct node *node, uint64_t number, size_t *byte
     if (disk == NULL || number < disk->first || number >= disk->end) {
         *bytes = 0;
         return NULL;
+    }
+    if (disk->end - number > READ_AHEAD) {
+        prefetch(&disk->log[number - disk->first + READ_AHEAD]);
     }
     return read_block(&disk->log[number - disk->first], bytes);
 }

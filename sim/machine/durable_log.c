@@ -1,5 +1,5 @@
 /* The log of a replica: entries in memory, and a record of each in the disk's log. */
-#include "sim/spacelike.h"
+#include "sim/machine/internal.h"
 
 #include <assert.h>
 #include <string.h>
@@ -32,16 +32,27 @@ uint64_t durable_log_record(const struct durable_log *log, uint64_t index) {
 
 /* ---- Entries in memory ---- */
 
+/* The room beyond the entries is not zeroed: durable_log_make does that when it is needed. */
+static void *move_array(struct node *node, void *array, size_t used_bytes, size_t bytes) {
+    void *moved = node_take(node, bytes);
+    if (used_bytes > 0) {
+        memcpy(moved, array, used_bytes);
+    }
+    node_free(node, array);
+    return moved;
+}
+
 static void reserve(struct node *node, struct durable_log *log, uint64_t count) {
+    if (count <= log->capacity) {
+        return;
+    }
     uint64_t capacity = log->capacity == 0 ? FIRST_CAPACITY : log->capacity;
     while (capacity < count) {
         capacity *= 2;
     }
-    if (capacity != log->capacity) {
-        log->entries = node_resize(node, log->entries, capacity * log->entry_bytes);
-        log->places = node_resize(node, log->places, capacity * sizeof *log->places);
-        log->capacity = capacity;
-    }
+    log->entries = move_array(node, log->entries, log->count * log->entry_bytes, capacity * log->entry_bytes);
+    log->places = move_array(node, log->places, log->count * sizeof *log->places, capacity * sizeof *log->places);
+    log->capacity = capacity;
 }
 
 void *durable_log_make(struct node *node, struct durable_log *log, uint64_t index) {
@@ -132,13 +143,18 @@ size_t durable_log_read(const struct node *node, const struct durable_log *log, 
     if (read == NULL || bytes > room) {
         return 0;
     }
-    memset(record, 0, room);
     memcpy(record, read, bytes);
+    if (bytes < room) {
+        memset((char *)record + bytes, 0, room - bytes);
+    }
     return bytes;
 }
 
 void *durable_log_restore(struct node *node, struct durable_log *log, uint64_t index) {
-    assert(log->next_record >= node_log_first(node) && log->next_record < node_log_end(node));
+    assert(node->disk != NULL && log->next_record >= node->disk->first && log->next_record < node->disk->end);
+    if (log->capacity == 0) { /* most records that follow are entries, too */
+        reserve(node, log, node->disk->end - log->next_record);
+    }
     void *entry = durable_log_make(node, log, index);
     log->places[index - log->first] = (struct durable_place){.record = log->next_record++};
     return entry;

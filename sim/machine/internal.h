@@ -391,6 +391,7 @@ static inline sim_time time_of(double ns) {
 }
 
 /* node.c */
+void *node_take(struct node *node, size_t bytes); /* like node_alloc, but not zeroed */
 void node_init(struct cluster *cluster, struct node *node, node_id id, uint32_t system, uint32_t first_type);
 /* Around every call of a model's code: the handler's name in struct model, and what it is about, or NULL. */
 void node_enter(const struct node *node, const char *handler, const char *about);

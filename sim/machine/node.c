@@ -473,6 +473,13 @@ void *node_alloc(struct node *node, size_t bytes) {
     return block + 1;
 }
 
+void *node_take(struct node *node, size_t bytes) {
+    struct memory_block *block = arena_take(node->cluster->arena, sizeof *block + bytes);
+    *block = (struct memory_block){.bytes = sizeof *block + bytes};
+    link_block(node, block);
+    return block + 1;
+}
+
 void *node_resize(struct node *node, void *memory, size_t bytes) {
     if (memory == NULL) {
         return node_alloc(node, bytes);
@@ -507,6 +514,7 @@ void node_fold(struct node *node, uint64_t word) {
 void node_probe(struct node *node, enum probe_kind kind, uint64_t a, uint64_t b, uint64_t c) {
     struct cluster *cluster = node->cluster;
     struct probe probe = {.at = now_of(node), .node = node->id, .kind = kind, .a = a, .b = b, .c = c};
+    uint32_t kind_bit = kind < PROBE_KIND_COUNT ? 1u << kind : 0;
     if (kind == PROBE_ROLE) {
         node->role = (enum node_role)a;
         node->term = b;
@@ -518,7 +526,7 @@ void node_probe(struct node *node, enum probe_kind kind, uint64_t a, uint64_t b,
         world_fold(cluster->world, hash_add(hash_add((uint64_t)kind << 32 | node->id, a), b) + c);
     }
     for (uint32_t i = 0; i < cluster->observer_count; i++) {
-        if (cluster->observers[i].probe != NULL) {
+        if (cluster->observers[i].probe != NULL && (cluster->observers[i].ignored_probes & kind_bit) == 0) {
             cluster->observers[i].probe(cluster->observers[i].context, &probe);
         }
     }

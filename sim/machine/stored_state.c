@@ -35,23 +35,25 @@ bool stored_state_recall(const struct stored_state *state, const struct request 
 }
 
 struct reply stored_state_apply(struct node *node, struct stored_state *state, const struct request *operation) {
-    struct reply reply;
     if (operation->kind == OP_READ) {
         return stored_get(&state->values, operation->key);
     }
-    if (!stored_state_recall(state, operation, &reply)) {
-        reply.value = stored_apply(node, &state->values, operation);
-        if (operation->sequence != 0) {
-            session_keep(node,
-                         node_table_add(node, &state->sessions, operation->session, sizeof(struct client_session)),
-                         operation->sequence, reply.value);
-        }
-    }
     struct client_session *session = node_table_find(&state->sessions, operation->session);
+    int64_t value = 0;
+    enum session_answer answer =
+        session != NULL && operation->sequence != 0 ? session_find(session, operation->sequence, &value) : SESSION_NEW;
+    if (answer == SESSION_NEW) {
+        value = stored_apply(node, &state->values, operation);
+    }
+    if (answer == SESSION_NEW && operation->sequence != 0) {
+        session =
+            session != NULL ? session : node_table_add(node, &state->sessions, operation->session, sizeof *session);
+        session_keep(node, session, operation->sequence, value);
+    }
     if (session != NULL) {
         session_settle(session, operation->settled);
     }
-    return reply;
+    return answer_of(answer, value);
 }
 
 /* ---- Comparing ---- */

@@ -265,10 +265,13 @@ struct recorder *recorder_new(struct cluster *cluster) {
     recorder->publishes = arena_alloc(arena, systems * sizeof *recorder->publishes);
     recorder->commits = arena_alloc(arena, systems * sizeof *recorder->commits);
     recorder->reached = arena_alloc(arena, systems * sizeof *recorder->reached);
-    cluster_observe(
-        cluster,
-        (struct cluster_observer){
-            .context = recorder, .probe = on_probe, .crashed = on_crashed, .booted = on_booted, .fault = on_fault});
+    cluster_observe(cluster, (struct cluster_observer){.context = recorder,
+                                                       .probe = on_probe,
+                                                       .ignored_probes = 1u << PROBE_APPEND | 1u << PROBE_PROPOSE |
+                                                                         1u << PROBE_DECIDE,
+                                                       .crashed = on_crashed,
+                                                       .booted = on_booted,
+                                                       .fault = on_fault});
     return recorder;
 }
 

@@ -296,10 +296,12 @@ struct states *states_watch(struct cluster *cluster) {
     for (uint32_t i = 0; i < config->system_count; i++) {
         states->systems[i].last_leader = NODE_NONE;
     }
-    cluster_observe(
-        cluster,
-        (struct cluster_observer){
-            .context = states, .probe = on_probe, .crashed = on_crashed, .booted = on_booted, .fault = on_fault});
+    cluster_observe(cluster, (struct cluster_observer){.context = states,
+                                                       .probe = on_probe,
+                                                       .ignored_probes = 1u << PROBE_APPEND | 1u << PROBE_PROPOSE,
+                                                       .crashed = on_crashed,
+                                                       .booted = on_booted,
+                                                       .fault = on_fault});
     return states;
 }
 
