@@ -3,6 +3,7 @@
 #include "sim/base/draw.h"
 #include "sim/base/hash.h"
 #include "sim/check/checks.h"
+#include "sim/check/invariant_state.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -639,6 +640,56 @@ START_TEST(two_nodes_that_work_on_the_same_thing_violate_mutual_exclusion) {
 }
 END_TEST
 
+static void judge_both_ways(struct invariants *fully, struct draw *draw, struct probe fact) {
+    uint64_t *const words[] = {&fact.a, &fact.b, &fact.c};
+    uint64_t mistake = draw_below(draw, 400);
+    if (mistake == 3) {
+        return; /* the probe is missing */
+    }
+    if (mistake < 3) {
+        *words[mistake] += draw_below(draw, 2) == 0 || *words[mistake] == 0 ? 1 : UINT64_MAX;
+    }
+    uint32_t found = invariants_judge(invariants, &fact), expected = invariants_judge_fully(fully, &fact);
+    if (found != expected) { /* Check logs each assertion, which would take most of the time */
+        ck_abort_msg("found the violations %x, expected %x", found, expected);
+    }
+    broken |= found;
+}
+
+/* Nodes recover logs of any length again and again, at times with a wrong or missing probe. */
+START_TEST(repeated_probes_are_judged_like_new_ones) {
+    uint32_t ever_broken = 0;
+    for (uint64_t seed = 0; seed < 600; seed++) {
+        struct draw draw = draw_at(seed, 0);
+        struct invariants *fully = invariants_new(&arena, FIRST_NODE, NODES, name_of, &arena);
+        invariants = invariants_new(&arena, FIRST_NODE, NODES, name_of, &arena);
+        for (uint64_t boot = 1; boot <= 12; boot++) {
+            node_id node = FIRST_NODE + (node_id)draw_below(&draw, 2);
+            uint64_t length = draw_below(&draw, 8), role = draw_below(&draw, 8) == 0 ? ROLE_LEADER : ROLE_FOLLOWER;
+            judge_both_ways(fully, &draw, (struct probe){now++, node, PROBE_LOG_RESET, 0, 0, 0});
+            judge_both_ways(fully, &draw, (struct probe){now, node, PROBE_ROLE, role, boot, 0});
+            for (uint64_t index = 1; index <= length; index++) {
+                static const enum probe_kind kinds[] = {PROBE_PROPOSE, PROBE_DECIDE, PROBE_APPEND, PROBE_COMMIT,
+                                                        PROBE_APPLY};
+                for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+                    judge_both_ways(fully, &draw, (struct probe){now, node, kinds[i], index, 1 + index / 4, 7 * index});
+                }
+            }
+        }
+        bool is_same = invariants_digest(invariants) == invariants_digest(fully);
+        for (enum invariant_kind kind = 0; kind < INVARIANT_COUNT; kind++) {
+            struct check_result found = invariants_result(invariants, kind), expected = invariants_result(fully, kind);
+            is_same = is_same && found.looked_at == expected.looked_at && strcmp(found.detail, expected.detail) == 0;
+        }
+        ck_assert_msg(is_same, "seed %d", (int)seed);
+        ever_broken |= broken;
+    }
+    uint32_t wanted = 1u << INVARIANT_LOG_MATCHING | 1u << INVARIANT_LEADER_COMPLETENESS |
+                      1u << INVARIANT_STATE_MACHINE_SAFETY | 1u << INVARIANT_AGREEMENT | 1u << INVARIANT_VALIDITY;
+    ck_assert_uint_eq(ever_broken & wanted, wanted);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("invariant");
     TCase *all = tcase_create("invariants");
@@ -679,6 +730,7 @@ static Suite *make_suite(void) {
     tcase_add_test(all, a_slot_is_decided_for_one_value_that_was_proposed);
     tcase_add_test(all, two_nodes_that_work_on_the_same_thing_violate_mutual_exclusion);
     tcase_add_test(all, replicated_log_under_random_faults_is_never_reported);
+    tcase_add_test(all, repeated_probes_are_judged_like_new_ones);
     tcase_set_timeout(all, 60);
     suite_add_tcase(suite, all);
     return suite;

@@ -2,6 +2,7 @@
 #include "sim/load/arrivals.h"
 #include "sim/load/keys.h"
 #include "sim/load/load.h"
+#include "tests/load/prepared.h"
 #include "tests/machine/lab.h"
 
 #include <check.h>
@@ -421,7 +422,5 @@ static Suite *make_suite(void) {
     suite_add_tcase(suite, tcase);
     return suite;
 }
-
-#include "tests/load/prepared.h"
 
 #include "tests/check_main.h"

@@ -90,6 +90,55 @@ START_TEST(a_session_answers_retries_until_they_are_settled) {
 }
 END_TEST
 
+static uint64_t visited[KEYS];
+static uint32_t visit_count;
+
+static void note_visit(struct node *node, void *state, void *entry) {
+    (void)state;
+    visited[visit_count++] = ((const struct thing *)entry)->key;
+    node_table_remove(node, &table, entry);
+}
+
+/* The value of a thing is its time. One in three is due, and was added to the queue twice. */
+START_TEST(a_wake_queue_visits_the_due_entries_once_in_the_order_of_the_table) {
+    struct node *node = lab.nodes[0];
+    struct wake_queue queue = {0};
+    sim_time now = node_monotonic(node);
+    for (uint64_t key = 0; key < 30; key++) {
+        sim_time distance = (sim_time)(key * 7 % 30);
+        add(key)->value = key % 3 == 0 ? now - distance : now + distance;
+        wake_add(node, &queue, key, add(key)->value);
+        wake_add(node, &queue, key, key % 3 == 0 ? now : now + 100);
+    }
+    wake_add(node, &queue, 99, now); /* has no entry */
+    visit_count = 0;
+    wake_each_due(node, NULL, &queue, &table, _i == 0 ? WAKE_FORWARDS : WAKE_BACKWARDS, note_visit);
+    ck_assert_uint_eq(visit_count, 10);
+    for (uint64_t i = 0; i < 10; i++) {
+        ck_assert_uint_eq(visited[i], _i == 0 ? 3 * i : 27 - 3 * i);
+    }
+    ck_assert_int_eq(wake_next(&queue, &table, offsetof(struct thing, value)), now + 1);
+    add(13)->value = SIM_NEVER;
+    node_table_remove(node, &table, add(26));
+    ck_assert_int_eq(wake_next(&queue, &table, offsetof(struct thing, value)), now + 4);
+    node_table_clear(node, &table);
+    ck_assert_int_eq(wake_next(&queue, &table, offsetof(struct thing, value)), SIM_NEVER);
+}
+END_TEST
+
+START_TEST(a_list_knows_the_greatest_element_before_its_end) {
+    static const int64_t appended[] = {5, 9, 2, 12, 3}, before_the_last[] = {12, 12, 9, 9, 5, 0, 0};
+    int64_t list = 0, elements[6], greatest;
+    for (size_t i = 0; i < 5; i++) {
+        list = node_list_append(lab.nodes[0], list, appended[i]);
+    }
+    for (size_t most = 0; most <= 6; most++) {
+        ck_assert_uint_eq(node_list_end(lab.nodes[0], list, elements, most, &greatest), most < 5 ? most : 5);
+        ck_assert_int_eq(greatest, before_the_last[most]);
+    }
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("tables");
     TCase *tcase = tcase_create("tables");
@@ -97,6 +146,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, entries_keep_the_order_in_which_they_came);
     tcase_add_test(tcase, what_was_removed_is_gone_and_the_rest_is_found);
     tcase_add_test(tcase, a_session_answers_retries_until_they_are_settled);
+    tcase_add_loop_test(tcase, a_wake_queue_visits_the_due_entries_once_in_the_order_of_the_table, 0, 2);
+    tcase_add_test(tcase, a_list_knows_the_greatest_element_before_its_end);
     suite_add_tcase(suite, tcase);
     return suite;
 }

@@ -101,6 +101,51 @@ START_TEST(what_a_disk_brought_back_otherwise_is_read_as_it_was) {
 }
 END_TEST
 
+/* As Paxos recovers. */
+static void boot_entry_by_entry(uint64_t length, uint64_t ballot) {
+    now += SIM_SECOND;
+    publish(1, PROBE_LOG_RESET, 0, 0, 0);
+    for (uint64_t i = 1; i <= length; i++) {
+        publish(1, PROBE_DECIDE, i, ballot, hash_of(i, 20));
+    }
+    for (uint64_t i = 1; i <= length; i++) {
+        publish(1, PROBE_APPEND, i, term_of(i, 20), hash_of(i, 20));
+        publish(1, PROBE_COMMIT, i, ballot, 0);
+        publish(1, PROBE_APPLY, i, term_of(i, 20), hash_of(i, 20));
+    }
+}
+
+START_TEST(entries_that_are_appended_committed_and_applied_in_turn_take_a_few_records) {
+    boot_entry_by_entry(100, 1);
+    uint32_t first = probes.count;
+    for (uint64_t ballot = 2; ballot < 12; ballot++) {
+        boot_entry_by_entry(100 - ballot, ballot);
+    }
+    ck_assert_uint_le(probes.count, first + 10 * 5);
+    assert_as_published();
+}
+END_TEST
+
+START_TEST(skimming_finds_the_ends_of_rows) {
+    boot_entry_by_entry(100, 1);
+    sim_time first_boot = now;
+    boot_entry_by_entry(90, 2);
+    struct probe_reader reader = probes_read(&probes, NODES);
+    uint32_t place = 0, read = 0;
+    for (struct probe probe; probes_skim(&reader, &probe); place++) {
+        while (place < count && (published[place].at != probe.at || published[place].kind != probe.kind ||
+                                 published[place].a != probe.a)) {
+            place++;
+        }
+        ck_assert(place < count && published[place].b == probe.b && published[place].c == probe.c);
+        read += probe.at > first_boot;
+    }
+    ck_assert_uint_eq(place, count);
+    ck_assert_uint_le(read, 15);
+    probes_end(&reader);
+}
+END_TEST
+
 START_TEST(whatever_is_published_is_read_as_it_was) {
     struct draw draw = draw_at(7, 0);
     for (int i = 0; i < 100000; i++) {
@@ -157,7 +202,7 @@ static uint32_t records_of(const char *model, const char *faults) {
 
 /* 4,000 writes and 97 restarts, each of which would publish up to 4,000 entries twice. */
 START_TEST(restarts_of_a_replicated_log_take_no_more_than_what_they_do) {
-    static const char *const models[] = {"raft", "chain", "leader"};
+    static const char *const models[] = {"raft", "chain", "leader", "paxos", "zab"};
     const char *faults = ", 'faults': [{'crash': 'store/3', 'at': '5s', 'every': '2s', 'for': '500ms'}]";
     uint32_t plain = records_of(models[_i], ""), restarted = records_of(models[_i], faults);
     ck_assert_msg(restarted < plain + plain / 4, "%s: found %u records, expected %u", models[_i], restarted, plain);
@@ -171,10 +216,12 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tcase, 60);
     tcase_add_test(tcase, a_boot_with_the_known_log_takes_a_few_records);
     tcase_add_test(tcase, what_a_disk_brought_back_otherwise_is_read_as_it_was);
+    tcase_add_test(tcase, entries_that_are_appended_committed_and_applied_in_turn_take_a_few_records);
+    tcase_add_test(tcase, skimming_finds_the_ends_of_rows);
     tcase_add_test(tcase, whatever_is_published_is_read_as_it_was);
     tcase_add_test(tcase, equal_samples_of_an_instant_are_one_record);
     tcase_add_test(tcase, the_term_of_an_entry_is_the_newest_one_so_far);
-    tcase_add_loop_test(tcase, restarts_of_a_replicated_log_take_no_more_than_what_they_do, 0, 3);
+    tcase_add_loop_test(tcase, restarts_of_a_replicated_log_take_no_more_than_what_they_do, 0, 5);
     suite_add_tcase(suite, tcase);
     return suite;
 }
