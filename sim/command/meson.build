@@ -114,6 +114,8 @@ command_sources += [
   'bench/bench.c',
   'bench/compare.c',
   'bench/engine.c',
+  'bench/growth.c',
+  'bench/growth_cases.c',
   'bench/memory.c',
   'bench/processes.c',
   'bench/systems.c',

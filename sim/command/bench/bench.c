@@ -60,38 +60,52 @@ static void print_figures(const cJSON *figures) {
     printf("}\n");
 }
 
+static void measure_speed(struct bench *bench) {
+    bench_say(bench, "%s; processor times, the fastest of several runs\n", build_description());
+    bench_engine(bench);
+    bench_phold(bench);
+    bench_messages(bench);
+    bench_systems(bench);
+    bench_snapshots(bench);
+    bench_memory(bench);
+}
+
 static enum exit_status run_bench(int argc, char **argv) {
     struct bench bench = {0};
     const char *other = NULL;
+    bool is_growth = false;
     const struct option_spec specs[] = {{.name = "--json", .flag = &bench.json},
                                         {.name = "--quick", .flag = &bench.quick},
+                                        {.name = "--growth", .flag = &is_growth},
                                         {.name = "--compare", .takes_value = true, .value = &other},
                                         {.name = NULL}};
     int operands = options_parse(argc, argv, specs);
-    if (operands != 0) {
+    if (operands < 0 || (operands > 0 && !is_growth)) {
         return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "unexpected \"%s\"", argv[1]);
+    }
+    if (other != NULL && is_growth) {
+        return usage_error(argv[0], "found --growth and --compare; expected one of them");
     }
     if (other != NULL) {
         return bench_compare(other, bench.quick, bench.json);
     }
+    enum exit_status status = EXIT_HELD;
     bench.figures = cJSON_CreateObject();
-    bench_say(&bench, "%s; processor times, the fastest of several runs\n", build_description());
-    bench_engine(&bench);
-    bench_phold(&bench);
-    bench_messages(&bench);
-    bench_systems(&bench);
-    bench_snapshots(&bench);
-    bench_memory(&bench);
-    if (bench.json) {
+    if (is_growth) {
+        status = bench_growth(&bench, argv + 1, operands);
+    } else {
+        measure_speed(&bench);
+    }
+    if (bench.json && bench.figures->child != NULL) {
         print_figures(bench.figures);
     }
     cJSON_Delete(bench.figures);
-    return EXIT_HELD;
+    return status;
 }
 
 const struct command command_bench = {
     .name = "bench",
-    .arguments = "[--json] [--quick] [--compare PROGRAM]",
+    .arguments = "[--json] [--quick] [--compare PROGRAM | --growth [CASE...]]",
     .summary = "measure how fast this build is, and how much memory it needs",
     .help = "Measures on one core, with the trace hash on, as in every run:\n"
             "\n"
@@ -124,6 +138,11 @@ const struct command command_bench = {
             "  --compare PROGRAM   run another build of Spacelike and this one alternately,\n"
             "                      five times each (three with --quick), and print this one's\n"
             "                      figures divided by the other's: median, minimum and\n"
-            "                      maximum\n",
+            "                      maximum\n"
+            "  --growth            instead, run each model at one and at ten times its size,\n"
+            "                      and print how much more time and memory that takes.\n"
+            "                      Further cases have restarts, phases, overload, cancelled\n"
+            "                      calls and traces. Each CASE chooses those whose names\n"
+            "                      begin with it, such as raft or restarts\n",
     .run = run_bench,
 };

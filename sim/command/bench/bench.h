@@ -48,6 +48,32 @@ void bench_systems(struct bench *bench);
 void bench_snapshots(struct bench *bench);
 void bench_memory(struct bench *bench);
 
+/* growth_cases.c: scenarios of which the size can be set. */
+enum growth_kind {
+    GROWTH_LENGTH,   /* a scenario that comes with the program, without its faults and phases */
+    GROWTH_STEADY,   /* one system with 100 operations per second */
+    GROWTH_RESTARTS, /* a node restarts every 5 s */
+    GROWTH_PHASES,
+    GROWTH_OVERLOAD,
+    GROWTH_CANCEL,
+    GROWTH_TRACES
+};
+
+struct growth_case {
+    const char *name;
+    enum growth_kind kind;
+    const char *source; /* for GROWTH_LENGTH, a file below scenarios/; for one system, the members of its JSON object */
+    const char *workload; /* its kind, for one system */
+};
+extern const struct growth_case growth_cases[]; /* ends with a NULL name */
+
+/* The smaller of the two sizes: seconds, phases or operations per second. */
+uint32_t growth_size(const struct growth_case *growth, bool is_quick);
+struct scenario *growth_scenario(const struct growth_case *growth, uint32_t size);
+
+/* growth.c: runs the cases whose names begin with one of the words, or all, at one and at ten times their size. */
+enum exit_status bench_growth(struct bench *bench, char **words, int word_count);
+
 /* compare.c: runs this program and another one alternately. */
 enum exit_status bench_compare(const char *other, bool quick, bool json);
 

@@ -1,0 +1,170 @@
+/* The cases of `bench --growth`. A new model gets a row with one of its scenarios. */
+#include "sim/command/bench/bench.h"
+
+#include <stdlib.h>
+
+const struct growth_case growth_cases[] = {
+    {"application", GROWTH_LENGTH, "storage/relational.json", NULL},
+    {"balancer", GROWTH_LENGTH, "balancer/round-robin.json", NULL},
+    {"cache", GROWTH_LENGTH, "cache/hot-key.json", NULL},
+    {"chain", GROWTH_STEADY, "\"model\": \"chain\", \"nodes\": 4", "kv"},
+    {"crdt", GROWTH_LENGTH, "crdt/counter.json", NULL},
+    {"epaxos", GROWTH_STEADY, "\"model\": \"epaxos\", \"nodes\": 3", "kv"},
+    {"feed", GROWTH_LENGTH, "feed/push.json", NULL},
+    {"gossip", GROWTH_LENGTH, "pacelc/gossip.json", NULL},
+    {"ids", GROWTH_LENGTH, "ids/random-workers.json", NULL},
+    {"leader", GROWTH_STEADY, "\"model\": \"leader\", \"nodes\": 3", "kv"},
+    {"libraft", GROWTH_STEADY, "\"model\": \"libraft\", \"nodes\": 3", "kv"},
+    {"lock", GROWTH_LENGTH, "lock/queue.json", NULL},
+    {"log", GROWTH_STEADY, "\"model\": \"log\", \"nodes\": 3", "log"},
+    {"memory", GROWTH_STEADY, "\"model\": \"memory\", \"nodes\": 3", "kv"},
+    {"multileader", GROWTH_STEADY, "\"model\": \"multileader\", \"nodes\": 3", "kv"},
+    {"outbox", GROWTH_LENGTH, "outbox/polled.json", NULL},
+    {"paxos", GROWTH_STEADY, "\"model\": \"paxos\", \"nodes\": 3", "kv"},
+    {"payments", GROWTH_LENGTH, "payments/keys-known.json", NULL},
+    {"plans", GROWTH_LENGTH, "availability/late-enactor.json", NULL},
+    {"pubsub", GROWTH_LENGTH, "pubsub/durable.json", NULL},
+    {"queue", GROWTH_LENGTH, "queue/confirmed.json", NULL},
+    {"quorum", GROWTH_STEADY, "\"model\": \"quorum\", \"nodes\": 3", "kv"},
+    {"raft", GROWTH_STEADY, "\"model\": \"raft\", \"nodes\": 3", "kv"},
+    {"ratelimit", GROWTH_LENGTH, "ratelimit/sliding-counter.json", NULL},
+    {"rpc", GROWTH_LENGTH, "rpc/fibre-grpc.json", NULL},
+    {"saga", GROWTH_LENGTH, "saga/orchestrated.json", NULL},
+    {"shards", GROWTH_LENGTH, "shards/hot-key.json", NULL},
+    {"station", GROWTH_LENGTH, "station/mm1.json", NULL},
+    {"storage", GROWTH_LENGTH, "storage/compaction.json", NULL},
+    {"swim", GROWTH_LENGTH, "gossip/swim.json", NULL},
+    {"transactions", GROWTH_STEADY, "\"model\": \"transactions\", \"nodes\": 1", "append"},
+    {"vr", GROWTH_STEADY, "\"model\": \"vr\", \"nodes\": 3", "kv"},
+    {"zab", GROWTH_STEADY, "\"model\": \"zab\", \"nodes\": 3", "kv"},
+    {"restarts-epaxos", GROWTH_RESTARTS, "\"model\": \"epaxos\", \"nodes\": 3", "kv"},
+    {"restarts-leader", GROWTH_RESTARTS, "\"model\": \"leader\", \"nodes\": 3", "kv"},
+    {"restarts-libraft", GROWTH_RESTARTS, "\"model\": \"libraft\", \"nodes\": 3", "kv"},
+    {"restarts-log", GROWTH_RESTARTS, "\"model\": \"log\", \"nodes\": 3", "log"},
+    {"restarts-paxos", GROWTH_RESTARTS, "\"model\": \"paxos\", \"nodes\": 3", "kv"},
+    {"restarts-quorum", GROWTH_RESTARTS, "\"model\": \"quorum\", \"nodes\": 3", "kv"},
+    {"restarts-raft", GROWTH_RESTARTS, "\"model\": \"raft\", \"nodes\": 3", "kv"},
+    {"restarts-transactions", GROWTH_RESTARTS, "\"model\": \"transactions\", \"nodes\": 1", "append"},
+    {"restarts-vr", GROWTH_RESTARTS, "\"model\": \"vr\", \"nodes\": 3", "kv"},
+    {"restarts-zab", GROWTH_RESTARTS, "\"model\": \"zab\", \"nodes\": 3", "kv"},
+    {"snapshots-paxos", GROWTH_RESTARTS, "\"model\": \"paxos\", \"nodes\": 3, \"params\": {\"snapshot_every\": 1000}",
+     "kv"},
+    {"snapshots-raft", GROWTH_RESTARTS, "\"model\": \"raft\", \"nodes\": 3, \"params\": {\"snapshot_every\": 1000}",
+     "kv"},
+    {"phases", GROWTH_PHASES, "\"model\": \"raft\", \"nodes\": 3", "kv"},
+    {"overload", GROWTH_OVERLOAD, NULL, NULL},
+    {"cancel", GROWTH_CANCEL, NULL, NULL},
+    {"traces", GROWTH_TRACES, "\"model\": \"raft\", \"nodes\": 3", "kv"},
+    {.name = NULL},
+};
+
+/* ---- Scenarios that come with the program ---- */
+
+static struct scenario *read_shipped(const struct growth_case *growth, uint32_t seconds) {
+    struct text path = {0}, errors = {0};
+    char duration[32];
+    snprintf(duration, sizeof duration, "duration=%us", seconds);
+    const char *const sets[] = {duration, "warmup=0s", "faults=[]", "phases=[]", "expect=[]"};
+    struct scenario_options reading = {
+        .models = built_in_models(), .sets = sets, .set_count = sizeof sets / sizeof sets[0]};
+    text_add(&path, "%s/%s", scenario_folder(), growth->source);
+    struct scenario *scenario = scenario_read(path.bytes, &reading, &errors);
+    if (scenario == NULL) {
+        fprintf(stderr, "%s", errors.bytes);
+        exit(EXIT_OWN_FAULT);
+    }
+    text_free(&path);
+    text_free(&errors);
+    return scenario;
+}
+
+/* The whole seconds that this many events take. */
+static uint32_t seconds_for(const struct growth_case *growth, uint64_t events) {
+    enum { MOST_SECONDS = 1000 };
+    struct scenario *scenario = read_shipped(growth, MOST_SECONDS);
+    struct run *run = run_prepare(scenario, &(struct run_options){0});
+    run_advance(run, scenario->duration, events);
+    uint32_t seconds = (uint32_t)(world_now(run->world) / SIM_SECOND) + 1;
+    run_free(run);
+    scenario_free(scenario);
+    return seconds;
+}
+
+/* ---- Scenarios of this file ---- */
+
+static void add_store(struct text *text, const struct growth_case *growth, uint32_t seconds) {
+    text_add(text,
+             "\"duration\": \"%us\", \"systems\": {\"store\": {%s}}, \"workload\": {\"kind\": \"%s\","
+             " \"target\": \"store\", \"clients\": 20, \"arrivals\": {\"poisson\": \"100/s\"}}",
+             seconds, growth->source, growth->workload);
+}
+
+static void add_phases(struct text *text, uint32_t count, uint32_t seconds) {
+    text_add(text, ", \"phases\": [");
+    for (uint32_t i = 0; i < count; i++) {
+        text_add(text, "%s{\"name\": \"p%u\", \"at\": \"%ums\", \"for\": \"10ms\", \"rate\": 2}", i > 0 ? ", " : "", i,
+                 i * seconds * 1000 / count);
+    }
+    text_add(text, "]");
+}
+
+/* Transactions lock the slots that they read, at a shard that cannot keep up even with the smaller load. */
+static void add_overload(struct text *text, uint32_t rate) {
+    text_add(text,
+             "\"duration\": \"10s\", \"systems\": {\"router\": {\"model\": \"shards\", \"nodes\": 2,"
+             "  \"uses\": {\"a\": \"a\"}, \"params\": {\"scheme\": \"directory\", \"locks_reads\": true}},"
+             " \"a\": {\"model\": \"raft\", \"nodes\": 3, \"service\": {\"request\": \"10ms\"}}},"
+             " \"workload\": {\"kind\": \"append\", \"target\": \"router\", \"clients\": 50, \"from\": \"1s\","
+             "  \"arrivals\": {\"poisson\": \"%u/s\"}, \"parts\": 20, \"mix\": {\"read\": 1},"
+             "  \"keys\": {\"uniform\": {\"count\": 10000}}, \"deadline\": \"1s\"}",
+             rate);
+}
+
+/* Calls wait for a connection to a slow store, until their clients give up and cancel them. */
+static void add_cancelled(struct text *text, uint32_t rate) {
+    text_add(text,
+             "\"duration\": \"10s\", \"systems\": {\"cache\": {\"model\": \"cache\", \"nodes\": 1,"
+             "  \"uses\": {\"store\": {\"system\": \"store\", \"pool\": 20, \"cancel\": true}}},"
+             " \"store\": {\"model\": \"memory\", \"nodes\": 1, \"service\": {\"request\": \"50ms\"}}},"
+             " \"workload\": {\"kind\": \"kv\", \"target\": \"cache\", \"clients\": 50, \"cancel\": true,"
+             "  \"arrivals\": {\"poisson\": \"%u/s\"}, \"mix\": {\"read\": 1}, \"deadline\": \"2s\","
+             "  \"retries\": {\"attempts\": 2, \"timeout\": \"900ms\"}, \"keys\": {\"uniform\": {\"count\": 1000000}}}",
+             rate);
+}
+
+/* ---- Sizes ---- */
+
+uint32_t growth_size(const struct growth_case *growth, bool is_quick) {
+    uint32_t size = growth->kind == GROWTH_CANCEL ? 1000 : 100;
+    if (growth->kind == GROWTH_LENGTH) {
+        return seconds_for(growth, is_quick ? 20000 : 100000);
+    }
+    return is_quick ? size / 5 : size;
+}
+
+struct scenario *growth_scenario(const struct growth_case *growth, uint32_t size) {
+    enum { SECONDS_OF_PHASES = 100 };
+    struct text text = {0};
+    if (growth->kind == GROWTH_LENGTH) {
+        return read_shipped(growth, size);
+    }
+    text_add(&text, "{\"title\": \"bench\", ");
+    if (growth->kind == GROWTH_OVERLOAD) {
+        add_overload(&text, size);
+    } else if (growth->kind == GROWTH_CANCEL) {
+        add_cancelled(&text, size);
+    } else if (growth->kind == GROWTH_PHASES) {
+        add_store(&text, growth, SECONDS_OF_PHASES);
+        add_phases(&text, size, SECONDS_OF_PHASES);
+    } else {
+        add_store(&text, growth, size);
+    }
+    if (growth->kind == GROWTH_RESTARTS) {
+        text_add(&text,
+                 ", \"faults\": [{\"at\": \"5s\", \"every\": \"5s\", \"for\": \"100ms\", \"crash\": \"store/1\"}]");
+    }
+    text_add(&text, "}");
+    struct scenario *scenario = bench_scenario(text.bytes, built_in_models(), NULL);
+    text_free(&text);
+    return scenario;
+}
