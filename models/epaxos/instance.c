@@ -113,6 +113,25 @@ static void read_log(struct node *node, struct epaxos *ep) {
     }
 }
 
+/* Goes through the instances of all nodes at the same pace, roughly in the order in which they were proposed. The
+ * search for dependencies goes back to the first unexecuted instance of each node, and so stays short. */
+static void execute_restored(struct node *node, struct epaxos *ep) {
+    uint32_t done[EP_MOST_NODES] = {0};
+    uint64_t rounds = 0;
+    for (uint32_t i = 0; i < ep->nodes; i++) {
+        rounds = ep->spaces[i].count > rounds ? ep->spaces[i].count : rounds;
+    }
+    for (uint64_t round = 1; round <= rounds; round++) {
+        for (uint32_t i = 0; i < ep->nodes; i++) {
+            while (done[i] * rounds < round * ep->spaces[i].count) {
+                if (ep->spaces[i].instances[done[i]++].status == EP_COMMITTED) {
+                    ep_execute(node, ep, ep_slot(ep, i, done[i]));
+                }
+            }
+        }
+    }
+}
+
 void ep_restore(struct node *node, struct epaxos *ep) {
     read_log(node, ep);
     for (uint32_t i = 0; i < ep->nodes; i++) {
@@ -126,10 +145,6 @@ void ep_restore(struct node *node, struct epaxos *ep) {
     }
     for (uint32_t i = 0; i < ep->nodes; i++) {
         ep_advance_committed(ep, i);
-        for (uint32_t at = 0; at < ep->spaces[i].count; at++) {
-            if (ep->spaces[i].instances[at].status == EP_COMMITTED) {
-                ep_execute(node, ep, ep_slot(ep, i, at + 1));
-            }
-        }
     }
+    execute_restored(node, ep);
 }
