@@ -307,8 +307,9 @@ struct parts {
         uint32_t first, count;
     } * spans;
     struct appended_list {
-        int64_t list, before, element; /* `list` is `before` with `element` appended */
-        int64_t greatest;              /* of its elements and 0; INT64_MAX: not all of them are known */
+        int64_t list, element; /* `list` is the previous one with `element` appended */
+        uint32_t previous;     /* its number plus 1; 0: the empty list; UINT32_MAX: only the digest `list` is known */
+        uint32_t greatest;     /* number of the list that ends with the greatest element; UINT32_MAX: unknown */
     } * lists;
     uint32_t *places, *list_places;
     uint32_t item_count, item_capacity, span_count, span_capacity, place_count;

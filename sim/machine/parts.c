@@ -181,35 +181,53 @@ static uint32_t *place_of_list(const struct parts *parts, int64_t list) {
     return &parts->list_places[at];
 }
 
-static int64_t greatest_of(const struct parts *parts, int64_t list) {
-    uint32_t place = list == 0 || parts->list_count == 0 ? 0 : *place_of_list(parts, list);
-    return list == 0 ? 0 : place == 0 ? INT64_MAX : parts->lists[place - 1].greatest;
+static const uint32_t unknown = UINT32_MAX;
+
+/* Its number plus 1; 0: the empty list, or one that was never mentioned. */
+static uint32_t find_list(const struct parts *parts, int64_t list) {
+    return list == 0 || parts->list_count == 0 ? 0 : *place_of_list(parts, list);
+}
+
+/* Its number plus 1. A new list is unknown, except for its digest. */
+static uint32_t mention_list(struct cluster *cluster, int64_t list) {
+    struct parts *parts = &cluster->parts;
+    parts->list_places =
+        make_places(cluster, parts->list_places, &parts->list_place_count, parts->list_count, hash_of_list);
+    uint32_t *place = place_of_list(parts, list);
+    if (*place == 0) {
+        parts->lists = arena_array_reserve(cluster->arena, parts->lists, parts->list_count, &parts->list_capacity,
+                                           sizeof *parts->lists);
+        parts->lists[parts->list_count++] = (struct appended_list){list, 0, unknown, unknown};
+        *place = parts->list_count;
+    }
+    return *place;
 }
 
 void parts_note_list(struct cluster *cluster, int64_t before, int64_t element) {
     struct parts *parts = &cluster->parts;
-    parts->list_places =
-        make_places(cluster, parts->list_places, &parts->list_place_count, parts->list_count, hash_of_list);
-    struct appended_list list = {operation_append(before, element), before, element, 0};
-    uint32_t *place = place_of_list(parts, list.list);
-    if (*place == 0) {
-        list.greatest = greatest_of(parts, before);
-        list.greatest = element > list.greatest ? element : list.greatest;
-        parts->lists = arena_array_reserve(cluster->arena, parts->lists, parts->list_count, &parts->list_capacity,
-                                           sizeof *parts->lists);
-        parts->lists[parts->list_count++] = list;
-        *place = parts->list_count;
+    if (parts->list_count > 0) { /* both searches wait for memory, and can do so at the same time */
+        __builtin_prefetch(&parts->list_places[hash_mix((uint64_t)before) & (parts->list_place_count - 1)]);
     }
+    uint32_t number = mention_list(cluster, operation_append(before, element)) - 1;
+    if (parts->lists[number].previous != unknown) {
+        return;
+    }
+    uint32_t previous = before == 0 ? 0 : mention_list(cluster, before);
+    uint32_t greatest = previous == 0 ? number : parts->lists[previous - 1].greatest;
+    struct appended_list *list = &parts->lists[number];
+    list->element = element;
+    list->previous = previous;
+    list->greatest = greatest != unknown && parts->lists[greatest].element <= element ? number : greatest;
 }
 
 bool cluster_list(const struct cluster *cluster, int64_t list, int64_t *before, int64_t *element) {
     const struct parts *parts = &cluster->parts;
-    uint32_t place = parts->list_count == 0 ? 0 : *place_of_list(parts, list);
-    if (place > 0) {
-        *before = parts->lists[place - 1].before;
+    uint32_t place = find_list(parts, list), previous = place > 0 ? parts->lists[place - 1].previous : unknown;
+    if (previous != unknown) {
+        *before = previous > 0 ? parts->lists[previous - 1].list : 0;
         *element = parts->lists[place - 1].element;
     }
-    return place > 0;
+    return previous != unknown;
 }
 
 int64_t node_list_append(struct node *node, int64_t list, int64_t value) {
@@ -217,21 +235,25 @@ int64_t node_list_append(struct node *node, int64_t list, int64_t value) {
     return operation_append(list, value);
 }
 
-/* Leaves the list before the elements in `*list`. */
-static size_t read_end(const struct node *node, int64_t *list, int64_t *elements, size_t most) {
-    size_t count = 0;
-    while (count < most && cluster_list(node->cluster, *list, list, &elements[count])) {
-        count++;
-    }
-    return count;
-}
-
 size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most) {
-    return read_end(node, &list, elements, most);
+    int64_t greatest_before;
+    return node_list_end(node, list, elements, most, &greatest_before);
 }
 
 size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, size_t most, int64_t *greatest_before) {
-    size_t count = read_end(node, &list, elements, most);
-    *greatest_before = greatest_of(&node->cluster->parts, list);
+    const struct parts *parts = &node->cluster->parts;
+    uint32_t place = find_list(parts, list);
+    size_t count = 0;
+    for (; count < most && place > 0 && parts->lists[place - 1].previous != unknown; count++) {
+        elements[count] = parts->lists[place - 1].element;
+        place = parts->lists[place - 1].previous;
+    }
+    if (place == 0) {
+        *greatest_before = list == 0 || count > 0 ? 0 : INT64_MAX;
+    } else {
+        uint32_t greatest = parts->lists[place - 1].greatest;
+        *greatest_before = greatest == unknown ? INT64_MAX : parts->lists[greatest].element;
+        *greatest_before = *greatest_before > 0 ? *greatest_before : 0;
+    }
     return count;
 }
