@@ -32,10 +32,14 @@ uint32_t lr_value_bytes(const struct raft_entry *entry) {
 uint64_t lr_entry_hash(const struct raft_entry *entry) {
     uint64_t hash = probe_hash(probe_hash(0, entry->term), entry->type);
     const unsigned char *bytes = entry->buf.base;
-    for (size_t at = 0; at < entry->buf.len; at += sizeof(uint64_t)) {
+    size_t at = 0;
+    for (uint64_t word; entry->buf.len - at >= sizeof word; at += sizeof word) {
+        memcpy(&word, bytes + at, sizeof word);
+        hash = probe_hash(hash, word);
+    }
+    if (at < entry->buf.len) {
         uint64_t word = 0;
-        size_t left = entry->buf.len - at;
-        memcpy(&word, bytes + at, left < sizeof word ? left : sizeof word);
+        memcpy(&word, bytes + at, entry->buf.len - at);
         hash = probe_hash(hash, word);
     }
     return hash;
@@ -44,9 +48,10 @@ uint64_t lr_entry_hash(const struct raft_entry *entry) {
 /* The library's log is a ring, whose first entry has the index offset + 1. */
 const struct raft_entry *lr_entry_at(const struct raft *raft, uint64_t index) {
     const struct raft_log *log = &raft->log;
-    size_t count = log->size == 0 ? 0 : (log->back + log->size - log->front) % log->size;
+    size_t count = log->back - log->front + (log->back < log->front ? log->size : 0);
     if (index <= log->offset || index - log->offset > count) {
         return NULL;
     }
-    return &log->entries[(log->front + (size_t)(index - log->offset) - 1) % log->size];
+    size_t place = log->front + (size_t)(index - log->offset) - 1;
+    return &log->entries[place < log->size ? place : place - log->size];
 }

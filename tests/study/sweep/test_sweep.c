@@ -152,6 +152,31 @@ static char *dump(struct store *store) {
 
 /* ---- Cases ---- */
 
+static bool stop_after_three(void *context, const struct sweep_progress *progress) {
+    (void)context;
+    return progress->done < 3;
+}
+
+/* No machine could list these seeds first. */
+START_TEST(a_shard_of_very_many_seeds_begins_at_once_and_counts_what_is_left) {
+    const uint64_t seeds = UINT64_C(3000000000001);
+    struct store *store = open_claimed("many.db", "1");
+    struct sweep_options options = options_for(30, 1, 1);
+    sweep(store, &options);
+    uint64_t stored = 0;
+    for (uint64_t seed = 2; seed <= 30; seed += 3) {
+        stored += store_has(store, 0, seed);
+    }
+    options = options_for(seeds, 2, 3);
+    options.progress = stop_after_three;
+    struct sweep_progress result = sweep(store, &options);
+    ck_assert_uint_eq(result.done, 3);
+    ck_assert_uint_eq(result.before, stored);
+    ck_assert_uint_eq(result.runs, seeds / 3 - stored);
+    store_close(store);
+}
+END_TEST
+
 START_TEST(a_crash_loses_its_own_run_only) {
     struct store *store = open_claimed("whole.db", "1");
     struct sweep_options options = options_for(200, 1, 1);
@@ -337,6 +362,7 @@ static Suite *make_suite(void) {
     tcase_set_timeout(tests, 60);
     tcase_add_checked_fixture(tests, set_up, tear_down);
     tcase_add_test(tests, a_crash_loses_its_own_run_only);
+    tcase_add_test(tests, a_shard_of_very_many_seeds_begins_at_once_and_counts_what_is_left);
     tcase_add_test(tests, which_runs_crash_does_not_depend_on_jobs);
     tcase_add_test(tests, a_stopped_sweep_goes_on_where_it_was);
     tcase_add_test(tests, shards_merge_to_the_rows_of_the_whole);
