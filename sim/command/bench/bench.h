@@ -63,7 +63,7 @@ struct growth_case {
     const char *name;
     enum growth_kind kind;
     const char *source; /* for GROWTH_LENGTH, a file below scenarios/; for one system, the members of its JSON object */
-    const char *workload; /* its kind, for one system */
+    const char *detail; /* for GROWTH_LENGTH, a change as for --set, or NULL; for one system, its kind of workload */
 };
 extern const struct growth_case growth_cases[]; /* ends with a NULL name */
 

@@ -11,11 +11,11 @@ const struct growth_case growth_cases[] = {
     {"crdt", GROWTH_LENGTH, "crdt/counter.json", NULL},
     {"epaxos", GROWTH_STEADY, "\"model\": \"epaxos\", \"nodes\": 3", "kv"},
     {"feed", GROWTH_LENGTH, "feed/push.json", NULL},
-    {"gossip", GROWTH_LENGTH, "pacelc/gossip.json", NULL},
+    {"gossip", GROWTH_LENGTH, "pacelc/gossip.json", "workload.until=null"},
     {"ids", GROWTH_LENGTH, "ids/random-workers.json", NULL},
     {"leader", GROWTH_STEADY, "\"model\": \"leader\", \"nodes\": 3", "kv"},
     {"libraft", GROWTH_STEADY, "\"model\": \"libraft\", \"nodes\": 3", "kv"},
-    {"lock", GROWTH_LENGTH, "lock/queue.json", NULL},
+    {"lock", GROWTH_LENGTH, "lock/queue.json", "workload.until=null"},
     {"log", GROWTH_STEADY, "\"model\": \"log\", \"nodes\": 3", "log"},
     {"memory", GROWTH_STEADY, "\"model\": \"memory\", \"nodes\": 3", "kv"},
     {"multileader", GROWTH_STEADY, "\"model\": \"multileader\", \"nodes\": 3", "kv"},
@@ -23,11 +23,11 @@ const struct growth_case growth_cases[] = {
     {"paxos", GROWTH_STEADY, "\"model\": \"paxos\", \"nodes\": 3", "kv"},
     {"payments", GROWTH_LENGTH, "payments/keys-known.json", NULL},
     {"plans", GROWTH_LENGTH, "availability/late-enactor.json", NULL},
-    {"pubsub", GROWTH_LENGTH, "pubsub/durable.json", NULL},
-    {"queue", GROWTH_LENGTH, "queue/confirmed.json", NULL},
+    {"pubsub", GROWTH_LENGTH, "pubsub/durable.json", "workload.until=null"},
+    {"queue", GROWTH_LENGTH, "queue/confirmed.json", "workload.until=null"},
     {"quorum", GROWTH_STEADY, "\"model\": \"quorum\", \"nodes\": 3", "kv"},
     {"raft", GROWTH_STEADY, "\"model\": \"raft\", \"nodes\": 3", "kv"},
-    {"ratelimit", GROWTH_LENGTH, "ratelimit/sliding-counter.json", NULL},
+    {"ratelimit", GROWTH_LENGTH, "ratelimit/sliding-counter.json", "workload.until=null"},
     {"rpc", GROWTH_LENGTH, "rpc/fibre-grpc.json", NULL},
     {"saga", GROWTH_LENGTH, "saga/orchestrated.json", NULL},
     {"shards", GROWTH_LENGTH, "shards/hot-key.json", NULL},
@@ -64,9 +64,10 @@ static struct scenario *read_shipped(const struct growth_case *growth, uint32_t 
     struct text path = {0}, errors = {0};
     char duration[32];
     snprintf(duration, sizeof duration, "duration=%us", seconds);
-    const char *const sets[] = {duration, "warmup=0s", "faults=[]", "phases=[]", "expect=[]"};
-    struct scenario_options reading = {
-        .models = built_in_models(), .sets = sets, .set_count = sizeof sets / sizeof sets[0]};
+    const char *const sets[] = {duration, "warmup=0s", "faults=[]", "phases=[]", "expect=[]", growth->detail};
+    struct scenario_options reading = {.models = built_in_models(),
+                                       .sets = sets,
+                                       .set_count = sizeof sets / sizeof sets[0] - (growth->detail == NULL)};
     text_add(&path, "%s/%s", scenario_folder(), growth->source);
     struct scenario *scenario = scenario_read(path.bytes, &reading, &errors);
     if (scenario == NULL) {
@@ -96,7 +97,7 @@ static void add_store(struct text *text, const struct growth_case *growth, uint3
     text_add(text,
              "\"duration\": \"%us\", \"systems\": {\"store\": {%s}}, \"workload\": {\"kind\": \"%s\","
              " \"target\": \"store\", \"clients\": 20, \"arrivals\": {\"poisson\": \"100/s\"}}",
-             seconds, growth->source, growth->workload);
+             seconds, growth->source, growth->detail);
 }
 
 static void add_phases(struct text *text, uint32_t count, uint32_t seconds) {
