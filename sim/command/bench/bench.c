@@ -105,7 +105,7 @@ static enum exit_status run_bench(int argc, char **argv) {
 
 const struct command command_bench = {
     .name = "bench",
-    .arguments = "[--json] [--quick] [--compare PROGRAM | --growth [CASE...]]",
+    .arguments = "[--json] [--quick] [--compare PROGRAM|--growth [CASE...]]",
     .summary = "measure how fast this build is, and how much memory it needs",
     .help = "Measures on one core, with the trace hash on, as in every run:\n"
             "\n"
