@@ -307,7 +307,9 @@ struct parts {
         uint32_t first, count;
     } * spans;
     struct appended_list {
-        int64_t list, before, element; /* `list` is `before` with `element` appended */
+        int64_t list, element; /* `list` is the previous one with `element` appended */
+        uint32_t previous;     /* its number plus 1; 0: the empty list; UINT32_MAX: only the digest `list` is known */
+        uint32_t greatest;     /* number of the list that ends with the greatest element; UINT32_MAX: unknown */
     } * lists;
     uint32_t *places, *list_places;
     uint32_t item_count, item_capacity, span_count, span_capacity, place_count;
@@ -390,6 +392,7 @@ static inline sim_time time_of(double ns) {
 }
 
 /* node.c */
+void *node_take(struct node *node, size_t bytes); /* like node_alloc, but not zeroed */
 void node_init(struct cluster *cluster, struct node *node, node_id id, uint32_t system, uint32_t first_type);
 /* Around every call of a model's code: the handler's name in struct model, and what it is about, or NULL. */
 void node_enter(const struct node *node, const char *handler, const char *about);
