@@ -22,7 +22,8 @@
 /* A program that asks again and again whether there is something to do would stop the simulated time. After so many
  * such calls in a row, it sleeps a little; once it is known to do that, after fewer. */
 enum { IDLE_CALLS = 400, IDLE_CALLS_POLLING = 8 };
-static const sim_time idle_sleep = SIM_MILLISECOND;
+/* While it does nothing else, the sleeps double. Input still wakes it at once. */
+static const sim_time idle_sleep = SIM_MILLISECOND, longest_idle_sleep = 8 * SIM_MILLISECOND;
 
 enum call_result syscall_answer(const struct thread *thread, long result) {
     struct user_regs_struct registers = thread->registers;
@@ -137,7 +138,11 @@ static enum call_result go_on_idle(struct process *process, struct thread *threa
     }
     process->is_polling = true;
     process->idle_calls = 0;
-    return wait_until(thread, clocks_after(process, idle_sleep));
+    bool has_only_polled = process->idle_slept > 0 && process->turns == process->idle_turn + 1;
+    sim_time sleep = has_only_polled ? 2 * process->idle_slept : idle_sleep;
+    process->idle_slept = sleep < longest_idle_sleep ? sleep : longest_idle_sleep;
+    process->idle_turn = process->turns;
+    return wait_until(thread, clocks_after(process, process->idle_slept));
 }
 
 static sim_time sleep_end(struct process *process, const struct thread *thread) {
@@ -483,6 +488,7 @@ static enum call_result open_file(struct process *process, const struct thread *
     if (!memory_get_text(process, thread->group, thread->words[word], name, sizeof name)) {
         return CALL_GOES_ON;
     }
+    counter_notice_open(process, thread, name);
     bool is_random = (strcmp(name, "/dev/urandom") == 0 || strcmp(name, "/dev/random") == 0) &&
                      make_random_file(process, path, sizeof path);
     if (!is_random && !find_own_file(process, name, (int)thread->words[word + 1], path, sizeof path)) {

@@ -2,7 +2,10 @@
  * numbers of it. It tells the simulated time, as if the processor counted nanoseconds.
  *
  * Linux can forbid the instruction, which becomes a signal then, but some virtual machines do not enforce that. So it
- * is also replaced by a breakpoint wherever the program's own code has it in one of its usual forms. */
+ * is also replaced by a breakpoint wherever the program's own code has it in one of its usual forms.
+ *
+ * The processor's random numbers cannot be forbidden. Their instructions are replaced in the library of C++, whose
+ * std::random_device uses them. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -19,20 +22,32 @@
 /* ---- The instruction, in a program's file ---- */
 
 /* The instruction with those next to it: long enough that other code does not contain these bytes by chance. */
-static const struct form {
-    const char *bytes;
-    uint32_t size, at;                               /* the instruction begins there */
-} forms[] = {{"\x0f\x01\xf9\x48\xc1\xe2\x20", 7, 0}, /* rdtscp; shl $32, %rdx */
-             {"\x0f\x31\x48\xc1", 4, 0},             /* rdtsc, and a shift */
-             {"\x0f\x31\x48\x89", 4, 0},             /* rdtsc, and a copy of the result */
-             {"\x0f\x31\x49\x89", 4, 0},
-             {"\x0f\xae\xe8\x0f\x31", 5, 3},  /* lfence; rdtsc */
-             {"\x0f\xae\xf0\x0f\x31", 5, 3}}; /* mfence; rdtsc */
+struct form {
+    const char *bytes; /* NULL ends a list */
+    uint32_t size, at; /* the instruction begins there */
+};
+
+static const struct form counter_forms[] = {{"\x0f\x01\xf9\x48\xc1\xe2\x20", 7, 0}, /* rdtscp; shl $32, %rdx */
+                                            {"\x0f\x31\x48\xc1", 4, 0},             /* rdtsc, and a shift */
+                                            {"\x0f\x31\x48\x89", 4, 0}, /* rdtsc, and a copy of the result */
+                                            {"\x0f\x31\x49\x89", 4, 0},
+                                            {"\x0f\xae\xe8\x0f\x31", 5, 3}, /* lfence; rdtsc */
+                                            {"\x0f\xae\xf0\x0f\x31", 5, 3}, /* mfence; rdtsc */
+                                            {0}};
+
+/* rdrand and rdseed into %eax or %edx, and a store of the result. */
+static const struct form random_forms[] = {{"\x0f\xc7\xf0\x89", 4, 0},
+                                           {"\x0f\xc7\xf2\x89", 4, 0},
+                                           {"\x0f\xc7\xf8\x89", 4, 0},
+                                           {"\x0f\xc7\xfa\x89", 4, 0},
+                                           {0}};
+static const char random_library[] = "/libstdc++.so";
 
 enum { MOST_PLACES = 64 };
 
 /* Where the last program has it, because many nodes run the same one. */
 struct places {
+    const struct form *forms;
     dev_t device;
     ino_t file;
     struct timespec changed;
@@ -43,7 +58,8 @@ struct places {
 
 static void search(struct places *places, int file, uint64_t size) {
     const uint8_t *code = mmap(NULL, size, PROT_READ, MAP_PRIVATE, file, (off_t)places->from);
-    for (size_t i = 0; code != MAP_FAILED && i < sizeof forms / sizeof forms[0]; i++) {
+    const struct form *forms = places->forms;
+    for (size_t i = 0; code != MAP_FAILED && forms[i].bytes != NULL; i++) {
         const uint8_t *at = code;
         while (places->count < MOST_PLACES &&
                (at = memmem(at, size - (size_t)(at - code), forms[i].bytes, forms[i].size)) != NULL) {
@@ -56,41 +72,44 @@ static void search(struct places *places, int file, uint64_t size) {
     }
 }
 
-static const struct places *places_in(const char *path, uint64_t from, uint64_t size) {
-    static struct places last;
+/* False: the file cannot be read. */
+static bool find_places(struct places *last, const char *path, uint64_t from, uint64_t size) {
     struct stat status;
     int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0 || fstat(file, &status) != 0) {
-        return NULL;
+        return false;
     }
-    bool is_known = last.file == status.st_ino && last.device == status.st_dev && last.from == from &&
-                    last.changed.tv_sec == status.st_mtim.tv_sec && last.changed.tv_nsec == status.st_mtim.tv_nsec;
+    bool is_known = last->file == status.st_ino && last->device == status.st_dev && last->from == from &&
+                    last->changed.tv_sec == status.st_mtim.tv_sec && last->changed.tv_nsec == status.st_mtim.tv_nsec;
     if (!is_known) {
-        last = (struct places){.device = status.st_dev, .file = status.st_ino, .changed = status.st_mtim, .from = from};
-        search(&last, file, size);
+        *last = (struct places){.forms = last->forms,
+                                .device = status.st_dev,
+                                .file = status.st_ino,
+                                .changed = status.st_mtim,
+                                .from = from};
+        search(last, file, size);
     }
     close(file);
-    return &last;
+    return true;
 }
 
-void counter_install(const struct process *process, const struct thread *thread) {
+/* In the code of each mapped file whose path contains `name`. */
+static void set_breakpoints(const struct process *process, pid_t group, const char *name, struct places *places) {
     static const uint8_t breakpoint = 0xcc;
-    char path[48], program[512], line[768];
-    snprintf(path, sizeof path, "/proc/%d/exe", (int)thread->group);
-    ssize_t length = readlink(path, program, sizeof program - 1);
-    program[length > 0 ? length : 0] = '\0';
-    snprintf(path, sizeof path, "/proc/%d/maps", (int)thread->group);
-    FILE *file = length > 0 ? fopen(path, "rbe") : NULL;
+    char path[48], line[768];
+    snprintf(path, sizeof path, "/proc/%d/maps", (int)group);
+    FILE *file = fopen(path, "rbe");
     while (file != NULL && fgets(line, sizeof line, file) != NULL) {
         unsigned long start, end, from;
         char rights[5];
-        if (sscanf(line, "%lx-%lx %4s %lx", &start, &end, rights, &from) != 4 || rights[2] != 'x' ||
-            strstr(line, program) == NULL) {
+        line[strcspn(line, "\n")] = '\0';
+        const char *mapped = strchr(line, '/');
+        if (sscanf(line, "%lx-%lx %4s %lx", &start, &end, rights, &from) != 4 || rights[2] != 'x' || mapped == NULL ||
+            strstr(mapped, name) == NULL || !find_places(places, mapped, from, end - start)) {
             continue;
         }
-        const struct places *places = places_in(program, from, end - start);
-        for (uint32_t i = 0; places != NULL && i < places->count; i++) {
-            memory_put(process, thread->group, start + places->offsets[i], &breakpoint, sizeof breakpoint);
+        for (uint32_t i = 0; i < places->count; i++) {
+            memory_put(process, group, start + places->offsets[i], &breakpoint, sizeof breakpoint);
         }
     }
     if (file != NULL) {
@@ -98,7 +117,38 @@ void counter_install(const struct process *process, const struct thread *thread)
     }
 }
 
+void counter_install(const struct process *process, const struct thread *thread) {
+    static struct places last = {.forms = counter_forms};
+    char path[48], program[512];
+    snprintf(path, sizeof path, "/proc/%d/exe", (int)thread->group);
+    ssize_t length = readlink(path, program, sizeof program - 1);
+    if (length > 0) {
+        program[length] = '\0';
+        set_breakpoints(process, thread->group, program, &last);
+    }
+}
+
+/* The loader has mapped the library when it opens the next file: the library of C, if no other. */
+void counter_notice_open(struct process *process, const struct thread *thread, const char *path) {
+    static struct places last = {.forms = random_forms};
+    bool is_library = strstr(path, random_library) != NULL;
+    if (process->loads_library && !is_library) {
+        set_breakpoints(process, thread->group, random_library, &last);
+    }
+    process->loads_library = is_library;
+}
+
 /* ---- Reading it ---- */
+
+/* `operand`: the instruction's last byte, which names the register. */
+static bool give_random(struct process *process, const struct thread *thread, struct user_regs_struct *registers,
+                        uint8_t operand) {
+    const unsigned long long results = 0x8d5, carry = 1; /* flags: only the carry is set, for success */
+    *((operand & 7) == 0 ? &registers->rax : &registers->rdx) = (uint32_t)draw_u64(&process->random);
+    registers->eflags = (registers->eflags & ~results) | carry;
+    registers->rip += 2; /* the breakpoint was the first byte of three */
+    return ptrace(PTRACE_SETREGS, thread->id, NULL, registers) == 0;
+}
 
 bool counter_read(struct process *process, const struct thread *thread, int signal) {
     struct user_regs_struct registers;
@@ -109,6 +159,9 @@ bool counter_read(struct process *process, const struct thread *thread, int sign
     uint64_t place = registers.rip - (signal == SIGTRAP); /* a breakpoint has been passed */
     if (!memory_get(process, thread->group, place, code, sizeof code) || code[0] != (signal == SIGTRAP ? 0xcc : 0x0f)) {
         return false;
+    }
+    if (signal == SIGTRAP && code[1] == 0xc7 && (code[2] & 0xf5) == 0xf0) {
+        return give_random(process, thread, &registers, code[2]);
     }
     bool is_long = code[1] == 0x01 && code[2] == 0xf9; /* rdtscp */
     if (!is_long && code[1] != 0x31) {

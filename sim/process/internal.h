@@ -85,8 +85,11 @@ struct process {
     uint32_t seconds;
     uint32_t exits;           /* processes that it started, that have ended, and that it has not asked about yet */
     uint32_t idle_calls;      /* calls that found nothing to do since the last input or output */
+    sim_time idle_slept;      /* length of the last sleep after such calls; 0: there was input or output since */
+    uint64_t idle_turn;       /* `turns` when that sleep began */
     bool is_polling;          /* it asks again and again instead of waiting */
     bool has_blocked_signals; /* one was sent that no thread takes: only a call that asks for signals does */
+    bool loads_library;       /* the file that it opened last is the library of C++ */
     uint32_t runs;
     unsigned doubts;
     char reason[160]; /* why it ended; "": it has not */
@@ -166,7 +169,9 @@ sim_time clock_after_look(sim_time moved);
 
 /* counter.c */
 void counter_install(const struct process *process, const struct thread *thread); /* in a new program */
-/* Whether the thread got this signal because it reads the processor's counter. It has its answer then, and goes on. */
+void counter_notice_open(struct process *process, const struct thread *thread, const char *path);
+/* Whether the thread got this signal because it reads the processor's counter or its random numbers. It has its answer
+ * then, and goes on. */
 bool counter_read(struct process *process, const struct thread *thread, int signal);
 
 /* memory.c */

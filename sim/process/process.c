@@ -276,6 +276,7 @@ void process_run(struct process *process, sim_time monotonic, sim_time wall) {
         bool has_written = collect_output(process), has_read = pass_line(process);
         if (has_written || has_read) {
             process->idle_calls = 0;
+            process->idle_slept = 0;
         }
         /* A thread may have waited for room to write more. */
         goes_on = (has_read || (has_written && threads_are_outside(process))) && process->reason[0] == '\0';

@@ -55,7 +55,7 @@ static const char *cause_of(unsigned doubts) {
            : (doubts & PROCESS_WAITED_OUTSIDE) != 0
                ? "it waited for something that is not simulated, such as a lock on a file or another program"
                : "it may use something that differs between two processes, such as addresses in memory, the names of "
-                 "threads, or files outside its folder";
+                 "threads, the processor's random numbers, or files outside its folder";
 }
 
 static void note(const char *node, const char *first, const char *second, size_t length, unsigned doubts) {

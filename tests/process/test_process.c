@@ -112,6 +112,20 @@ START_TEST(a_program_that_never_sleeps_does_not_stop_the_time) {
 }
 END_TEST
 
+/* Sleeps of 1, 2, 4 and then 8 ms. */
+START_TEST(a_program_that_only_polls_runs_less_and_less_often) {
+    struct process *process = start_own("polls", 1);
+    uint32_t runs = 0;
+    for (sim_time now = 0; now < 400 * SIM_MILLISECOND; now = process_wakes_at(process)) {
+        process_run(process, now, now);
+        runs++;
+    }
+    ck_assert_uint_ge(runs, 400 / 8);
+    ck_assert_uint_le(runs, 400 / 8 + 5);
+    process_end(process);
+}
+END_TEST
+
 /* ---- Threads and processes ---- */
 
 START_TEST(threads_take_turns_in_the_same_order) {
@@ -199,6 +213,7 @@ static Suite *make_suite(void) {
     tcase_add_test(all, timers_end_in_simulated_time);
     tcase_add_test(all, the_processor_counts_simulated_time);
     tcase_add_test(all, a_program_that_never_sleeps_does_not_stop_the_time);
+    tcase_add_test(all, a_program_that_only_polls_runs_less_and_less_often);
     tcase_add_test(all, threads_take_turns_in_the_same_order);
     tcase_add_test(all, a_thread_that_spins_lets_others_go_on);
     tcase_add_test(all, a_program_may_start_others);
