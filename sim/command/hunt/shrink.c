@@ -17,13 +17,23 @@
 
 struct arguments {
     struct failing_order failing;
-    const char *out, *runs;
+    const char *out, *runs, *duration;
+};
+
+/* Runs of real programs take seconds, so their number is no useful limit. */
+static const double PROGRAMS_LIMIT_S = 240;
+
+struct watch {
+    double shown_at, ends_at; /* wall clock, s; ends_at 0: never */
+    bool is_late;
 };
 
 static bool show_progress(void *context, const struct shrink_progress *progress) {
-    double *shown_at = context, now = wall_seconds();
-    if (is_terminal(stderr) && now - *shown_at > 0.1) {
-        *shown_at = now;
+    struct watch *watch = context;
+    double now = wall_seconds();
+    watch->is_late = watch->ends_at > 0 && now >= watch->ends_at;
+    if (is_terminal(stderr) && now - watch->shown_at > 0.1) {
+        watch->shown_at = now;
         fprintf(stderr,
                 TERMINAL_START "  %" PRIu64 " runs: %u faults, %u nodes, %u clients, %.3g s, %" PRIu64
                                " bytes; %s " TERMINAL_CLEAR_REST,
@@ -31,7 +41,7 @@ static bool show_progress(void *context, const struct shrink_progress *progress)
                 (double)progress->size.duration / 1e9, progress->size.bytes, progress->step);
         fflush(stderr);
     }
-    return stop_signal() == 0;
+    return stop_signal() == 0 && !watch->is_late;
 }
 
 static void print_size(const char *label, const struct shrink_size *size) {
@@ -89,7 +99,7 @@ static void explain_no_failure(const struct scenario *scenario) {
 }
 
 static enum exit_status write_and_tell(const struct scenario *scenario, const struct arguments *arguments,
-                                       const struct shrink_result *result, bool is_stopped) {
+                                       const struct shrink_result *result, bool is_stopped, bool is_late) {
     struct text path = {0}, error = {0}, usual = {0};
     if (arguments->out != NULL) {
         text_add(&path, "%s", arguments->out);
@@ -106,7 +116,9 @@ static enum exit_status write_and_tell(const struct scenario *scenario, const st
         print_size("before:", &result->before);
         print_size("after:", &result->after);
         printf("  %" PRIu64 " runs%s\n", result->runs,
-               result->ran_out && !is_stopped ? ", the limit: more --runs may make it smaller" : "");
+               !result->ran_out || is_stopped ? ""
+               : is_late                      ? ", then the time was up: shrinking the result again may make it smaller"
+                                              : ", the limit: more --runs may make it smaller");
         if (result->sets_tried == 1) {
             printf("  without its fault, it does not fail like this\n");
         } else if (result->sets_tried > 1) {
@@ -141,11 +153,13 @@ static bool can_write(const struct scenario *scenario, const struct arguments *a
     return is_good;
 }
 
-static enum exit_status shrink(const struct scenario *scenario, const struct arguments *arguments, uint64_t most_runs) {
-    double shown_at = 0;
+static enum exit_status shrink(const struct scenario *scenario, const struct arguments *arguments, uint64_t most_runs,
+                               double seconds) {
+    seconds = seconds == 0 && shrink_has_programs(scenario) ? PROGRAMS_LIMIT_S : seconds;
+    struct watch watch = {.ends_at = seconds > 0 ? wall_seconds() + seconds : 0};
     struct shrink_result result;
     struct shrink_options options = {
-        .models = built_in_models(), .most_runs = most_runs, .progress = show_progress, .progress_context = &shown_at};
+        .models = built_in_models(), .most_runs = most_runs, .progress = show_progress, .progress_context = &watch};
     stop_watch();
     shrink_scenario(scenario, &options, &result);
     int stopped = stop_end();
@@ -154,7 +168,7 @@ static enum exit_status shrink(const struct scenario *scenario, const struct arg
     }
     enum exit_status status = EXIT_HELD;
     if (result.fingerprint.text[0] != '\0') {
-        status = write_and_tell(scenario, arguments, &result, stopped != 0);
+        status = write_and_tell(scenario, arguments, &result, stopped != 0, watch.is_late);
     } else if (stopped != 0) {
         stopped_tell("stopped before the first run ended");
         stopped_begin_again(NULL, "%s", "");
@@ -166,9 +180,21 @@ static enum exit_status shrink(const struct scenario *scenario, const struct arg
     return status;
 }
 
+static bool read_limit(const char *command, const char *text, double *seconds) {
+    char error[200] = "expected more than 0";
+    int64_t duration = 0;
+    if (text != NULL && (!units_read_duration(text, &duration, error, sizeof error) || duration <= 0)) {
+        usage_error(command, "--for %s: %s", text, error);
+        return false;
+    }
+    *seconds = (double)duration / 1e9;
+    return true;
+}
+
 static enum exit_status run_shrink(int argc, char **argv) {
     struct arguments arguments = {0};
     uint64_t most_runs = 0;
+    double seconds = 0;
     arguments.failing.sets = calloc((size_t)argc + 1, sizeof *arguments.failing.sets);
     const struct option_spec specs[] = {
         {.name = "--seed", .takes_value = true, .value = &arguments.failing.seed},
@@ -178,13 +204,16 @@ static enum exit_status run_shrink(int argc, char **argv) {
          .value_count = &arguments.failing.set_count},
         {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.out},
         {.name = "--runs", .takes_value = true, .value = &arguments.runs},
+        {.name = "--for", .takes_value = true, .value = &arguments.duration},
         {.name = NULL},
     };
     int operands = options_parse(argc, argv, specs);
     enum exit_status status = EXIT_INPUT;
-    if (arguments.runs == NULL || options_read_u64(argv[0], "--runs", arguments.runs, &most_runs)) {
+    if ((arguments.runs == NULL || options_read_u64(argv[0], "--runs", arguments.runs, &most_runs)) &&
+        read_limit(argv[0], arguments.duration, &seconds)) {
         struct scenario *scenario = failing_read(operands, argv, &arguments.failing, true);
-        status = scenario != NULL && can_write(scenario, &arguments) ? shrink(scenario, &arguments, most_runs) : status;
+        status = scenario != NULL && can_write(scenario, &arguments) ? shrink(scenario, &arguments, most_runs, seconds)
+                                                                     : status;
         scenario_free(scenario);
     }
     free(arguments.failing.sets);
@@ -210,6 +239,7 @@ const struct command command_shrink = {
             "                   or in the current folder if the scenario came with Spacelike;\n"
             "                   NAME.small-2.json if that name is taken)\n"
             "  --runs N         maximum number of runs (default 10000)\n"
+            "  --for TIME       time limit (default: none; with --program, 4min)\n"
             "\n"
             "Exit status: 1 if the scenario fails, and so does the result; 0 if it does not\n"
             "fail.\n"

@@ -32,6 +32,15 @@ struct shrink_size shrink_size_of(const struct scenario *scenario) {
     return size;
 }
 
+bool shrink_has_programs(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        if (scenario->systems[i].model->check_system != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct scenario *parse(const struct shrink *shrink, const cJSON *root) {
     struct text text = {0}, errors = {0};
     struct scenario_options options = {.models = shrink->options->models};
@@ -280,7 +289,7 @@ static void find_reasons(struct shrink *shrink, const struct trial *trial) {
     shrink->is_bound = trial->expectation >= 0;
     shrink->keeps_ends = shrink->is_bound || (check != NULL && (check->evidence == CHECK_END || check->is_timely));
     shrink->calm = !shrink->keeps_ends ? -1 : trial->calm < PROGRESS_LEAST_CALM ? trial->calm : PROGRESS_LEAST_CALM;
-    shrink->blames_bug = !fails_mended(shrink, shrink->best, keep_the_rule, 0);
+    shrink->blames_bug = !shrink->has_programs && !fails_mended(shrink, shrink->best, keep_the_rule, 0);
     bool is_sound = shrink->blames_bug && !fails_mended(shrink, shrink->best, keep_the_rule, SOUND_SEEDS);
     shrink->sound_seeds = is_sound ? SOUND_SEEDS : 0;
     /* Almost anything breaks a bound: a smaller machine, too. An invariant breaks for few reasons. */
@@ -326,12 +335,30 @@ static void run_rounds(struct shrink *shrink) {
     }
 }
 
+/* Each node and each operation less makes all later runs cheaper. */
+static void shrink_programs(struct shrink *shrink, int32_t expectation) {
+    shrink_fault_count(shrink);
+    shrink->progress.step = "nodes";
+    shrink_nodes(shrink);
+    resolve(shrink, true, expectation < 0);
+    shrink->progress.step = "load";
+    shrink_arrivals(shrink);
+    cut_off(shrink);
+    do {
+        run_rounds(shrink);
+    } while (!shrink->is_over && shrink_sets(shrink));
+}
+
 static void shrink_failure(struct shrink *shrink, int32_t expectation) {
     expect_only(shrink, expectation);
     resolve(shrink, true, false);
     resolve(shrink, false, false);
     cut_off(shrink);
     shrink->progress.step = "faults";
+    if (shrink->has_programs) {
+        shrink_programs(shrink, expectation);
+        return;
+    }
     shrink_faults(shrink);
     shrink_chances(shrink);
     resolve(shrink, true, expectation < 0); /* a bound is about all operations, not about a few */
@@ -349,6 +376,7 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
     shrink.progress = (struct shrink_progress){.most_runs = options->most_runs > 0 ? options->most_runs : MOST_RUNS,
                                                .size = shrink_size_of(scenario),
                                                .step = "resolve"};
+    shrink.has_programs = shrink_has_programs(scenario);
     *result = (struct shrink_result){.before = shrink.progress.size};
     cJSON *seed = scenario->seed < (UINT64_C(1) << 53) ? cJSON_CreateNumber((double)scenario->seed) : NULL;
     if (seed != NULL) { /* a large seed is written as a string */

@@ -26,7 +26,8 @@ struct shrink {
     uint32_t sets_tried; /* sets of faults tried, each smaller than that of `best` */
     uint64_t *seen;      /* hashes of the trees at the end of each round */
     uint32_t seen_count;
-    bool is_over; /* no more runs */
+    bool has_programs; /* nodes run real programs, so a run takes a thousand times as long */
+    bool is_over;      /* no more runs */
 };
 
 /* Takes the candidate: if it fails in the wanted way it becomes the best, else it is deleted. */
@@ -46,7 +47,9 @@ void shrink_fault_origins(struct shrink *shrink);
 bool shrink_sets(struct shrink *shrink);
 
 /* Each of these tries its steps once; true if something got smaller. */
-bool shrink_faults(struct shrink *shrink);
+bool shrink_fault_count(struct shrink *shrink);
+bool shrink_faults(struct shrink *shrink); /* their number, and then their targets */
+bool shrink_arrivals(struct shrink *shrink);
 bool shrink_nodes(struct shrink *shrink);
 bool shrink_machines(struct shrink *shrink); /* parameters, disks, clocks, service times */
 bool shrink_network(struct shrink *shrink);

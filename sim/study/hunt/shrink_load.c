@@ -84,6 +84,10 @@ static bool try_one_key(struct shrink *shrink) {
     return shrink_try(shrink, candidate);
 }
 
+bool shrink_arrivals(struct shrink *shrink) {
+    return try_fewer(shrink, find_arrivals);
+}
+
 bool shrink_load(struct shrink *shrink) {
     if (find_workload(shrink->best) == NULL) {
         return false;
@@ -96,5 +100,5 @@ bool shrink_load(struct shrink *shrink) {
     is_smaller = try_without_parts(shrink) || is_smaller;
     is_smaller = try_one_key(shrink) || is_smaller;
     is_smaller = try_fewer(shrink, find_besides) || is_smaller;
-    return try_fewer(shrink, find_arrivals) || is_smaller;
+    return shrink_arrivals(shrink) || is_smaller;
 }

@@ -61,14 +61,18 @@ static bool shrink_targets(struct shrink *shrink, int fault) {
     return is_smaller;
 }
 
-bool shrink_faults(struct shrink *shrink) {
+bool shrink_fault_count(struct shrink *shrink) {
     if (find_faults(shrink->best) == NULL) {
         return false;
     }
     int before = cJSON_GetArraySize(find_faults(shrink->best));
     shrink_array(shrink, find_faults);
+    return cJSON_GetArraySize(find_faults(shrink->best)) < before;
+}
+
+bool shrink_faults(struct shrink *shrink) {
+    bool is_smaller = shrink_fault_count(shrink);
     int after = cJSON_GetArraySize(find_faults(shrink->best));
-    bool is_smaller = after < before;
     for (int i = 0; i < after && after <= 20; i++) {
         is_smaller = shrink_targets(shrink, i) || is_smaller;
     }
@@ -206,19 +210,26 @@ static cJSON *find_disk(cJSON *root, int system) {
     return get(find_system(root, system), "disk");
 }
 
-static bool shrink_system(struct shrink *shrink, int system) {
-    static const char *const parts[] = {"clock", "service", "queue", "cores", "disk", "params"};
-    bool is_smaller = false;
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        cJSON *candidate = shrink_copy(shrink);
-        is_smaller = try_without_member(shrink, candidate, find_system(candidate, system), parts[i]) || is_smaller;
-    }
+static bool shrink_params(struct shrink *shrink, int system) {
+    cJSON *without = shrink_copy(shrink);
+    bool is_smaller = try_without_member(shrink, without, find_system(without, system), "params");
     const cJSON *params = get(find_system(shrink->best, system), "params");
     for (int i = cJSON_GetArraySize(params) - 1; i >= 0; i--) {
         cJSON *candidate = shrink_copy(shrink), *copy = get(find_system(candidate, system), "params");
         cJSON_DeleteItemFromArray(copy, i);
         is_smaller = shrink_try(shrink, candidate) || is_smaller;
     }
+    return is_smaller;
+}
+
+static bool shrink_system(struct shrink *shrink, int system) {
+    static const char *const parts[] = {"clock", "service", "queue", "cores", "disk"};
+    bool is_smaller = false;
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        cJSON *candidate = shrink_copy(shrink);
+        is_smaller = try_without_member(shrink, candidate, find_system(candidate, system), parts[i]) || is_smaller;
+    }
+    is_smaller = (!shrink->has_programs && shrink_params(shrink, system)) || is_smaller;
     static const char *const settings[] = {"when", "throughput"};
     for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
         cJSON *candidate = shrink_copy(shrink);
