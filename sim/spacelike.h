@@ -344,6 +344,9 @@ const char *node_system_name(const struct node *node); /* as in the scenario */
  * simulated world, such as a real process. When the run is over, the model's `release` gets the first one. */
 enum { NODE_LASTING = 2 };
 void **node_lasting(struct node *node);
+/* Reports that the node's software has ended without a fault that ended it. This violates the check "no-exits", whose
+ * explanation is the system's first `report`: one line that says what happened, and more lines with evidence. */
+void node_report_exit(struct node *node, const char *report);
 /* Whether this client's process is down. For models whose nodes hold the state of a library that runs in the
  * client's process, and crashes with it. False for nodes. */
 bool node_has_client_crashed(const struct node *node, node_id client);
@@ -985,6 +988,8 @@ struct model {
     bool has_small_values;
     /* The run is over: frees what the first pointer of node_lasting points to; not called if that is NULL. */
     void (*release)(void *lasting);
+    /* For models whose ids are numbers that stand for texts: the text, valid until the next call. May be NULL. */
+    const char *(*id_text)(int64_t id);
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

@@ -436,9 +436,10 @@ foreach name : [
 endforeach
 
 # Programs that run as nodes.
+test('models-program_mistakes', find_program('models/program_mistakes'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_templates', find_program('models/program_templates'), args: [spacelike, 'python'], protocol: 'tap', suite: 'quick',
   timeout: 300)
-test('models-program_templates-all', find_program('models/program_templates'), args: [spacelike, 'python', 'javascript', 'go', 'rust', 'c'],
+test('models-program_templates-all', find_program('models/program_templates'), args: [spacelike, 'python', 'javascript', 'go', 'rust', 'c', 'c++'],
   protocol: 'tap', suite: 'full', timeout: 600)
 test('models-program_walk', find_program('models/program_walk'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 

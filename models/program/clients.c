@@ -307,6 +307,9 @@ void clients_reply(struct program_state *state, const cJSON *body) {
     int64_t id;
     const char *type = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(body, "type"));
     if (!json_integer(cJSON_GetObjectItemCaseSensitive(body, "in_reply_to"), &id)) {
+        program_warn(
+            state,
+            "sends a client a message without a number in \"in_reply_to\"; expected the request's \"msg_id\" there");
         return;
     }
     struct open_request *found = node_table_find(&state->requests, (uint64_t)id);

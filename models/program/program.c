@@ -93,22 +93,72 @@ static uint32_t service_named(const char *name) {
     return service;
 }
 
+void program_warn(const struct program_state *state, const char *mistake) {
+    struct text note = {0};
+    text_add(&note, "the program on %s %s%s%s", node_system_name(state->node), mistake,
+             state->has_written ? ":\n  " : "", state->last_said);
+    program_note(note.bytes);
+    text_free(&note);
+}
+
+/* `reason` is a sentence without its subject, and may have more lines. */
+static void end_program(struct program_state *state, const char *reason) {
+    struct text report = {0};
+    text_add(&report, "the program on %s %s", state->name, reason);
+    state->has_ended = true;
+    node_probe(state->node, PROBE_MEASURE, PROGRAM_EXIT, 1, 0);
+    node_report_exit(state->node, report.bytes);
+    if (commands_of(node_system_name(state->node)) == NULL) {
+        program_note(report.bytes); /* a web page shows it beside the program's text */
+    }
+    text_free(&report);
+}
+
+/* Messages that circle or multiply would keep a run busy for hours. */
+static void count_message(struct program_state *state) {
+    const struct program_params *params = node_params(state->node);
+    sim_time now = node_monotonic(state->node);
+    if (now - state->count_began >= SIM_SECOND) {
+        state->count_began = now;
+        state->sent = 0;
+    }
+    if (++state->sent > params->messages) {
+        struct text reason = {0};
+        text_add(&reason,
+                 "was ended, because it flooded the network: more than %" PRId64 " messages within a second\n"
+                 "the last one: %s\n"
+                 "it may pass on messages that it has seen before, answer replies, or retry without waiting; if it "
+                 "needs so many, raise the parameter \"messages\"",
+                 params->messages, state->last_said);
+        end_program(state, reason.bytes);
+        text_free(&reason);
+    }
+}
+
 static void handle_line(struct program_state *state, const char *line, size_t length) {
-    cJSON *message = cJSON_ParseWithLength(line, length);
+    cJSON *message = json_of_line(line, length);
     const char *to = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(message, "dest"));
     const cJSON *body = cJSON_GetObjectItemCaseSensitive(message, "body");
     uint32_t client;
     size_t shown = length < sizeof state->last_said - 1 ? length : sizeof state->last_said - 1;
     memcpy(state->last_said, line, shown);
     state->last_said[shown] = '\0';
+    state->has_written = true;
     if (to == NULL || !cJSON_IsObject(body)) {
         node_probe(state->node, PROBE_MEASURE, PROGRAM_UNREADABLE, 1, 0);
+        program_warn(state, "writes a line that is no message; expected a JSON object with \"dest\" and \"body\", and "
+                            "other text on standard error");
     } else if (program_node(state, to) < node_count(state->node)) {
         send_to_node(state, program_node(state, to), message, line, length);
+        count_message(state);
     } else if (client_number(to, &client)) {
         clients_reply(state, body);
     } else if (service_named(to) < SERVICE_COUNT) {
+        count_message(state); /* first, because an error is answered at once */
         services_request(state, service_named(to), body);
+    } else {
+        program_warn(state,
+                     "sends a message to an unknown \"dest\"; expected a node such as \"n0\", a client or a service");
     }
     cJSON_Delete(message);
 }
@@ -125,30 +175,23 @@ static uint64_t hash_of(const char *line, size_t length) {
     return hash;
 }
 
-static void note_end(const struct program_state *state) {
-    struct text note = {0};
-    text_add(&note, "the program on %s ", state->name);
-    life_explain_end(life_of(state), &note);
-    program_note(note.bytes);
-    text_free(&note);
-}
-
 /* Passes on what the program has written, and sets the time at which it wants to go on by itself. */
 static void follow(struct program_state *state) {
     struct process *process = life_process(life_of(state));
     const char *line;
     size_t length;
-    while (process != NULL && (line = process_read(process, &length)) != NULL) {
+    while (process != NULL && !state->has_ended && (line = process_read(process, &length)) != NULL) {
         node_fold(state->node, hash_of(line, length));
         twins_compare(state->name, life_of(state), line, length, process);
         handle_line(state, line, length);
     }
     if ((process == NULL || process_end_reason(process) != NULL) && !state->has_ended) {
-        state->has_ended = true;
-        node_probe(state->node, PROBE_MEASURE, PROGRAM_EXIT, 1, 0);
-        note_end(state);
+        struct text reason = {0};
+        life_explain_end(life_of(state), &reason);
+        end_program(state, reason.bytes);
+        text_free(&reason);
     }
-    sim_time next = process != NULL ? process_wakes_at(process) : SIM_NEVER, now = node_monotonic(state->node);
+    sim_time next = !state->has_ended ? process_wakes_at(process) : SIM_NEVER, now = node_monotonic(state->node);
     if (next == SIM_NEVER) {
         node_cancel(state->node, PROGRAM_WAKE);
     } else {
@@ -240,12 +283,15 @@ static void on_start(struct node *node, void *memory) {
         begin_life(node);
     }
     set_moment(state, life_start(life_of(state), moment_of(state), node_monotonic(node), node_wall(node)));
+    state->started = state->count_began = node_monotonic(node);
     state->last_id = (uint64_t)(life_starts(moment_of(state)) - 1) * REQUESTS_IN_A_LIFE;
     follow(state);
     introduce(state);
 }
 
 /* ---- Events ---- */
+
+static const sim_time longest_silence = 2 * SIM_SECOND; /* after its start, before the user is warned */
 
 static void on_message(struct node *node, void *memory, const struct message *message) {
     struct program_state *state = memory;
@@ -273,6 +319,10 @@ static void on_request(struct node *node, void *memory, const struct request *re
     struct program_state *state = memory;
     state->node = node;
     clients_request(state, request);
+    if (!state->has_written && !state->has_ended && node_monotonic(node) - state->started >= longest_silence) {
+        program_warn(state, "has not written a line, not even a reply to \"init\"; end each message with a newline, "
+                            "and flush standard output");
+    }
 }
 
 static void on_reply(struct node *node, void *memory, const struct reply *reply) {
@@ -313,6 +363,8 @@ static const struct parameter parameters[] = {
                           "Memory that the program may use on each node."),
     SPACELIKE_PARAM_COUNT(struct program_params, seconds, "10", 1, 3600,
                           "Seconds of processor time that it may use for one message."),
+    SPACELIKE_PARAM_COUNT(struct program_params, messages, "10000", 1, 1e9,
+                          "Messages that it may send to nodes and services in one simulated second, on each node."),
     {0},
 };
 
@@ -386,4 +438,5 @@ const struct model program_model = {
     .inspect = inspect,
     .check_system = command_lacks,
     .release = release,
+    .id_text = word_text,
 };

@@ -22,6 +22,7 @@ struct program_params {
     int32_t survives; /* enum program_survives */
     int64_t memory;
     int64_t seconds;
+    int64_t messages;
 };
 
 enum { PROGRAM_MESSAGE };
@@ -40,7 +41,7 @@ struct open_request {
 struct service_call {
     uint64_t tag;
     uint32_t use;
-    int64_t id; /* its "msg_id" */
+    int64_t id; /* its "msg_id", as a value */
     struct request request;
     bool may_create; /* a cas that creates the key if it is missing */
     uint32_t step;   /* enum cas_step */
@@ -65,13 +66,18 @@ struct program_state {
     struct node_table calls;    /* struct service_call */
     struct node_table places;   /* struct consumer_place */
     struct node_table waiting;  /* struct waiting_consumer */
-    bool has_ended;
+    sim_time started;           /* on the node's monotonic clock */
+    sim_time count_began;       /* when the second began in which it has sent `sent` messages */
+    int64_t sent;               /* to nodes and services */
+    bool has_written, has_ended;
     char name[80];       /* the node's, such as "mine/3" */
     char last_said[120]; /* the beginning of its last line */
 };
 
 /* program.c */
 void program_give(struct program_state *state, const char *line, size_t length);
+/* Tells the user of a mistake in the line that the program wrote last; `mistake` is a sentence without its subject. */
+void program_warn(const struct program_state *state, const char *mistake);
 /* The index of a node named "n3"; node_count if there is none. */
 size_t program_node(const struct program_state *state, const char *name);
 
@@ -88,6 +94,8 @@ void services_request(struct program_state *state, uint32_t service, const cJSON
 void services_reply(struct program_state *state, const struct reply *reply);
 
 /* values.c: JSON as numbers, which stores can hold. */
+/* NULL if the line is no JSON. Integers that a double would round are raw items, with all their digits. */
+cJSON *json_of_line(const char *line, size_t length);
 int64_t value_of_json(const cJSON *json); /* 0: null */
 void add_json_of_value(struct text *line, int64_t value);
 bool json_integer(const cJSON *json, int64_t *number);

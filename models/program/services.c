@@ -1,6 +1,8 @@
 /* Maelstrom's services, which programs call like nodes: systems of the scenario stand for them. */
 #include "models/program/program.h"
 
+#include "sim/process/commands.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -27,8 +29,8 @@ static void call_service(struct program_state *state, struct service_call *call)
 
 static void answer(struct program_state *state, const struct service_call *call, const struct text *body) {
     struct text line = {0};
-    text_add(&line, "{\"src\":\"%s\",\"dest\":\"n%zu\",\"body\":{%s,\"in_reply_to\":%" PRId64 "}}",
-             service_names[call->use], node_index(state->node), body->bytes, call->id);
+    text_add(&line, "{\"src\":\"%s\",\"dest\":\"n%zu\",\"body\":{%s,\"in_reply_to\":%s}}", service_names[call->use],
+             node_index(state->node), body->bytes, word_text(call->id));
     program_give(state, line.bytes, line.length);
     text_free(&line);
 }
@@ -71,10 +73,11 @@ static bool read_request(const cJSON *body, uint32_t service, struct service_cal
 void services_request(struct program_state *state, uint32_t service, const cJSON *body) {
     struct service_call *call = node_table_add(state->node, &state->calls, ++state->last_tag, sizeof *call);
     call->use = service;
-    json_integer(cJSON_GetObjectItemCaseSensitive(body, "msg_id"), &call->id);
+    call->id = value_of_json(cJSON_GetObjectItemCaseSensitive(body, "msg_id"));
     struct service_call copy = *call;
     if (node_use_info(state->node, service).nodes == 0) {
         node_table_remove(state->node, &state->calls, call);
+        program_warn(state, "calls a service that the scenario does not name under \"uses\"");
         answer_error(state, &copy, ERROR_NOT_SUPPORTED, "the scenario has no system for this service");
     } else if (!read_request(body, service, call)) {
         node_table_remove(state->node, &state->calls, call);

@@ -156,7 +156,8 @@ static bool judge_timelines(const struct check_question *question, struct check_
 }
 
 static bool judge_ids(const struct check_question *question, struct check_result *result) {
-    *result = unique_ids_check(question->cluster, question->history, question->workload);
+    *result = unique_ids_check(question->cluster, question->history, question->workload,
+                               question->systems[question->system].model->id_text);
     return true;
 }
 
@@ -263,6 +264,17 @@ static bool judge_stable_leader(const struct check_question *question, struct ch
 
 static bool judge_littles_law(const struct check_question *question, struct check_result *result) {
     *result = little_check(question->cluster);
+    return true;
+}
+
+static bool judge_exits(const struct check_question *question, struct check_result *result) {
+    struct exits exits = cluster_exits(question->cluster, question->system);
+    result->looked_at = question->systems[question->system].nodes;
+    if (exits.count > 0) {
+        result->verdict = VERDICT_VIOLATED;
+        result->at = exits.first_at;
+        snprintf(result->detail, sizeof result->detail, "%s", exits.first_report);
+    }
     return true;
 }
 
@@ -567,6 +579,14 @@ const struct check checks[] = {
      .meaning = "One serial order of all transactions, which respects real time, explains every result",
      .variant = LEVEL_STRICT_SERIALIZABLE,
      OF_TRANSACTIONS},
+    {.name = "no-exits",
+     .meaning = "No program of yours ends by itself, or has to be ended because it exceeds a limit",
+     .judge = judge_exits,
+     .counts = "nodes",
+     .evidence = CHECK_MACHINES,
+     .owner = CHECK_OF_SYSTEM,
+     .is_always = true,
+     .is_quiet = true},
     {.name = NULL},
 };
 

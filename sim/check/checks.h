@@ -95,6 +95,7 @@ struct check {
     enum check_owner owner;
     enum check_family family;
     bool is_always;        /* judged even if not expected, and listed if it looked at something */
+    bool is_quiet;         /* with is_always: listed only if it is violated or expected */
     bool is_with_previous; /* listed alternately with the row before: both for one owner, then both for the next */
     /* The verdict depends on timeouts that suit the network, and on capacity for the load. Hunts of a model provide
      * both; those of a scenario judge it only if its author expects it. */

@@ -8,7 +8,8 @@
 static const struct interval always = {0, SIM_NEVER};
 static const struct window whole = {"all", &always, 1};
 
-struct check_result unique_ids_check(const struct cluster *cluster, const struct history *history, uint16_t workload) {
+struct check_result unique_ids_check(const struct cluster *cluster, const struct history *history, uint16_t workload,
+                                     const char *(*id_text)(int64_t id)) {
     struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
     struct evidence evidence = {.history = history};
     struct filter filter = {&evidence, &whole, OP_ID, workload, FILTER_ANY};
@@ -24,9 +25,12 @@ struct check_result unique_ids_check(const struct cluster *cluster, const struct
                 first = second;
                 second = later;
             }
-            char id[48], at[VERDICT_TIME_BYTES], again[VERDICT_TIME_BYTES];
+            char id[120], at[VERDICT_TIME_BYTES], again[VERDICT_TIME_BYTES];
             snprintf(id, sizeof id, seen.is_long ? "%016" PRIx64 "%016" PRIx64 : "%.0" PRIu64 "%" PRIu64, one->upper,
                      one->lower);
+            if (id_text != NULL) {
+                snprintf(id, sizeof id, "%s", id_text((int64_t)one->lower));
+            }
             result.verdict = VERDICT_VIOLATED;
             result.at = second->completed;
             snprintf(result.detail, sizeof result.detail,

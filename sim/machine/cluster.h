@@ -117,6 +117,14 @@ uint32_t cluster_region_of(const struct cluster *cluster, node_id endpoint); /* 
 const struct cluster_config *cluster_configuration(const struct cluster *cluster);
 const struct system_config *cluster_system(const struct cluster *cluster, uint32_t system);
 
+/* What the nodes of a system have passed to node_report_exit. */
+struct exits {
+    uint32_t count;
+    sim_time first_at;
+    const char *first_report;
+};
+struct exits cluster_exits(const struct cluster *cluster, uint32_t system);
+
 /* The row of the model's table for a dependency; if a model lets the scenario name its dependencies, its last row
  * describes those. */
 const struct model_use *model_use_at(const struct model *model, uint32_t use);

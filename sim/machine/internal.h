@@ -361,7 +361,8 @@ struct cluster {
     struct traffic *traffic; /* by system */
     uint64_t *messages_cut;  /* by system: stopped by partitions */
     struct cluster_recorder recorder;
-    void **lasting; /* by node (node_lasting); NULL: no model has asked for it */
+    void **lasting;      /* by node (node_lasting); NULL: no model has asked for it */
+    struct exits *exits; /* by system; NULL: none so far */
 };
 
 /* Notes that `element` was appended to the list `before`, so that readers of the new list can find its elements

@@ -303,6 +303,22 @@ void **node_lasting(struct node *node) {
     return &cluster->lasting[(size_t)node->id * NODE_LASTING];
 }
 
+void node_report_exit(struct node *node, const char *report) {
+    struct cluster *cluster = node->cluster;
+    if (cluster->exits == NULL) {
+        cluster->exits = arena_alloc(cluster->arena, cluster->config->system_count * sizeof *cluster->exits);
+    }
+    struct exits *exits = &cluster->exits[cluster_system_of(cluster, node->id)];
+    if (exits->count++ == 0) {
+        exits->first_at = world_now(cluster->world);
+        exits->first_report = arena_text(cluster->arena, report);
+    }
+}
+
+struct exits cluster_exits(const struct cluster *cluster, uint32_t system) {
+    return cluster->exits != NULL ? cluster->exits[system] : (struct exits){0};
+}
+
 const struct inputs *node_inputs(const struct node *node) {
     return &node->cluster->config->inputs;
 }

@@ -97,7 +97,9 @@ bool commands_set(const char *system, const char *line, char *error, size_t size
     bool has_slash = strchr(words[0], '/') != NULL;
     if (has_slash ? access(words[0], X_OK) != 0 : !is_on_path(words[0])) {
         const char *why = has_slash && errno == EACCES ? "is not executable; try chmod +x, or put its interpreter first"
-                                                       : "does not exist, or is not on the path";
+                          : !has_slash && access(words[0], F_OK) == 0
+                              ? "is in this folder, but not on the path; put ./ or its interpreter first"
+                              : "does not exist, or is not on the path";
         snprintf(error, size, "the program %s %s", words[0], why);
         return false;
     }
@@ -152,7 +154,8 @@ void program_note(const char *text) {
         text_free(&notes);
         are_notes_taken = false;
     }
-    if (notes.length < MOST_BYTES && (notes.bytes == NULL || strstr(notes.bytes, text) == NULL)) {
+    if (notes.length < MOST_BYTES &&
+        (notes.bytes == NULL || memmem(notes.bytes, notes.length, text, strcspn(text, "\n")) == NULL)) {
         text_add(&notes, "%s\n", text);
     }
 }

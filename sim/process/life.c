@@ -182,7 +182,7 @@ static void add_last_words(const struct life *life, struct text *out) {
     for (int lines = 0; start > bytes && (start[-1] != '\n' || ++lines < LINES); start--) {
     }
     if (length > 0) {
-        text_add(out, "; its standard error ends with\n%s", start);
+        text_add(out, "\nits standard error ends with\n%s", start);
     }
 }
 

@@ -27,7 +27,7 @@ uint32_t life_starts(const struct moment *moment); /* how often it has been star
 
 /* The process as the last call left it, to read what it wrote; NULL: it could not be started. */
 struct process *life_process(const struct life *life);
-/* Why there is no running process: "exited with status 1. Its last words: ..."; with the end of its standard error. */
+/* Why there is no running process: "exited with status 1", and in more lines the end of its standard error. */
 void life_explain_end(const struct life *life, struct text *out);
 
 #endif

@@ -304,7 +304,7 @@ static void want_unique_ids(uint32_t system, int variant) {
 
 static struct check_result check_unique_ids(uint32_t system, int variant) {
     (void)variant;
-    return unique_ids_check(ended.cluster, &ended.history, (uint16_t)system);
+    return unique_ids_check(ended.cluster, &ended.history, (uint16_t)system, NULL);
 }
 
 /* ---- Comparing ---- */

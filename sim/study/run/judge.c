@@ -111,6 +111,10 @@ static void judge_owner(struct run *run, const struct check *check, uint32_t own
     } else if (!check->judge(&question, &result)) {
         return;
     }
+    bool expected;
+    if (check->is_quiet && result.verdict == VERDICT_HOLDS && !is_asked(run, check->name, &expected)) {
+        return;
+    }
     if (!check->is_always || result.looked_at > 0) {
         uint32_t system = check->owner == CHECK_OF_SYSTEM ? owner : UINT32_MAX;
         add_check(run, check, system, question.workload)->result = result;
