@@ -53,6 +53,9 @@ static void accuse_stranger(const struct cluster *cluster, const struct history 
              verdict_client(cluster, work), work->value, verdict_time(at, work->invoked));
 }
 
+static void find_replaced(const struct cluster *cluster, const struct history *history, const struct messages *messages,
+                          uint32_t system, struct check_result *result);
+
 struct check_result delivery_check(const struct cluster *cluster, const struct history *history,
                                    const struct measures *measures, uint32_t system, enum delivery_promise promise) {
     struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
@@ -88,10 +91,15 @@ struct check_result delivery_check(const struct cluster *cluster, const struct h
                  cut);
     }
     if (promise == DELIVERY_AT_LEAST_ONCE && wrong == 0 && unclear > 0) {
+        bool is_opaque = cluster_system(cluster, system)->model->holds == NULL;
         result.verdict = VERDICT_INCONCLUSIVE;
-        snprintf(result.detail, sizeof result.detail,
-                 "%" PRIu64 " acknowledged messages were not handled, and a node that may have them is unreachable",
-                 unclear);
+        snprintf(result.detail, sizeof result.detail, "%" PRIu64 " acknowledged messages were not handled, and %s",
+                 unclear,
+                 is_opaque ? "the system does not show whether it still has them"
+                           : "a node that may have them is unreachable");
+        if (is_opaque) {
+            find_replaced(cluster, history, messages, system, &result);
+        }
     }
     return result;
 }
@@ -139,6 +147,50 @@ static struct place *collect_places(const struct cluster *cluster, const struct 
         }
     }
     return places;
+}
+
+/* The receipt of another message at the place with which `sent` was acknowledged; NULL if there is none, or if the
+ * message was received, too. */
+static const struct place *replacement_of(const struct operation *sent, const struct place *places, uint32_t count) {
+    const struct place *found = NULL;
+    for (const struct place *place = places; place < places + count; place++) {
+        if (place->log == sent->key && place->message == sent->value) {
+            return NULL;
+        }
+        found = found == NULL && place->log == sent->key && place->number == sent->result ? place : found;
+    }
+    return found;
+}
+
+/* For a system whose state cannot be looked at, such as a real program: a message is lost if consumers found another
+ * one in its place. */
+static void find_replaced(const struct cluster *cluster, const struct history *history, const struct messages *messages,
+                          uint32_t system, struct check_result *result) {
+    for (uint32_t g = 0; g < messages->group_count && result->verdict != VERDICT_VIOLATED; g++) {
+        const struct message_group *group = &messages->groups[g];
+        uint32_t count = 0;
+        struct place *places =
+            group->system == system ? collect_places(cluster, history, (uint16_t)group->workload, &count) : NULL;
+        for (uint32_t i = 0; places != NULL && i < group->count && result->verdict != VERDICT_VIOLATED; i++) {
+            const struct message_fate *fate = &messages->fates[group->first + i];
+            const struct operation *sent = &history->operations[fate->sent];
+            const struct place *other = fate->state == MESSAGE_UNCLEAR && sent->outcome == OUTCOME_OK
+                                            ? replacement_of(sent, places, count)
+                                            : NULL;
+            if (other != NULL) {
+                const struct operation *receipt = &history->operations[other->receipt];
+                char at[VERDICT_TIME_BYTES];
+                result->verdict = VERDICT_VIOLATED;
+                result->at = receipt->completed > sent->completed ? receipt->completed : sent->completed;
+                snprintf(result->detail, sizeof result->detail,
+                         "message %" PRId64 ", which %s sent to topic %" PRIu64
+                         " at %s, was acknowledged, but nobody received it: %s found message %" PRId64 " at its offset",
+                         sent->value, verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked),
+                         verdict_client(cluster, receipt), other->message);
+            }
+        }
+        free(places);
+    }
 }
 
 static void tell_places(const struct place *one, const struct place *other, enum place_promise promise,

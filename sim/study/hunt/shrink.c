@@ -238,6 +238,9 @@ static bool end_at(struct shrink *shrink, sim_time duration) {
 /* Events after the failure did not cause it. Some failures only show at the end of a run; for these, shorter durations
  * are tried. */
 static void cut_off(struct shrink *shrink) {
+    if (shrink->keeps_quiet_period) {
+        return;
+    }
     const sim_time unit = 10 * SIM_MILLISECOND;
     sim_time duration = 0, needed = (shrink->failed_at / unit + 1) * unit;
     json_read_time(json_get(shrink->best, "duration"), &duration);
@@ -288,6 +291,7 @@ static void find_reasons(struct shrink *shrink, const struct trial *trial) {
     const struct check *check = check_find(fingerprint_check_name(&shrink->wanted, name, sizeof name));
     shrink->is_bound = trial->expectation >= 0;
     shrink->keeps_ends = shrink->is_bound || (check != NULL && (check->evidence == CHECK_END || check->is_timely));
+    shrink->keeps_quiet_period = shrink->has_programs && shrink->keeps_ends;
     shrink->calm = !shrink->keeps_ends ? -1 : trial->calm < PROGRESS_LEAST_CALM ? trial->calm : PROGRESS_LEAST_CALM;
     shrink->blames_bug = !shrink->has_programs && !fails_mended(shrink, shrink->best, keep_the_rule, 0);
     bool is_sound = shrink->blames_bug && !fails_mended(shrink, shrink->best, keep_the_rule, SOUND_SEEDS);

@@ -11,7 +11,8 @@
  * smaller set of them is tried. The result depends on the scenario alone.
  *
  * Runs of real programs take seconds. For them, the steps that make runs cheaper come first, no other seeds are tried,
- * and parameters stay, because they say which messages the program understands. */
+ * and parameters stay, because they say which messages the program understands. If the end of the run is judged, the
+ * quiet period before it stays, too: with less time, correct programs fail as well. */
 #ifndef SIM_STUDY_HUNT_SHRINK_H
 #define SIM_STUDY_HUNT_SHRINK_H
 

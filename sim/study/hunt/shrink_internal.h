@@ -26,8 +26,9 @@ struct shrink {
     uint32_t sets_tried; /* sets of faults tried, each smaller than that of `best` */
     uint64_t *seen;      /* hashes of the trees at the end of each round */
     uint32_t seen_count;
-    bool has_programs; /* nodes run real programs, so a run takes a thousand times as long */
-    bool is_over;      /* no more runs */
+    bool has_programs;       /* nodes run real programs, so a run takes a thousand times as long */
+    bool keeps_quiet_period; /* the duration stays, and the time at which clients stop */
+    bool is_over;            /* no more runs */
 };
 
 /* Takes the candidate: if it fails in the wanted way it becomes the best, else it is deleted. */

@@ -54,7 +54,8 @@ static bool try_without_parts(struct shrink *shrink) {
                                         "value_size", "until",    "from",  "besides"};
     bool is_smaller = false;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0] && !shrink->is_over; i++) {
-        if (json_get(find_workload(shrink->best), parts[i]) != NULL) {
+        bool stays = shrink->keeps_quiet_period && strcmp(parts[i], "until") == 0;
+        if (!stays && json_get(find_workload(shrink->best), parts[i]) != NULL) {
             cJSON *candidate = shrink_copy(shrink);
             cJSON_DeleteItemFromObjectCaseSensitive(find_workload(candidate), parts[i]);
             is_smaller = shrink_try(shrink, candidate) || is_smaller;
