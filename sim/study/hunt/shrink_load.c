@@ -54,7 +54,8 @@ static bool try_without_parts(struct shrink *shrink) {
                                         "value_size", "until",    "from",  "besides"};
     bool is_smaller = false;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0] && !shrink->is_over; i++) {
-        if (json_get(find_workload(shrink->best), parts[i]) != NULL) {
+        bool stays = shrink->keeps_quiet_period && strcmp(parts[i], "until") == 0;
+        if (!stays && json_get(find_workload(shrink->best), parts[i]) != NULL) {
             cJSON *candidate = shrink_copy(shrink);
             cJSON_DeleteItemFromObjectCaseSensitive(find_workload(candidate), parts[i]);
             is_smaller = shrink_try(shrink, candidate) || is_smaller;
@@ -84,6 +85,10 @@ static bool try_one_key(struct shrink *shrink) {
     return shrink_try(shrink, candidate);
 }
 
+bool shrink_arrivals(struct shrink *shrink) {
+    return try_fewer(shrink, find_arrivals);
+}
+
 bool shrink_load(struct shrink *shrink) {
     if (find_workload(shrink->best) == NULL) {
         return false;
@@ -96,5 +101,5 @@ bool shrink_load(struct shrink *shrink) {
     is_smaller = try_without_parts(shrink) || is_smaller;
     is_smaller = try_one_key(shrink) || is_smaller;
     is_smaller = try_fewer(shrink, find_besides) || is_smaller;
-    return try_fewer(shrink, find_arrivals) || is_smaller;
+    return shrink_arrivals(shrink) || is_smaller;
 }
