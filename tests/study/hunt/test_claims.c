@@ -21,9 +21,10 @@ static bool tries_all(void) {
     return getenv("CLAIMS_SEEDS") != NULL;
 }
 
+/* The model `program` has nothing to run without a user's program: tests/models/program_mistakes hunts it with some. */
 static bool is_tried(const struct model *model) {
     const char *given = getenv("CLAIMS_MODEL");
-    return given == NULL || strcmp(given, model->name) == 0;
+    return strcmp(model->name, "program") != 0 && (given == NULL || strcmp(given, model->name) == 0);
 }
 
 enum { MOST_PARAMS = 4 };
