@@ -130,7 +130,7 @@ static enum exit_status learn(const struct learn_order *order, struct learn_file
     return status;
 }
 
-/* "traces" of "monday/traces/" */
+/* Adds the last part of a path: "traces" for "monday/traces/". */
 static void add_last_part(struct text *names, const char *path) {
     size_t end = strlen(path);
     while (end > 1 && path[end - 1] == '/') {

@@ -13,7 +13,7 @@
 
 enum { MOST_FOLDER_DEPTH = 20, MOST_LEFT_OUT = 10 };
 
-/* What Compose reads by itself: the first of these that exists, and then an override. */
+/* What Compose reads by default: the first of these that exists, and then an override. */
 static const char *const compose_names[] = {"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"};
 static const char override_names[] =
     "compose.override.yaml compose.override.yml docker-compose.override.yml docker-compose.override.yaml";
@@ -65,7 +65,7 @@ static bool read_manifest(struct learn_files *files, const char *path, const cha
     return is_good;
 }
 
-/* A file that was named has to be one or the other. */
+/* A file named on the command line must contain traces or manifests. */
 static bool read_named(struct learn_files *files, const char *path, const char *text, size_t length,
                        struct text *error) {
     uint32_t before = files->manifests != NULL ? files->manifests->files : 0;
@@ -82,7 +82,7 @@ static bool read_named(struct learn_files *files, const char *path, const char *
     return files->manifests->files > before;
 }
 
-/* `is_other_compose`: if it is a file of Compose, then it is not one that Compose reads by itself. */
+/* `is_other_compose`: if this is a Compose file, Compose would not read it by default. */
 static bool read_found(struct learn_files *files, const char *path, const char *text, size_t length,
                        bool is_other_compose, struct text *error) {
     if (!manifests_recognise(text, length)) {
@@ -150,8 +150,8 @@ static char **list_folder(DIR *folder, uint32_t *count) {
     return names;
 }
 
-/* Links to folders are not followed, since they can lead in a circle. `has_compose`: a folder above has its own file of
- * Compose. */
+/* Links to folders are not followed, because they can form a loop. `has_compose`: a parent folder has its own Compose
+ * file. */
 static bool read_folder(struct learn_files *files, const char *path, uint32_t depth, bool has_compose,
                         struct text *error) {
     DIR *folder = opendir(path);

@@ -31,8 +31,8 @@ void call_counts_add(struct call_counts *counts, uint32_t nth) {
     counts->with[nth]++;
 }
 
-/* A request that timed out does not show its node. It most likely went where the slow requests did, so these count for
- * it when a router chooses among unequal nodes. */
+/* A request that timed out does not show its node. It most likely went where the slow requests did. So in the shares of
+ * a router with unequal nodes, it counts towards the nodes of those requests. */
 static void route_timeouts(struct learning *learning, uint32_t count) {
     const struct visits *visits = learning->visits;
     const struct overload *overload = &learning->overload;
@@ -89,7 +89,7 @@ void learn_calls(struct learning *learning) {
     for (uint32_t i = 0; i < learning->learned.service_count; i++) {
         struct learned_service *service = &learning->learned.services[i];
         uint32_t kept = 0;
-        for (uint32_t k = 0; k < service->use_count; k++) { /* all calls of some may have been repeated elsewhere */
+        for (uint32_t k = 0; k < service->use_count; k++) { /* a use may have only calls that were repeated elsewhere */
             if (service->uses[k].calls > 0 && service->uses[k].service != i) {
                 service->uses[kept++] = service->uses[k];
             } else {
@@ -105,7 +105,7 @@ void learn_calls(struct learning *learning) {
     learn_shares(learning, learning->order, count);
 }
 
-/* The most calls at a time of one node to one service, and how many waited for a connection. */
+/* Finds the most concurrent calls from one node to one service, and how many calls waited for a connection. */
 void learn_pools(struct learning *learning) {
     const struct visits *visits = learning->visits;
     struct sort_entry *events = memory_new(2 * (uint64_t)visits->count, sizeof *events);

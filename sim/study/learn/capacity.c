@@ -27,7 +27,7 @@ static void count_nodes(struct learning *learning) {
         }
         struct learned_service *service = learning_service(learning, (uint32_t)(learning->order[i].key >> 32));
         double here = i + 1 - begin, all = service->visits;
-        squares += all > 1 ? here * (here - 1) / (all * (all - 1)) : 1; /* that two visits meet at the same node */
+        squares += all > 1 ? here * (here - 1) / (all * (all - 1)) : 1; /* probability that two visits share a node */
         service->nodes_seen++;
         begin = i + 1;
         if (begin == count || learning->order[begin].key >> 32 != learning->order[i].key >> 32) {
@@ -39,8 +39,8 @@ static void count_nodes(struct learning *learning) {
 
 /* ---- Cores ---- */
 
-/* The times at which a node was busy begin and end in this order. Returns the most at a time, and notes for each how
- * many others there were at its begin. */
+/* `events`: the starts and ends of a node's busy intervals, in order. Returns the most intervals that overlap, and
+ * notes for each how many others were open at its start. */
 static uint32_t count_together(const struct sort_entry *events, uint32_t count, uint32_t *others) {
     uint32_t now = 0, most = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -91,13 +91,13 @@ static void count_at_nodes(struct learning *learning, uint32_t *others) {
 
 /* ---- Service times of other systems' traces ----
  *
- * Their spans do not tell work from waiting for a core. But a visit that meets few others does not wait. So we look
- * from which number of others on visits take longer: that many cores there are, and the visits that met fewer show the
- * time of the work. */
+ * Their spans do not separate work from waiting for a core. But a visit that overlaps with few others does not wait. So
+ * we look for the number of overlapping visits at which visits start to take longer. That is the number of cores, and
+ * the visits with fewer overlaps show the service time. */
 
 enum { MOST_OTHERS = 256, LEAST_VISITS = 30 };
 
-struct crowd { /* visits that met this many others */
+struct crowd { /* visits that overlapped with the same number of others */
     double sum;
     uint32_t count;
 };
@@ -111,7 +111,7 @@ static sim_time own_time(const struct visit *visit) {
     return visit->until - visit->from - visit->in_calls - visit->connecting;
 }
 
-/* A visit that makes more calls often works longer, too. This is the straight line through both (least squares). */
+/* A visit that makes more calls often works longer, too. This is a least-squares fit of work against calls. */
 struct line {
     double count, calls, work, calls_squared, work_squared, products; /* sums */
     bool has_parallel;
@@ -147,7 +147,7 @@ static bool is_alone(struct learning *learning, const struct visit *visit, uint3
     return shows_work(visit) && !visit->is_repeated && (!service->is_limited || met < service->cores);
 }
 
-/* `met`: for each visit, the most others that it met. */
+/* `met`: for each visit, the most others that overlapped with it. */
 static void add_work(struct learning *learning, const uint32_t *met) {
     const struct visits *visits = learning->visits;
     struct line *lines = memory_new(learning->spans->words.count, sizeof *lines);
@@ -200,7 +200,7 @@ static void learn_work(struct learning *learning, const uint32_t *others) {
     }
     uint32_t services = learning->learned.service_count;
     struct crowd *crowds = memory_new((uint64_t)services * (MOST_OTHERS + 1), sizeof *crowds);
-    uint32_t *met = memory_new(visits->count, sizeof *met); /* most others that a visit met */
+    uint32_t *met = memory_new(visits->count, sizeof *met); /* most others that overlapped with a visit */
     for (uint32_t i = 0; i < visits->busy_count; i++) {
         uint32_t *most = &met[visits->busy[i].visit];
         *most = others[i] > *most ? others[i] : *most;

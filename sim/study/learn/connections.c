@@ -1,6 +1,6 @@
 /* The time to open a connection. If the first request from each caller to each node takes clearly longer than the
- * second one, the difference is the handshake. It matters apart from other times, because more load does not bring more
- * first requests. */
+ * second one, the difference is the handshake. It is kept separate from other times, because more load does not bring
+ * more first requests. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/study/learn/durations.h"

@@ -8,7 +8,7 @@
 enum { LEAST_RETRIES = 30, LEAST_TIMEOUTS = 20, TIMEOUTS_PER_SLOW = 20 };
 
 struct retry_seen {
-    sim_time after; /* the attempt before it */
+    sim_time after; /* time since the previous attempt */
     bool is_error, is_unanswered;
 };
 
@@ -37,7 +37,7 @@ static void count_attempt(struct learned_failures *failures, struct tally *tally
 
 /* ---- How long a failure lasts ----
  *
- * A retry that comes a time t after a failure is in the same period with the chance 1 - t / period. Otherwise it fails
+ * A retry that comes a time t after a failure is in the same period with probability 1 - t / period. Otherwise it fails
  * like a first attempt. */
 
 struct lasting {
@@ -81,8 +81,8 @@ static struct lasting find_lasting(const struct learned_failures *failures, cons
 
 /* ---- Shares ---- */
 
-/* If a share p of the first attempts fails and a clearly larger share q of the retries, then each attempt of some
- * operations fails with q, and these are p / q of all. */
+/* Suppose that a share p of first attempts fails, and a clearly larger share q of retries. Then only some operations
+ * are affected: they are p / q of all, and each of their attempts fails with probability q. */
 static void find_shares(struct learned_failures *failures, const struct tally *tally) {
     double failed = failures->errors + failures->ignored, share = failed / failures->attempts;
     uint32_t firsts = failures->attempts - failures->retries;
@@ -107,8 +107,8 @@ static void find_shares(struct learned_failures *failures, const struct tally *t
 
 /* ---- Timeouts ----
  *
- * The queues of the scenario cause timeouts by themselves, and a station must not ignore these requests as well. Where
- * a queue is the cause, other requests waited in it until shortly before their timeout. */
+ * The scenario's queues already cause timeouts, so these must not also count towards a station's `ignores`. A queue is
+ * the cause if other requests waited in it until shortly before their timeout. */
 
 static sim_time nearly_too_long(const struct learned_failures *failures, const struct tally *tally) {
     return failures->unanswered > 0 ? (sim_time)(0.9 * tally->timeouts / failures->unanswered) : SIM_NEVER;

@@ -1,10 +1,11 @@
-/* Work that the traces do not show. Our own traces have only what decided the time of a request: of calls in parallel
- * the slowest, and none that no request waited for. But they say when a request waited for a core. If the node was not
- * busy with visible work all that time, other work was ahead in the queue.
+/* Work that the traces do not show. Our own traces contain only what decided a request's latency: the slowest of
+ * several parallel calls, and only calls that a request waited for. But they say when a request waited for a core. If
+ * the node was not busy with visible work all that time, other work was ahead in the queue.
  *
- * If such work comes all the time, the requests bring it, and more requests bring more. So it counts for the request
- * that waited behind it: as its work on a node with one core, and else as a batch of calls that the cores share. If it
- * comes in a burst, the traces do not say what it depends on. Then the wait counts as a fixed time. */
+ * If such work is steady, the requests cause it, and it grows with the load. So it is charged to the request that
+ * waited behind it. On a node with one core it becomes that request's work; otherwise it becomes a batch of calls that
+ * the cores share. If it comes in a burst, the traces do not say what it depends on. Then the wait counts as a fixed
+ * time. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/study/learn/parts.h"
@@ -69,7 +70,7 @@ static uint32_t most_at_a_time(const struct sort_entry *events, uint32_t count) 
     return most;
 }
 
-/* One node: notes for each wait what the node did unseen meanwhile. Returns its cores. */
+/* For one node: notes the hidden work during each wait. Returns the node's number of cores. */
 static uint32_t find_hidden(const struct visits *visits, const struct sort_entry *events, uint32_t count,
                             struct hidden *hidden) {
     uint32_t cores = most_at_a_time(events, count), now = 0, waiting = 0;

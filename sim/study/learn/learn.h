@@ -8,10 +8,10 @@
 
 struct learned_retries {
     uint32_t most;           /* retries of one call */
-    struct durations pauses; /* once everything is learned: as if each came before a first retry */
+    struct durations pauses; /* after learning: scaled as if each came before a first retry */
     struct durations timeouts;
     double multiplier; /* from one pause of a call to the next */
-    uint16_t *numbers; /* while it is learned: which retry each pause came before, from 1 */
+    uint16_t *numbers; /* during learning: the retry that followed each pause, from 1 */
 };
 
 /* How often visits call one service. */
@@ -62,8 +62,8 @@ struct learned_service {
     uint32_t calling; /* visits whose calls count: those that succeed */
     struct learned_failures failures;
     uint32_t hidden;            /* visits with work that the traces do not show */
-    uint32_t connections;       /* first requests that took longer */
-    sim_time connects;          /* by this time */
+    uint32_t connections;       /* first requests of a connection that took longer */
+    sim_time connects;          /* how much longer they took */
     uint32_t nodes_seen, nodes; /* `nodes` that would share the visits equally */
     uint32_t cores;             /* per node: most visits in service at a time, or fewer if more wait */
     bool is_limited;            /* visits were seen waiting for a core */

@@ -16,8 +16,8 @@ static struct learned_load *load_at(struct learned *learned, uint32_t client, ui
     return &learned->loads[learned->load_count++];
 }
 
-/* A client that retries until its deadline reports the last error. The deadline shows if many requests fail after the
- * same time, and the slowest success takes a little less. */
+/* A client that retries until its deadline reports the last error. We infer the deadline if many requests fail after
+ * the same time, and the slowest success takes a little less. */
 static void find_deadline(struct learned_load *load) {
     const uint32_t least = 10;
     durations_sort(&load->refusals);

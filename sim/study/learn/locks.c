@@ -1,10 +1,10 @@
 /* A lock that all nodes of a service share, or anything else that serves one request at a time.
  *
- * No span has to name it. While requests wait for it, they end one by one, each a holding time after the one before.
- * The ends of requests that do not depend on each other are less even. To see how much, we let each request take as
- * long as another one did. If that brings ends much closer together than the real ones are, they took turns.
+ * No span has to name it. While requests wait for it, they end one by one, one holding time apart. Independent requests
+ * end less evenly. For comparison, we give each request the duration of a random other one. If that brings the ends
+ * much closer together than the real ones, the requests took turns.
  *
- * This finds a lock that is held to the end of a request, for about the same time by all. */
+ * This finds a lock that all requests hold until they end, and for about the same time. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
@@ -19,7 +19,7 @@ struct turn {           /* of one visit */
     sim_time holding;   /* usual holding time of its service; 0: no lock */
     sim_time acquired;  /* when it got the lock */
     sim_time asked;     /* when it began to wait for it */
-    sim_time overtaken; /* the latest begin of a visit that got the lock before it */
+    sim_time overtaken; /* the latest start of a visit that got the lock before it */
     bool has_waited;    /* the visit before it had not ended when it began */
     bool is_waiting;    /* its calls from `asked` on only wait for the lock */
     uint32_t locked;    /* visit for what it does under the lock */
@@ -27,7 +27,7 @@ struct turn {           /* of one visit */
 
 /* ---- Which services have a lock ---- */
 
-/* By how much the time between two ends falls short of the holding time, as a share of it; the mean. */
+/* The mean amount by which the gap between two ends falls short of the holding time, as a share of that time. */
 static double shortfall(const struct durations *ends, sim_time holding) {
     double sum = 0;
     for (uint32_t i = 1; i < ends->count; i++) {
@@ -57,12 +57,12 @@ static bool takes_turns(const struct visits *visits, const struct sort_entry *or
     durations_sort(&by_chance);
     bool is_serial = shortfall(&by_chance, holding) > 3 * shortfall(&ends, holding) + 0.01;
     durations_sort(&alone);
-    /* If a request takes much longer than a turn even when it meets no other, its turn may be anywhere in that time. */
+    /* If a request takes much longer than a turn even when it is alone, its turn may be anywhere in that time. */
     bool is_at_end = alone.count < LEAST_ALONE || durations_quantile(&alone, 0.5) <= 2 * holding;
     free(alone.items);
     free(ends.items);
     free(by_chance.items);
-    /* A single core looks the same. Only our own traces tell the difference on one node. */
+    /* A single core looks like a lock. With one node, only our own traces can tell them apart. */
     bool is_core = visits->items[order[0].what].is_exact ? queued > 0.1 * total : !has_nodes;
     return is_serial && !is_core && is_at_end;
 }
@@ -99,7 +99,7 @@ static bool find_turns(const struct visits *visits, const struct sort_entry *ord
     return true;
 }
 
-/* A caller takes turns as well if it waits for a service that does. The lock is not the caller's then. */
+/* A caller that waits for a service with a lock also seems to take turns, but has no lock of its own. */
 static bool find_all_turns(const struct visits *visits, struct turn *turns) {
     struct sort_entry *order = memory_new(visits->count, sizeof *order);
     struct sort_entry *spare = memory_new(visits->count, sizeof *spare);
@@ -139,7 +139,8 @@ static bool find_all_turns(const struct visits *visits, struct turn *turns) {
 
 /* ---- The lock as a service ---- */
 
-/* The calls of a visit in the first half of a turn come before the lock. Later ones wait or poll for it, and go. */
+/* A visit's calls in the first half of a turn come before the lock. Later calls only wait or poll for the lock, and are
+ * removed. */
 static void find_waiting_calls(const struct visits *visits, struct turn *turns, bool *is_gone) {
     for (uint32_t i = 0; i < visits->count; i++) {
         const struct visit *call = &visits->items[i];
@@ -174,7 +175,8 @@ static void add_locked_visits(struct visits *visits, struct turn *turns, const b
         if (turns[i].holding == 0 || is_gone[i]) {
             continue;
         }
-        /* The lock of the scenario serves in order. So a visit that others overtook asks for it after them. */
+        /* The scenario's lock serves in order. So a visit that was overtaken asks for it after those that overtook
+         * it. */
         sim_time asked = turns[i].overtaken > turns[i].asked ? turns[i].overtaken : turns[i].asked;
         asked = turns[i].has_waited ? asked : turns[i].acquired;
         visit->held = asked > turns[i].asked ? asked - turns[i].asked : 0;
@@ -195,7 +197,7 @@ static void add_locked_visits(struct visits *visits, struct turn *turns, const b
     }
 }
 
-/* Keeps the times at cores of visits that stay and have no lock, under their new numbers. */
+/* Renumbers the busy intervals, and drops those of visits that were removed or have a lock. */
 static uint32_t renumber_times(struct busy *times, uint32_t count, const uint32_t *numbers, const struct turn *turns) {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < count; i++) {

@@ -42,8 +42,8 @@ uint32_t visits_put_before(struct visits *visits, uint32_t visit, uint32_t servi
 
 enum { SPLIT_MOST_NODES = 16 };
 
-/* The visits of one service, sorted by node. One node that serves nearly everything is a leader: others do not count.
- */
+/* `order`: the visits of one service, by node. A node that serves nearly everything is a leader, and the other nodes do
+ * not count. */
 static bool is_unequal(const struct sort_entry *order, uint32_t count) {
     uint32_t nodes = 0, most = 0;
     double squares = 0;

@@ -15,8 +15,8 @@ static int compare_shares(const void *a, const void *b) {
     return (*one < *other) - (*one > *other);
 }
 
-/* How the calls of a visit depend on each other: of three simple rules, the one under which the number of calls varies
- * most like in the traces. */
+/* How the calls of a visit depend on each other. Of three simple rules, this picks the one that best matches the
+ * variance of the number of calls in the traces. */
 static enum learned_shares nearest_rule(const struct learned_service *service) {
     double shares[256] = {0}, sum = 0, some = 0, independent = 0, nested = 0;
     uint32_t count = 0, served = service->calling;
@@ -65,7 +65,7 @@ static double share_under(const struct learned_service *service, enum learned_sh
     return share > 0 ? share : 0;
 }
 
-/* Whether the rule gives each set of services the share that it has in the traces, as far as chance allows. */
+/* Whether the rule gives each set of services the share that it has in the traces, within random variation. */
 static bool describes(const struct learned_service *service, enum learned_shares rule) {
     for (uint32_t i = 0; i < service->path_count; i++) {
         double seen = 0, expected = service->calling * share_under(service, rule, service->paths[i].called);

@@ -246,7 +246,8 @@ static struct place place_span(struct placing *placing, struct place place, cons
 
 /* ---- Spans of our own traces ---- */
 
-/* A trace follows what a request waited for, even into the calls of other requests. These are no visits of this one. */
+/* A trace follows what a request waited for, even into the calls of other requests. Those calls are not its own
+ * visits. */
 static struct place begin_own_call(struct placing *placing, struct place place, const struct seen_span *span) {
     struct visits *visits = &placing->visits;
     if (place.visit != NO_VISIT && visits->items[place.visit].recorded != span->service) {

@@ -23,7 +23,7 @@ struct visit {
     uint32_t operation;        /* word: the endpoint */
     uint8_t part;              /* enum visit_part */
     bool is_local;             /* its caller is a part of the same service */
-    uint32_t calls;            /* that it made */
+    uint32_t calls;            /* number of calls that it made */
     uint32_t caller;           /* visit; NO_VISIT: a client outside */
     uint32_t request;          /* from outside, of which this is a part */
     sim_time called, returned; /* the caller's span; without one, as `from` and `until` */
@@ -78,16 +78,16 @@ struct visits {
     struct way *ways;
     struct busy *busy, *waits; /* waits: for a core; own traces only */
     uint32_t count, request_count, way_count, busy_count, wait_count;
-    uint32_t hidden;  /* waits for a core behind work that is not in the traces, and that count as fixed times */
+    uint32_t hidden;  /* waits for a core behind hidden work that count as fixed times */
     uint32_t orphans; /* spans whose parent is missing, so that they look like requests from outside */
     uint32_t inner;   /* visits of a service that waits for the same request; that part is a service of its own */
 };
 
-/* Makes each node a service of its own where some nodes of a service get many more visits than others: a node with a
- * popular key has a queue that the average node has not. A router has the service's name (parts.c). */
+/* If some nodes of a service get many more visits than others, makes each node a service of its own: a node with a
+ * popular key has a queue that the average node lacks. A router takes over the service's name (parts.c). */
 void visits_split_nodes(struct visits *visits);
 
-/* Adds the work that the traces do not show, although requests waited behind it (hidden.c). Only for traces of all
+/* Adds work that is missing from the traces, but that requests waited behind (hidden.c). Only for traces of all
  * requests. */
 void visits_add_hidden(struct visits *visits);
 

@@ -28,8 +28,8 @@ void write_retries(struct text *out, const struct learned_retries *retries) {
     text_add(out, "}");
 }
 
-/* The end of the calls from number `from` on that share an entry: those that are equally frequent, and the more the
- * later they come. */
+/* The calls from number `from` up to the returned number share an entry. Calls share one if they are about equally
+ * frequent, and later calls are grouped more coarsely. */
 static uint32_t end_of_entry(const struct call_counts *counts, uint32_t from) {
     uint32_t until = from + 1;
     while (until < counts->most && until - from < MOST_COUNT &&

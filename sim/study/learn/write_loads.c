@@ -23,7 +23,8 @@ static struct gaps gaps_of(const struct durations *starts) {
     return (struct gaps){.mean = mean, .variation = mean > 0 ? squares / (mean * mean) : 0};
 }
 
-/* Clients that wait for a reply, and then always for about the same time, send as fast as they are served. */
+/* A closed loop: clients wait for a reply and then pause for a nearly constant time, so they send as fast as they are
+ * served. */
 static bool is_closed(const struct learned_load *load) {
     if (load->overlaps || load->gaps.count < 10) {
         return false;
@@ -35,8 +36,8 @@ static bool is_closed(const struct learned_load *load) {
 
 enum { RAMP_PARTS = 20, RAMP_LEAST = 20 };
 
-/* Traces lack requests that had not ended when they did. So the last part of the time counts only if there is no other.
- */
+/* Traces lack the requests that were still open when tracing stopped. So the end of the traced time is left out, unless
+ * too little would remain. */
 static struct durations complete_starts(const struct learned *learned, const struct learned_load *load) {
     struct durations starts = load->starts;
     sim_time longest = load->latencies.count > 0 ? load->latencies.items[load->latencies.count - 1] : 0;
@@ -111,7 +112,7 @@ static void write_load(struct writing *writing, const struct learned_load *load,
     text_add(out, load->errors > 0 ? ", and %u fail.\n" : ".\n", load->errors);
     text_add(out, "    \"kind\": \"requests\", \"target\": \"%s\",\n", writing->names[load->target]);
     write_arrivals(writing, load);
-    /* The time after which clients gave up; else in whole seconds, so that it is clear that nobody measured it. */
+    /* The time after which clients gave up. If none did, a round number of seconds shows that it is a guess. */
     const struct durations *failures = &load->failures;
     bool is_known = failures->count > 0;
     sim_time deadline = is_known ? failures->items[failures->count / 2] : (10 * longest / SIM_SECOND + 1) * SIM_SECOND;

@@ -19,7 +19,8 @@ static const char *next_place(const struct writing *writing, uint32_t word, uint
     return NULL;
 }
 
-/* Whether the messages of one way take another time than all: then the latency of the network is not theirs. */
+/* Whether messages on this route differ in latency from all messages, so that the network's latency does not fit
+ * them. */
 static bool differs(const struct learned_way *way, const struct durations *all) {
     static const double shares[] = {0.1, 0.5, 0.9};
     for (size_t i = 0; i < sizeof shares / sizeof *shares; i++) {

@@ -3,8 +3,8 @@
 #include "sim/scenario/fit.h"
 #include "sim/study/learn/writing.h"
 
-/* If no request waited for a core, the scenario has this many times the cores that were seen busy. With exactly these,
- * the next request would wait, which no trace shows. */
+/* If no request waited for a core, the scenario has this many times the cores that were seen busy. With only those
+ * cores, one more request would have to wait, and no trace shows that. */
 enum { UNLIMITED = 10, MOST_CORES = 100000 };
 
 /* `,\n      "KEY": DISTRIBUTION`, and what it comes from. */
@@ -126,8 +126,8 @@ static void write_params(struct writing *writing, const struct learned_service *
     text_free(&params);
 }
 
-/* A service that only passes each request on to one node of another, and looks at how busy these are: NULL if it is
- * none. */
+/* Recognises a balancer: a service that only forwards each request to one node of another service, depending on how
+ * busy the nodes are. NULL if this service is not one. */
 static const char *balancing_of(const struct writing *writing, const struct learned_service *service) {
     if (service->use_count != 1 || service->uses[0].calls != service->visits || service->uses[0].counts.most > 1 ||
         service->failures.errors + service->failures.ignored > 0 || !durations_are_zero(&service->work) ||

@@ -147,7 +147,7 @@ static void read_environment(struct reading_state *state, const struct keyed *it
     }
 }
 
-/* A port without a colon gets a random one of the host, which no client knows. */
+/* A port without a colon is published on a random host port, which no client knows. */
 static void read_ports(struct reading_state *state, const struct keyed *item, struct deployed *service) {
     struct keyed ports = reading_get(state, item, "ports");
     uint32_t count = reading_count(state, &ports, SHAPE_LIST);

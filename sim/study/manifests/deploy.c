@@ -22,7 +22,7 @@ struct deploying {
     struct scenario_edit edit;
     struct deploy_match *matches;
     double *busy_cores;     /* by system, of all its nodes together */
-    const char **balancers; /* by system: the name of the one that is added in front of it; NULL: none */
+    const char **balancers; /* by system: name of the balancer added in front of it; NULL: none */
     struct text *summary;
 };
 

@@ -95,7 +95,7 @@ static bool is_traced_service(const struct deploy_order *order, const char *name
     return false;
 }
 
-/* A system that learn made of a part of a service: "cart-2", "cart-inner" or "cart-7d9f6-x2k4q" of "cart". */
+/* Matches a system that learn made from part of a service: "cart-2", "cart-inner" or "cart-7d9f6-x2k4q" for "cart". */
 static struct deploy_match match_part(const struct deploy_order *order, const char *system) {
     struct deploy_match match = {0};
     char name[PLAIN_BYTES];

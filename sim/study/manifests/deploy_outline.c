@@ -23,7 +23,7 @@ enum search_state { NOT_SEEN, ON_PATH, FINISHED };
 
 struct outlined {
     char name[120];
-    uint32_t *calls, call_count; /* without those that close a circle */
+    uint32_t *calls, call_count; /* without calls that close a cycle */
     uint32_t depth;              /* calls in the longest chain that begins here */
     enum search_state state;
     bool is_called, is_entry, is_behind_exposed;
@@ -35,7 +35,7 @@ struct outline {
     struct outlined *services;
     uint32_t *finished, finished_count; /* each service after those that it calls */
     uint32_t entry_count;
-    bool calls_one; /* a request calls one dependency, because all of them would be too many calls */
+    bool calls_one; /* each request calls only one dependency, to limit the number of calls */
     struct text dropped;
 };
 
@@ -66,7 +66,7 @@ static void choose_names(struct outline *outline) {
 
 /* ---- Calls ---- */
 
-/* A station that is called by one that it calls would call it again, forever. */
+/* Calls must not form a cycle, or the stations would call each other forever. */
 static void follow_calls(struct outline *outline, uint32_t index) {
     const struct deployed *deployed = outline->manifests->services[index];
     struct outlined *service = &outline->services[index];
@@ -91,8 +91,8 @@ static void follow_calls(struct outline *outline, uint32_t index) {
     outline->finished[outline->finished_count++] = index;
 }
 
-/* Databases often publish a port for developers. So clients only call those exposed services that no other exposed one
- * leads to; and if some of these make calls, only those. */
+/* Databases often publish a port for developers. So clients call an exposed service only if no other exposed service
+ * leads to it. Among these, services that make calls are preferred. */
 static void choose_entries(struct outline *outline) {
     const struct manifests *manifests = outline->manifests;
     uint32_t best = 0, *ranks = memory_new(manifests->count, sizeof *ranks);

@@ -137,7 +137,7 @@ static void read_pods(struct reading_state *state, const struct keyed *object, c
     read_environment(state, &container, service);
 }
 
-/* What kubectl prints has the pods and ReplicaSets of each Deployment, too. */
+/* kubectl also prints the pods and ReplicaSets that each Deployment owns. */
 static bool is_owned(struct reading_state *state, const struct keyed *object, const char *kind) {
     struct keyed owners = reading_get(state, object, "metadata.ownerReferences");
     return text_has_word("Pod ReplicaSet ReplicationController", kind) && reading_count(state, &owners, SHAPE_LIST) > 0;

@@ -18,7 +18,7 @@ struct health_probe {
 /* How a service mesh calls a service. */
 struct mesh_route {
     const char *place;          /* "mesh.yaml:3"; NULL: there is no route */
-    uint32_t attempts;          /* with the first one; 0: not given */
+    uint32_t attempts;          /* including the first; 0: not given */
     sim_time timeout, deadline; /* of an attempt, and of the call; 0: not given */
 };
 
@@ -45,7 +45,7 @@ struct deployed {
     struct health_probe readiness, liveness;
     struct mesh_route route;
     bool is_exposed;                     /* clients outside can reach it */
-    struct named_texts labels, selector; /* all labels of its pods; those by which it finds them */
+    struct named_texts labels, selector; /* all labels of its pods; the labels that select them */
     struct named_texts aliases;          /* its other names, without texts */
     struct named_texts environment;
     struct named_texts needs; /* names of services, without texts */
@@ -55,10 +55,10 @@ struct deployed {
 
 struct manifests {
     struct arena arena;
-    const char *namespace; /* only this one is read, and it is that of objects without one; NULL: all, and "default" */
+    const char *namespace; /* the only one to read, and the default for objects; NULL: read all, with "default" */
     struct deployed *services[MANIFESTS_MOST_SERVICES];
     uint32_t count;
-    uint32_t files;    /* that had something of Compose or Kubernetes */
+    uint32_t files;    /* number of files with Compose or Kubernetes content */
     struct text notes; /* what was left out or assumed: a sentence on each line */
     struct reading_state *state;
 };

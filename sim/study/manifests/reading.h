@@ -41,11 +41,11 @@ struct reading_state {
 __attribute__((format(printf, 3, 4))) void reading_fail(struct reading_state *state, const struct keyed *at,
                                                         const char *format, ...);
 void reading_fail_expected(struct reading_state *state, const struct keyed *at, const char *expected);
-/* Counts work; false after a problem, also if that is too much work. */
+/* Counts work. Returns false after any problem, and too much work is one. */
 bool reading_spend(struct reading_state *state, const struct keyed *at, uint64_t steps);
 
-/* The value at a path such as "deploy.replicas". Everything on the way has to be a mapping. If one on the way has the
- * tag !reset, that is the result. */
+/* The value at a path such as "deploy.replicas". Each value along the path must be a mapping. If one of them has the
+ * tag !reset, it is returned instead. */
 struct keyed reading_get(struct reading_state *state, const struct keyed *from, const char *path);
 /* The number of members of a list or mapping, which the value has to be; 0 if it is missing. */
 uint32_t reading_count(struct reading_state *state, const struct keyed *at, enum yaml_shape shape);

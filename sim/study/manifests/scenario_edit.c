@@ -60,7 +60,7 @@ void scenario_edit_set(struct scenario_edit *edit, const cJSON *object, const ch
         add_change(edit, at, scalar_length(edit->text + at), value);
         return;
     }
-    /* After the first member if that is simple, because it says what the object is. */
+    /* Insert after the first member if that is a simple value, because it says what the object is. */
     const cJSON *first = object->child;
     if (cJSON_IsString(first)) {
         size_t at = offset_of(edit, first);
@@ -118,7 +118,7 @@ void scenario_edit_end(struct scenario_edit *edit, struct text *out) {
     source_free(&edit->source);
 }
 
-/* Names of files and variables may have any bytes, and a scenario may not. */
+/* Names of files and variables may contain any bytes, but a scenario may not. */
 static void add_printable(struct text *out, const char *bytes, size_t length) {
     size_t bad;
     bool is_utf8 = text_is_utf8(bytes, length, &bad);

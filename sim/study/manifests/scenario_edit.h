@@ -18,7 +18,7 @@ struct scenario_edit {
     uint32_t count;
 };
 
-/* `text` is a valid scenario, and lasts until the end. */
+/* `text` must be a valid scenario, and must outlive the edit. */
 void scenario_edit_begin(struct scenario_edit *edit, const char *text);
 void scenario_edit_end(struct scenario_edit *edit, struct text *out);
 
@@ -34,7 +34,8 @@ void scenario_edit_add_lines(struct scenario_edit *edit, const cJSON *member, co
 /* Adds whole lines before the brace that ends the scenario; its last member gets a comma. */
 void scenario_edit_append(struct scenario_edit *edit, const char *lines);
 
-/* Each line of `sentences` as a comment of at most 120 columns; each of its lines begins with `first` or `further`. */
+/* Writes each line of `sentences` as a comment, wrapped at 120 columns. Its first line begins with `first`, the others
+ * with `further`. */
 void scenario_edit_comment(struct text *out, const char *first, const char *further, const char *sentences);
 
 #endif

@@ -51,7 +51,7 @@ static void add_value(struct replacing *replacing, const char *name, const char 
 
 static void replace_part(struct replacing *replacing, uint32_t depth, bool is_used);
 
-/* From behind the name in "${NAME:-default}" to behind the brace. */
+/* Reads from after the name in "${NAME:-default}" to after the closing brace. */
 static void replace_braces(struct replacing *replacing, const char *name, uint32_t depth, bool is_used) {
     const char *value = variables_get(replacing->state, name);
     bool has_colon = *replacing->at == ':';
@@ -75,7 +75,7 @@ static void replace_braces(struct replacing *replacing, const char *name, uint32
     }
 }
 
-/* Up to the end of the text, or to the brace that ends a default. What is not used is only checked. */
+/* Reads to the end of the text, or to the brace that ends a default. An unused part is only checked. */
 static void replace_part(struct replacing *replacing, uint32_t depth, bool is_used) {
     uint32_t open = 0; /* braces in a default */
     while (*replacing->at != '\0' && !(depth > 0 && open == 0 && *replacing->at == '}') &&
@@ -119,7 +119,7 @@ const char *variables_replace(struct reading_state *state, const struct keyed *a
 
 /* ---- The file .env ---- */
 
-/* Cuts the value out of the text at `*at`, and moves that to the next line. Only quoted values have several lines. */
+/* Cuts the value out of the text at `*at`, and moves `*at` to the next line. Only quoted values have several lines. */
 static char *cut_value(char **at, uint32_t *line) {
     char *value = *at, *end = value;
     char quote = (char)(*value == '"' || *value == '\'' ? *value : '\0');

@@ -8,7 +8,7 @@
 #include "sim/base/arena.h"
 #include "sim/base/text.h"
 
-/* An alias counts as often as it has values, and a long text as one value for every 64 bytes. */
+/* An alias counts as all the values that it repeats, and a long text as one value for every 64 bytes. */
 enum { YAML_TREE_MOST_VALUES = 1 << 21, YAML_TREE_MOST_DEPTH = 100 };
 
 enum yaml_shape { SHAPE_NULL, SHAPE_SCALAR, SHAPE_LIST, SHAPE_MAPPING };
