@@ -5,7 +5,7 @@
 #include "sim/command/base/command.h"
 #include "sim/study/hunt/gameday.h"
 
-/* `out`: the file for the scenario of a collapse; NULL: one beside the scenario, or with `json` none. */
+/* `out`: where to write the scenario of a collapse. If NULL, it goes beside the scenario; with `json`, nowhere. */
 enum exit_status gameday_recovery(const struct scenario *scenario, const struct gameday_options *options,
                                   const char *out, bool json);
 

@@ -80,7 +80,7 @@ static void add_change(const struct setting *setting, struct text *out) {
 static void print_table(const struct setting_search *search) {
     int width = 0;
     printf("\nThe same seed and faults, with one setting changed\n");
-    for (uint32_t pass = 0; pass < 3; pass++) { /* the width; changes that help; the others */
+    for (uint32_t pass = 0; pass < 3; pass++) { /* measure the width; print changes that help; print the others */
         for (uint32_t i = 0; i < search->count; i++) {
             const struct setting *setting = &search->settings[i];
             struct text change = {0};

@@ -71,7 +71,7 @@ static void search_within(struct explorer *explorer, uint32_t most, struct failu
 }
 
 /* The first failing behaviour that is found may be long. To find the shortest, this tries all behaviours again, with a
- * growing limit on their length. One process does the last search, so that every run tells the same steps. */
+ * growing limit on their length. One process does the last search, so that the reported steps are always the same. */
 static void find_shortest(struct explorer *explorer) {
     struct explored *explored = explorer->explored;
     const struct explored before = *explored;
@@ -93,7 +93,7 @@ static void find_shortest(struct explorer *explorer) {
     explored->is_shortest = is_shortest;
 }
 
-/* What a reply means to a node depends on the calls that it has open, which the sender's state does not tell. */
+/* The effect of a reply depends on the receiver's open calls, and the sender's state does not show those. */
 static bool has_calls_between_systems(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (scenario->systems[i].use_count > 0) {

@@ -35,7 +35,7 @@ enum explore_saving {
     EXPLORE_COVERED = 2, /* a state that was visited with more of the bounds left need not be tried with less */
     EXPLORE_IGNORED = 4, /* a message that will have no effect is ignored */
     EXPLORE_EQUALS = 8,  /* one node stands for all equal ones that have done nothing yet */
-    EXPLORE_EFFECTS = 16 /* an event does to a node what it did before to that node in the same state */
+    EXPLORE_EFFECTS = 16 /* an event has the same effect as before on the same node in the same state */
 };
 
 struct explore_options {
@@ -55,7 +55,7 @@ struct explore_options {
 struct explored {
     uint64_t states, events; /* distinct states; steps that were tried, faults included */
     uint64_t executed;       /* events that ran in the world, replays included; the others were predicted */
-    uint64_t mispredicted;   /* times that the world did something else than was predicted */
+    uint64_t mispredicted;   /* steps that differed from their prediction */
     uint32_t deepest;
     uint64_t bytes;     /* memory for recognising visited states */
     bool is_whole;      /* all behaviours within the bounds were tried; else one failed, or there were too many */

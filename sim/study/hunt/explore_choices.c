@@ -89,7 +89,7 @@ static bool is_before(const struct choice *a, const struct choice *b) {
     return a->act != b->act ? a->act < b->act : a->name < b->name;
 }
 
-/* By insertion: there are few. */
+/* Insertion sort, because there are few choices. */
 void explore_sort_choices(struct choices *choices) {
     struct choice *items = choices->items;
     uint32_t kept = 0;

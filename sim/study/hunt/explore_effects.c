@@ -1,9 +1,9 @@
 /* Predicts the next state from what events did earlier, without running a model and without a snapshot.
  *
- * A handler sees only its own node, and a digest has all that matters there. So three things are worth remembering:
- * what an event does to a part with some digest, whether a node with some digest ignores a message, and what some
- * probes do to invariants with some digest. A step is predicted if all three are known. The idea is that of local
- * transition caching in Blom, van de Pol and Weber, LTSmin, CAV 2010.
+ * A handler sees only its own node, and a digest has all that matters there. So three things are remembered, each by
+ * digest: what an event does to a part, whether a node ignores a message, and what the reported probes do to the
+ * invariants. A step is predicted if all three are known. The idea is that of local transition caching in Blom, van de
+ * Pol and Weber, LTSmin, CAV 2010.
  *
  * An effect can still vary, mostly because a handler looks at the clock. explore_path.c compares predictions with the
  * world, and an effect that turns out to vary is never predicted again. */
@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST_FACTS = 1 << 22 }; /* then all are forgotten */
+enum { MOST_FACTS = 1 << 22 }; /* at this limit, all facts are forgotten */
 
 #define VARIES UINT64_MAX /* instead of the index of an effect */
 
@@ -60,7 +60,7 @@ static uint64_t key_of(uint64_t digest, uint64_t name, uint64_t factor) {
     return (digest * factor + name) | UINT64_C(1) << 63;
 }
 
-/* The clients' digest has less in it once no operation may begin. */
+/* The clients' digest covers less once no further operation may begin. */
 static uint64_t effect_key(const struct explorer *explorer, const struct explore_state *from,
                            const struct choice *choice, const struct explore_state *to) {
     uint32_t part = explore_part(explorer, choice->node);
@@ -97,7 +97,7 @@ static void grow(struct effects *effects) {
     free(old);
 }
 
-/* Returns the value of a key. The first value stays, so that a prediction shows when the world does otherwise. */
+/* Returns the value of a key. The first value is kept, so that a varying effect shows up as a wrong prediction. */
 static uint64_t remember(struct effects *effects, uint64_t key, uint64_t value) {
     if (3 * effects->fact_count >= effects->fact_capacity) {
         grow(effects);

@@ -37,8 +37,8 @@ enum pending_kind {
 };
 
 struct pending_event {
-    uint64_t what;     /* the same for the same event in other states, and at other nodes */
-    uint64_t name;     /* that of the choice that lets it happen */
+    uint64_t what;     /* identifies the event across states and nodes */
+    uint64_t name;     /* name of the choice that lets it happen */
     uint64_t sequence; /* only in a state that was read from the world */
     node_id node;
     enum pending_kind kind;
@@ -48,16 +48,16 @@ struct explore_state {
     struct explore_bounds left;
     uint64_t touched, down; /* bit 1 << node: something has happened there; it is down */
     uint64_t invariants;    /* digest of what they remember */
-    /* `count` events. A state that was read has `ignored` more: messages that the last step left without effect. */
+    /* `count` events. If the state was read, `ignored` more follow: messages that the last step made ineffective. */
     struct pending_event *events;
     uint32_t count, ignored, capacity;
     bool is_read;    /* from the world; otherwise it was predicted */
-    bool is_strange; /* a model could not say what matters in it */
+    bool is_strange; /* a model has no digest for it */
 
     /* Set by explore_state_sum_up. */
     bool has_choices;
     uint32_t urgent;  /* the event that follows by itself; UINT32_MAX: none */
-    uint64_t hash;    /* without what is left of the bounds; 0 if it is strange */
+    uint64_t hash;    /* excludes the remaining bounds; 0 if is_strange */
     uint64_t timers;  /* hash of the timers and arrivals that the bounds allow */
     uint64_t syncing; /* bit 1 << node: its disk has work */
 
@@ -86,7 +86,7 @@ struct choice {
     enum act act;
     node_id node;      /* where it happens */
     uint64_t event;    /* name of the pending event; 0 for a crash or a restart */
-    uint64_t name;     /* the same for the same choice in other states */
+    uint64_t name;     /* identifies the choice across states */
     uint64_t sequence; /* of the event, once the choice was executed in the world */
     bool is_urgent;    /* nothing else could have happened */
 };
@@ -159,8 +159,8 @@ struct explorer {
     bool has_equals;  /* some nodes are interchangeable */
     bool was_shared;  /* several processes took part in the last search */
     enum search_end end;
-    uint64_t probes; /* hash of those of the running step; 0: none */
-    uint64_t steps;  /* of all searches, replays left out */
+    uint64_t probes; /* hash of the current step's probes; 0: none */
+    uint64_t steps;  /* steps of all searches, without replays */
     struct visited_states *seen;
     struct effects *effects; /* NULL: every step is executed in the world */
     struct team *team;       /* NULL: this process searches alone */
@@ -184,8 +184,8 @@ static inline uint32_t explore_part(const struct explorer *explorer, node_id nod
 
 void explore_path_begin(struct explorer *explorer); /* with the world at its start */
 void explore_path_free(struct explorer *explorer);
-/* Brings the world to the end of the path. False: a prediction on the way was wrong. The path then ends with the state
- * that the world has instead, which has to be entered. */
+/* Brings the world to the end of the path. False: a prediction on the way was wrong. The path then ends with the
+ * world's actual state, which the caller has to enter. */
 bool explore_path_catch_up(struct explorer *explorer);
 /* Makes the path one step longer, unless it meets a wrong prediction. May set SEARCH_FOUND. */
 void explore_path_step(struct explorer *explorer, const struct choice *choice);
@@ -195,7 +195,7 @@ void explore_path_cut(struct explorer *explorer, uint32_t length);
 
 /* Tries everything from the start, and sets explorer->end. */
 void explore_search(struct explorer *explorer);
-/* Lists the choices at the end of the path that have to be tried. Its level has its sleep set. */
+/* Lists the choices to try at the end of the path. That level's sleep set must be filled in already. */
 void explore_enter(struct explorer *explorer);
 /* Tries what is left at all levels of the path. False: it paused, because a team should take over. */
 bool explore_continue(struct explorer *explorer);

@@ -2,8 +2,8 @@
  * has to be executed, the world goes back to a snapshot on the path, and catches up from there. Every step that it
  * executes is compared with its prediction.
  *
- * A wrong prediction is what the step did at another time. The search then drops the states after it, and goes on from
- * the state that the world has. A failure is always found in the world, never in a prediction. */
+ * A prediction is wrong if the step had another effect earlier than it has now. The search then drops the states after
+ * it, and continues from the world's actual state. A failure is always found in the world, never in a prediction. */
 #include "sim/study/hunt/explore_internal.h"
 
 #include <stdlib.h>
@@ -61,7 +61,8 @@ static void save_world(struct explorer *explorer) {
     }
 }
 
-/* Learns from the step that the world has just executed, and tries whether that would have predicted it. */
+/* Learns from the step that the world has just executed, and tests whether the step would now be predicted
+ * correctly. */
 static void learn(struct explorer *explorer) {
     uint32_t at = explorer->world_level - 1;
     const struct explore_state *from = &explorer->levels[at].state, *to = &explorer->levels[at + 1].state;

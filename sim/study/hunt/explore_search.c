@@ -3,7 +3,7 @@
 #include "sim/study/sweep/stop.h"
 
 enum {
-    MEET_EVERY = 256,       /* steps between two looks at the team, or at requests to stop */
+    MEET_EVERY = 256,       /* steps between checks on the team and on requests to stop */
     PROGRESS_EVERY = 65536, /* steps */
     ALONE_FOR = 65536       /* steps before other processes join: short searches do not pay for them */
 };
@@ -27,7 +27,7 @@ static void add_independent(const struct explore_state *state, const struct choi
     }
 }
 
-/* The choices that slept or were tried before sleep on, unless their order with this one matters. */
+/* Choices that were asleep or already tried stay asleep, unless their order relative to this one matters. */
 static const struct choice *take_next(const struct explorer *explorer, struct level *level, struct choices *sleep) {
     const struct choice *choice = &level->choices.items[level->next];
     sleep->count = 0;

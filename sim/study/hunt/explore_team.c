@@ -53,7 +53,7 @@ struct team {
 
 /* ---- In a worker ---- */
 
-/* The write ends a worker whose parent was killed. */
+/* If the parent was killed, this write ends the worker. */
 static void show_life(struct team *team) {
     if (++team->calls % SIGN_OF_LIFE_EVERY == 0) {
         worker_line_write(team->line, ".", 1);
@@ -156,7 +156,7 @@ static void begin_job(struct explorer *explorer, const struct job *job) {
     level->next = 0;
 }
 
-/* A failure counts most, since the world itself went through it. */
+/* A failure overrides other outcomes, because it happened in the world and not in a prediction. */
 static void end_search(struct shared *shared, const struct explorer *explorer, enum search_end end) {
     if (end > shared->end) {
         shared->end = end;

@@ -49,7 +49,7 @@ enum { HUNT_MOST_FINDINGS = 64, HUNT_MOST_GOALS = 64 };
 
 struct hunt_goal {
     bool is_state; /* the goal is a state to reach; else an expectation to judge */
-    uint64_t runs; /* in which it was reached or judged */
+    uint64_t runs; /* runs that reached or judged it */
 };
 
 struct hunt_result {

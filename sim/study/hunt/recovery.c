@@ -93,7 +93,7 @@ static struct interval judged_interval(const struct scenario *scenario) {
     return (struct interval){from, from + judged_time};
 }
 
-/* The operations that are judged have time to end. */
+/* Long enough for the judged operations to end. */
 static sim_time duration_of(const struct scenario *scenario) {
     sim_time longest = 0;
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
@@ -181,7 +181,7 @@ static double availability_in(const struct run *run, const char *metric, struct 
                                                                                                                : -1;
 }
 
-/* That of the first kind of operation that clients ask for. */
+/* Chooses the availability of the first kind of operation that clients send. */
 static void choose_metric(const struct run *run, char *metric, size_t size) {
     for (uint32_t i = 0; i < measures_metric_count(run->measures) && metric[0] == '\0'; i++) {
         const char *name = measures_metric_name(run->measures, i), *dot = strchr(name, '.');

@@ -11,15 +11,15 @@
 #define RECOVERY_FAULT_TIME (10 * SIM_SECOND)
 #define RECOVERY_WAIT (60 * SIM_SECOND)
 
-/* In the order of how exactly a tool can do the same to a real system. */
+/* Ordered by how faithfully a tool can inject the fault into a real system. */
 enum recovery_kind { RECOVERY_NO_FAULT, RECOVERY_CRASH, RECOVERY_DELAY, RECOVERY_SLOW };
 
 struct recovery_case {
     enum recovery_kind kind;
     uint32_t system;
     char words[200];      /* "db is 10 times slower" */
-    uint32_t collapsed;   /* seeds */
-    uint64_t seed;        /* the first of these, or else the first of all */
+    uint32_t collapsed;   /* number of seeds with a collapse */
+    uint64_t seed;        /* the first of those seeds; without any, the first seed */
     double during, after; /* availability with that seed; -1: there were no operations */
 };
 

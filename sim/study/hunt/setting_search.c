@@ -79,7 +79,7 @@ static void add_setting(struct setting_search *search, const struct calling *cal
     setting->paths[setting->path_count++] = path.bytes;
 }
 
-/* The deadline of clients is not among them: it says what counts as a success. */
+/* The clients' deadline is not one of the settings, because it defines success. */
 static void add_settings_of_calls(struct setting_search *search, const struct calling *caller, const cJSON *item,
                                   const struct call_policy *policy) {
     if (policy->retries.timeout != SIM_NEVER) {
@@ -210,7 +210,7 @@ static void judge_run(const struct run *run, int32_t expectation, struct judged_
     text_free(&result);
 }
 
-/* `setting` NULL: nothing is changed. A value that the scenario does not allow does not help. */
+/* `setting` NULL: nothing is changed. A value that is invalid in the scenario counts as not helping. */
 static struct judged_run run_with(const struct searching *searching, const struct setting *setting, const char *value,
                                   uint64_t seed) {
     const struct scenario *original = searching->scenario;
@@ -282,7 +282,7 @@ struct values {
     uint32_t count;
 };
 
-/* `is_shorter`: for durations, the other direction. */
+/* `is_shorter`: try shorter durations instead of longer ones. */
 static struct values values_of(const struct setting *setting, bool is_shorter) {
     struct values values = {0};
     int64_t value = setting->value;

@@ -1,7 +1,7 @@
 /* Which timeout or retry setting causes a failure: the same run again, with one setting changed at a time.
  *
- * A timeout is doubled until the run holds, and halved; attempts are reduced. A retry budget and cancellation are
- * added where they are missing. A change counts only if it also helps with the next seeds that fail without it. */
+ * A timeout is doubled until the run holds, and halved; attempts are reduced. A retry budget and cancellation are added
+ * where they are missing. A change counts only if it also helps with the next failing seeds. */
 #ifndef SIM_STUDY_HUNT_SETTING_SEARCH_H
 #define SIM_STUDY_HUNT_SETTING_SEARCH_H
 
@@ -23,9 +23,9 @@ enum setting_kind {
 
 struct setting_result {
     char value[32];  /* the smallest change that helps with most seeds, or else the largest one: "2s" */
-    uint32_t step;   /* changes that were smaller */
-    uint32_t held;   /* seeds with which the run holds then; 0 unless the scenario's own is one of them */
-    char result[64]; /* of the expectation that failed, with the scenario's own seed: "99.8 %"; "": none */
+    uint32_t step;   /* number of smaller changes */
+    uint32_t held;   /* seeds that hold with it; 0 unless the scenario's own seed does */
+    char result[64]; /* value of the failed expectation with the scenario's own seed: "99.8 %"; "": none */
 };
 
 /* A setting of the calls of one caller to one system, which may have several entries in "uses". */
@@ -44,8 +44,8 @@ struct setting_search {
     struct setting *settings;
     uint32_t count;
     char failure[400];             /* in words; "": the scenario does not fail */
-    int32_t expectation;           /* that failed; -1: a check did */
-    uint64_t seeds[SETTING_SEEDS]; /* that fail in this way, the scenario's own first */
+    int32_t expectation;           /* the expectation that failed; -1: a check failed */
+    uint64_t seeds[SETTING_SEEDS]; /* seeds that fail in this way, the scenario's own first */
     uint32_t seed_count;
     bool is_incomplete; /* a run crashed, or had too little memory */
 };
@@ -58,8 +58,8 @@ struct setting_search setting_search_run(const struct scenario *scenario, const 
                                          uint32_t jobs);
 void setting_search_free(struct setting_search *search);
 
-/* The setting to name as the cause: of those that help with most seeds, the first kind, and then the smallest change.
- * NULL: none helps. */
+/* The setting to name as the cause: the one that helps with most seeds. Ties go to the first kind, then to the smallest
+ * change. NULL: none helps. */
 const struct setting *setting_search_cause(const struct setting_search *search);
 
 const char *setting_kind_name(enum setting_kind kind); /* "timeout" */

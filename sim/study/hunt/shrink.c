@@ -339,7 +339,7 @@ static void run_rounds(struct shrink *shrink) {
     }
 }
 
-/* Each node and each operation less makes all later runs cheaper. */
+/* Removing nodes and operations makes all later runs cheaper. */
 static void shrink_programs(struct shrink *shrink, int32_t expectation) {
     shrink_fault_count(shrink);
     shrink->progress.step = "nodes";

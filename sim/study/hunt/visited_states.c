@@ -15,7 +15,7 @@ struct segment {
     struct spin_lock lock;
     uint32_t count, capacity;
     struct visit *items; /* open addressing; a hash of 0 marks a free place */
-    uint8_t padding[40]; /* to a line of a cache, so that a lock disturbs no other */
+    uint8_t padding[40]; /* fills a cache line, so that locks do not share one */
 };
 
 struct visited_states {
@@ -165,7 +165,7 @@ static enum visit_result enter(struct segment *segment, const struct visit *visi
     return result;
 }
 
-/* The segment of a hash, for this process alone until its lock is released. */
+/* Locks and returns the segment of a hash. */
 static struct segment *acquire(struct visited_states *states, uint64_t hash) {
     struct segment *segment = &states->segments[hash >> (64 - SEGMENT_BITS)];
     if (states->most_capacity > 0) {

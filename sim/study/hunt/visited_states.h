@@ -1,7 +1,8 @@
 /* The states that an exploration has visited, by their hashes. Several processes can use one table.
  *
- * A state may have several visits. Each says how much was left of each bound when everything was tried from there,
- * except what slept. A visit covers another one if it had at least as much left of every bound. */
+ * A state may have several visits. A visit records how much of each bound was left, and means that all choices except
+ * the sleeping ones were tried from there. A visit covers another one if it had at least as much left of every
+ * bound. */
 #ifndef SIM_STUDY_HUNT_VISITED_STATES_H
 #define SIM_STUDY_HUNT_VISITED_STATES_H
 
@@ -11,14 +12,14 @@
 
 enum { VISIT_BOUNDS = 5, VISIT_ASLEEP = 7 };
 
-/* 32 bytes: half a line of a cache. */
+/* 32 bytes: half a cache line. */
 struct visit {
     uint64_t hash; /* not 0 */
     uint16_t left[VISIT_BOUNDS];
     uint16_t asleep[VISIT_ASLEEP]; /* short names of choices that were not tried; the rest is 0 */
 };
 
-/* The short name of a choice, never 0. Confusing two costs time, but loses nothing. */
+/* The short name of a choice, never 0. A collision costs time, but loses nothing. */
 static inline uint16_t visit_name(uint64_t name) {
     return (uint16_t)(name | 1);
 }
@@ -41,13 +42,13 @@ enum visit_result {
     VISIT_NO_ROOM /* a shared table is full */
 };
 
-/* Looks for a visit that covers this one (`exactly`: with just as much left), and copies it to `earlier`. If it had
- * just as much left, only what sleeps in both goes on sleeping. If there is none, this visit is stored, and replaces
- * one that it covers. */
+/* Looks for a stored visit that covers this one, and copies it to `earlier`. With `exactly`, both must have the same
+ * bounds left. If they do, only choices that sleep in both stay asleep. If no visit covers this one, it is stored, and
+ * replaces a visit that it covers. */
 enum visit_result visited_states_enter(struct visited_states *states, const struct visit *visit, bool exactly,
                                        struct visit *earlier);
 
-/* The visits to a state, if it has any, cover no others from now on. The state is not new again. */
+/* From now on, the stored visits to this state cover no others. The state still does not count as new. */
 void visited_states_withdraw(struct visited_states *states, uint64_t hash);
 
 size_t visited_states_bytes(const struct visited_states *states);
