@@ -347,8 +347,8 @@ const char *node_system_name(const struct node *node); /* as in the scenario */
  * simulated world, such as a real process. When the run is over, the model's `release` gets the first one. */
 enum { NODE_LASTING = 2 };
 void **node_lasting(struct node *node);
-/* Reports that the node's software has ended without a fault that ended it. This violates the check "no-exits", whose
- * explanation is the system's first `report`: one line that says what happened, and more lines with evidence. */
+/* Reports that the node's software has ended although no fault stopped it. This violates the check "no-exits". The
+ * system's first `report` becomes the explanation: one line that says what happened, then lines with evidence. */
 void node_report_exit(struct node *node, const char *report);
 /* Whether this client's process is down. For models whose nodes hold the state of a library that runs in the
  * client's process, and crashes with it. False for nodes. */
@@ -447,7 +447,7 @@ bool wake_take(const struct node *node, struct wake_queue *queue, uint64_t *key)
  * changed since its key was added, so `visit` has to check it. It may change the table and add to the queue. */
 void wake_each_due(struct node *node, void *state, struct wake_queue *queue, const struct node_table *table,
                    enum wake_order order, void (*visit)(struct node *node, void *state, void *entry));
-/* The earliest time in the queue that its entry still has, in the sim_time at `time_offset`; SIM_NEVER: none. */
+/* The earliest queued time that still matches its entry's sim_time at `time_offset`; SIM_NEVER: none. */
 sim_time wake_next(struct wake_queue *queue, const struct node_table *table, size_t time_offset);
 
 /* An entry of a table of values by key, and the effect of an operation on such a table. `kind`, `key`, `value`,

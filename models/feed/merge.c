@@ -2,7 +2,7 @@
  *
  * A list is in order of arrival, which is nearly the order of post numbers. So only the end of an author's list is
  * read, and more of it only if the page needs older posts. In a timeline, old posts of a new followee arrive late
- * (follow.c), so its end is read back to where no earlier post is new enough for the page. */
+ * (follow.c), so a timeline is read backwards until all earlier posts are too old for the page. */
 #include "models/feed/feed.h"
 
 #include <stdlib.h>

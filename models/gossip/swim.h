@@ -68,7 +68,7 @@ enum swim_status {
 struct swim_news {
     uint32_t member, incarnation;
     uint32_t status;  /* enum swim_status */
-    uint32_t accuser; /* the member that got no reply, in a suspicion */
+    uint32_t accuser; /* in a suspicion: the member that got no reply */
 };
 
 struct swim_message { /* ping, ack and ping request */

@@ -114,7 +114,7 @@ static void end_program(struct program_state *state, const char *reason) {
     text_free(&report);
 }
 
-/* Messages that circle or multiply would keep a run busy for hours. */
+/* Messages that loop or multiply would keep a run busy for hours. */
 static void count_message(struct program_state *state) {
     const struct program_params *params = node_params(state->node);
     sim_time now = node_monotonic(state->node);
@@ -291,7 +291,7 @@ static void on_start(struct node *node, void *memory) {
 
 /* ---- Events ---- */
 
-static const sim_time longest_silence = 2 * SIM_SECOND; /* after its start, before the user is warned */
+static const sim_time longest_silence = 2 * SIM_SECOND; /* time from its start until the user is warned */
 
 static void on_message(struct node *node, void *memory, const struct message *message) {
     struct program_state *state = memory;

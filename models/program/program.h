@@ -67,7 +67,7 @@ struct program_state {
     struct node_table places;   /* struct consumer_place */
     struct node_table waiting;  /* struct waiting_consumer */
     sim_time started;           /* on the node's monotonic clock */
-    sim_time count_began;       /* when the second began in which it has sent `sent` messages */
+    sim_time count_began;       /* start of the second for which `sent` counts messages */
     int64_t sent;               /* to nodes and services */
     bool has_written, has_ended;
     char name[80];       /* the node's, such as "mine/3" */

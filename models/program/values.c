@@ -12,14 +12,14 @@
 
 /* ---- Long integers ---- */
 
-/* Doubles hold every integer with fewer digits. */
+/* A double is exact for every integer with fewer digits than this. */
 enum { LONG_DIGITS = 16 };
 
 struct scanner {
     const char *at, *end;
 };
 
-/* The next number of a JSON text; returns its length, and leaves the scanner after it. */
+/* Finds the next number in a JSON text. Returns its length, and leaves the scanner after it. */
 static size_t next_number(struct scanner *scanner) {
     bool is_in_text = false;
     for (; scanner->at < scanner->end; scanner->at++) {
@@ -68,7 +68,7 @@ cJSON *json_of_line(const char *line, size_t length) {
 
 /* ---- Values ---- */
 
-/* The first one if `last` is NULL. Members of objects follow each other in the order of their keys. */
+/* The member after `last`, or the first if `last` is NULL. Members of objects come in the order of their keys. */
 static const cJSON *member_after(const cJSON *json, const cJSON *last) {
     if (cJSON_IsArray(json)) {
         return last != NULL ? last->next : json->child;

@@ -23,12 +23,12 @@ struct journal {
     disk_ticket *tickets; /* of the changes */
     uint32_t count, capacity;
     uint32_t durable; /* changes before this position are durable */
-    disk_ticket cut;  /* of the write that removes damaged records from the log's end; 0: there were none */
+    disk_ticket cut;  /* the write that removes damaged records from the log's end; 0: there were none */
     bool is_cut_due;  /* it failed: repeat it before the next change is written, or that would lie behind the damage */
     uint32_t *confirmed; /* by node: it has the changes before this position */
 };
 
-/* Messages, which every model with a journal lists first, and in this order. */
+/* Every model with a journal lists these messages first, in this order. */
 enum { JOURNAL_BATCH, JOURNAL_CONFIRMATION, JOURNAL_MESSAGES };
 
 /* Changes of the sender from position `from` to `to`. Those that the receiver itself made are left out. */

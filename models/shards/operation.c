@@ -225,7 +225,7 @@ void shards_operation_answered(struct node *node, struct shards *shards, uint64_
 }
 
 /* Iterates backwards: a removed operation's place is filled by one that has been handled already. */
-/* Whether an operation waits for longer than a retry would. Forgets those at the end of the list that no longer do. */
+/* Whether any operation waits longer than a retry would. Drops from the end of the list those that no longer do. */
 static bool has_parked(struct node *node, struct shards *shards) {
     while (shards->parked.count > 0) {
         uint64_t *id = &((uint64_t *)shards->parked.entries)[shards->parked.count - 1];

@@ -29,7 +29,7 @@ struct work {
     uint32_t count, next, open;
     struct reply needed; /* the last reply of a system that the request needs */
     bool lacks;          /* another system did not reply */
-    bool fails;          /* at its end */
+    bool fails;          /* it fails after its waits and calls */
     sim_time wait;
 };
 
@@ -37,8 +37,8 @@ struct station {
     struct node_table works;
     struct pause *pauses; /* a binary heap */
     uint32_t pause_count, pause_capacity;
-    uint64_t works_begun, works_admitted; /* those in between wait for a worker */
-    struct node_table callers;            /* that have a connection, with `connects` */
+    uint64_t works_begun, works_admitted; /* the difference: requests that wait for a worker */
+    struct node_table callers;            /* with `connects`: callers that have a connection */
     uint32_t use_count;
 };
 
@@ -65,7 +65,7 @@ static bool happens(struct node *node, uint32_t stream, double share) {
  * whose parts contain it. */
 struct parts {
     double chance;      /* the request's number */
-    double from, until; /* the begin of the last part, and the end of all parts so far */
+    double from, until; /* the start of the last part, and the end of all parts so far */
     const char *last;   /* name of the last use; NULL: none yet */
 };
 
@@ -241,7 +241,7 @@ static uint64_t mix(uint64_t bits) {
     return bits ^ bits >> 31;
 }
 
-/* All nodes agree on it for all attempts of an operation. Each operation has its own periods of `affected_for`. */
+/* Every node decides the same for every attempt of an operation. Each operation has its own `affected_for` periods. */
 static bool is_affected(const struct node *node, const struct request *request) {
     const struct station_params *params = node_params(node);
     uint64_t bits = mix(mix(request->session ^ node_system_id(node)) + request->sequence);

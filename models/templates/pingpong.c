@@ -74,7 +74,7 @@ static void on_message(struct node *node, void *state, const struct message *mes
         return;
     }
     struct round *round = &pingpong->open[ball.number % MOST_ROUNDS];
-    if (round->is_open && round->number == ball.number) { /* the network may bring a pong twice */
+    if (round->is_open && round->number == ball.number) { /* the network may deliver a pong twice */
         round->is_open = false;
         node_reply(node, &round->request, (struct reply){.status = REPLY_OK, .hint = NODE_NONE});
     }

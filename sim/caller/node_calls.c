@@ -3,8 +3,9 @@
 #include "sim/base/hash.h"
 #include "sim/machine/operation.h"
 
-/* A node's calls to one dependency, by the request on whose behalf they were made. It is built when the first request
- * is cancelled. Calls that have ended stay in it until it is full, and is built again from the open ones. */
+/* An index of a node's calls to one dependency, by the request on whose behalf they were made. It is built when the
+ * first request is cancelled. Calls that have ended stay in it until it is full; then it is rebuilt from the open
+ * calls. */
 struct call_index {
     struct indexed_call {
         uint32_t slot, serial;

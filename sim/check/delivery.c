@@ -149,8 +149,8 @@ static struct place *collect_places(const struct cluster *cluster, const struct 
     return places;
 }
 
-/* The receipt of another message at the place with which `sent` was acknowledged; NULL if there is none, or if the
- * message was received, too. */
+/* The receipt of another message at the place where `sent` was acknowledged. NULL if there is none, or if `sent` was
+ * received too. */
 static const struct place *replacement_of(const struct operation *sent, const struct place *places, uint32_t count) {
     const struct place *found = NULL;
     for (const struct place *place = places; place < places + count; place++) {
@@ -162,7 +162,7 @@ static const struct place *replacement_of(const struct operation *sent, const st
     return found;
 }
 
-/* For a system whose state cannot be looked at, such as a real program: a message is lost if consumers found another
+/* For a system whose state cannot be inspected, such as a real program: a message is lost if consumers found another
  * one in its place. */
 static void find_replaced(const struct cluster *cluster, const struct history *history, const struct messages *messages,
                           uint32_t system, struct check_result *result) {

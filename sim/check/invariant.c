@@ -126,8 +126,7 @@ static void follow(struct invariants *invariants, const struct probe *probe) {
     }
 }
 
-/* ---- Repetitions
- * -----------------------------------------------------------------------------------------------------
+/* ---- Repetitions ----
  *
  * A node without a snapshot publishes its whole log again after each restart. Each of these probes is compared with
  * what was judged before. If it is the same, the judges would find nothing new, and it is only counted and followed. */

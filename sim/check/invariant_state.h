@@ -33,7 +33,7 @@ struct fact {
 };
 
 /* Most facts are about consecutive indices or slots, and are looked up in that order. So the first fact about a small
- * `a` is `listed[a]`, and only the others are in a table of open addressing. */
+ * `a` is `listed[a]`, and only the others are in an open-addressing table. */
 struct fact_table {
     struct fact *facts, *listed;
     uint32_t count, capacity, listed_count, listed_capacity;

@@ -76,7 +76,7 @@ bool progress_find_stuck(const struct history *history, uint16_t workload, sim_t
         stuck->kind = (enum progress_part_kind)kind;
         for (uint32_t i = 0; i < history->count; i++) {
             const struct operation *operation = &history->operations[i];
-            /* The key of a request is a user, and a rate limiter may reject a user for long. */
+            /* The key of a request is a user, and a rate limiter may reject a user for a long time. */
             bool is_of_key = stuck->kind == PART_KEY || stuck->kind == PART_OPERATION_ON_KEY;
             bool is_user = is_of_key && operation->kind == OP_REQUEST;
             if (operation->workload == workload && evidence_is_asked(operation->kind) && !is_user) {

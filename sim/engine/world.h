@@ -46,8 +46,8 @@ struct world; /* lives in its own state arena */
 
 typedef void (*world_handler)(void *context, const struct event *event);
 
-/* Called with the node of an event some dozens of events before it happens, and again nearer to it, to prefetch what
- * its handler will read. It must not influence the run. */
+/* Prefetches what an event's handler will read. Called with the event's node a few dozen events ahead, and again
+ * shortly before the event. It must not influence the run. */
 typedef void (*world_fetcher)(void *context, uint32_t node, bool is_near);
 void world_on_fetch(struct world *world, world_fetcher fetcher, void *context);
 

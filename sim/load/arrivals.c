@@ -58,7 +58,7 @@ static void list_steps(struct arrivals *arrivals, struct arena *arena, const str
     }
 }
 
-/* Sets the factors of the steps from the phases whose rates are `least` or more. Returns the greatest, at least 1. */
+/* Sets each step's factor from the phases with a rate of `least` or more. Returns the greatest factor, at least 1. */
 static double multiply_rates(struct arrivals *arrivals, const struct load_config *config, double least) {
     double most = 1;
     for (uint32_t i = 0; i < arrivals->step_count; i++) {
@@ -87,7 +87,7 @@ struct arrivals arrivals_prepare(struct arena *arena, const struct workload_conf
     }
     if (config->phase_count > 0) {
         list_steps(&arrivals, arena, config);
-        arrivals.most *= multiply_rates(&arrivals, config, 1); /* without the phases that slow down */
+        arrivals.most *= multiply_rates(&arrivals, config, 1); /* without the phases that lower the rate */
         multiply_rates(&arrivals, config, 0);
     }
     return arrivals;

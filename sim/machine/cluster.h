@@ -40,7 +40,7 @@ struct message_notice {
 struct cluster_observer {
     void *context;
     void (*probe)(void *context, const struct probe *probe);
-    uint32_t ignored_probes; /* bit 1 << kind for each kind that `probe` need not get */
+    uint32_t ignored_probes; /* bit 1 << kind for each kind that `probe` does not need */
     void (*crashed)(void *context, node_id node);
     void (*booted)(void *context, node_id node, bool is_restart); /* the node has read its disk (cluster_boot_began) */
     void (*paused)(void *context, node_id node, bool begins);
@@ -313,9 +313,9 @@ struct queue_balance cluster_queue_balance(const struct cluster *cluster, node_i
 /* ---- Hashes of states, for exploring every order of events ---- */
 
 /* Hashes of a state, for exploring: states with equal hashes count as the same. Times are left out. False: a model has
- * no digest, and the hash means nothing. A node's hash has its armed timers, and its disk if crashes may come. That of
- * the parts of operations has the content that numbers in models and on disks refer to. That of a pending event leaves
- * out which node it is for. */
+ * no digest, and the hash means nothing. A node's hash covers its armed timers, and its disk if a crash is still
+ * possible. Models and disks refer to the parts of operations by number; the hash of the parts covers their content. A
+ * pending event's hash leaves out which node it is for. */
 bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_crashes, uint64_t *hash);
 bool cluster_digest_parts(const struct cluster *cluster, uint64_t *hash);
 bool cluster_digest_event(const struct cluster *cluster, const struct event *event, uint64_t *hash);

@@ -408,8 +408,8 @@ static const void *read_block(const struct disk_block *block, size_t *bytes) {
     return block->is_unreadable ? NULL : block->bytes;
 }
 
-/* Recovery reads records in order, but they are scattered in memory. So the processor is asked for each a little
- * before it is needed. */
+/* Recovery reads records in order, but they are scattered in memory. So each is prefetched shortly before it is
+ * needed. */
 enum { READ_AHEAD = 16, CACHE_LINE_BYTES = 64, PREFETCHED_BYTES = 4 * CACHE_LINE_BYTES };
 
 static inline __attribute__((always_inline)) void prefetch(const struct disk_block *block) {

@@ -183,12 +183,12 @@ static uint32_t *place_of_list(const struct parts *parts, int64_t list) {
 
 static const uint32_t unknown = UINT32_MAX;
 
-/* Its number plus 1; 0: the empty list, or one that was never mentioned. */
+/* Returns the list's number plus 1; 0: the empty list, or one that was never mentioned. */
 static uint32_t find_list(const struct parts *parts, int64_t list) {
     return list == 0 || parts->list_count == 0 ? 0 : *place_of_list(parts, list);
 }
 
-/* Its number plus 1. A new list is unknown, except for its digest. */
+/* Returns the list's number plus 1. For a new list, only the digest is known. */
 static uint32_t mention_list(struct cluster *cluster, int64_t list) {
     struct parts *parts = &cluster->parts;
     parts->list_places =
@@ -205,7 +205,7 @@ static uint32_t mention_list(struct cluster *cluster, int64_t list) {
 
 void parts_note_list(struct cluster *cluster, int64_t before, int64_t element) {
     struct parts *parts = &cluster->parts;
-    if (parts->list_count > 0) { /* both searches wait for memory, and can do so at the same time */
+    if (parts->list_count > 0) { /* both lookups wait for memory, so let them overlap */
         __builtin_prefetch(&parts->list_places[hash_mix((uint64_t)before) & (parts->list_place_count - 1)]);
     }
     uint32_t number = mention_list(cluster, operation_append(before, element)) - 1;

@@ -16,8 +16,8 @@ static int compare_turns(const void *a, const void *b) {
                                     : (one->operation > other->operation) - (one->operation < other->operation);
 }
 
-/* Only the limiter knows when it admitted a request; to others, that was at some time between invocation and reply. So
- * requests count as within the limit's window only if they certainly were. */
+/* Only the limiter knows when it admitted a request. Others only know that it was between invocation and reply. So
+ * requests count towards the same window of the limit only if they certainly fell into it. */
 struct admission {
     sim_time invoked, completed;
     uint32_t operation;

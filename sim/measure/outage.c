@@ -50,8 +50,8 @@ void outage_walk_free(struct outage_walk *walk) {
     free(walk->is_ok);
 }
 
-/* Moves on to time `at`. Returns the first time from then on at which a client waits: `at` if an operation is open,
- * else the next invocation; SIM_NEVER if there is none. */
+/* Moves on to time `at`. Returns the next time at which a client is waiting: `at` if an operation is open, else the
+ * next invocation; SIM_NEVER if there is none. */
 static sim_time first_waiting(struct outage_walk *walk, sim_time at) {
     while (walk->begun < walk->invoked_count && walk->invoked[walk->begun] <= at) {
         walk->begun++;

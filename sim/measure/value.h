@@ -17,8 +17,8 @@ struct query {
 /* By system: the one that was asked for and its dependencies; free() it. NULL: all were asked for. */
 bool *value_dependencies(const struct query *query);
 
-/* The argument is of the enum above a function. For quantiles (latency, age, versions, leaderless, election_time) it is
- * a permille of the samples. The others have none. */
+/* If a function has an enum above it, its argument is one of those values. For quantiles (latency, age, versions,
+ * leaderless, election_time) it is a permille of the samples. Other functions take no argument. */
 
 /* metric_clients.c: from the history. */
 enum { LATENCY_MEAN = UINT16_MAX }; /* instead of a permille */

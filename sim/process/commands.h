@@ -26,8 +26,8 @@ int64_t word_number(const char *text, size_t length);
 /* The text of a number from word_number; for other numbers, their digits. Valid until the next call. */
 const char *word_text(int64_t number);
 
-/* Messages about the user's programs, to print with the results: few of them, and no two with the same first line.
- * Taking them forgets them; the text is valid until the next one is noted. */
+/* Messages about the user's programs, to print with the results. Only a few are kept, and no two with the same first
+ * line. program_take_notes clears them; its text is valid until the next program_note. */
 void program_note(const char *text);
 const char *program_take_notes(void); /* lines; "": none */
 

@@ -1,10 +1,10 @@
-/* The processor's own counter, which programs read with an instruction instead of a system call: Go makes random
- * numbers of it. It tells the simulated time, as if the processor counted nanoseconds.
+/* The processor's own counter, which programs read with an instruction instead of a system call: Go derives random
+ * numbers from it. Here it shows the simulated time, as if the processor counted nanoseconds.
  *
- * Linux can forbid the instruction, which becomes a signal then, but some virtual machines do not enforce that. So it
- * is also replaced by a breakpoint wherever the program's own code has it in one of its usual forms.
+ * Linux can forbid the instruction, so that it raises a signal, but some virtual machines do not enforce that. So it is
+ * also replaced by a breakpoint wherever the program's own code has it in one of its usual forms.
  *
- * The processor's random numbers cannot be forbidden. Their instructions are replaced in the library of C++, whose
+ * Linux cannot forbid the instructions for random numbers. They are replaced in the C++ library, whose
  * std::random_device uses them. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
@@ -128,7 +128,7 @@ void counter_install(const struct process *process, const struct thread *thread)
     }
 }
 
-/* The loader has mapped the library when it opens the next file: the library of C, if no other. */
+/* The library is mapped by the time the loader opens the next file. There always is one: at least the C library. */
 void counter_notice_open(struct process *process, const struct thread *thread, const char *path) {
     static struct places last = {.forms = random_forms};
     bool is_library = strstr(path, random_library) != NULL;

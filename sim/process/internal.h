@@ -89,7 +89,7 @@ struct process {
     uint64_t idle_turn;       /* `turns` when that sleep began */
     bool is_polling;          /* it asks again and again instead of waiting */
     bool has_blocked_signals; /* one was sent that no thread takes: only a call that asks for signals does */
-    bool loads_library;       /* the file that it opened last is the library of C++ */
+    bool loads_library;       /* the last file that it opened is the C++ library */
     uint32_t runs;
     unsigned doubts;
     char reason[160]; /* why it ended; "": it has not */
@@ -170,8 +170,8 @@ sim_time clock_after_look(sim_time moved);
 /* counter.c */
 void counter_install(const struct process *process, const struct thread *thread); /* in a new program */
 void counter_notice_open(struct process *process, const struct thread *thread, const char *path);
-/* Whether the thread got this signal because it reads the processor's counter or its random numbers. It has its answer
- * then, and goes on. */
+/* Whether the thread got this signal because it reads the processor's counter or its random numbers. If so, the thread
+ * is given the value and continues. */
 bool counter_read(struct process *process, const struct thread *thread, int signal);
 
 /* memory.c */

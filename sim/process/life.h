@@ -1,8 +1,8 @@
 /* The life of a program on a simulated node: everything that it was given since the run began.
  *
- * A process cannot be copied, but it does the same again if it is given the same again. So a run may go back to an
- * earlier moment, or continue from one moment in several ways, also in a copy of the simulator's own process: the
- * program then starts again in an empty folder, and gets its past once more. */
+ * A process cannot be copied, but the same inputs make it behave the same. So the program can restart in an empty
+ * folder and have its inputs replayed. This lets a run go back to an earlier moment, or branch from one, even in a copy
+ * of the simulator's own process. */
 #ifndef SIM_PROCESS_LIFE_H
 #define SIM_PROCESS_LIFE_H
 
@@ -27,7 +27,7 @@ uint32_t life_starts(const struct moment *moment); /* how often it has been star
 
 /* The process as the last call left it, to read what it wrote; NULL: it could not be started. */
 struct process *life_process(const struct life *life);
-/* Why there is no running process: "exited with status 1", and in more lines the end of its standard error. */
+/* Why no process is running: "exited with status 1". Further lines show the end of its standard error. */
 void life_explain_end(const struct life *life, struct text *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* The causal past of events, from the messages of a slice alone (Lamport 1978: happened before). */
+/* The causal past of events, computed only from the messages in a slice (Lamport 1978: happened before). */
 #include "sim/base/memory.h"
 #include "viz/run/tracer.h"
 

@@ -48,7 +48,7 @@ void bench_systems(struct bench *bench);
 void bench_snapshots(struct bench *bench);
 void bench_memory(struct bench *bench);
 
-/* growth_cases.c: scenarios of which the size can be set. */
+/* growth_cases.c: scenarios with an adjustable size. */
 enum growth_kind {
     GROWTH_LENGTH,   /* a scenario that comes with the program, without its faults and phases */
     GROWTH_STEADY,   /* one system with 100 operations per second */

@@ -13,7 +13,7 @@
 #include <sys/resource.h>
 
 enum { FACTOR = 10, REPETITIONS = 3 };
-static const double most_growth = 1.5; /* of the time per event; larger runs miss the processor's caches more often */
+static const double most_growth = 1.5; /* allowed ratio of time per event; larger runs miss the caches more often */
 
 struct cost {
     double seconds, bytes, events;

@@ -79,7 +79,7 @@ static struct scenario *read_shipped(const struct growth_case *growth, uint32_t 
     return scenario;
 }
 
-/* The whole seconds that this many events take. */
+/* The simulated time that this many events take, in whole seconds. */
 static uint32_t seconds_for(const struct growth_case *growth, uint64_t events) {
     enum { MOST_SECONDS = 1000 };
     struct scenario *scenario = read_shipped(growth, MOST_SECONDS);

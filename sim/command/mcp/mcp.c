@@ -1,5 +1,5 @@
-/* spacelike mcp: a server of the Model Context Protocol over standard input and output, for assistants. Each line is a
- * message of JSON-RPC 2.0. Source: modelcontextprotocol.io, specification 2025-06-18. */
+/* spacelike mcp: a Model Context Protocol server on standard input and output, for assistants. Each line is a message
+ * of JSON-RPC 2.0. Source: modelcontextprotocol.io, specification 2025-06-18. */
 #include "sim/command/mcp/tools.h"
 
 #include "sim/command/base/command.h"

@@ -38,7 +38,7 @@ const char *store_provenance(struct store *store, const char *key);
 
 /* True if the store has the run, and the run did not crash. */
 bool store_has(struct store *store, uint64_t point, uint64_t seed);
-/* Counts such runs among those of a shard (sweep.h) with the seeds from `first` to `last`. */
+/* Counts the runs for which store_has is true, in one shard (sweep.h) and with seeds from `first` to `last`. */
 bool store_count_shard(struct store *store, uint64_t first, uint64_t last, uint32_t shard, uint32_t shards,
                        uint64_t *count, struct text *error);
 

@@ -12,7 +12,7 @@
 #include <string.h>
 
 /* Items are listed in rounds, so that the first run need not wait for a list of millions. Jobs idle at the end of a
- * round for half a batch on average: less than 1% of it. */
+ * round for half a batch on average: less than 1% of the round. */
 enum { MOST_BATCH = 64, BATCHES_PER_JOB = 8, ROUND_PER_JOB = 64 * MOST_BATCH };
 
 struct item {

@@ -106,7 +106,7 @@ static void begin_resource(const struct run *run, node_id node, struct text *out
     text_add(out, "]}, \"scopeSpans\": [{\"scope\": {\"name\": \"spacelike\"}, \"spans\": [");
 }
 
-/* The spans of a node. Those of all nodes come mixed, but the file lists them by node. */
+/* The spans of one node. Spans of all nodes arrive interleaved, but the file lists them by node. */
 struct resource {
     struct text newest;
     struct stored_part {
@@ -124,7 +124,7 @@ struct writer {
     struct resource *resources; /* by node; only for trace_otlp */
     size_t held;                /* bytes in their texts */
     FILE *scratch;
-    off_t stored; /* bytes in it */
+    off_t stored; /* bytes in the scratch file */
 };
 
 /* free() the items of its spans. */
