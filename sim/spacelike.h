@@ -173,8 +173,8 @@ int64_t node_parts_lend(struct node *node, const struct operation_part *parts, u
 
 /* The last elements of a list, by its digest: newest first, at most `most`. Returns their number. */
 size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most);
-/* The same, and the greatest element before those, or 0 if there is no greater one. A search for the greatest elements
- * can stop there. */
+/* The same, and the greatest element before those, or 0 if there is no greater one; INT64_MAX if they are unknown. A
+ * search for the greatest elements can stop there. */
 size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, size_t most, int64_t *greatest_before);
 /* Like operation_append, but node_list also knows the new list. stored_apply calls it; a store with its own code for
  * OP_APPEND has to call it too. */

@@ -127,8 +127,9 @@ static void count_message(struct program_state *state) {
         text_add(&reason,
                  "was ended, because it flooded the network: more than %" PRId64 " messages within a second\n"
                  "the last one: %s\n"
-                 "it may pass on messages that it has seen before, answer replies, or retry without waiting; if it "
-                 "needs so many, raise the parameter \"messages\"",
+                 "likely causes: it forwards messages that it has seen before, answers replies, or retries without "
+                 "waiting; if it "
+                 "needs that many, raise the parameter \"messages\"",
                  params->messages, state->last_said);
         end_program(state, reason.bytes);
         text_free(&reason);
@@ -146,8 +147,8 @@ static void handle_line(struct program_state *state, const char *line, size_t le
     state->has_written = true;
     if (to == NULL || !cJSON_IsObject(body)) {
         node_probe(state->node, PROBE_MEASURE, PROGRAM_UNREADABLE, 1, 0);
-        program_warn(state, "writes a line that is no message; expected a JSON object with \"dest\" and \"body\", and "
-                            "other text on standard error");
+        program_warn(state, "writes a line that is not a message; expected a JSON object with \"dest\" and \"body\" "
+                            "(write other text to standard error)");
     } else if (program_node(state, to) < node_count(state->node)) {
         send_to_node(state, program_node(state, to), message, line, length);
         count_message(state);

@@ -223,8 +223,7 @@ static const struct model_metric metrics[] = {
                                             "whose keys have it as their first replica"},
     [QUORUM_METRIC_MOVED] = {"moved.share", "with ring \"drawn\", at the start: the share of the ring whose keys would "
                                             "get another first replica if one more node joined"},
-    [QUORUM_METRIC_KEPT] = {"kept",
-                            "with ring \"drawn\": keys that a node did not have before, and has now (the count)"},
+    [QUORUM_METRIC_KEPT] = {"kept", "with ring \"drawn\": number of keys that a node newly stores"},
     [QUORUM_METRIC_HINTS] = {"hints", "writes that a node keeps for another one that did not reply (the count)"},
     [QUORUM_METRIC_HINTS_DROPPED] = {"hints.dropped", "hints dropped for lack of room (the count)"},
     [QUORUM_METRIC_MEMBERS] = {"members", "nodes in the ring, whenever one has joined or left"},

@@ -140,7 +140,7 @@ static void print_advice(const struct scenario *scenario, const struct explore_b
     if (has_elections && bounds->operations > 0) {
         printf("  --operations 0%s, for elections alone\n", has_bounds ? "" : " --timeouts 2");
     }
-    printf("%s\n", has_bounds ? "  no bounds at all: it then starts with narrow ones\n" : "");
+    printf("%s\n", has_bounds ? "  omit all bounds: explore then starts with narrow ones\n" : "");
 }
 
 /* A limit that has no number of its own. */

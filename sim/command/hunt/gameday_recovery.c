@@ -54,8 +54,8 @@ static void print_recovery(const struct scenario *scenario, const struct recover
         return;
     }
     text_add(&words,
-             "The scenario has no faults, so each system gets some, for %d s each. The table shows %s meanwhile, and "
-             "%d s afterwards. Less than %s afterwards is a collapse.",
+             "The scenario has no faults, so gameday injects some into each system, for %d s each. The table shows %s "
+             "during the fault and %d s afterwards. Less than %s afterwards is a collapse.",
              (int)(RECOVERY_FAULT_TIME / SIM_SECOND), recovery->metric, (int)(RECOVERY_WAIT / SIM_SECOND),
              share_words(share, recovery->least));
     report_wrapped(stdout, words.bytes, 0, 0);

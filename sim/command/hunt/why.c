@@ -291,7 +291,7 @@ static enum exit_status run_why(int argc, char **argv) {
 const struct command command_why = {
     .name = "why",
     .arguments = "SCENARIO [options]",
-    .summary = "find the moment that decided a failure",
+    .summary = "find the moment or the setting that decided a failure",
     .help = "Goes back to many moments of a failing run, and starts branches there: the same\n"
             "state, but new randomness. Early on, as few branches fail in the same way as\n"
             "runs of the whole scenario; in the end, nearly all do. Where that share rises\n"

@@ -105,7 +105,7 @@ static void add_cause(const struct setting_search *search, const struct setting 
                  cause->kind == SETTING_LIVENESS ? "restarted" : "taken out of service", cause->old,
                  setting_kind_name(cause->kind));
     } else {
-        text_add(out, "The cause: the %s of %s%s in the calls of ",
+        text_add(out, "The cause: the %s of %s%s on calls from ",
                  cause->kind == SETTING_ATTEMPTS ? "limit" : setting_kind_name(cause->kind), cause->old,
                  cause->kind == SETTING_ATTEMPTS ? " attempts" : "");
         add_caller(cause, out);
@@ -140,7 +140,7 @@ static void print_search(const struct scenario *scenario, const struct failing_o
     } else {
         text_add(&words, "%s `spacelike why` without --settings finds the moment that decided it.",
                  search->count == 0 ? "No caller has a timeout or retries."
-                                    : "No timeout or number of attempts causes it alone.");
+                                    : "No single change to a timeout or retry limit prevents it.");
     }
     printf("\n");
     report_wrapped(stdout, words.bytes, 0, 0);

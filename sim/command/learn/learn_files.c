@@ -95,7 +95,7 @@ static bool read_found(struct learn_files *files, const char *path, const char *
     } else if (is_helm_template(text) && strstr(path, "templates/") != NULL) {
         leave_out(files, path, "to use it, learn from what `helm template` prints");
     } else if (is_other_compose && strstr(text, "apiVersion") == NULL) {
-        leave_out(files, path, "Compose does not read it by itself; name it to add it");
+        leave_out(files, path, "Compose does not read it by default; name it to include it");
     } else {
         return read_manifest(files, path, text, length, error);
     }

@@ -58,7 +58,7 @@ static void add_case(const struct scenario *scenario, struct recovery *recovery,
         snprintf(one->words, sizeof one->words, "%s%.130s is down", config->nodes > 1 ? "a node of " : "",
                  config->name);
     } else if (kind == RECOVERY_DELAY) {
-        snprintf(one->words, sizeof one->words, "messages of %.130s are %s late", config->name,
+        snprintf(one->words, sizeof one->words, "messages from %.128s are %s late", config->name,
                  units_print_duration(delay, sizeof delay, (double)delay_of(scenario, system) / 1e9));
     } else if (kind == RECOVERY_SLOW) {
         snprintf(one->words, sizeof one->words, "%.130s is %d times slower", config->name, SLOWDOWN);

@@ -8,7 +8,7 @@
  * before, they still do; and if it held without the parameter "bug", or without faults, it still does. If the end of
  * the run is judged, faults must still be over by then; if a bound broke, all nodes stay. When nothing gets smaller
  * with the scenario's seed, each step is also tried with some other seeds. At the end, if few faults are left, every
- * smaller set of them is tried. The result depends on the scenario alone.
+ * smaller set of them is tried. The result depends on the scenario alone, unless a time limit ends it.
  *
  * Runs of real programs take seconds. For them, the steps that make runs cheaper come first, no other seeds are tried,
  * and parameters stay, because they say which messages the program understands. If the end of the run is judged, the

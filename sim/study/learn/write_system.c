@@ -77,10 +77,11 @@ static void add_plan(struct text *out, const struct learned_service *service, st
         text_add(next_param(params, "plan"), "\"all\"");
     }
     if (service->shares != SHARES_INDEPENDENT) {
-        text_add(out,
-                 service->shares == SHARES_PATHS
-                     ? "      // \"shares\": a request makes the calls whose names begin alike, or none.\n"
-                     : "      // \"shares\": with this rule, the number of calls varies most like in the traces.\n");
+        text_add(
+            out,
+            service->shares == SHARES_PATHS
+                ? "      // \"shares\": a request makes one group of calls (same name before the colon), or none.\n"
+                : "      // \"shares\": this rule best matches how the number of calls varies in the traces.\n");
         text_add(next_param(params, "shares"), "\"%s\"", shares[service->shares]);
     }
 }
@@ -157,8 +158,7 @@ void write_system(struct writing *writing, uint32_t index) {
     text_add(out, "    \"%s\": { // ", writing->names[index]);
     write_count(out, service->visits, "request");
     if (service->nodes_seen > 1 && service->nodes_seen != service->nodes) {
-        text_add(out, "; %u nodes served them, but not equally: as unequally as if they were %u", service->nodes_seen,
-                 service->nodes);
+        text_add(out, "; %u nodes served them, but unevenly, so they count as %u", service->nodes_seen, service->nodes);
     }
     text_add(out, "%s", part_comments[service->part]);
     if (balancing != NULL) {

@@ -113,7 +113,7 @@ static void set_cores(struct deploying *deploying, uint32_t index, uint32_t node
         return;
     }
     if (deploying->order->traced != NULL && cores > system->cores) {
-        text_add(comment, " The traces show fewer requests at a time, which counts.");
+        text_add(comment, " The traces show fewer requests at a time, so their number is kept.");
     } else if (deploying->busy_cores[index] > most_busy * nodes * cores) {
         text_add(deploying->summary,
                  "%s keeps the cores of the traces: they show %.3g requests in service per node, more than %u core%s "
@@ -198,7 +198,7 @@ static void add_probes(struct deploying *deploying, uint32_t index, uint32_t nod
     struct text probes = {0};
     write_probes(deploying, service, &probes);
     if (traced != NULL) {
-        text_add(comment, " Its probes are with the balancer that calls it.");
+        text_add(comment, " The balancer that calls it runs its probes.");
         scenario_edit_prepend(&deploying->edit, traced, probes.bytes);
     } else {
         const char *own = arena_format(arena, "%s-probes", name);
