@@ -5,6 +5,7 @@
 
 #include <check.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 static Suite *make_suite(void);
@@ -14,11 +15,23 @@ __attribute__((unused)) static void let_workers_end(void) {
     signal(SIGALRM, SIG_DFL);
 }
 
+/* If an unchecked fixture fails, Check leaves out its cases and prints nothing, so the program would seem to pass. */
+static void report_failed_fixtures(SRunner *runner) {
+    TestResult **failures = srunner_failures(runner);
+    for (int i = 0; i < srunner_ntests_failed(runner); i++) {
+        if (tr_ctx(failures[i]) == CK_CTX_SETUP) {
+            printf("Bail out! a fixture of %s failed: %s\n", tr_tcname(failures[i]), tr_msg(failures[i]));
+        }
+    }
+    free(failures);
+}
+
 int main(void) {
     setenv("CK_TAP_LOG_FILE_NAME", "-", 0);
     setenv("CK_DEFAULT_TIMEOUT", "60", 0); /* generous, so that it only ends tests that hang */
     SRunner *runner = srunner_create(make_suite());
     srunner_run_all(runner, CK_SILENT);
+    report_failed_fixtures(runner);
     srunner_free(runner);
     return 0; /* TAP reports failures; another status would count as an error of the test program */
 }
