@@ -673,6 +673,29 @@ START_TEST(two_workloads_have_their_own_clients) {
 }
 END_TEST
 
+/* The client asks nodes 0 and 2, and stays with the leader, node 2. At 101 ms, a partition separates that node from the
+ * clients of one node. Only if these are its own clients does it stop their requests. */
+START_TEST(the_clients_of_a_node_are_those_that_asked_it_last) {
+    struct selector leader = {.kind = SELECT_NODE, .index = 2, .system = UINT32_MAX};
+    struct selector clients = {.kind = SELECT_CLIENTS_OF, .index = (uint32_t)_i, .system = UINT32_MAX};
+    struct selector_group groups[] = {{&leader, 1}, {&clients, 1}};
+    struct fault_config cut = {.name = "cut",
+                               .kind = FAULT_PARTITION,
+                               .at = 101 * MS,
+                               .length = SIM_NEVER,
+                               .form = PARTITION_GROUPS,
+                               .groups = groups,
+                               .group_count = 2};
+    prepare(3, 1);
+    rig.answer = redirects;
+    rig.config.faults = &cut;
+    rig.config.fault_count = 1;
+    rig_run(&rig, 1, 200 * MS);
+    ck_assert_uint_eq(rig.seen[0].node, 0);
+    ck_assert_int_eq(rig.seen[rig.seen_count - 1].at > 102 * MS, _i != 2);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("clients");
     TCase *tests = tcase_create("clients");
@@ -714,6 +737,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_retry_keeps_session_and_sequence_under_another_name);
     tcase_add_test(tests, one_client_less_leaves_what_the_others_do);
     tcase_add_test(tests, two_workloads_have_their_own_clients);
+    tcase_add_loop_test(tests, the_clients_of_a_node_are_those_that_asked_it_last, 0, 3);
     suite_add_tcase(suite, tests);
     return suite;
 }

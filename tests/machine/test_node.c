@@ -669,6 +669,48 @@ START_TEST(members_are_named_once_with_their_system) {
 }
 END_TEST
 
+/* The service of 10 ms begins at 1 ms, and 4 ms of it are done when the pause begins. During the pause, the node
+ * becomes three times slower. If it stays so, the remaining 6 ms take 18 ms. */
+START_TEST(a_service_that_is_paused_continues_at_the_new_pace) {
+    static const struct {
+        sim_time slow_at, slow_for, done;
+    } cases[] = {
+        {10 * MS, 500 * MS, 43 * MS}, /* slow from the pause on */
+        {10 * MS, 5 * MS, 31 * MS},   /* only during the pause */
+        {2 * MS, 8 * MS, 33 * MS},    /* until the pause: its last 3 ms before it do 1 ms of work */
+        {10 * MS, 21 * MS, 35 * MS},  /* until 6 ms after the pause, which do 2 ms of work */
+    };
+    lab_prepare(&lab, 2, 0);
+    lab.systems[0].service = dist_constant(10 * MS);
+    lab_add_fault(&lab, "pause", FAULT_PAUSE, 5 * MS, 20 * MS)->targets = one_node(1);
+    struct fault_config *slow = lab_add_fault(&lab, "slow", FAULT_SLOW_NODE, cases[_i].slow_at, cases[_i].slow_for);
+    slow->targets = one_node(1);
+    slow->times = 3;
+    lab_start(&lab, 1);
+    lab_ping(&lab, 0, 1, 1, 10);
+    lab_run(&lab, SIM_SECOND);
+    ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 1), cases[_i].done);
+}
+END_TEST
+
+START_TEST(a_node_that_restarts_has_no_role_and_no_term) {
+    uint64_t term;
+    lab_prepare(&lab, 2, 0);
+    lab_add_fault(&lab, "crash", FAULT_CRASH, 10 * MS, 10 * MS)->targets = one_node(1);
+    lab_start(&lab, 1);
+    node_probe(lab.nodes[0], PROBE_ROLE, ROLE_LEADER, 6, 0);
+    node_probe(lab.nodes[1], PROBE_ROLE, ROLE_LEADER, 7, 0);
+    ck_assert_int_eq(cluster_role(lab.cluster, 1, &term), ROLE_LEADER);
+    ck_assert_uint_eq(term, 7);
+    ck_assert_uint_eq(cluster_leader(lab.cluster, 0), 1);
+    lab_run(&lab, 30 * MS);
+    ck_assert(cluster_is_up(lab.cluster, 1));
+    ck_assert_int_eq(cluster_role(lab.cluster, 1, &term), ROLE_NONE);
+    ck_assert_uint_eq(term, 0);
+    ck_assert_uint_eq(cluster_leader(lab.cluster, 0), 0);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("node");
     TCase *tcase = tcase_create("node");
@@ -707,6 +749,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, a_system_has_one_id_for_all_its_nodes_and_another_with_every_seed);
     tcase_add_test(tcase, no_handler_runs_once_it_has_returned);
     tcase_add_test(tcase, members_are_named_once_with_their_system);
+    tcase_add_loop_test(tcase, a_service_that_is_paused_continues_at_the_new_pace, 0, 4);
+    tcase_add_test(tcase, a_node_that_restarts_has_no_role_and_no_term);
     suite_add_tcase(suite, tcase);
     return suite;
 }

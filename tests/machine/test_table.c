@@ -1,9 +1,11 @@
 /* Tables of a model: entries are found by key and keep their order, even after many removals. Also the tables of
- * client sessions. */
+ * client sessions, and the state of a store, which consists of both. */
 #include "tests/check_main.h"
 
 #include "sim/base/draw.h"
 #include "tests/machine/lab.h"
+
+#include <string.h>
 
 struct thing {
     uint64_t key;
@@ -139,6 +141,99 @@ START_TEST(a_list_knows_the_greatest_element_before_its_end) {
 }
 END_TEST
 
+/* ---- The state of a store ---- */
+
+/* A saved state has two counts, five words a value, four a session and two a result. */
+enum { FIRST_SESSION = 2 + 2 * 5, SECOND_SESSION = FIRST_SESSION + 4 + 2 * 2, SAVED_WORDS = SECOND_SESSION + 4 + 2 };
+
+static const struct request applied[] = {
+    {.kind = OP_WRITE, .session = 70, .sequence = 1, .key = 3, .value = 30, .value_bytes = 100, .lifetime = 9000},
+    {.kind = OP_INCREMENT, .session = 70, .sequence = 2, .key = 3, .value = 4, .value_bytes = 100},
+    {.kind = OP_INCREMENT, .session = 80, .sequence = 5, .key = 6, .value = -8, .value_bytes = 11},
+    {.kind = OP_INCREMENT, .session = 70, .sequence = 3, .settled = 1, .key = 3, .value = 1, .value_bytes = 200},
+};
+
+static struct stored_state state_of(size_t count) {
+    struct stored_state state = {0};
+    for (size_t i = 0; i < count; i++) {
+        stored_state_apply(lab.nodes[0], &state, &applied[i]);
+    }
+    return state;
+}
+
+static void save_all(uint64_t words[static SAVED_WORDS]) {
+    struct stored_state state = state_of(4);
+    size_t bytes;
+    uint64_t value_bytes;
+    const void *saved = stored_state_save(lab.nodes[0], &state, &bytes, &value_bytes);
+    ck_assert_uint_eq(bytes, SAVED_WORDS * sizeof *words);
+    ck_assert_uint_eq(value_bytes, 211);
+    memcpy(words, saved, bytes);
+}
+
+START_TEST(a_loaded_state_has_the_values_and_answers_the_retries) {
+    static const int64_t results[] = {0, 34, -8, 35};
+    struct stored_state state = state_of(4), loaded = {0};
+    struct request other = {.kind = OP_WRITE, .session = 90, .sequence = 1, .key = 9, .value = 1};
+    struct reply reply;
+    uint64_t words[SAVED_WORDS];
+    save_all(words);
+    stored_state_apply(lab.nodes[0], &loaded, &other);
+    ck_assert(stored_state_load(lab.nodes[0], &loaded, words, sizeof words));
+    ck_assert(!stored_state_recall(&loaded, &other, &reply));
+    for (size_t i = 0; i < 4; i++) {
+        ck_assert(stored_state_recall(&loaded, &applied[i], &reply));
+        ck_assert(reply.status == (i == 0 ? REPLY_UNKNOWN : REPLY_OK) && reply.value == results[i]);
+        reply = stored_state_apply(lab.nodes[0], &loaded, &applied[i]);
+        ck_assert(reply.status == (i == 0 ? REPLY_UNKNOWN : REPLY_OK) && reply.value == results[i]);
+    }
+    const struct stored_value *value = node_table_find(&loaded.values, 3);
+    ck_assert(value->value == 35 && value->value_bytes == 200 && value->lifetime == 9000);
+    ck_assert(value->version == 4 && value->lived_since == 2);
+    ck_assert(loaded.values.count == 2 && loaded.sessions.count == 2);
+    ck_assert_uint_eq(stored_state_hash(&loaded), stored_state_hash(&state));
+}
+END_TEST
+
+static void expect_rejected(const uint64_t *words, size_t bytes) {
+    struct stored_state state = state_of(1);
+    uint64_t before = stored_state_hash(&state);
+    ck_assert_msg(!stored_state_load(lab.nodes[0], &state, words, bytes), "%zu bytes were loaded", bytes);
+    ck_assert_uint_eq(stored_state_hash(&state), before);
+}
+
+START_TEST(a_saved_state_of_another_length_is_rejected) {
+    uint64_t words[SAVED_WORDS + 6] = {0};
+    save_all(words);
+    expect_rejected(NULL, SAVED_WORDS * sizeof *words);
+    for (size_t bytes = 0; bytes <= sizeof words; bytes++) {
+        if (bytes != SAVED_WORDS * sizeof *words) {
+            expect_rejected(words, bytes);
+        }
+    }
+}
+END_TEST
+
+/* A wrong count does not fit the length. Any other wrong word gives a state with another hash. */
+START_TEST(every_damaged_word_of_a_saved_state_shows) {
+    static const uint64_t flipped[] = {1, 64, UINT64_C(1) << 31};
+    struct stored_state whole = state_of(4);
+    for (size_t i = 0; i < 3 * SAVED_WORDS; i++) {
+        struct stored_state loaded = {0};
+        uint64_t words[SAVED_WORDS];
+        size_t at = i / 3;
+        save_all(words);
+        words[at] ^= flipped[i % 3];
+        if (at < 2 || at == FIRST_SESSION + 3 || at == SECOND_SESSION + 3) {
+            expect_rejected(words, sizeof words);
+        } else {
+            ck_assert(stored_state_load(lab.nodes[0], &loaded, words, sizeof words));
+            ck_assert_msg(stored_state_hash(&loaded) != stored_state_hash(&whole), "word %zu", at);
+        }
+    }
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("tables");
     TCase *tcase = tcase_create("tables");
@@ -148,6 +243,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, a_session_answers_retries_until_they_are_settled);
     tcase_add_loop_test(tcase, a_wake_queue_visits_the_due_entries_once_in_the_order_of_the_table, 0, 2);
     tcase_add_test(tcase, a_list_knows_the_greatest_element_before_its_end);
+    tcase_add_test(tcase, a_loaded_state_has_the_values_and_answers_the_retries);
+    tcase_add_test(tcase, a_saved_state_of_another_length_is_rejected);
+    tcase_add_test(tcase, every_damaged_word_of_a_saved_state_shows);
     suite_add_tcase(suite, tcase);
     return suite;
 }
