@@ -30,6 +30,11 @@ static bool holds(const void *state, uint64_t topic, uint64_t group, int64_t mes
     return ended.messages[((const struct holder *)state)->id][topic][group] >> message & 1;
 }
 
+static enum node_role member(const void *state, size_t index) {
+    (void)state;
+    return ended.is_removed[index] ? ROLE_NONE : ROLE_FOLLOWER;
+}
+
 static const struct parameter no_parameters[] = {{.name = NULL}};
 static const struct message_type no_messages[] = {{.name = NULL}};
 static const struct claim no_claims[] = {{.check = NULL}};
@@ -41,7 +46,8 @@ static const struct model model = {.abi = SPACELIKE_ABI,
                                    .claims = no_claims,
                                    .start = start,
                                    .peek = peek,
-                                   .holds = holds};
+                                   .holds = holds,
+                                   .member = member};
 
 /* ---- The run ---- */
 
@@ -102,6 +108,7 @@ void ended_limit(uint32_t workload, sim_time lifetime) {
 void ended_free(void) {
     ended_limit(0, 0);
     ended_limit(1, 0);
+    memset(ended.is_removed, 0, sizeof ended.is_removed);
     measures_free(ended.measures);
     world_free(ended.world);
 }

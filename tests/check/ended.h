@@ -20,7 +20,8 @@ extern struct ended {
     struct cluster *cluster;
     struct measures *measures;
     struct history history;
-    const struct graph *graph; /* who follows whom; set it before the run begins, if a check needs it */
+    const struct graph *graph;    /* who follows whom; set it before the run begins, if a check needs it */
+    bool is_removed[ENDED_NODES]; /* by index in a system: its leader, if it has one, does not count it as a member */
     struct node *nodes[ENDED_SYSTEMS * ENDED_NODES];
     int64_t values[ENDED_SYSTEMS * ENDED_NODES][ENDED_KEYS]; /* by node; 0: none */
     /* Bit m of [node][topic][group]: the node has message m for this group. */

@@ -1,4 +1,5 @@
 /* Sequential and causal consistency: textbook histories, and small random ones compared with every possible order. */
+#include "sim/check/causal_order.h"
 #include "sim/check/checks.h"
 
 #include <stdio.h>
@@ -589,6 +590,44 @@ START_TEST(copies_that_forget_are_caught) {
 }
 END_TEST
 
+/* ---- Words ---- */
+
+START_TEST(each_kind_of_operation_is_described_with_and_without_a_reply) {
+    static const struct {
+        enum operation_kind kind;
+        enum outcome outcome;
+        int64_t result;
+        const char *text;
+    } cases[] = {
+        {OP_READ, OUTCOME_OK, 9, "client 3 read 9 of key 4, from 1.000 s to 2.500 s"},
+        {OP_WRITE, OUTCOME_OK, 0, "client 3 wrote 7 to key 4, from 1.000 s to 2.500 s"},
+        {OP_WRITE, OUTCOME_INFO, 0, "client 3 wrote 7 to key 4, from 1.000 s, without a reply"},
+        {OP_CAS, OUTCOME_OK, 1, "client 3 set 5 to 7 at key 4, from 1.000 s to 2.500 s"},
+        {OP_CAS, OUTCOME_OK, 0, "client 3 set 5 to 7 without success at key 4, from 1.000 s to 2.500 s"},
+        {OP_CAS, OUTCOME_INFO, 0, "client 3 set 5 to 7 at key 4, from 1.000 s, without a reply"},
+        {OP_INCREMENT, OUTCOME_OK, 9, "client 3 added 7, giving 9, at key 4, from 1.000 s to 2.500 s"},
+        {OP_INCREMENT, OUTCOME_INFO, 0, "client 3 added 7 at key 4, from 1.000 s, without a reply"},
+        {OP_APPEND, OUTCOME_OK, 9, "client 3 appended 7, giving 9, at key 4, from 1.000 s to 2.500 s"},
+        {OP_APPEND, OUTCOME_INFO, 0, "client 3 appended 7 at key 4, from 1.000 s, without a reply"},
+    };
+    struct causal_order_speaker speaker = causal_order_speaker_of(&history);
+    for (uint32_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char text[200];
+        history_add(&history, (struct operation){.process = 2,
+                                                 .invoked = SIM_SECOND,
+                                                 .completed = 2500 * SIM_MILLISECOND,
+                                                 .kind = (uint8_t)cases[i].kind,
+                                                 .outcome = (uint8_t)cases[i].outcome,
+                                                 .key = 4,
+                                                 .value = 7,
+                                                 .expected = 5,
+                                                 .result = cases[i].result});
+        speaker.describe(speaker.context, i, text, sizeof text);
+        ck_assert_str_eq(text, cases[i].text);
+    }
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("consistency");
     TCase *levels = tcase_create("levels");
@@ -612,6 +651,7 @@ static Suite *make_suite(void) {
     tcase_add_test(levels, increments_agree_with_brute_force);
     tcase_add_test(levels, lagging_copies_of_one_log_are_never_accused);
     tcase_add_test(levels, copies_that_forget_are_caught);
+    tcase_add_test(levels, each_kind_of_operation_is_described_with_and_without_a_reply);
     suite_add_tcase(suite, levels);
     return suite;
 }

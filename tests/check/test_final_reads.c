@@ -130,7 +130,8 @@ static bool find_audit(uint32_t system, sim_time *first) {
         return false;
     }
     for (uint32_t node = 0; node < ENDED_NODES; node++) {
-        if (!has_read[node] && cluster_is_up(ended.cluster, system * ENDED_NODES + node)) {
+        bool is_removed = system == 1 && ended.is_removed[node]; /* only this system has a leader */
+        if (!has_read[node] && !is_removed && cluster_is_up(ended.cluster, system * ENDED_NODES + node)) {
             wanted_doubt("%s is up, but did not answer its final read",
                          cluster_name(ended.cluster, system * ENDED_NODES + node));
             return false;
@@ -317,11 +318,14 @@ static struct check_result check_counter(uint32_t system, int variant) {
 static const struct wanted_case sets[] = {{"set-complete", want_set, check_set, 0, true, true}};
 static const struct wanted_case counters[] = {{"counter-converges", want_counter, check_counter, 0, true, true}};
 
-/* In the second run, a node of the first system is down, and owes no final read. */
+/* In the second run, a node of the first system is down, and one of the second is no longer a member. They owe no final
+ * read. */
 START_TEST(sets_and_counters_as_by_hand) {
     ended_begin(NULL);
     if (_i == 1) {
         cluster_crash(ended.cluster, 1);
+        node_probe(ended.nodes[ENDED_NODES], PROBE_ROLE, ROLE_LEADER, 1, 0);
+        ended.is_removed[2] = true;
     }
     ended_finish();
     wanted_compare(sets, 1, make_sets);

@@ -690,6 +690,28 @@ START_TEST(repeated_probes_are_judged_like_new_ones) {
 }
 END_TEST
 
+/* Node 2 keeps two entries that followed another log. From then on they count as following the snapshot. */
+START_TEST(log_behind_a_snapshot_of_another_log_is_reported_once) {
+    three_are_committed();
+    for (uint32_t i = 0; i < 3; i++) {
+        append(2, i + 1, 1, 100 + i);
+    }
+    for (uint32_t i = 4; i <= 5; i++) {
+        append(1, i, 2, 100 + i);
+        append(2, i, 2, 100 + i);
+    }
+    snapshot(2, 3, chain_of(log_of_three, 3), 77);
+    ck_assert_uint_eq(broken, ONLY(INVARIANT_LOG_MATCHING));
+    for (uint32_t i = 4; i <= 5; i++) {
+        commits(1, i, 2);
+        ck_assert_uint_eq(commits(2, i, 2), 0);
+    }
+    follows(1, 3);
+    ck_assert_uint_eq(leads(2, 3), 0);
+    ck_assert_uint_eq(broken, ONLY(INVARIANT_LOG_MATCHING));
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("invariant");
     TCase *all = tcase_create("invariants");
@@ -731,6 +753,7 @@ static Suite *make_suite(void) {
     tcase_add_test(all, two_nodes_that_work_on_the_same_thing_violate_mutual_exclusion);
     tcase_add_test(all, replicated_log_under_random_faults_is_never_reported);
     tcase_add_test(all, repeated_probes_are_judged_like_new_ones);
+    tcase_add_test(all, log_behind_a_snapshot_of_another_log_is_reported_once);
     tcase_set_timeout(all, 60);
     suite_add_tcase(suite, all);
     return suite;

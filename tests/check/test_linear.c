@@ -588,6 +588,63 @@ START_TEST(detail_is_at_most_twelve_lines) {
 }
 END_TEST
 
+/* ---- Which operations a picture shows ---- */
+
+enum { BARS = 12, NOT_SHOWN = -1 };
+
+/* The higher, the sooner a bar is shown. */
+static int64_t worth_of(const struct witness_bar *bar, const struct witness_bar *culprit) {
+    bool overlaps = bar->from < culprit->to && culprit->from < bar->to;
+    int64_t reason = bar->is_culprit ? 4 : bar->is_in_conflict ? 3 : overlaps ? 2 : bar->place > 0 ? 1 : 0;
+    return reason == 0 ? NOT_SHOWN : reason * 10000 + bar->place * 100 + bar->from;
+}
+
+/* Clients are named after the order of their bars. */
+static void draw_bars(struct draw *draw, struct witness_bar *bars, uint32_t count) {
+    for (uint32_t i = 0; i < count; i++) {
+        sim_time from = draw_between(draw, 0, 12);
+        bars[i] = (struct witness_bar){.client = {(char)('a' + i)},
+                                       .from = from,
+                                       .to = from + draw_between(draw, 1, 3),
+                                       .place = draw_below(draw, 2) == 0 ? 0 : (uint32_t)draw_between(draw, 1, 4),
+                                       .is_in_conflict = draw_below(draw, 5) == 0};
+    }
+}
+
+START_TEST(a_picture_keeps_the_most_telling_operations) {
+    for (uint64_t round = 0; round < 500; round++) {
+        struct draw draw = draw_at(draw_key(1, DRAW_TEST, 41), round);
+        uint32_t count = (uint32_t)draw_between(&draw, 1, BARS), most = (uint32_t)draw_between(&draw, 1, BARS);
+        struct witness_bar bars[BARS], *culprit = &bars[draw_below(&draw, count)];
+        struct witness witness;
+        char expected[BARS + 1] = "", shown[BARS + 1] = "";
+        uint32_t kept = 0;
+        draw_bars(&draw, bars, count);
+        culprit->is_culprit = true;
+        for (uint32_t turn = 0; turn < 13 * count; turn++) { /* by beginning, then by client */
+            uint32_t i = turn % count, better = 0;
+            int64_t worth = worth_of(&bars[i], culprit);
+            for (uint32_t k = 0; k < count; k++) {
+                better += worth_of(&bars[k], culprit) + (k < i) > worth;
+            }
+            if (bars[i].from == turn / count && worth != NOT_SHOWN && better < most) {
+                expected[kept++] = bars[i].client[0];
+            }
+        }
+        ck_assert(witness_begin(&witness, count));
+        memcpy(witness.bars, bars, count * sizeof *bars);
+        witness.count = count;
+        witness_choose(&witness, most);
+        for (uint32_t i = 0; i < witness.count; i++) {
+            shown[i] = witness.bars[i].client[0];
+        }
+        ck_assert_str_eq(shown, expected);
+        ck_assert_uint_eq(witness.left_out, count - kept);
+        witness_free(&witness);
+    }
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("linear");
     TCase *registers = tcase_create("registers");
@@ -645,6 +702,7 @@ static Suite *make_suite(void) {
     tcase_add_test(whole, a_picture_of_counters_has_plain_numbers);
     tcase_add_test(whole, detail_says_what_each_kind_of_operation_did);
     tcase_add_test(whole, detail_is_at_most_twelve_lines);
+    tcase_add_test(whole, a_picture_keeps_the_most_telling_operations);
     tcase_set_timeout(whole, 60);
     suite_add_tcase(suite, whole);
     return suite;

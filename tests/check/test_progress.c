@@ -88,6 +88,59 @@ START_TEST(what_never_worked_or_often_failed_is_not_stuck) {
 }
 END_TEST
 
+/* Nine operations have failed after the last fault. A tenth makes the key stuck if it had time to succeed: it began 2 s
+ * after the fault, and either ended or was open for 2 s when the clients stopped. */
+START_TEST(only_operations_that_had_time_count) {
+    static const struct {
+        sim_time invoked, completed;
+        enum operation_kind kind;
+        uint16_t workload;
+        bool counts;
+    } tenths[] = {
+        {30 * SIM_SECOND, SIM_NEVER, OP_READ, 0, true},
+        {58 * SIM_SECOND, SIM_NEVER, OP_READ, 0, true},
+        {58 * SIM_SECOND + 1, SIM_NEVER, OP_READ, 0, false},
+        {60 * SIM_SECOND, 61 * SIM_SECOND, OP_READ, 0, true},
+        {60 * SIM_SECOND + 1, 61 * SIM_SECOND, OP_READ, 0, false},
+        {12 * SIM_SECOND, 13 * SIM_SECOND, OP_READ, 0, true},
+        {12 * SIM_SECOND - 1, 13 * SIM_SECOND, OP_READ, 0, false},
+        {30 * SIM_SECOND, 31 * SIM_SECOND, OP_READ, 1, false},
+        {30 * SIM_SECOND, 31 * SIM_SECOND, OP_WRITE, 0, true},
+        {30 * SIM_SECOND, 31 * SIM_SECOND, OP_REQUEST, 0, false}, /* its key is a user */
+    };
+    for (size_t i = 0; i < sizeof tenths / sizeof tenths[0]; i++) {
+        struct progress_part stuck;
+        histories_clear(&history);
+        ask(0, 60, OP_READ, 1, 1, true);
+        ask(0, 8, OP_READ, 5, 1, true);
+        ask(20, 29, OP_READ, 5, 1, false);
+        history_add(&history, (struct operation){.process = 1,
+                                                 .invoked = tenths[i].invoked,
+                                                 .completed = tenths[i].completed,
+                                                 .kind = (uint8_t)tenths[i].kind,
+                                                 .workload = tenths[i].workload,
+                                                 .key = 5,
+                                                 .outcome = OUTCOME_INFO});
+        ck_assert_msg(is_stuck(&stuck) == tenths[i].counts, "case %zu", i);
+        ck_assert(!tenths[i].counts || (stuck.kind == PART_KEY && stuck.name == 5 && stuck.asked == 10));
+    }
+}
+END_TEST
+
+/* A success counts as one before the fault only if it completed before the fault ended. */
+START_TEST(a_success_at_the_end_of_the_fault_is_progress) {
+    struct progress_part stuck;
+    ask(0, 60, OP_READ, 1, 1, true);
+    ask(0, 8, OP_READ, 5, 1, true);
+    ask(20, 30, OP_READ, 5, 1, false);
+    ask(9, 10, OP_READ, 5, 1, true);
+    history.operations[history.count - 1].completed = 10 * SIM_SECOND - 1;
+    ck_assert(is_stuck(&stuck));
+    history.operations[history.count - 1].completed++;
+    ck_assert(!is_stuck(&stuck));
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("progress");
     TCase *tests = tcase_create("parts");
@@ -95,6 +148,8 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(tests, a_part_that_is_never_served_again_is_found, 0, 3);
     tcase_add_test(tests, a_kind_of_operation_on_one_key_is_found);
     tcase_add_test(tests, what_never_worked_or_often_failed_is_not_stuck);
+    tcase_add_test(tests, only_operations_that_had_time_count);
+    tcase_add_test(tests, a_success_at_the_end_of_the_fault_is_progress);
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -54,9 +54,12 @@ static void undo(void *context, uint32_t operation) {
     machine->value = machine->before[--machine->depth];
 }
 
+/* 1 or 2: this half of a digest is the same for all states, so only the other half tells them apart. */
+static uint32_t same_half;
+
 static struct digest digest(const void *context) {
     uint64_t value = (uint64_t)((const struct machine_state *)context)->value;
-    return (struct digest){hash_mix(value + 1), hash_mix(value + 100)};
+    return (struct digest){same_half == 1 ? 1 : hash_mix(value + 1), same_half == 2 ? 1 : hash_mix(value + 100)};
 }
 
 /* A read needs its value now, or a remaining operation that produces it. */
@@ -170,6 +173,7 @@ START_TEST(small_histories_as_by_all_orders) {
             completed += !is_pending(i);
         }
         bool looks_ahead = round % 4 == 0;
+        same_half = round % 3;
         struct state_machine_search *search = search_new(looks_ahead);
         enum state_machine_answer answer = MACHINE_RUNNING;
         while (answer == MACHINE_RUNNING) { /* in steps of different sizes */
@@ -182,6 +186,7 @@ START_TEST(small_histories_as_by_all_orders) {
         state_machine_search_free(search);
         found += answer == MACHINE_FOUND;
     }
+    same_half = 0;
     ck_assert_uint_gt(found, rounds / 5);
     ck_assert_uint_lt(found, rounds * 4 / 5);
 }

@@ -1,5 +1,6 @@
 /* Checks at the end of a run with two systems, of which only one is faulty. The other must not be reported, and the
  * texts must name the right nodes, keys and clients. */
+#include "sim/base/draw.h"
 #include "sim/check/final.h"
 #include "sim/check/fresh_reads.h"
 #include "sim/check/members.h"
@@ -8,6 +9,7 @@
 #include "sim/check/progress.h"
 #include "sim/check/returning_values.h"
 #include "tests/check/ended.h"
+#include "tests/check/wanted.h"
 
 #include <string.h>
 
@@ -392,6 +394,95 @@ START_TEST(messages_that_a_waiting_group_misses) {
 }
 END_TEST
 
+/* ---- Values that return, in random histories ---- */
+
+/* Operations overlap, and many begin or end at the same time. Some values are written twice, or never. */
+static void make_reads_and_writes(uint64_t round) {
+    struct draw draw = draw_at(draw_key(1, DRAW_TEST, 40), round);
+    int64_t written = 0;
+    ended_clear();
+    for (sim_time step = 0; step < 40; step++) {
+        uint32_t system = draw_below(&draw, 5) == 0;
+        bool is_write = draw_below(&draw, 3) == 0;
+        sim_time invoked = step / 2 * SIM_SECOND;
+        struct operation *it =
+            ended_add(system * ENDED_CLIENTS + (uint32_t)draw_below(&draw, ENDED_CLIENTS),
+                      is_write ? OP_WRITE : OP_READ, draw_below(&draw, 12) == 0 ? OUTCOME_INFO : OUTCOME_OK, invoked,
+                      invoked + draw_between(&draw, 0, is_write ? 5 : 2) * SIM_SECOND);
+        it->key = 1 + (draw_below(&draw, 4) == 0);
+        it->served_by = draw_below(&draw, 20) == 0 ? NODE_NONE : system * ENDED_NODES + (draw_below(&draw, 4) == 0);
+        it->attempts = 1 + (draw_below(&draw, 10) == 0);
+        written += is_write && draw_below(&draw, 8) > 0;
+        *(is_write ? &it->value : &it->result) = is_write ? written : draw_between(&draw, written / 3, written);
+    }
+    ended_judge();
+}
+
+static bool has_succeeded(const struct operation *it, enum operation_kind kind, const struct operation *like) {
+    return it->kind == kind && it->outcome == OUTCOME_OK && it->served_by != NODE_NONE &&
+           it->workload == like->workload && it->key == like->key && (kind == OP_READ ? it->result : it->value) != 0;
+}
+
+/* When the node of the read had first returned its value. SIM_NEVER: the read is not judged. `*replaced`: the latest
+ * invocation of a write that the node had acknowledged before the read. */
+static sim_time first_return(const struct operation *read, sim_time *replaced) {
+    const struct operation *all = ended.history.operations;
+    sim_time first = SIM_NEVER;
+    uint32_t requests = 0;
+    *replaced = -1;
+    for (const struct operation *it = all; it < all + ended.history.count; it++) {
+        bool is_write = has_succeeded(it, OP_WRITE, read), is_there = it->served_by == read->served_by;
+        requests += is_write && it->value == read->result ? it->attempts : 0;
+        if (is_write && is_there && it->completed <= read->invoked && it->invoked > *replaced) {
+            *replaced = it->invoked;
+        }
+        if (has_succeeded(it, OP_READ, read) && is_there && it->result == read->result && it->completed < first) {
+            first = it->completed;
+        }
+    }
+    return requests == 1 && *replaced >= 0 ? first : SIM_NEVER;
+}
+
+/* The text names the read that completed first; of several, the one with the lowest key, value and node. */
+static int64_t rank_of(const struct operation *read) {
+    return read->completed + (int64_t)read->key * 10000 + read->result * 100 + read->served_by;
+}
+
+static void want_no_return(uint32_t system, int variant) {
+    const struct operation *all = ended.history.operations, *wrong = NULL;
+    sim_time replaced;
+    (void)variant;
+    for (const struct operation *it = all; it < all + ended.history.count; it++) {
+        bool is_read = it->workload == system && has_succeeded(it, OP_READ, it);
+        sim_time first = is_read ? first_return(it, &replaced) : SIM_NEVER;
+        wanted.looked_at += first != SIM_NEVER;
+        if (first != SIM_NEVER && first <= replaced && (wrong == NULL || rank_of(it) < rank_of(wrong))) {
+            wrong = it;
+        }
+    }
+    if (wrong != NULL) {
+        wanted_accuse(wrong->completed,
+                      "at %s, %s read %d from key %d at %s, although that node had returned it by %s and then "
+                      "acknowledged a newer write",
+                      ended_time(wrong->invoked), ended_client(wrong), (int)wrong->result, (int)wrong->key,
+                      cluster_name(ended.cluster, wrong->served_by), ended_time(first_return(wrong, &replaced)));
+    }
+}
+
+static struct check_result check_no_return(uint32_t system, int variant) {
+    (void)variant;
+    return returning_values_check(ended.cluster, &ended.history, (uint16_t)system);
+}
+
+START_TEST(returning_values_as_by_comparing_all_pairs) {
+    static const struct wanted_case rule = {"returning values", want_no_return, check_no_return, 0, false, false};
+    ended_begin(NULL);
+    ended_finish();
+    wanted_compare(&rule, 1, make_reads_and_writes);
+    ended_free();
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("two systems");
     TCase *tests = tcase_create("ends");
@@ -407,6 +498,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, messages_that_a_waiting_group_misses);
     tcase_add_test(tests, nobody_is_left_to_ask);
     tcase_add_test(tests, messages_with_two_outcomes_or_none);
+    tcase_add_test(tests, returning_values_as_by_comparing_all_pairs);
     suite_add_tcase(suite, tests);
     return suite;
 }
