@@ -122,6 +122,36 @@ START_TEST(the_loads_of_a_shop_follow_from_its_numbers) {
 }
 END_TEST
 
+/* The database is the second system, and has two nodes. Each gets 60 requests a second; the first system is idle. */
+#define SECOND_SYSTEM                                                                                                  \
+    "{'title': 't', 'duration': '60s', 'warmup': '1s', 'network': {'latency': '0.5ms'},"                               \
+    " 'systems': {'idle': {'model': 'station', 'nodes': 2},"                                                           \
+    "  'db': {'model': 'station', 'nodes': 2, 'cores': 4, 'service': {'request': '40ms'}, 'queue': {'limit': 200}}},"  \
+    " 'workload': {'kind': 'requests', 'target': 'db', 'clients': 100, 'arrivals': {'uniform': '120/s'},"              \
+    "  'deadline': '3s', 'retries': " THREE "},"                                                                       \
+    " 'faults': [{'at': '11s', 'for': '10s', 'slow-node': {'of': 'db', 'times': 20}}]}"
+
+START_TEST(a_storm_belongs_to_one_system_and_names_a_node_of_it) {
+    struct retry_storm storm;
+    execute(SECOND_SYSTEM);
+    ck_assert(!measures_retry_storm(run->measures, 0, &storm));
+    ck_assert(measures_retry_storm(run->measures, 1, &storm));
+    ck_assert_int_eq(storm.node, 2);
+    ck_assert_double_eq_tol(storm.busy_before, 0.6, 0.05);
+    ck_assert_double_eq_tol(storm.busy, 1, 1e-6);
+    ck_assert_double_eq_tol(storm.repeats, 3, 0.05);
+}
+END_TEST
+
+/* A node is down at the end, though no fault lasts. The system then lacks capacity, whatever the clients do. */
+START_TEST(retries_are_not_blamed_while_a_node_is_down) {
+    struct retry_storm storm;
+    execute(SECOND_SYSTEM);
+    cluster_crash(run->cluster, 3);
+    ck_assert(!measures_retry_storm(run->measures, 1, &storm));
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("retry storms");
     TCase *tests = tcase_create("retry storms");
@@ -130,6 +160,8 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(tests, retries_are_not_blamed_for_other_loads, 0, sizeof others / sizeof others[0]);
     tcase_add_test(tests, a_peak_of_the_load_is_a_cause_too);
     tcase_add_test(tests, the_loads_of_a_shop_follow_from_its_numbers);
+    tcase_add_test(tests, a_storm_belongs_to_one_system_and_names_a_node_of_it);
+    tcase_add_test(tests, retries_are_not_blamed_while_a_node_is_down);
     suite_add_tcase(suite, tests);
     return suite;
 }
