@@ -73,43 +73,52 @@ static int64_t begun_before(const struct recorded *recorded, const int64_t *amou
     return total;
 }
 
+/* The sums of positive and of negative amounts. */
+struct sums {
+    int64_t up, down;
+};
+
+static void add_to(struct sums *sums, int64_t amount) {
+    int64_t *side = amount < 0 ? &sums->down : &sums->up;
+    *side = sum(*side, amount);
+}
+
+static void judge_read(struct recorded *recorded, uint32_t index, int64_t amount, int64_t lower, int64_t upper,
+                       struct judgement *judgement) {
+    struct text *out = amount < lower || amount > upper ? judgement_find(judgement, "out of bounds", NULL) : NULL;
+    char line[RECORDED_LINE_BYTES];
+    if (out != NULL) {
+        text_add(out, "%s\nAt that time, the counter was between %" PRId64 " and %" PRId64 ".\n",
+                 recorded_describe(recorded, index, line), lower, upper);
+    }
+    judgement->looked_at++;
+}
+
 static void look_at_reads(struct recorded *recorded, const int64_t *amounts, const struct counter_event *events,
                           int64_t initial, struct judgement *judgement) {
-    int64_t lower = sum(initial, begun_before(recorded, amounts, true));
-    int64_t upper = sum(initial, begun_before(recorded, amounts, false));
-    int64_t *lower_of = memory_alloc(recorded->count, sizeof *lower_of);
-    for (uint32_t i = 0; i < recorded->count; i++) {
-        lower_of[i] = lower;
-    }
+    struct sums begun = {begun_before(recorded, amounts, false), begun_before(recorded, amounts, true)}, done = {0};
+    struct sums *done_before = memory_alloc(recorded->count, sizeof *done_before); /* by read */
     for (uint32_t position = 1; position <= recorded->event_count; position++) {
         uint32_t i = events[position].operation;
-        int64_t amount = amounts[i];
         switch (events[position].change) {
         case CHANGE_READ_BEGINS:
-            lower_of[i] = lower;
+            done_before[i] = done;
             break;
         case CHANGE_READ_ENDS:
-            if (amount < lower_of[i] || amount > upper) {
-                struct text *out = judgement_find(judgement, "out of bounds", NULL);
-                char line[RECORDED_LINE_BYTES];
-                if (out != NULL) {
-                    text_add(out, "%s\nAt that time, the counter was between %" PRId64 " and %" PRId64 ".\n",
-                             recorded_describe(recorded, i, line), lower_of[i], upper);
-                }
-            }
-            judgement->looked_at++;
+            judge_read(recorded, i, amounts[i], sum(initial, sum(done_before[i].up, begun.down)),
+                       sum(initial, sum(begun.up, done_before[i].down)), judgement);
             break;
         case CHANGE_ADD_BEGINS:
-            *(amount < 0 ? &lower : &upper) = sum(amount < 0 ? lower : upper, amount);
+            add_to(&begun, amounts[i]);
             break;
         case CHANGE_ADD_ENDS:
-            *(amount < 0 ? &upper : &lower) = sum(amount < 0 ? upper : lower, amount);
+            add_to(&done, amounts[i]);
             break;
         case CHANGE_NONE:
             break;
         }
     }
-    free(lower_of);
+    free(done_before);
 }
 
 bool judge_counter(struct recorded *recorded, const struct judge_options *options, struct judgement *judgement,
