@@ -41,10 +41,11 @@ static uint64_t choose_other_place(const struct workload_config *workload, struc
 static uint64_t key_at(const struct workload_config *workload, struct workload_state *state, uint64_t place,
                        bool is_change) {
     bool has_lists = workload->kind == WORKLOAD_APPEND;
-    uint32_t *changes = &state->changes[has_lists ? place : 0];
-    if (workload->has_lasting_keys) {
+    /* With the latest keys, each append starts a new list: none grows long, and places exceed the number of keys. */
+    if (workload->has_lasting_keys || (has_lists && workload->keys.kind == KEYS_LATEST)) {
         return place;
     }
+    uint32_t *changes = &state->changes[has_lists ? place : 0];
     uint64_t key =
         place + *changes / (has_lists ? MOST_APPENDS : MOST_WRITES * workload->keys.count) * workload->keys.count;
     *changes += is_change;

@@ -696,6 +696,56 @@ START_TEST(the_clients_of_a_node_are_those_that_asked_it_last) {
 }
 END_TEST
 
+/* ---- The keys of transactions ---- */
+
+enum { FIRST_KEY = 1000000000, KEY_COUNT = 3, MOST_PARTS = 2000 };
+
+/* The parts of all transactions of one client, in order. Each transaction has one to three. */
+static uint32_t run_transactions(struct workload_config *workload, struct operation_part parts[static MOST_PARTS]) {
+    uint32_t count = 0;
+    workload->least_parts = 1;
+    workload->parts = 3;
+    rig_run(&rig, 1, SIM_SECOND);
+    for (uint32_t i = 0; i < rig.seen_count; i++) {
+        uint32_t own;
+        const struct operation_part *part = cluster_parts(rig.cluster, rig.seen[i].request.value, &own);
+        ck_assert(own >= 1 && own <= 3 && count + own <= MOST_PARTS);
+        while (own-- > 0) {
+            parts[count++] = *part++;
+        }
+    }
+    ck_assert_uint_gt(count, 900);
+    return count;
+}
+
+/* Each append or write takes the next key. Reads and both ends of ranges are among the three keys before it. */
+START_TEST(transactions_on_the_latest_keys_change_each_key_once) {
+    static struct operation_part parts[MOST_PARTS];
+    struct workload_config *workload = prepare(1, 1);
+    bool has_lists = _i == 0;
+    workload->kind = has_lists ? WORKLOAD_APPEND : WORKLOAD_ROWS;
+    workload->has_lasting_keys = !has_lists;
+    workload->keys = (struct keys_config){.kind = KEYS_LATEST, .count = KEY_COUNT, .exponent = 0.99};
+    workload->mix[OP_READ] = has_lists ? 0.5 : 0.25;
+    workload->mix[has_lists ? OP_APPEND : OP_WRITE] = 0.5;
+    workload->mix[OP_LOWER] = has_lists ? 0 : 0.25;
+    uint64_t next = FIRST_KEY + KEY_COUNT;
+    uint32_t count = run_transactions(workload, parts), ranges = 0;
+    for (const struct operation_part *part = parts; part < parts + count; part++) {
+        if (part->kind == OP_LOWER) { /* it names the keys just outside */
+            ck_assert(part->key <= next && (uint64_t)part->expected + 1 >= next - KEY_COUNT);
+            ck_assert_uint_ge(part->key, (uint64_t)part->expected + 2);
+            ranges++;
+        } else if (part->kind == OP_READ) {
+            ck_assert(part->key < next && part->key >= next - KEY_COUNT);
+        } else {
+            ck_assert_uint_eq(part->key, next++);
+        }
+    }
+    ck_assert_int_eq(ranges > 100, !has_lists);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("clients");
     TCase *tests = tcase_create("clients");
@@ -738,6 +788,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, one_client_less_leaves_what_the_others_do);
     tcase_add_test(tests, two_workloads_have_their_own_clients);
     tcase_add_loop_test(tests, the_clients_of_a_node_are_those_that_asked_it_last, 0, 3);
+    tcase_add_loop_test(tests, transactions_on_the_latest_keys_change_each_key_once, 0, 2);
     suite_add_tcase(suite, tests);
     return suite;
 }
