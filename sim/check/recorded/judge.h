@@ -125,6 +125,7 @@ struct order_failure {
     const uint32_t *conflict; /* operations that contradict each other; may be empty */
     uint32_t conflict_count;
     int64_t path_value; /* value_id after the longest order; -1: not known */
+    bool needs_later;   /* operations that began after the culprit may have ruled out orders */
 };
 
 /* Describes the failure, and keeps it as the judgement's witness. */

@@ -208,6 +208,7 @@ static void make_object(struct recorded *recorded, struct object *object, const 
     free(classes);
     struct kv_state *state = make_state(object, operations, initial, &recorded->document.values);
     object->machine = (struct state_machine){state, kv_apply, kv_undo, kv_digest, kv_can_come};
+    object->looks_ahead = true;
 }
 
 /* Adds keys that can be judged as registers to the list; the others become objects. */

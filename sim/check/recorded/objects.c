@@ -48,7 +48,8 @@ static void explain(struct object *object, const struct state_machine_search *se
                                         .other_count = other_count,
                                         .path = order,
                                         .path_count = length,
-                                        .path_value = -1};
+                                        .path_value = -1,
+                                        .needs_later = object->looks_ahead};
         judge_explain_order(recorded, judgement, out, &failure);
     }
     free(order);

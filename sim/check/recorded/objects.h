@@ -12,6 +12,7 @@ struct object {
     struct state_machine_operation *operations;
     uint32_t *origins; /* indices of the recorded operations */
     uint32_t count, capacity, origin_capacity;
+    bool looks_ahead; /* the machine rejects an order early if later operations cannot fit it */
 };
 
 /* Adds a recorded operation that did not fail; call it in order of invocation. `class` matters only if the outcome is

@@ -99,7 +99,7 @@ void judge_explain_order(struct recorded *recorded, struct judgement *judgement,
     for (uint32_t i = 0; i < failure->other_count; i++) {
         prefix_count += recorded->operations[failure->others[i]].invoked < blamed->completed;
     }
-    if (prefix_count > 1) {
+    if (prefix_count > 1 && !failure->needs_later) {
         text_add(out, "The %" PRIu32 " operations that started before it completed are enough to show this.\n",
                  prefix_count);
     }

@@ -323,7 +323,8 @@ void queue_search(const struct queue_history *queue, bool is_unordered, uint64_t
                                 .counts = memory_alloc(queue->element_count, sizeof *state.counts),
                                 .powers = memory_alloc((size_t)queue->count + 1, sizeof *state.powers),
                                 .inverses = memory_alloc((size_t)queue->count + 1, sizeof *state.inverses)};
-    struct object object = {.machine = {&state, queue_apply, queue_undo, queue_digest, NULL}};
+    struct object object = {.machine = {&state, queue_apply, queue_undo, queue_digest, NULL},
+                            .looks_ahead = !is_unordered};
     state.powers[0] = state.inverses[0] = (struct digest){1, 1};
     for (uint32_t i = 0; i < queue->count; i++) {
         const struct queue_operation *operation = &queue->operations[i];
