@@ -3,6 +3,7 @@
 #include <check.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/time.h>
 
 enum reason {
     ON_NOTHING,
@@ -15,7 +16,8 @@ enum reason {
     ON_RUNS,
     ON_ABORT,
     ON_SYNC,
-    ON_ODD
+    ON_ODD,
+    ON_UNWATCHED
 };
 enum { TIMER_PING, TIMER_BACK, TIMER_LATE, TIMER_SLOW };
 enum { MESSAGE_PING, MESSAGE_ASKED };
@@ -43,11 +45,18 @@ static bool is_due(const struct params *params) {
     return params->after > 0 && runs % params->after == 0;
 }
 
+/* Whether the processor time of this process has a limit. Removes it, so that the next run needs its own. */
+static bool take_time_limit(void) {
+    struct itimerval before;
+    setitimer(ITIMER_PROF, &(struct itimerval){0}, &before);
+    return before.it_value.tv_sec > 0;
+}
+
 static void start_first(struct node *node, const struct params *params) {
     lead(node);
     node_arm(node, TIMER_PING, 10 * SIM_MILLISECOND);
     runs += params->on == ON_RUNS || params->on == ON_ABORT;
-    if (params->on == ON_ABORT && is_due(params)) {
+    if ((params->on == ON_ABORT && is_due(params)) || (params->on == ON_UNWATCHED && !take_time_limit())) {
         abort();
     }
 }
@@ -155,8 +164,8 @@ static bool digest(const struct node *node, const void *state, const struct mess
     return true;
 }
 
-static const char *const reasons[] = {"nothing", "start", "crash", "silence", "latency", "disk",
-                                      "asked",   "runs",  "abort", "sync",    "odd",     NULL};
+static const char *const reasons[] = {"nothing", "start", "crash", "silence", "latency",   "disk", "asked",
+                                      "runs",    "abort", "sync",  "odd",     "unwatched", NULL};
 static const struct parameter parameters[] = {
     {.name = "before", .type = PARAM_COUNT, .offset = offsetof(struct params, before), .preset = "0"},
     {.name = "on",

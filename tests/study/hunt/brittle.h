@@ -18,6 +18,7 @@
  *   asked    clients have sent three requests
  *   runs     it is the "after"-th run of this process, or a multiple of that
  *   abort    the same, but the process crashes; with 0 for "after", when a node restarts
+ *   unwatched  the process crashes if nothing limits the processor time of this run
  * "before" and "after" have no other use. */
 extern const struct model brittle_model;
 extern const struct model_list brittle_models;

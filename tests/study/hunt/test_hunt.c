@@ -182,6 +182,16 @@ START_TEST(a_run_is_clean_if_all_was_judged) {
 }
 END_TEST
 
+/* Otherwise a model that loops would stop the hunt, or the runs of a process would use up one limit together. */
+START_TEST(each_run_has_its_own_time_limit) {
+    struct hunt_result *result =
+        hunt("\"on\": \"unwatched\"", (struct hunt_options){.seed_first = 1, .seed_last = 5, .finds_all = true});
+    ck_assert_uint_eq(result->totals.runs, 5);
+    ck_assert_uint_eq(result->totals.failed, 0);
+    free(result);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("hunt");
     TCase *tests = tcase_create("hunt");
@@ -195,6 +205,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, goals_are_counted_each_for_itself);
     tcase_add_test(tests, twice_as_many_seeds_are_enough);
     tcase_add_test(tests, a_run_is_clean_if_all_was_judged);
+    tcase_add_test(tests, each_run_has_its_own_time_limit);
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -183,6 +183,11 @@ static const char short_text[] =
     "\"workload\": {\"kind\": \"payments\", \"arrivals\": {\"uniform\": \"10/s\"}},"
     "\"expect\": [{\"check\": \"no-double-orders\"}, {\"check\": \"no-half-orders\", \"is\": \"violated\"}]}";
 
+/* Too short for any fault. */
+static const char tiny_text[] = "{\"title\": \"Tiny\", \"duration\": \"300ms\", \"systems\": {\"store\": {\"model\": "
+                                "\"store-model\", \"nodes\": 3}},"
+                                "\"workload\": {\"kind\": \"kv\", \"arrivals\": {\"uniform\": \"10/s\"}}}";
+
 static const struct list {
     const char *name;
     uint32_t model; /* DRAWN_COUNT: the scenario */
@@ -208,7 +213,8 @@ static const struct list {
              {.name = "guard", .model = DRAWN_GUARD, .seeds = 60},
              {.name = "scenario", .model = DRAWN_COUNT, .scenario = scenario_text, .seeds = 60},
              {.name = "plan", .model = DRAWN_COUNT, .scenario = plan_text, .seeds = 40},
-             {.name = "short", .model = DRAWN_COUNT, .scenario = short_text, .seeds = 40}};
+             {.name = "short", .model = DRAWN_COUNT, .scenario = short_text, .seeds = 40},
+             {.name = "tiny", .model = DRAWN_COUNT, .scenario = tiny_text, .seeds = 20}};
 
 static void draw_table(const struct list *list, struct text *table) {
     const struct model_list made = {.models = drawn_models, .count = DRAWN_COUNT};
@@ -258,6 +264,50 @@ START_TEST(seeds_draw_what_the_table_lists) {
     free(expected);
     text_free(&table);
     text_free(&path);
+}
+END_TEST
+
+/* A hunt cuts a scenario to 20 s. Faults take two thirds of it, and at least 0.7 s. Then the system has 3.5 s to
+ * recover, and the clients are quiet for as long as in the scenario, but at least 3.5 s. */
+START_TEST(a_hunted_scenario_has_time_for_faults_recovery_and_quiet) {
+    static const struct {
+        int duration_ms, until_ms, hunted_ms, quiet_ms;
+    } cases[] = {{300, 300, 7700, 3500},      {1050, 1050, 7700, 3500},    {1200, 1200, 7800, 3500},
+                 {9000, 9000, 13000, 3500},   {9000, 4000, 14500, 5000},   {18000, 17000, 19000, 3500},
+                 {60000, 60000, 20333, 3500}, {60000, 50000, 26833, 10000}};
+    const struct model_list made = {.models = drawn_models, .count = DRAWN_COUNT};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct text text = {0};
+        text_add(&text,
+                 "{\"title\": \"t\", \"duration\": \"%dms\", \"systems\": {\"shop\": {\"model\": \"shop-model\"}},"
+                 "\"workload\": {\"kind\": \"payments\", \"arrivals\": {\"uniform\": \"10/s\"}, \"until\": \"%dms\"}}",
+                 cases[i].duration_ms, cases[i].until_ms);
+        struct scenario *scenario = draw(&(struct swarm_options){.models = &made, .scenario = text.bytes}, 1);
+        ck_assert_int_eq(scenario->duration / SIM_MILLISECOND, cases[i].hunted_ms);
+        ck_assert_int_le(scenario->workloads[0].until, scenario->duration - cases[i].quiet_ms * SIM_MILLISECOND);
+        scenario_free(scenario);
+        text_free(&text);
+    }
+}
+END_TEST
+
+/* A link that fails has two different ends, and each node can be one of them. */
+START_TEST(a_cut_link_joins_two_nodes) {
+    uint32_t ends[2] = {0}; /* bits by node */
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        for (uint32_t i = 0; i < drawn[seed]->fault_count; i++) {
+            const struct fault_config *fault = &drawn[seed]->faults[i];
+            if (fault->kind != FAULT_PARTITION || fault->form != PARTITION_GROUPS ||
+                fault->groups[0].members->kind != SELECT_NODE) {
+                continue;
+            }
+            uint32_t one = fault->groups[0].members->index, other = fault->groups[1].members->index;
+            ck_assert_uint_ne(one, other);
+            ends[0] |= 1u << one;
+            ends[1] |= 1u << other;
+        }
+    }
+    ck_assert_uint_eq(ends[0] & ends[1] & 7, 7);
 }
 END_TEST
 
@@ -699,6 +749,8 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(cases, seeds_draw_what_the_table_lists, 0, sizeof lists / sizeof lists[0]);
     tcase_add_test(cases, what_was_drawn_is_told_in_lines);
     tcase_add_test(cases, what_is_long_is_cut);
+    tcase_add_test(cases, a_hunted_scenario_has_time_for_faults_recovery_and_quiet);
+    tcase_add_test(cases, a_cut_link_joins_two_nodes);
     tcase_add_test(cases, seeds_may_be_greater_than_a_number_of_json);
     tcase_add_test(cases, every_seed_draws_a_good_scenario);
     tcase_add_test(cases, a_seed_draws_the_same_again);

@@ -62,6 +62,20 @@ START_TEST(a_broken_check_comes_before_a_broken_bound) {
 }
 END_TEST
 
+START_TEST(a_run_in_another_process_has_a_time_limit) {
+    struct scenario *scenario = brittle_scenario(GROUP("unwatched", ""));
+    const struct trial_order order = {.models = &brittle_models, .more = 2};
+    struct trial one = trial_of_scenario(scenario);
+    struct trial last = trial_run_seeds(scenario->resolved, strlen(scenario->resolved), &order);
+    ck_assert(one.is_readable && one.runs == 1 && one.seed == 7);
+    ck_assert_str_eq(one.fingerprint.text, "");
+    ck_assert(last.is_readable && last.runs == 3 && last.seed == 2);
+    ck_assert_str_eq(last.fingerprint.text, "");
+    ck_assert(trial_reaches_end(scenario));
+    scenario_free(scenario);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("trial");
     TCase *tests = tcase_create("trial");
@@ -69,6 +83,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_broken_bound_says_what_was_found);
     tcase_add_test(tests, a_bound_without_samples_is_not_judged);
     tcase_add_test(tests, a_broken_check_comes_before_a_broken_bound);
+    tcase_add_test(tests, a_run_in_another_process_has_a_time_limit);
     suite_add_tcase(suite, tests);
     return suite;
 }
