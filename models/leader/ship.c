@@ -101,6 +101,15 @@ static void measure(struct leader_peer *peer, sim_time took) {
     peer->round_trip = took > peer->round_trip ? took : peer->round_trip - (peer->round_trip - took) / 8;
 }
 
+/* It doubles with each try, up to a limit: after a long time of losses, a follower would otherwise lag as long again.
+ */
+static sim_time retransmit_timeout(const struct leader_params *params, const struct leader_peer *peer) {
+    sim_time usual = peer->round_trip > 0 ? peer->round_trip : params->heartbeat;
+    sim_time timeout = (2 * usual) << (peer->tries < MOST_DOUBLINGS ? peer->tries : MOST_DOUBLINGS);
+    sim_time limit = 8 * usual > 3 * params->failover_timeout[1] ? 8 * usual : 3 * params->failover_timeout[1];
+    return timeout < limit ? timeout : limit;
+}
+
 /* The follower has not received everything that was sent to it. */
 static void ship_again(struct node *node, struct leader_node *ld, uint32_t to, const struct leader_ship_reply *reply) {
     struct leader_peer *peer = &ld->peers[to];
@@ -109,9 +118,7 @@ static void ship_again(struct node *node, struct leader_node *ld, uint32_t to, c
         peer->next_index = peer->received + 1; /* anything sent before this message would have arrived before it */
         return;
     }
-    sim_time usual = peer->round_trip > 0 ? peer->round_trip : leader_params(node)->heartbeat;
-    uint32_t doublings = peer->tries < MOST_DOUBLINGS ? peer->tries : MOST_DOUBLINGS;
-    if (now - peer->quiet_since <= (2 * usual) << doublings) {
+    if (now - peer->quiet_since <= retransmit_timeout(leader_params(node), peer)) {
         return;
     }
     uint64_t left = peer->next_index - 1 - peer->received, batch = (uint64_t)leader_params(node)->batch;
