@@ -1,6 +1,8 @@
 /* The cases of `bench --growth`. A new model gets a row with one of its scenarios. */
 #include "sim/command/bench/bench.h"
 
+#include "sim/machine/fault_kind.h"
+
 #include <stdlib.h>
 
 const struct growth_case growth_cases[] = {
@@ -161,8 +163,8 @@ struct scenario *growth_scenario(const struct growth_case *growth, uint32_t size
         add_store(&text, growth, size);
     }
     if (growth->kind == GROWTH_RESTARTS) {
-        text_add(&text,
-                 ", \"faults\": [{\"at\": \"5s\", \"every\": \"5s\", \"for\": \"100ms\", \"crash\": \"store/1\"}]");
+        text_add(&text, ", \"faults\": [{\"at\": \"5s\", \"every\": \"5s\", \"for\": \"100ms\", \"%s\": \"store/1\"}]",
+                 fault_kind_name(FAULT_CRASH));
     }
     text_add(&text, "}");
     struct scenario *scenario = bench_scenario(text.bytes, built_in_models(), NULL);

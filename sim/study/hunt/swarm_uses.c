@@ -63,11 +63,20 @@ static uint32_t asked_by_clients(void) {
     return asked;
 }
 
+/* The claims of a system in front rely on the guarantees that the hunted one has by default. */
+static bool has_other_promises(const struct swarm *swarm) {
+    const char *const *name = swarm->options->model->promises;
+    while (name != NULL && *name != NULL && swarm_setting(swarm, *name) == NULL) {
+        name++;
+    }
+    return name != NULL && *name != NULL;
+}
+
 void swarm_choose_front(struct swarm *swarm, struct swarm_options *front) {
     const struct swarm_options *options = swarm->options;
     struct draw draw = swarm_topic(swarm, "front");
     uint32_t hidden = options->model != NULL ? options->model->operations & ~asked_by_clients() : 0;
-    if (hidden == 0 || options->boundary != NULL || !swarm_chance(&draw, 0.15)) {
+    if (hidden == 0 || options->boundary != NULL || has_other_promises(swarm) || !swarm_chance(&draw, 0.15)) {
         return;
     }
     for (uint32_t i = 0; i < options->models->count; i++) {
