@@ -16,8 +16,9 @@ static const char *const shares[] = {"independent", "nested", "exclusive", "path
 static const char *const shares_meanings[] = {
     "each by itself", "a request that needs a system with a small share also needs those with a larger one",
     "a request needs at most one of the systems whose share is below 1",
-    "a request takes at most one path: the uses in a row whose names are the same up to a colon, such as \"buy:stock\" "
-    "and \"buy:bank\". Within a path, shares are nested",
+    ("a request takes at most one path: the uses in a row whose names are the same up to a colon, such as "
+     "\"buy:stock\" "
+     "and \"buy:bank\". Within a path, shares are nested"),
     NULL};
 const struct parameter station_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct station_params, plan, "in_turn", plans, plan_meanings,

@@ -282,7 +282,8 @@ START_TEST(a_hunted_scenario_has_time_for_faults_recovery_and_quiet) {
                  "{\"title\": \"t\", \"duration\": \"%dms\", \"systems\": {\"shop\": {\"model\": \"shop-model\"}},"
                  "\"workload\": {\"kind\": \"payments\", \"arrivals\": {\"uniform\": \"10/s\"}, \"until\": \"%dms\"}}",
                  cases[i].duration_ms, cases[i].until_ms);
-        struct scenario *scenario = draw(&(struct swarm_options){.models = &made, .scenario = text.bytes}, 1);
+        const struct swarm_options options = {.models = &made, .scenario = text.bytes};
+        struct scenario *scenario = draw(&options, 1);
         ck_assert_int_eq(scenario->duration / SIM_MILLISECOND, cases[i].hunted_ms);
         ck_assert_int_le(scenario->workloads[0].until, scenario->duration - cases[i].quiet_ms * SIM_MILLISECOND);
         scenario_free(scenario);
