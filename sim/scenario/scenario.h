@@ -124,6 +124,8 @@ struct scenario *scenario_parse(const char *text, size_t length, const char *pat
                                 const struct scenario_options *options, struct text *errors);
 void scenario_free(struct scenario *scenario);
 
+bool scenario_has_programs(const struct scenario *scenario); /* whether some nodes run a user's program */
+
 /* The system whose Service this system models; UINT32_MAX: it models none. */
 uint32_t scenario_pods_behind(const struct scenario *scenario, uint32_t balancer);
 

@@ -159,7 +159,7 @@ static bool can_write(const struct scenario *scenario, const struct arguments *a
 
 static enum exit_status shrink(const struct scenario *scenario, const struct arguments *arguments, uint64_t most_runs,
                                double seconds) {
-    seconds = seconds == 0 && shrink_has_programs(scenario) ? PROGRAMS_LIMIT_S : seconds;
+    seconds = seconds == 0 && scenario_has_programs(scenario) ? PROGRAMS_LIMIT_S : seconds;
     struct watch watch = {.ends_at = seconds > 0 ? wall_seconds() + seconds : 0};
     struct shrink_result result;
     struct shrink_options options = {

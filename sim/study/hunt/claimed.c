@@ -86,7 +86,7 @@ bool claimed_holds(const struct scenario *scenario, const char *check) {
 bool claimed_is_unknown(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         if (scenario->systems[i].model->claims != NULL && scenario->systems[i].model->claims->check != NULL) {
-            return false;
+            return scenario_has_programs(scenario);
         }
     }
     return true;

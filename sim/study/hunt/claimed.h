@@ -16,7 +16,8 @@ bool claimed_is_bypassed(const struct scenario *scenario, const char *check);
 /* True if the check is claimed, and tolerates all kinds of faults in the scenario. */
 bool claimed_holds(const struct scenario *scenario, const char *check);
 
-/* True if no model makes any claims: then only the scenario's author knows what should hold. */
+/* True if no model makes any claims, or if nodes run a user's program: then only the scenario's author knows what
+ * should hold. */
 bool claimed_is_unknown(const struct scenario *scenario);
 
 #endif

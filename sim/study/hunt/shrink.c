@@ -32,15 +32,6 @@ struct shrink_size shrink_size_of(const struct scenario *scenario) {
     return size;
 }
 
-bool shrink_has_programs(const struct scenario *scenario) {
-    for (uint32_t i = 0; i < scenario->system_count; i++) {
-        if (scenario->systems[i].model->check_system != NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static struct scenario *parse(const struct shrink *shrink, const cJSON *root) {
     struct text text = {0}, errors = {0};
     struct scenario_options options = {.models = shrink->options->models};
@@ -380,7 +371,7 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
     shrink.progress = (struct shrink_progress){.most_runs = options->most_runs > 0 ? options->most_runs : MOST_RUNS,
                                                .size = shrink_size_of(scenario),
                                                .step = "resolve"};
-    shrink.has_programs = shrink_has_programs(scenario);
+    shrink.has_programs = scenario_has_programs(scenario);
     *result = (struct shrink_result){.before = shrink.progress.size};
     cJSON *seed = scenario->seed < (UINT64_C(1) << 53) ? cJSON_CreateNumber((double)scenario->seed) : NULL;
     if (seed != NULL) { /* a large seed is written as a string */

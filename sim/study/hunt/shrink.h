@@ -51,6 +51,5 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
                      struct shrink_result *result);
 
 struct shrink_size shrink_size_of(const struct scenario *scenario);
-bool shrink_has_programs(const struct scenario *scenario); /* whether nodes run something outside of the simulation */
 
 #endif

@@ -322,6 +322,7 @@ static bool has_room(const struct swarm *swarm, const struct check *check) {
  */
 void swarm_add_expectations(const struct swarm *swarm, const struct scenario *draft, const cJSON *given) {
     const struct boundary *boundary = swarm->options->boundary;
+    bool is_up_to_author = swarm->options->model == NULL && claimed_is_unknown(draft);
     cJSON *expect = cJSON_CreateArray();
     for (const struct check *row = checks; row->name != NULL; row++) {
         const char *name = row->name;
@@ -329,8 +330,8 @@ void swarm_add_expectations(const struct swarm *swarm, const struct scenario *dr
         bool is_violated = cJSON_IsString(is) && strcmp(is->valuestring, "violated") == 0;
         bool is_wanted = boundary != NULL ? strcmp(name, boundary->check) == 0 : claims(swarm, draft, name);
         bool must_ask = row->is_timely && swarm->options->model == NULL;
-        is_wanted = (is_wanted && has_room(swarm, row) && (own != NULL || !must_ask)) || is_violated ||
-                    (own != NULL && claimed_is_unknown(draft));
+        is_wanted = is_up_to_author ? own != NULL
+                                    : is_violated || (is_wanted && has_room(swarm, row) && (own != NULL || !must_ask));
         if (is_wanted) {
             cJSON *wanted = cJSON_CreateObject();
             cJSON_AddStringToObject(wanted, "check", name);
