@@ -209,8 +209,8 @@ const struct command command_learn = {
             "\n"
             "examples:\n"
             "  spacelike learn traces.json --out shop.json\n"
-            "  spacelike learn traces/ deploy/ --namespace staging --out shop.json\n"
-            "  spacelike learn docker-compose.yml --out shop.json\n"
-            "  spacelike learn monday.json.gz tuesday.json.gz --share 1% > shop.json\n",
+            "  spacelike learn traces/ deploy/ --namespace shop --out deployed.json\n"
+            "  spacelike learn docker-compose.yml --out composed.json\n"
+            "  spacelike learn monday.json.gz tuesday.json.gz --share 1% > week.json\n",
     .run = run_learn,
 };
