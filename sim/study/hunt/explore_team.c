@@ -11,11 +11,9 @@
 
 #include <signal.h>
 #include <string.h>
-#include <time.h>
 
 enum {
     JOB_ASLEEP = 64,
-    IDLE_NS = 50000,
     SIGN_OF_LIFE_EVERY = 1024, /* meetings or idle waits */
     PROGRESS_MS = 100
 };
@@ -117,7 +115,7 @@ static bool await_job(struct team *team, struct job *job) {
     shared->idle++;
     while (!shared->has_job && shared->idle < shared->workers && shared->end == SEARCH_GOES_ON) {
         spin_lock_release(&shared->lock);
-        nanosleep(&(struct timespec){.tv_nsec = IDLE_NS}, NULL);
+        worker_process_pause();
         show_life(team);
         spin_lock_acquire(&shared->lock);
     }

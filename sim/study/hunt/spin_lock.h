@@ -2,7 +2,8 @@
 #ifndef SIM_STUDY_HUNT_SPIN_LOCK_H
 #define SIM_STUDY_HUNT_SPIN_LOCK_H
 
-#include <sched.h>
+#include "sim/study/sweep/worker_process.h"
+
 #include <stdatomic.h>
 #include <stdbool.h>
 
@@ -12,8 +13,8 @@ struct spin_lock {
 
 static inline void spin_lock_acquire(struct spin_lock *lock) {
     for (unsigned tries = 1; atomic_exchange_explicit(&lock->is_held, true, memory_order_acquire); tries++) {
-        if (tries % 64 == 0) {
-            sched_yield(); /* its holder may be waiting for a core */
+        if (tries % 1024 == 0) {
+            worker_process_pause(); /* its holder may be waiting for a core */
         }
     }
 }

@@ -13,6 +13,7 @@
 #include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 const double worker_process_young_s = 0.2;
@@ -36,6 +37,10 @@ void worker_process_unshare(void *memory, uint64_t bytes) {
     if (memory != NULL) {
         munmap(memory, bytes);
     }
+}
+
+void worker_process_pause(void) {
+    nanosleep(&(struct timespec){.tv_nsec = 20000}, NULL);
 }
 
 /* ---- In the worker ---- */

@@ -19,6 +19,9 @@ extern const double worker_process_young_s;
 void *worker_process_share(uint64_t bytes);
 void worker_process_unshare(void *memory, uint64_t bytes); /* NULL is allowed */
 
+/* Gives up the core for some microseconds, so that a process that shares memory with this one can go on. */
+void worker_process_pause(void);
+
 /* ---- In the worker ---- */
 
 struct worker_line; /* from the worker to the process that started it, and back */

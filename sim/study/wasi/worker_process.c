@@ -39,6 +39,8 @@ void worker_process_unshare(void *memory, uint64_t bytes) {
     (void)memory, (void)bytes;
 }
 
+void worker_process_pause(void) {} /* nothing is shared */
+
 /* ---- In the worker ---- */
 
 void worker_line_write(struct worker_line *line, const char *bytes, size_t length) {
