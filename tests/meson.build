@@ -293,7 +293,9 @@ endforeach
 
 # Real programs in simulated time.
 if has_processes
-  programs = executable('process_programs', 'process/programs.c', dependencies: dependency('threads'))
+  # They stand for users' programs: a sanitizer in them would add threads and system calls of its own.
+  programs = executable('process_programs', 'process/programs.c', dependencies: dependency('threads'),
+    override_options: ['b_sanitize=none'])
   test('process-test_process',
     executable('process_test_process', 'process/test_process.c', dependencies: [processes, check_dep], link_args: quick_link),
     protocol: 'tap', suite: 'quick', timeout: 120, env: {'TEST_PROGRAMS': programs.full_path()}, depends: programs)
