@@ -5,6 +5,10 @@
 
 #include <assert.h>
 
+enum act explore_act_of(enum pending_kind kind) {
+    return kind == PENDING_ARRIVAL ? ACT_BEGINS : kind == PENDING_TIMER ? ACT_FIRES : ACT_HAPPENS;
+}
+
 uint64_t explore_choice_name(uint64_t what, enum act act, node_id node) {
     return hash_add(hash_add(what, act), node);
 }
@@ -45,8 +49,8 @@ static bool has_bit(uint64_t set, node_id node) {
 }
 
 static struct choice choice_of(const struct pending_event *event) {
-    enum act act = event->kind == PENDING_ARRIVAL ? ACT_BEGINS : event->kind == PENDING_TIMER ? ACT_FIRES : ACT_HAPPENS;
-    return (struct choice){.act = act, .node = event->node, .event = event->name, .name = event->name};
+    return (struct choice){
+        .act = explore_act_of(event->kind), .node = event->node, .event = event->name, .name = event->name};
 }
 
 void explore_list_choices(const struct explorer *explorer, const struct explore_state *state, struct choices *choices) {

@@ -96,6 +96,7 @@ struct choices {
     uint32_t count, capacity;
 };
 
+enum act explore_act_of(enum pending_kind kind); /* the act that lets such an event happen */
 uint64_t explore_choice_name(uint64_t what, enum act act, node_id node);
 void explore_choices_reserve(struct choices *choices, uint32_t count);
 /* Replaces the choices by those of a state, in no order. */

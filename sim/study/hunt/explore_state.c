@@ -51,8 +51,7 @@ static void read_event(void *context, sim_time at, uint64_t sequence, const stru
         it.what = hash_add(it.what, sequence);
         state->is_strange = state->is_strange || !is_ignored;
     }
-    enum act act = it.kind == PENDING_ARRIVAL ? ACT_BEGINS : it.kind == PENDING_TIMER ? ACT_FIRES : ACT_HAPPENS;
-    it.name = explore_choice_name(it.what, act, it.node);
+    it.name = explore_choice_name(it.what, explore_act_of(it.kind), it.node);
     uint32_t end = state->count + state->ignored;
     explore_state_reserve(state, end + 1);
     state->events[end] = it;
