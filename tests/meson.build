@@ -232,6 +232,7 @@ foreach name, dependencies : {
   'study/run/test_output': [study],
   'study/incident/test_telemetry': [toy],
   'study/trace/test_sampling': [toy],
+  'study/trace/test_side_calls': [toy],
   'study/trace/test_critical_paths': [toy],
   'study/sweep/test_workers': [study],
   'study/statistics/test_statistics': [statistics],

@@ -59,6 +59,7 @@ enum wait_kind {
     WAIT_INPUT,     /* for a core */
     WAIT_SEND,      /* a message or reply, for a write */
     WAIT_WRITE,     /* for a sync; never continued by `go_on`: the disk's event represents all writes that it covers */
+    WAIT_READ,      /* for a read from the disk */
     WAIT_SEGMENT,   /* in a connection, until it has arrived */
     WAIT_CONNECTION /* a call, for a free connection; 0 then returns to the work that continued before */
 };

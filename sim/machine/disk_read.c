@@ -62,7 +62,7 @@ uint64_t node_disk_read(struct node *node, uint32_t pieces, size_t bytes) {
     }
     put_read(node, (struct disk_read){.name = ++disk->read_last,
                                       .until = time_add(free_at(node), length),
-                                      .cause = cluster_wait_begins(node->cluster, WAIT_INPUT)});
+                                      .cause = cluster_wait_begins(node->cluster, WAIT_READ)});
     if (disk->read_count == 1) {
         timer_arm(world, &disk->reading, read_at(disk, 0)->until);
     }
@@ -95,7 +95,7 @@ void disk_read_done(struct node *node) {
     if (--disk->read_count > 0) {
         timer_arm(node->cluster->world, &disk->reading, read_at(disk, 0)->until);
     }
-    cluster_wait_ends(node->cluster, WAIT_INPUT, read.cause);
+    cluster_wait_ends(node->cluster, WAIT_READ, read.cause);
     core_submit(node, (struct input){.kind = INPUT_READ, .word = read.name});
 }
 

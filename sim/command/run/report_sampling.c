@@ -9,7 +9,9 @@
 
 enum { FEW = 5 };
 
-struct sampled sampled_of(const struct run *run, const char *const *wishes, uint32_t wish_count) {
+struct sampled sampled_of(const struct run *run, const struct traces_order *order) {
+    const char *const *wishes = order->wishes;
+    uint32_t wish_count = order->wish_count;
     struct sampled sampled = {.names = memory_new((size_t)wish_count + 1, sizeof *sampled.names)};
     struct sampling *samplings = memory_new(wish_count, sizeof *samplings);
     struct text error = {0};
@@ -22,7 +24,7 @@ struct sampled sampled_of(const struct run *run, const char *const *wishes, uint
     if (sampled.count > 0) {
         sampled.names[sampled.count] = "everything";
         sampled.costs = memory_new((size_t)sampled.count + 1, sizeof *sampled.costs);
-        sampling_cost(run, samplings, sampled.count, sampled.costs);
+        sampling_cost(run, samplings, sampled.count, traces_have_all_calls(order), sampled.costs);
     }
     text_free(&error);
     free(samplings);

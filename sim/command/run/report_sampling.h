@@ -2,6 +2,7 @@
 #ifndef SIM_COMMAND_RUN_REPORT_SAMPLING_H
 #define SIM_COMMAND_RUN_REPORT_SAMPLING_H
 
+#include "sim/command/run/traces.h"
 #include "sim/study/trace/sampling.h"
 
 #include <stdio.h>
@@ -13,7 +14,7 @@ struct sampled {
 };
 
 /* `wishes`: the values of --trace; only sampling strategies count. Free with sampled_free. */
-struct sampled sampled_of(const struct run *run, const char *const *wishes, uint32_t wish_count);
+struct sampled sampled_of(const struct run *run, const struct traces_order *order);
 void sampled_free(struct sampled *sampled);
 
 void report_sampling(const struct sampled *sampled, FILE *to);

@@ -135,7 +135,7 @@ struct answers {
 };
 
 static void find_answers(const struct run *run, const struct arguments *arguments, struct answers *answers) {
-    *answers = (struct answers){.sampled = sampled_of(run, arguments->traces.wishes, arguments->traces.wish_count)};
+    *answers = (struct answers){.sampled = sampled_of(run, &arguments->traces)};
     if (arguments->where) {
         answers->where = where_of(run);
         where_json(&answers->where, &answers->json);
@@ -342,6 +342,7 @@ static enum exit_status run_run(int argc, char **argv) {
          .values = arguments.traces.wishes,
          .value_count = &arguments.traces.wish_count},
         {.name = "--trace-format", .takes_value = true, .value = &arguments.traces.format},
+        {.name = "--trace-calls", .takes_value = true, .value = &arguments.traces.calls},
         {.name = "--trace-clocks", .takes_value = true, .value = &arguments.traces.clocks},
         {.name = "--metrics", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.operators.metrics},
         {.name = "--every", .takes_value = true, .value = &arguments.operators.every},
@@ -440,6 +441,8 @@ const struct command command_run = {
             "                         keeps and costs; may be given again\n"
             "  --trace-format FORMAT  otlp or perfetto, whatever the file's name; otlp-lines:\n"
             "                         an object a line, for OpenTelemetry's collector\n"
+            "  --trace-calls CALLS    critical: those that the operation waited for (the\n"
+            "                         default); all: also the faster ones of parallel calls\n"
             "  --trace-clocks CLOCKS  true; or own: each node's own clock, by which a span\n"
             "                         can end before it begins\n"
             "  --time-to-detect DURATION\n"

@@ -24,6 +24,10 @@ static bool wants_own_clocks(const struct traces_order *order) {
     return order->clocks != NULL && strcmp(order->clocks, "own") == 0;
 }
 
+bool traces_have_all_calls(const struct traces_order *order) {
+    return order->calls != NULL && strcmp(order->calls, "all") == 0;
+}
+
 /* Some values of --trace are wrong whatever the run, and are rejected before it. */
 static bool check_wishes(const struct traces_order *order) {
     struct text error = {0};
@@ -39,9 +43,11 @@ static bool check_wishes(const struct traces_order *order) {
 }
 
 bool traces_check(const struct traces_order *order) {
-    if (order->path == NULL && (order->format != NULL || order->clocks != NULL || order->wish_count > 0)) {
+    if (order->path == NULL &&
+        (order->format != NULL || order->calls != NULL || order->clocks != NULL || order->wish_count > 0)) {
         usage_error(order->command, "%s needs a file; expected --traces FILE too",
                     order->format != NULL   ? "--trace-format"
+                    : order->calls != NULL  ? "--trace-calls"
                     : order->clocks != NULL ? "--trace-clocks"
                                             : "--trace");
         return false;
@@ -55,6 +61,10 @@ bool traces_check(const struct traces_order *order) {
         usage_error(order->command, "--trace-clocks %s: expected true or own", order->clocks);
         return false;
     }
+    if (order->calls != NULL && !traces_have_all_calls(order) && strcmp(order->calls, "critical") != 0) {
+        usage_error(order->command, "--trace-calls %s: expected critical or all", order->calls);
+        return false;
+    }
     if (wants_own_clocks(order) && is_perfetto(order)) {
         usage_error(
             order->command,
@@ -66,8 +76,8 @@ bool traces_check(const struct traces_order *order) {
 
 /* ---- Writing ---- */
 
-static void write_ways(const struct run *run, const struct choice *choice, const struct traces_order *order,
-                       struct impossible *impossible, struct output_stream *stream) {
+static void write_in_format(const struct run *run, const struct choice *choice, const struct traces_order *order,
+                            struct impossible *impossible, struct output_stream *stream) {
     struct impossible *counted = wants_own_clocks(order) ? impossible : NULL;
     if (is_perfetto(order)) {
         trace_events(run, choice, stream);
@@ -102,8 +112,9 @@ enum exit_status traces_write(const struct run *run, const struct traces_order *
         text_free(&error);
         return status;
     }
+    choice.with_side_calls = traces_have_all_calls(order);
     struct output_stream stream = output_open(order->path);
-    write_ways(run, &choice, order, &impossible, &stream);
+    write_in_format(run, &choice, order, &impossible, &stream);
     bool is_written = output_close(&stream, &error);
     if (is_written) {
         print_summary(&choice, order, &impossible, say_to);

@@ -10,12 +10,14 @@
 struct traces_order {
     const char *command, *path; /* path NULL: no traces */
     const char *format;         /* "otlp", "otlp-lines" or "perfetto"; NULL: according to the file name */
+    const char *calls;          /* "critical" or "all"; NULL: critical */
     const char *clocks;         /* "true" or "own"; NULL: true */
     /* Values of --trace: "slowest", "median", "failed", "1234", "head=1%", "tail=1s"; none: the slowest. */
     const char **wishes;
     uint32_t wish_count;
 };
 
+bool traces_have_all_calls(const struct traces_order *order);
 bool traces_check(const struct traces_order *order); /* false after a message */
 enum exit_status traces_write(const struct run *run, const struct traces_order *order, FILE *say_to);
 

@@ -126,7 +126,7 @@ static void look_at_traces(const struct run *run, const struct fault_occurrence 
             bad[count++] = i;
         }
     }
-    critical_paths_each(run, bad, count, look_at_trace, &looking);
+    critical_paths_each(run, bad, count, false, look_at_trace, &looking);
     free(bad);
 }
 

@@ -227,10 +227,25 @@ static void learn_work(struct learning *learning, const uint32_t *others) {
     free(crowds);
 }
 
+/* A round handles its replies on the cores of its caller. */
+static void lend_cores(struct learning *learning) {
+    const struct visits *visits = learning->visits;
+    for (uint32_t i = 0; i < visits->count; i++) {
+        const struct visit *visit = &visits->items[i];
+        if (visit->part == VISIT_ROUND) {
+            const struct learned_service *caller = learning_service(learning, visits->items[visit->caller].service);
+            struct learned_service *round = learning_service(learning, visit->service);
+            round->cores = caller->cores * caller->nodes;
+            round->is_limited = caller->is_limited;
+        }
+    }
+}
+
 void learn_capacity(struct learning *learning) {
     uint32_t *others = memory_new(learning->visits->busy_count, sizeof *others);
     count_nodes(learning);
     count_at_nodes(learning, others);
     learn_work(learning, others);
+    lend_cores(learning);
     free(others);
 }

@@ -1,5 +1,5 @@
-/* Work that the traces do not show. Our own traces contain only what decided a request's latency: the slowest of
- * several parallel calls, and only calls that a request waited for. But they say when a request waited for a core. If
+/* Work that the traces do not show. Our own traces lack background work, and without `--trace-calls all` they have only
+ * the slowest of several parallel calls. But they say when a request waited for a core. If
  * the node was not busy with visible work all that time, other work was ahead in the queue.
  *
  * If such work is steady, the requests cause it, and it grows with the load. So it is charged to the request that
@@ -8,6 +8,7 @@
  * time. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
+#include "sim/study/learn/durations.h"
 #include "sim/study/learn/parts.h"
 
 #include <stdlib.h>
@@ -60,20 +61,45 @@ static struct sort_entry *sort_events(const struct visits *visits, uint32_t *cou
     return events;
 }
 
-static uint32_t most_at_a_time(const struct sort_entry *events, uint32_t count) {
-    uint32_t now = 0, most = 0;
+/* The most requests that one node served at a time. Work that several requests waited for is in the trace of each, so
+ * it looks like more cores. But all cores are busy whenever a wait ends. So a number does not count if it is a hundred
+ * times as rare as waits, and the work beyond the cores is marked as a copy. */
+static uint32_t count_cores(const struct sort_entry *events, uint32_t count, bool *is_copy) {
+    struct durations together = {0};
+    uint32_t now = 0, waits = 0;
     for (uint32_t i = 0; i < count; i++) {
-        now += (events[i].what & 3) == BUSY_BEGINS;
         now -= (events[i].what & 3) == BUSY_ENDS;
-        most = now > most ? now : most;
+        waits += (events[i].what & 3) == WAIT_ENDS;
+        if ((events[i].what & 3) == BUSY_BEGINS) {
+            durations_add(&together, ++now);
+        }
     }
-    return most;
+    durations_sort(&together);
+    uint32_t cores = together.count > waits / 100 ? (uint32_t)together.items[together.count - 1 - waits / 100] : 0;
+    for (uint32_t i = 0; i < count; i++) {
+        now -= (events[i].what & 3) == BUSY_ENDS;
+        if ((events[i].what & 3) == BUSY_BEGINS) {
+            is_copy[events[i].what >> 2] = ++now > cores;
+        }
+    }
+    free(together.items);
+    return cores;
 }
 
-/* For one node: notes the hidden work during each wait. Returns the node's number of cores. */
-static uint32_t find_hidden(const struct visits *visits, const struct sort_entry *events, uint32_t count,
-                            struct hidden *hidden) {
-    uint32_t cores = most_at_a_time(events, count), now = 0, waiting = 0;
+static void remove_copies(struct visits *visits, const bool *is_copy) {
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < visits->busy_count; i++) {
+        if (!is_copy[i]) {
+            visits->busy[kept++] = visits->busy[i];
+        }
+    }
+    visits->busy_count = kept;
+}
+
+/* For one node: notes the hidden work during each wait. */
+static void find_hidden(const struct visits *visits, const struct sort_entry *events, uint32_t count, uint32_t cores,
+                        struct hidden *hidden) {
+    uint32_t now = 0, waiting = 0;
     sim_time last = 0, idle = 0, work = 0; /* idle: time so far with a core that did no visible work */
     for (uint32_t i = 0; i < count; i++) {
         uint64_t what = events[i].what;
@@ -94,7 +120,6 @@ static uint32_t find_hidden(const struct visits *visits, const struct sort_entry
             waiting--;
         }
     }
-    return cores;
 }
 
 static void sum_by_service(const struct visits *visits, const struct hidden *hidden, struct hiding *services) {
@@ -185,15 +210,19 @@ void visits_add_hidden(struct visits *visits) {
     struct sort_entry *events = sort_events(visits, &count);
     struct hidden *hidden = memory_new(visits->wait_count, sizeof *hidden);
     struct hiding *services = memory_new(visits->words->count, sizeof *services);
+    bool *is_copy = memory_new(visits->busy_count, sizeof *is_copy);
     for (uint32_t from = 0, until; from < count; from = until) {
         for (until = from; until < count && events[until].key == events[from].key; until++) {
         }
         struct hiding *service = &services[visits->items[span_of(visits, events[from].what)->visit].service];
-        uint32_t cores = find_hidden(visits, events + from, until - from, hidden);
+        uint32_t cores = count_cores(events + from, until - from, is_copy);
+        find_hidden(visits, events + from, until - from, cores, hidden);
         service->cores = cores > service->cores ? cores : service->cores;
     }
     sum_by_service(visits, hidden, services);
     count_hidden(visits, hidden, services);
+    remove_copies(visits, is_copy);
+    free(is_copy);
     free(services);
     free(hidden);
     free(events);

@@ -94,12 +94,11 @@ static void write_unknown(const struct writing *writing) {
         "for.\n"
         "// - What fails together, and how nodes behave when they restart.\n");
     if (has_own) {
-        text_add(
-            out,
-            "// - Calls that nothing waited for: Spacelike's traces have only what decided the time of a request.\n"
-            "//   Their work counts only where a request waited behind it, so nodes may be busier than here.\n"
-            "// - Queues for disks and for single keys. Their times count as \"waits\", and do not grow with the "
-            "load.\n");
+        text_add(out,
+                 "// - Queues for syncs and for single keys. Their times count as \"waits\", and do not grow with the "
+                 "load.\n"
+                 "// - Background work, and without --trace-calls all, the faster ones of parallel calls. Such work\n"
+                 "//   counts only where a request waited behind it, so nodes may be busier than here.\n");
     }
     if (visits->hidden > 0) {
         text_add(out,

@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/study/learn/parts.h"
+#include "sim/study/trace/critical_path.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -285,12 +286,13 @@ static void add_segment(struct placing *placing, const struct place *place, cons
     if (place->visit == NO_VISIT) {
         return;
     }
-    struct visit *visit = &visits->items[place->visit];
     const char *name = placing->spans->words.items[span->name];
+    bool is_there = span->node == visits->items[place->visit].node;
+    bool is_read = is_there && strcmp(name, SEGMENT_DISK_READ) == 0;
+    bool waits_to_read = is_there && strcmp(name, SEGMENT_DISK_QUEUE) == 0;
+    uint32_t index = is_read || waits_to_read ? visits_add_read(visits, place->visit, span) : place->visit;
+    struct visit *visit = &visits->items[index];
     sim_time takes = span->until - span->from;
-    /* A read from a disk looks like work at a core, but it names no message. */
-    bool is_read = strcmp(name, "in service") == 0 || strcmp(name, "waits for a core") == 0;
-    bool is_there = span->node == visit->node && !is_read;
     if (span->kind == SEEN_RETRY) { /* it fills a call that timed out, or else is a pause between two calls */
         if (span->peer == visit->node && span->from == visit->called) {
             visit->is_repeated = visit->is_unanswered = visit->has_failed = true;
@@ -300,11 +302,11 @@ static void add_segment(struct placing *placing, const struct place *place, cons
         visits->requests[visit->request].queued += takes;
     } else if (span->kind == SEEN_NETWORK) {
         add_message(placing, visit, span);
-    } else if (span->kind == SEEN_SERVICE && is_there) {
-        add_busy(visits, place->visit, span->from, span->until);
+    } else if ((span->kind == SEEN_SERVICE && is_there) || is_read) {
+        add_busy(visits, index, span->from, span->until);
         *(strncmp(name, "reply", 5) == 0 ? &visit->reply_work : &visit->work) += takes;
-    } else if (span->kind == SEEN_WAIT && is_there) {
-        add_wait(visits, place->visit, span->from, span->until);
+    } else if ((span->kind == SEEN_WAIT && is_there) || waits_to_read) {
+        add_wait(visits, index, span->from, span->until);
         visits->requests[visit->request].queued += takes;
     } else {
         visit->held += takes;
@@ -425,9 +427,11 @@ struct visits visits_of(struct seen_spans *spans) {
     struct family family = family_of(spans, order, &placing.visits.orphans);
     place_all(&placing, &family, order);
     add_instant_ways(&placing.visits);
+    visits_keep_disk_bursts(&placing.visits);
     visits_find_locks(&placing.visits);
     relate_calls(&placing.visits);
     visits_find_connecting(&placing.visits);
+    visits_find_rounds(&placing.visits);
     free(family.first);
     free(family.next);
     free(family.parents);

@@ -13,6 +13,8 @@ enum visit_part {
     VISIT_NODE,   /* at one of several unequal nodes */
     VISIT_ROUTER, /* it chooses one of these nodes */
     VISIT_BATCH,  /* it sends the calls of a batch, all at once */
+    VISIT_ROUND,  /* it sends one round of parallel calls of a service that also calls in turn */
+    VISIT_DISK,   /* a read from a node's disk */
     VISIT_LOCK,   /* what a request does while it holds a lock */
 };
 

@@ -17,9 +17,13 @@ static void add_times(struct writing *writing, const char *before, const char *k
     }
 }
 
+static bool has_work(const struct learned_service *service) {
+    return !durations_are_zero(&service->work) || !durations_are_zero(&service->reply_work);
+}
+
 static void write_service_times(struct writing *writing, const struct learned_service *service) {
     struct text *out = writing->out;
-    if (!durations_are_zero(&service->work) || !durations_are_zero(&service->reply_work)) {
+    if (has_work(service)) {
         text_add(out, "      // Time at a core, from ");
         write_count(out, service->work.count, "span");
         text_add(out, " (");
@@ -70,7 +74,7 @@ static void add_waits(struct text *out, const struct learned_service *service, s
 static void add_plan(struct text *out, const struct learned_service *service, struct text *params) {
     static const char *const shares[] = {"independent", "nested", "exclusive", "paths"};
     if (2 * service->parallel > service->followers) {
-        if (service->part != VISIT_BATCH) {
+        if (service->part != VISIT_BATCH && service->part != VISIT_ROUND) {
             text_add(out, "      // \"plan\": %u of %u calls began before the one before them had ended.\n",
                      service->parallel, service->followers);
         }
@@ -131,8 +135,8 @@ static void write_params(struct writing *writing, const struct learned_service *
  * busy the nodes are. NULL if this service is not one. */
 static const char *balancing_of(const struct writing *writing, const struct learned_service *service) {
     if (service->use_count != 1 || service->uses[0].calls != service->visits || service->uses[0].counts.most > 1 ||
-        service->failures.errors + service->failures.ignored > 0 || !durations_are_zero(&service->work) ||
-        !durations_are_zero(&service->reply_work) || !durations_are_zero(&service->held)) {
+        service->failures.errors + service->failures.ignored > 0 || has_work(service) ||
+        !durations_are_zero(&service->held)) {
         return NULL;
     }
     enum learned_policy policy = writing->learned->services[service->uses[0].service].policy;
@@ -147,6 +151,9 @@ static const char *const part_comments[] = {
     [VISIT_BATCH] =
         "\n      // Not a service: each call stands for a batch, of which the traces show only the slowest call.\n"
         "      // The sizes come from the time that this call waited for a core.",
+    [VISIT_ROUND] =
+        "\n      // Not a service: calls that its caller makes at once, between calls that it makes in turn.",
+    [VISIT_DISK] = "\n      // Not a service: the disks of its caller, each of which does one read at a time.",
     [VISIT_LOCK] = "\n      // Not a service: the requests of its caller ended one by one, as if they held one lock.\n"
                    "      // This is what they do while they hold it.",
 };
@@ -170,12 +177,13 @@ void write_system(struct writing *writing, uint32_t index) {
         return;
     }
     text_add(out, "\n      \"model\": \"station\", \"nodes\": %u,\n", service->nodes);
-    if (!durations_are_zero(&service->work)) {
-        uint32_t cores = service->is_limited ? service->cores : UNLIMITED * service->cores;
+    if (has_work(service)) {
+        bool is_limited = service->is_limited || service->part == VISIT_DISK;
+        uint32_t cores = is_limited ? service->cores : UNLIMITED * service->cores;
         text_add(out, "      \"cores\": %u, // ", cores < MOST_CORES ? cores : MOST_CORES);
         text_add(out,
-                 service->is_limited ? "%u requests at a time are served, others wait\n"
-                                     : "unknown: up to %u requests at a time were served, and none waited\n",
+                 is_limited ? "%u requests at a time are served, others wait\n"
+                            : "unknown: up to %u requests at a time were served, and none waited\n",
                  service->cores);
     }
     write_service_times(writing, service);

@@ -7,6 +7,7 @@
 struct choice {
     uint32_t *indices; /* in the history; ascending, each once; free() */
     uint32_t count;
+    bool with_side_calls; /* for traces: see side_calls.h */
 };
 
 /* Each wish is one of these: "slowest", "median" or "failed" (including operations without a result), for each kind of

@@ -18,7 +18,7 @@ const char *const part_meanings[PART_COUNT] = {
     [PART_CORE] = "it waited at a node whose cores were all busy",
     [PART_SERVICE] = "a core processed it, for the time set by \"service\" of the system",
     [PART_NETWORK] = "its messages were in flight, or waited for a network port",
-    [PART_DISK] = "a disk sync had to make its data durable, or an earlier sync had to finish",
+    [PART_DISK] = "a disk had to read its data or make it durable, or to finish earlier work",
     [PART_BATCH] = "a node finished other work first: it replied to an earlier request, or sent a batch",
     [PART_LEADER] = "the same, during a leader election",
     [PART_RETRY] = "no reply came before the timeout, or the next attempt was not due yet",
@@ -57,12 +57,6 @@ static bool is_within(const struct walk *walk, step_name name) {
     return name >= walk->root && name <= walk->end;
 }
 
-/* A message that passes ports is several events. */
-static bool is_same_message(const struct step *one, const struct step *next) {
-    return one->account.kind == EVENT_SUMMARY_MESSAGE && next->account.kind == EVENT_SUMMARY_MESSAGE &&
-           one->account.from == next->account.from && one->account.node == next->account.node;
-}
-
 /* ---- Steps that the operation caused ---- */
 
 static step_name cause_of(struct walk *walk, step_name name);
@@ -90,7 +84,7 @@ static void touch(struct walk *walk, step_name name, const struct step *step, st
     struct coming *last = walk->coming_count > 0 ? &walk->comings[walk->coming_count - 1] : NULL;
     node_id node = step->account.node;
     walk->is_touched[name - walk->root] = true;
-    if (last != NULL && last->name == cause && is_same_message(steps_at(walk->steps, cause), step)) {
+    if (last != NULL && last->name == cause && steps_are_same_route(steps_at(walk->steps, cause), step)) {
         last->name = name;
     } else if (node != NODE_NONE && (step->account.call != 0 || !has_come_to(walk, node))) {
         walk->comings = memory_grow(walk->comings, walk->coming_count, sizeof *walk->comings);
@@ -167,7 +161,7 @@ static step_name last_act(struct walk *walk, step_name deadline) {
 static step_name cause_of(struct walk *walk, step_name name) {
     const struct step *step = steps_at(walk->steps, name);
     step_name scheduler = step->is_invocation ? 0 : steps_scheduler(walk->steps, step);
-    if (step->held == WAIT_CONNECTION) {
+    if (step->held == WAIT_CONNECTION || step->held == WAIT_READ) {
         return step->since;
     }
     if (step->account.kind == EVENT_SUMMARY_DISK && scheduler != 0) {
@@ -194,7 +188,7 @@ static node_id actor_of(const struct step *cause, const struct step *step) {
     if (step->account.kind != EVENT_SUMMARY_MESSAGE || step->held == WAIT_CONNECTION) {
         return cause->account.node;
     }
-    return is_same_message(cause, step) ? NODE_NONE : step->account.from;
+    return steps_are_same_route(cause, step) ? NODE_NONE : step->account.from;
 }
 
 /* From a hop to the last timer at its node that followed from it: the operation waited there all that time. */
@@ -262,7 +256,7 @@ static void find_hops(struct walk *walk) {
 
 /* ---- Segments ---- */
 
-static void add_leg(struct path_segments *segments, struct path_segment segment) {
+static void add_segment(struct path_segments *segments, struct path_segment segment) {
     struct path_segment *last = segments->count > 0 ? &segments->items[segments->count - 1] : NULL;
     if (last != NULL && segment.part == PART_NETWORK && last->part == PART_NETWORK && last->node == segment.node &&
         last->peer == segment.peer) {
@@ -275,18 +269,21 @@ static void add_leg(struct path_segments *segments, struct path_segment segment)
     segments->items[segments->count++] = segment;
 }
 
-/* An input waited for a core from its arrival until its service began. */
+/* An input waited for a core from its arrival until its service began. A read waited for the disk in the same way. */
 static void add_service(const struct walk *walk, struct path_segments *segments, const struct step *step,
                         struct path_segment segment) {
     step_name scheduler = steps_scheduler(walk->steps, step);
     sim_time begun = scheduler != 0 ? steps_at(walk->steps, scheduler)->at : segment.from, until = segment.until;
-    segment.part = PART_CORE;
+    bool is_read = step->held == WAIT_READ;
+    segment.part = is_read ? PART_DISK : PART_CORE;
+    segment.name = is_read ? SEGMENT_DISK_QUEUE : segment.name;
     segment.until = begun > segment.from ? begun : segment.from;
-    add_leg(segments, segment);
-    segment.part = PART_SERVICE;
+    add_segment(segments, segment);
+    segment.part = is_read ? PART_DISK : PART_SERVICE;
+    segment.name = is_read ? SEGMENT_DISK_READ : segment.name;
     segment.from = segment.until;
     segment.until = until;
-    add_leg(segments, segment);
+    add_segment(segments, segment);
 }
 
 static void add_event(struct path_segments *segments, const struct step *cause, const struct step *step,
@@ -314,8 +311,10 @@ static void add_event(struct path_segments *segments, const struct step *cause, 
     if (segment.part != PART_DISK && segment.part != PART_CONNECTION) {
         segment.name = step->account.name;
         segment.status = step->account.status;
+    } else {
+        segment.name = NULL;
     }
-    add_leg(segments, segment);
+    add_segment(segments, segment);
 }
 
 /* What the operation waited for at its node. */
@@ -334,7 +333,7 @@ static enum part waited_for(const struct walk *walk, uint32_t hop) {
     return PART_BATCH;
 }
 
-static struct path_segments find_legs(const struct walk *walk) {
+static struct path_segments find_segments(const struct walk *walk) {
     struct path_segments segments = {0};
     for (uint32_t i = walk->count - 1; i-- > 0;) {
         const struct hop *hop = &walk->hops[i];
@@ -351,8 +350,8 @@ static struct path_segments find_legs(const struct walk *walk) {
         if (hop->waited) {
             segment.part = waited_for(walk, i);
             segment.name = step->account.kind == EVENT_SUMMARY_TIMER ? step->account.name : NULL;
-            add_leg(&segments, segment);
-        } else if (step->held == WAIT_INPUT) {
+            add_segment(&segments, segment);
+        } else if (step->held == WAIT_INPUT || step->held == WAIT_READ) {
             add_service(walk, &segments, step, segment);
         } else {
             add_event(&segments, cause, step, segment);
@@ -362,10 +361,13 @@ static struct path_segments find_legs(const struct walk *walk) {
 }
 
 struct path_segments critical_path_find(const struct steps *steps, const struct cluster *cluster, node_id client,
-                                        step_name root, step_name end) {
+                                        step_name root, step_name end, bool *is_on_path) {
     struct walk walk = {.cluster = cluster, .steps = steps, .root = root, .end = end, .client = client};
     find_hops(&walk);
-    struct path_segments segments = find_legs(&walk);
+    struct path_segments segments = find_segments(&walk);
+    for (uint32_t i = 0; i < walk.count && is_on_path != NULL; i++) {
+        is_on_path[walk.hops[i].name - root] = true;
+    }
     free(walk.is_touched);
     free(walk.comings);
     free(walk.requests);

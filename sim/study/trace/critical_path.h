@@ -13,7 +13,7 @@ enum part {
     PART_CORE,       /* waiting for a core */
     PART_SERVICE,    /* in service at a core */
     PART_NETWORK,    /* ports included */
-    PART_DISK,       /* waiting for a sync, and for the one before it */
+    PART_DISK,       /* waiting for a sync or a read, and for the disk's earlier work */
     PART_BATCH,      /* waiting at a node until something else let it continue: another reply, or a timer */
     PART_LEADER,     /* the same, while nodes of that system took other roles */
     PART_RETRY,      /* waiting for a reply that did not arrive in time, or between two attempts */
@@ -30,17 +30,22 @@ struct path_segment {
     sim_time from, until;
     node_id node;     /* where it waited; for the network, the sender */
     node_id peer;     /* for the network, the receiver; for a retry, the called node; else NODE_NONE */
-    const char *name; /* type of message, or name of a timer; may be NULL */
+    const char *name; /* type of message, name of a timer, or step of a disk read; may be NULL */
     int status;       /* for a reply, enum reply_status; else -1 */
 };
+
+/* Names of the two segments of a read from a disk, which are also the names of their spans. */
+#define SEGMENT_DISK_QUEUE "waits for the disk"
+#define SEGMENT_DISK_READ "reads from the disk"
 
 struct path_segments {
     struct path_segment *items; /* in order of time and without gaps; some take no time */
     uint32_t count;
 };
 
-/* From the step in which `client` invoked the operation to the one in which it ended. free() the items. */
+/* From the step in which `client` invoked the operation to the one in which it ended. free() the items.
+ * `is_on_path`: NULL, or a flag for each step from `root` on, which is set for the steps of the path. */
 struct path_segments critical_path_find(const struct steps *steps, const struct cluster *cluster, node_id client,
-                                        step_name root, step_name end);
+                                        step_name root, step_name end, bool *is_on_path);
 
 #endif

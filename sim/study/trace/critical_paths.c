@@ -10,7 +10,7 @@ enum { FEW_STEPS = 4096 };
 
 /* An operation in progress. */
 struct open {
-    uint32_t place; /* in ways.items */
+    uint32_t place; /* in paths.items */
     step_name root;
 };
 
@@ -26,7 +26,7 @@ struct pursuit {
     step_name forget_at; /* old steps are forgotten when this many are known */
     void (*visit)(void *context, const struct critical_path *path); /* NULL: the paths are kept */
     void *context;
-    bool is_in_order;
+    bool is_in_order, with_side_calls;
     uint32_t visited; /* number of paths, if they are visited in order */
 };
 
@@ -34,6 +34,7 @@ static void visit_path(const struct pursuit *pursuit, struct critical_path *path
     pursuit->visit(pursuit->context, path);
     free(path->segments.items);
     path->segments = (struct path_segments){0};
+    side_calls_free(&path->side_calls);
 }
 
 static void visit_paths_before(struct pursuit *pursuit, uint32_t place) {
@@ -42,7 +43,7 @@ static void visit_paths_before(struct pursuit *pursuit, uint32_t place) {
     }
 }
 
-static void end_way(struct pursuit *pursuit, const struct open *open, const struct operation *operation) {
+static void end_path(struct pursuit *pursuit, const struct open *open, const struct operation *operation) {
     const struct scenario *scenario = pursuit->run->scenario;
     struct critical_path *path = &pursuit->paths.items[open->place];
     if (operation->completed != load_history(pursuit->first->load)->operations[path->index].completed) {
@@ -50,9 +51,14 @@ static void end_way(struct pursuit *pursuit, const struct open *open, const stru
                 path->index);
         exit(4);
     }
-    path->segments =
-        critical_path_find(pursuit->steps, pursuit->run->cluster, scenario->node_count + operation->process, open->root,
-                           steps_last(pursuit->steps));
+    step_name end = steps_last(pursuit->steps);
+    bool *is_own = pursuit->with_side_calls ? memory_new((size_t)(end - open->root + 1), sizeof *is_own) : NULL;
+    path->segments = critical_path_find(pursuit->steps, pursuit->run->cluster,
+                                        scenario->node_count + operation->process, open->root, end, is_own);
+    if (pursuit->with_side_calls) {
+        path->side_calls = side_calls_find(pursuit->steps, pursuit->run->cluster, open->root, end, is_own);
+    }
+    free(is_own);
     pursuit->ended++;
     if (pursuit->visit != NULL && !pursuit->is_in_order) {
         visit_path(pursuit, path);
@@ -60,7 +66,7 @@ static void end_way(struct pursuit *pursuit, const struct open *open, const stru
 }
 
 /* Operations end at their clients only. */
-static void end_ways(struct pursuit *pursuit, const struct history *history) {
+static void end_paths(struct pursuit *pursuit, const struct history *history) {
     node_id node = steps_at(pursuit->steps, steps_last(pursuit->steps))->account.node;
     if (node < pursuit->run->scenario->node_count) {
         return;
@@ -70,7 +76,7 @@ static void end_ways(struct pursuit *pursuit, const struct history *history) {
         const struct open open = pursuit->open[i];
         const struct operation *operation = &history->operations[pursuit->paths.items[open.place].index];
         if (operation->completed != SIM_NEVER) {
-            end_way(pursuit, &open, operation);
+            end_path(pursuit, &open, operation);
         } else {
             pursuit->open[kept++] = open;
         }
@@ -93,7 +99,7 @@ static void forget(struct pursuit *pursuit) {
 static void on_event_ended(void *context) {
     struct pursuit *pursuit = context;
     const struct history *history = load_history(pursuit->run->load);
-    end_ways(pursuit, history);
+    end_paths(pursuit, history);
     if (history->count > pursuit->invoked) {
         pursuit->invoked = history->count;
         steps_note_invocation(pursuit->steps);
@@ -137,16 +143,17 @@ struct critical_paths critical_paths_of(const struct run *run, const uint32_t *i
     return pursuit.paths;
 }
 
-void critical_paths_each(const struct run *run, const uint32_t *indices, uint32_t count,
+void critical_paths_each(const struct run *run, const uint32_t *indices, uint32_t count, bool with_side_calls,
                          void (*visit)(void *context, const struct critical_path *path), void *context) {
-    struct pursuit pursuit = {.first = run, .visit = visit, .context = context};
+    struct pursuit pursuit = {.first = run, .visit = visit, .context = context, .with_side_calls = with_side_calls};
     pursue(&pursuit, indices, count);
     critical_paths_free(&pursuit.paths);
 }
 
-void critical_paths_in_order(const struct run *run, const uint32_t *indices, uint32_t count,
+void critical_paths_in_order(const struct run *run, const uint32_t *indices, uint32_t count, bool with_side_calls,
                              void (*visit)(void *context, const struct critical_path *path), void *context) {
-    struct pursuit pursuit = {.first = run, .visit = visit, .context = context, .is_in_order = true};
+    struct pursuit pursuit = {
+        .first = run, .visit = visit, .context = context, .with_side_calls = with_side_calls, .is_in_order = true};
     pursue(&pursuit, indices, count);
     visit_paths_before(&pursuit, count);
     critical_paths_free(&pursuit.paths);

@@ -61,7 +61,7 @@ struct counting {
     uint32_t count;
 };
 
-static void count_way(void *context, const struct critical_path *path) {
+static void count_trace(void *context, const struct critical_path *path) {
     struct counting *counting = context;
     bool has_failed = load_history(counting->run->load)->operations[path->index].outcome != OUTCOME_OK;
     struct spans spans = spans_of(counting->run, path);
@@ -80,7 +80,7 @@ static void count_way(void *context, const struct critical_path *path) {
     }
 }
 
-void sampling_cost(const struct run *run, const struct sampling *samplings, uint32_t count,
+void sampling_cost(const struct run *run, const struct sampling *samplings, uint32_t count, bool with_side_calls,
                    struct sampling_cost *costs) {
     const struct history *history = load_history(run->load);
     uint32_t *ended = memory_new(history->count, sizeof *ended), ended_count = 0;
@@ -91,6 +91,6 @@ void sampling_cost(const struct run *run, const struct sampling *samplings, uint
     }
     memset(costs, 0, (count + 1) * sizeof *costs);
     struct counting counting = {.run = run, .samplings = samplings, .costs = costs, .count = count};
-    critical_paths_each(run, ended, ended_count, count_way, &counting);
+    critical_paths_each(run, ended, ended_count, with_side_calls, count_trace, &counting);
     free(ended);
 }

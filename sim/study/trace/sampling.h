@@ -38,7 +38,7 @@ struct sampling_cost {
 
 /* The costs of several sampling methods, in their order, followed by the cost of keeping everything. This repeats
  * the run. */
-void sampling_cost(const struct run *run, const struct sampling *samplings, uint32_t count,
+void sampling_cost(const struct run *run, const struct sampling *samplings, uint32_t count, bool with_side_calls,
                    struct sampling_cost *costs);
 
 #endif

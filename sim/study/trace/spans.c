@@ -14,12 +14,15 @@ const char *const span_status_names[] = {
 struct growing {
     const struct cluster *cluster;
     struct spans spans;
-    uint32_t top; /* the innermost call in progress */
+    uint32_t top;  /* the innermost call in progress */
+    uint32_t base; /* the span to which the present path belongs: the operation, or the parent of a side call */
+    uint32_t side_call;
 };
 
 static struct span *add(struct growing *growing, struct span span) {
     struct spans *spans = &growing->spans;
     span.place = cluster_name(growing->cluster, span.node);
+    span.side_call = growing->side_call;
     span.parent = spans->count == 0 ? UINT32_MAX : growing->top;
     span.depth = spans->count == 0 ? 0 : spans->items[growing->top].depth + 1;
     spans->items = memory_grow(spans->items, spans->count, sizeof *spans->items);
@@ -39,10 +42,10 @@ static void begin_call(struct growing *growing, sim_time at, node_id node, node_
 /* Ends the innermost call of `node`, and the unanswered calls within it. */
 static void end_call(struct growing *growing, sim_time at, node_id node, enum span_status status) {
     uint32_t ended = growing->top;
-    while (ended != 0 && growing->spans.items[ended].node != node) {
+    while (ended != growing->base && growing->spans.items[ended].node != node) {
         ended = growing->spans.items[ended].parent;
     }
-    while (ended != 0 && growing->top >= ended) {
+    while (ended != growing->base && growing->top >= ended) {
         struct span *call = &growing->spans.items[growing->top];
         call->until = at;
         call->status = growing->top == ended ? status : SPAN_UNANSWERED;
@@ -65,7 +68,7 @@ static enum span_status status_of(int reply) {
 
 /* ---- Segments ---- */
 
-static void name_leg(const struct cluster *cluster, const struct path_segment *segment, char *name, size_t size) {
+static void name_segment(const struct cluster *cluster, const struct path_segment *segment, char *name, size_t size) {
     const char *about = segment->name != NULL ? segment->name : "";
     const char *space = segment->name != NULL ? " " : "";
     switch (segment->part) {
@@ -80,7 +83,7 @@ static void name_leg(const struct cluster *cluster, const struct path_segment *s
         snprintf(name, size, "%s%sin service", about, space);
         break;
     case PART_DISK:
-        snprintf(name, size, "disk");
+        snprintf(name, size, "%s", segment->name != NULL ? about : "disk");
         break;
     case PART_BATCH:
         snprintf(name, size, segment->name != NULL ? "waits for the timer %s" : "waits for other work", about);
@@ -97,7 +100,7 @@ static void name_leg(const struct cluster *cluster, const struct path_segment *s
     }
 }
 
-static void add_leg(struct growing *growing, const struct path_segment *segment) {
+static void add_segment(struct growing *growing, const struct path_segment *segment) {
     if (segment->until == segment->from) {
         return;
     }
@@ -106,7 +109,7 @@ static void add_leg(struct growing *growing, const struct path_segment *segment)
                                                    .until = segment->until,
                                                    .node = segment->node,
                                                    .peer = segment->peer});
-    name_leg(growing->cluster, segment, span->name, sizeof span->name);
+    name_segment(growing->cluster, segment, span->name, sizeof span->name);
 }
 
 static void add_step(struct growing *growing, const struct path_segment *segment) {
@@ -119,13 +122,50 @@ static void add_step(struct growing *growing, const struct path_segment *segment
     }
     if (segment->part == PART_RETRY && segment->peer != NODE_NONE) {
         begin_call(growing, segment->from, segment->node, segment->peer);
-        add_leg(growing, segment);
+        add_segment(growing, segment);
         end_call(growing, segment->until, segment->node, SPAN_UNANSWERED);
         return;
     }
-    add_leg(growing, segment);
+    add_segment(growing, segment);
     if (is_message && strcmp(segment->name, "reply") == 0) {
         end_call(growing, segment->until, segment->peer, status_of(segment->status));
+    }
+}
+
+/* Calls that are still open at the end of the path got no reply. */
+static void add_path(struct growing *growing, const struct path_segments *segments, uint32_t parent, sim_time until) {
+    growing->top = growing->base = parent;
+    for (uint32_t i = 0; i < segments->count; i++) {
+        add_step(growing, &segments->items[i]);
+    }
+    while (growing->top != parent) {
+        struct span *call = &growing->spans.items[growing->top];
+        call->until = until;
+        call->status = SPAN_UNANSWERED;
+        growing->top = call->parent;
+    }
+}
+
+/* Whether `node` handles the call of this span. Any node of the called system may do a part of it. */
+static bool is_handled_by(const struct cluster *cluster, const struct span *span, node_id node) {
+    if (span->peer == NODE_NONE) { /* the operation itself */
+        return span->node == node;
+    }
+    return node < cluster_node_count(cluster) &&
+           cluster_system_of(cluster, span->peer) == cluster_system_of(cluster, node);
+}
+
+/* A side call belongs to the request that its caller was handling all that time. Without one, it is left out. */
+static void add_side_call(struct growing *growing, const struct side_call *call) {
+    sim_time from = call->segments.items[0].from, until = call->segments.items[call->segments.count - 1].until;
+    for (uint32_t i = growing->spans.count; i-- > 0;) {
+        const struct span *span = &growing->spans.items[i];
+        if (span->part == PART_COUNT && span->from <= from && until <= span->until &&
+            is_handled_by(growing->cluster, span, call->caller)) {
+            growing->side_call++;
+            add_path(growing, &call->segments, i, until);
+            return;
+        }
     }
 }
 
@@ -141,14 +181,9 @@ struct spans spans_of(const struct run *run, const struct critical_path *path) {
                                                      .node = run->scenario->node_count + operation->process,
                                                      .peer = NODE_NONE});
     snprintf(whole->name, sizeof whole->name, "%s", operation_name((enum operation_kind)operation->kind));
-    for (uint32_t i = 0; i < path->segments.count; i++) {
-        add_step(&growing, &path->segments.items[i]);
-    }
-    while (growing.top != 0) {
-        struct span *call = &growing.spans.items[growing.top];
-        call->until = operation->completed;
-        call->status = SPAN_UNANSWERED;
-        growing.top = call->parent;
+    add_path(&growing, &path->segments, 0, operation->completed);
+    for (uint32_t i = 0; i < path->side_calls.count; i++) {
+        add_side_call(&growing, &path->side_calls.items[i]);
     }
     return growing.spans;
 }

@@ -32,6 +32,11 @@ const struct step *steps_at(const struct steps *steps, step_name name) {
     return &steps->items[name - steps->first];
 }
 
+bool steps_are_same_route(const struct step *one, const struct step *other) {
+    return one->account.kind == EVENT_SUMMARY_MESSAGE && other->account.kind == EVENT_SUMMARY_MESSAGE &&
+           one->account.from == other->account.from && one->account.node == other->account.node;
+}
+
 /* The last step that began before any later sequence number was drawn. */
 step_name steps_scheduler(const struct steps *steps, const struct step *step) {
     size_t low = 0, high = steps->count;

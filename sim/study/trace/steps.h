@@ -37,6 +37,10 @@ bool steps_has(const struct steps *steps, step_name name);
 void steps_note_invocation(struct steps *steps); /* in the newest step */
 void steps_forget(struct steps *steps, step_name before);
 
+/* Whether both are events of messages from the same sender to the same receiver. A message that passes ports is
+ * several such events. */
+bool steps_are_same_route(const struct step *one, const struct step *other);
+
 /* The step that scheduled this step's event. */
 step_name steps_scheduler(const struct steps *steps, const struct step *step);
 

@@ -83,6 +83,9 @@ static void add_span(const struct run *run, const struct trace *trace, uint32_t 
         if (span->peer != NODE_NONE) {
             add_text(out, ", ", "spacelike.peer", cluster_name(run->cluster, span->peer));
         }
+        if (span->side_call > 0) {
+            add_number(out, ", ", "spacelike.side_call", span->side_call);
+        }
     }
     text_add(out, "], \"status\": {");
     if (span->status == SPAN_OK) {
@@ -199,7 +202,7 @@ void trace_otlp(const struct run *run, const struct choice *choice, struct impos
     struct writer writer = {.run = run, .impossible = impossible, .stream = stream};
     const char *separator = "\n    ";
     writer.resources = memory_new(run->scenario->endpoint_count, sizeof *writer.resources);
-    critical_paths_in_order(run, choice->indices, choice->count, sort_spans, &writer);
+    critical_paths_in_order(run, choice->indices, choice->count, choice->with_side_calls, sort_spans, &writer);
     text_add(&writer.text, "{\"resourceSpans\": [");
     for (node_id node = 0; node < run->scenario->endpoint_count; node++) {
         struct resource *resource = &writer.resources[node];
@@ -272,6 +275,6 @@ static void write_lines(void *context, const struct critical_path *path) {
 void trace_otlp_lines(const struct run *run, const struct choice *choice, struct impossible *impossible,
                       struct output_stream *stream) {
     struct writer writer = {.run = run, .impossible = impossible, .stream = stream};
-    critical_paths_in_order(run, choice->indices, choice->count, write_lines, &writer);
+    critical_paths_in_order(run, choice->indices, choice->count, choice->with_side_calls, write_lines, &writer);
     text_free(&writer.text);
 }

@@ -75,7 +75,7 @@ START_TEST(the_cost_is_that_of_the_spans_kept_one_by_one) {
     const struct sampling samplings[] = {sampling_of("head=20%"), sampling_of("tail=100ms")};
     static const char *const wishes[] = {"head=20%", "tail=100ms"};
     struct sampling_cost costs[3];
-    sampling_cost(run, samplings, 2, costs);
+    sampling_cost(run, samplings, 2, false, costs);
     for (int i = 0; i < 2; i++) {
         struct choice choice;
         struct text error = {0};
