@@ -40,7 +40,7 @@ struct node; /* the simulated machine that a state machine runs on */
 struct message {
     node_id from;
     uint32_t type;          /* index in the model's table of message types */
-    uint32_t encoded_bytes; /* size on the wire: bandwidth and cost count it */
+    uint32_t encoded_bytes; /* size on the wire; counts towards bandwidth and cost */
     uint32_t body_bytes;
     const void *body; /* 8-byte aligned; a copy of the sender's struct, made once when it was sent */
 };
@@ -80,22 +80,22 @@ enum operation_kind {
                        or 0. `expected` is 1 if the caller says that it only reads: a store may then treat it like an
                        OP_READ */
     /* For stores with ordered keys: */
-    OP_INSERT, /* writes `value` to a new key: the one after the greatest key that was ever inserted above `key`,
-                  starting at key + 1; result: the new key */
+    OP_INSERT, /* writes `value` to a new key: the successor of the greatest key ever inserted above `key`, starting at
+                  key + 1; result: the new key */
     OP_LOWER,  /* result: the greatest key with a value that is below `key` and above `expected`; 0: none */
-    /* For queues and topics, which `key` names. No two messages have the same `value`. */
+    /* For queues and topics; `key` names the queue or topic. No two messages have the same `value`. */
     OP_SEND,    /* stores the message `value`. Messages with the same `expected`, unless it is 0, stay in order; result:
                    the message's position, if the system has one */
     OP_RECEIVE, /* waits for up to `value` messages (0: one); `expected` is the consumer group that shares them (0: the
                    only one). Result: for each message a part of kind OP_SEND, with the key under which it was stored,
                    the message, and in `expected` the system's name for this delivery; or 0 if none came */
     OP_ACKNOWLEDGE, /* the messages in the parts `value`, as they were received, have been processed; result 0 */
-    OP_HANDLE,      /* only in histories: a consumer's own work on the message `value`. Models never get it */
+    OP_HANDLE,      /* only in histories: a consumer's own work on the message `value`. Models never receive it */
     /* For feeds, in which users follow others and read their posts. Users are numbered from 1 (struct graph), and no
      * two posts have the same `value`. */
     OP_POST,   /* user `key` posts `value`; result: the system's own number for the post, greater than those of earlier
                   posts */
-    OP_LOAD,   /* the posts of user `key` and of everybody they follow, newest first, up to `value` of them (0: 20).
+    OP_LOAD,   /* the posts of user `key` and of all users they follow, newest first, up to `value` of them (0: 20).
                   Result: for each post a part of kind OP_POST, with its author as `key` (0: unknown), the post, and in
                   `expected` the system's number for it; or 0 if there are none */
     OP_FOLLOW, /* user `key` follows user `value` from now on; result 0 */
@@ -110,14 +110,14 @@ enum operation_kind {
     OP_ASK_ORDER,    /* the page of order `key`: its customer, then each product with its price. If `value` is a list of
                         orders, their pages instead, as a list of lists */
     OP_ASK_TIMELINE, /* the newest posts of the users that user `key` follows, newest first */
-    OP_ASK_FRIENDS,  /* suggestions for user `key`: the users followed by most of those whom they follow, except
-                        themselves and users they already follow; if equally many follow two users, the lower number
-                        comes first */
+    OP_ASK_FRIENDS,  /* suggestions for user `key`: the users most often followed by the users they follow, except
+                        themselves and users they already follow; in a tie, the lower number comes first */
     OP_ASK_PURCHASES, /* customer `key`, then the numbers of their newest orders (shop_purchase), newest first */
     OP_ASK_HOME, /* the start page of user `key`: the user, then as lists the page of each of their newest orders, and
                     the suggestions (OP_ASK_FRIENDS) */
     OP_ECHO,     /* result: `value` */
-    /* Counters and sets, which `key` names. Replicas may accept changes on their own, and merge them later. */
+    /* For counters and sets; `key` names the counter or set. Replicas may accept changes on their own, and merge them
+     * later. */
     OP_ADD,      /* adds `value`, which may be negative, to a counter; result 0 */
     OP_SUM,      /* result: the value of a counter, as this node knows it */
     OP_PUT,      /* puts `value` into a set; result 0 */
@@ -126,7 +126,7 @@ enum operation_kind {
     OPERATION_COUNT
 };
 
-/* Sets of kinds, bit 1 << kind for each, as `operations` of a model and of its uses has them. */
+/* Sets of kinds, with bit 1 << kind for each, as used in `operations` of a model and of its dependencies. */
 #define OPERATIONS_ON_KEYS (1u << OP_READ | 1u << OP_WRITE | 1u << OP_CAS | 1u << OP_INCREMENT | 1u << OP_APPEND)
 #define OPERATIONS_THAT_ASK                                                                                            \
     (1u << OP_ASK_ORDER | 1u << OP_ASK_TIMELINE | 1u << OP_ASK_FRIENDS | 1u << OP_ASK_PURCHASES | 1u << OP_ASK_HOME)
@@ -143,7 +143,7 @@ int64_t operation_append(int64_t list, int64_t value);
 struct operation_effect {
     int64_t after;  /* the key's value from now on */
     int64_t result; /* the operation's result */
-    bool writes;    /* false: the value is unchanged, after a read or an OP_CAS that found another value */
+    bool writes;    /* false: the value is unchanged, after a read or an OP_CAS that found a different value */
 };
 
 struct operation_effect operation_apply(enum operation_kind kind, int64_t before, int64_t value, int64_t expected);
@@ -160,7 +160,7 @@ struct operation_part {
 
 /* Parts are stored in the world, and never change. Requests, messages, logs, disks and replies refer to them by a
  * number. Equal parts have the same number on all nodes. 0: none, also for an unknown number. */
-enum { PARTS_MOST = 64 }; /* in one operation */
+enum { PARTS_MOST = 64 }; /* maximum parts in one operation */
 /* Keys from here on are for data that a model stores in addition to the clients' values. Parts that change them are
  * small, and do not use any of the transaction's `value_bytes`. */
 #define KEYS_RESERVED (UINT64_C(11) << 60)
@@ -173,8 +173,8 @@ int64_t node_parts_lend(struct node *node, const struct operation_part *parts, u
 
 /* The last elements of a list, by its digest: newest first, at most `most`. Returns their number. */
 size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most);
-/* The same, and the greatest element before those, or 0 if there is no greater one; INT64_MAX if they are unknown. A
- * search for the greatest elements can stop there. */
+/* Like node_list, but also finds the greatest element before those, or 0 if there is no greater one; INT64_MAX if they
+ * are unknown. A search for the greatest elements can stop there. */
 size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, size_t most, int64_t *greatest_before);
 /* Like operation_append, but node_list also knows the new list. stored_apply calls it; a store with its own code for
  * OP_APPEND has to call it too. */
@@ -187,18 +187,18 @@ struct request {
     uint64_t session;         /* the caller; a retry has the same session and sequence, so it can be recognised */
     uint64_t sequence;        /* number of the operation within its session, from 1 */
     uint64_t settled; /* the caller has settled all operations of the session up to this sequence, and will not ask for
-                         their results again (dissertation of Raft, 6.3) */
+                         their results again (Ongaro's dissertation, 6.3) */
     /* The greatest token in any reply to this session before the operation began; 0: none so far. The model gives it a
      * meaning, and clients return it, so that any node can tell what this session has seen. */
     uint64_t token;
     sim_time clock; /* the client's clock when it invoked the operation; the same for every attempt */
     uint64_t key;
     int64_t value;
-    int64_t expected;     /* of OP_CAS */
-    uint32_t value_bytes; /* size of the value that is represented; counts in messages and on disk */
-    /* A version of the key (stored_value). An OP_CAS compares it instead of `expected`. An OP_READ gets its reply
-     * once the key has another version, which watches the key. An OP_WRITE only takes effect if the value has lived
-     * since this version, which is how keys expire. 0: none of this. */
+    int64_t expected;     /* for OP_CAS */
+    uint32_t value_bytes; /* nominal size of the value; counts in messages and on disk */
+    /* A version of the key (stored_value). An OP_CAS compares it instead of `expected`. An OP_READ watches the key: it
+     * gets its reply once the key has another version. An OP_WRITE only takes effect if the value has lived since this
+     * version, which is how keys expire. 0: no version. */
     uint32_t version;
     sim_time lifetime; /* lifetime of the value of an OP_WRITE or OP_CAS, after which the key is empty; 0: unlimited */
     /* The fencing token of the lock that protects this operation; 0: none. A store with `has_fences` rejects a token
@@ -243,15 +243,15 @@ struct reply {
      * requests need not store them: node_reply(node, reply->request, *reply) replies to the caller. NULL after
      * node_send_request. */
     const struct request *request;
-    uint32_t version; /* of the key, after the operation; 0: unknown */
+    uint32_t version; /* the key's version after the operation; 0: unknown */
 };
 
 /* Replies to `request` (or a saved copy of it). At most once per attempt. */
 void node_reply(struct node *node, const struct request *request, struct reply reply);
 void node_reply_after(struct node *node, disk_ticket ticket, const struct request *request, struct reply reply);
 
-/* Calls a dependency: entry number `use` of the model's table `uses`. Like a good client, it finds the right node (the
- * leader, or the nearest one), follows redirects, waits, retries, and gives up, as the scenario specifies for that
+/* Calls a dependency: entry number `use` of the model's table `uses`. Like a client library, it finds the right node
+ * (the leader, or the nearest one), follows redirects, waits, retries, and gives up, as the scenario specifies for that
  * dependency. Unless this node crashes, exactly one reply comes to the model's `reply` handler, with `call` = `tag`:
  * REPLY_OK, REPLY_FAIL (certainly not done) or REPLY_UNKNOWN.
  *
@@ -263,7 +263,7 @@ void node_reply_after(struct node *node, disk_ticket ticket, const struct reques
  * Returns a name for node_rpc_cancel. */
 uint64_t node_rpc(struct node *node, uint32_t use, const struct request *request, uint64_t tag);
 
-/* The same, but node number `first` of that system is called first. */
+/* Like node_rpc, but calls node number `first` of that system first. */
 uint64_t node_rpc_at(struct node *node, uint32_t use, uint32_t first, const struct request *request, uint64_t tag);
 
 /* Begins an operation that is step number `step`, from 0, of the work for the request `of`. If the step is repeated,
@@ -282,21 +282,21 @@ void node_rpc_cancel(struct node *node, uint64_t ask);
 struct retry_queue {
     struct retry {
         uint64_t id; /* the model's name for it */
-        sim_time at; /* not before this */
+        sim_time at; /* earliest time to send it */
     } * waiting;     /* a ring: the oldest is number `first` */
     uint32_t first, count, capacity;
-    uint32_t in_flight, closed; /* closed: how much smaller the window is than at its largest */
+    uint32_t in_flight, closed; /* closed: how much smaller the window is than its maximum */
     sim_time wait, resumes_at;
 };
 
-/* Adds a request whose first attempt failed, or whose repetition failed, after retry_end. `after`: minimum time
- * until the next attempt. Use the same value for the whole queue, because requests leave in the order in which they
- * were added. */
+/* Adds a request whose first attempt failed, or whose retry failed (after retry_end). `after`: minimum time until the
+ * next attempt. Use the same value for the whole queue, because requests leave in the order in which they were
+ * added. */
 void retry_add(struct node *node, struct retry_queue *queue, uint64_t id, sim_time after);
 /* When retry_take will return a request, on the node's monotonic clock; SIM_NEVER: not before the next retry_add or
  * retry_end. */
 sim_time retry_next(const struct retry_queue *queue);
-/* The next request to repeat now, which is in flight from then on; false: none. */
+/* Takes the next request that is due for a retry; it then counts as in flight. False: none is due. */
 bool retry_take(const struct node *node, struct retry_queue *queue, uint64_t *id);
 void retry_end(const struct node *node, struct retry_queue *queue, bool has_succeeded);
 
@@ -343,7 +343,7 @@ uint32_t node_region(const struct node *node, size_t index);
  * seed and the system's name, and survives restarts. */
 uint64_t node_system_id(const struct node *node);
 const char *node_system_name(const struct node *node); /* as in the scenario */
-/* Pointers of this node that no crash clears; NULL at first. They are for models that keep something outside of the
+/* Per-node pointers that survive crashes; initially NULL. They are for models that keep something outside of the
  * simulated world, such as a real process. When the run is over, the model's `release` gets the first one. */
 enum { NODE_LASTING = 2 };
 void **node_lasting(struct node *node);
@@ -360,7 +360,7 @@ bool node_has_client_crashed(const struct node *node, node_id client);
  * more followers. */
 struct graph;
 uint32_t graph_users(const struct graph *graph);
-const uint32_t *graph_followers(const struct graph *graph, uint64_t user, size_t *count); /* in no order */
+const uint32_t *graph_followers(const struct graph *graph, uint64_t user, size_t *count); /* in no particular order */
 const uint32_t *graph_followees(const struct graph *graph, uint64_t user, size_t *count); /* ascending */
 bool graph_is_active(const struct graph *graph, uint64_t user); /* false: an abandoned account */
 
@@ -401,7 +401,7 @@ bool node_is_armed(const struct node *node, uint32_t timer);
  * both. It depends on the seed, the node's name, and the number of earlier draws from the stream, including those
  * before restarts. */
 int64_t node_draw(struct node *node, uint32_t stream, int64_t low, int64_t high);
-/* The same from a distribution of times, from a parameter of type PARAM_DISTRIBUTION. */
+/* Draws from a distribution of times, given by a parameter of type PARAM_DISTRIBUTION. */
 struct dist;
 sim_time node_draw_time(struct node *node, uint32_t stream, const struct dist *times);
 
@@ -450,9 +450,9 @@ void wake_each_due(struct node *node, void *state, struct wake_queue *queue, con
 /* The earliest queued time that still matches its entry's sim_time at `time_offset`; SIM_NEVER: none. */
 sim_time wake_next(struct wake_queue *queue, const struct node_table *table, size_t time_offset);
 
-/* An entry of a table of values by key, and the effect of an operation on such a table. `kind`, `key`, `value`,
- * `expected`, `value_bytes`, `version` and `lifetime` of the operation count, as in operation_apply. Returns the
- * operation's result. */
+/* An entry of a table of values by key, and the effect of an operation on such a table. It uses the operation's `kind`,
+ * `key`, `value`, `expected`, `value_bytes`, `version` and `lifetime`, as in operation_apply. Returns the operation's
+ * result. */
 struct stored_value {
     uint64_t key;
     int64_t value;
@@ -465,11 +465,11 @@ struct stored_value {
 
 int64_t stored_apply(struct node *node, struct node_table *store, const struct request *operation);
 struct reply stored_get(const struct node_table *store, uint64_t key); /* the reply to an OP_READ */
-/* Whether the key of an OP_READ has a value, according to its reply. The value is not enough, because data from the
- * start has the value 0. */
+/* Whether the key of an OP_READ has a value, according to its reply. The value is not enough, because the initial data
+ * has the value 0. */
 bool reply_has_value(const struct reply *reply);
-/* Whether a request is an OP_READ, or an OP_TRANSACTION that claims to consist only of reads, and does; and the
- * reply to it. */
+/* Whether a request is an OP_READ, or an OP_TRANSACTION that is marked as read-only and contains only reads; and the
+ * reply to such a request. */
 bool stored_only_reads(const struct node *node, const struct request *request);
 struct reply stored_reply_to_read(struct node *node, const struct node_table *store, const struct request *request);
 
@@ -484,14 +484,14 @@ void stored_watch(struct node *node, struct stored_watches *watches, const struc
 /* Call it when the key may have changed: replies to the reads that watch it, with `token`. */
 void stored_notify(struct node *node, struct stored_watches *watches, const struct node_table *store, uint64_t key,
                    uint64_t token);
-/* Sends this reply to all of them, because this node can no longer notify them. */
+/* Sends this reply to all waiting watches, because this node can no longer notify them. */
 void stored_release(struct node *node, struct stored_watches *watches, struct reply reply);
 
 /* The expiry of keys. For all copies of a store to agree on it, the leader alone puts expiries into the log that all
  * copies follow: it notes the operations that it has applied, arms a timer, and logs the operations that
  * stored_expire returns. */
 struct stored_expiries {
-    struct stored_expiry *heap; /* the next one comes first */
+    struct stored_expiry *heap; /* the earliest expiry comes first */
     uint32_t count, capacity;
 };
 
@@ -518,7 +518,7 @@ bool stored_expire(struct node *node, struct stored_expiries *expiries, const st
 struct client_session {
     uint64_t id;      /* request.session */
     uint64_t settled; /* results up to this sequence have been deleted */
-    uint64_t highest; /* there is no result above it */
+    uint64_t highest; /* no result has a higher sequence */
     struct client_result {
         uint64_t sequence;
         int64_t value;
@@ -590,25 +590,25 @@ const void *node_page_get(const struct node *node, uint32_t page, size_t *bytes)
  * data: the node has the data in its memory all the time, and the model's own cache decides when a disk is needed. */
 uint64_t node_disk_read(struct node *node, uint32_t pieces, size_t bytes);
 
-/* For reading in `recover`, which sees only durable records. Log records are numbered from 0, and those from
- * node_log_first up to node_log_end, without the latter, exist. Returns NULL and 0 bytes if there is no such record,
- * or if the disk cannot read it (a gap after a torn write, or detected corruption). A torn record is shorter than it
- * was, with at least one byte. Undetected corruption changes the bytes, but not their number. To continue after the
- * records before the first bad one, truncate the log there: new records are appended at node_log_end. */
+/* For reading in `recover`, which sees only durable records. Log records are numbered from 0, and exist from
+ * node_log_first up to, but not including, node_log_end. Returns NULL and 0 bytes if there is no such record, or if the
+ * disk cannot read it (a gap after a torn write, or detected corruption). A torn record is shorter than it was, with at
+ * least one byte. Undetected corruption changes the bytes, but not their number. To continue after the records before
+ * the first bad one, truncate the log there: new records are appended at node_log_end. */
 uint64_t node_log_first(const struct node *node);
 uint64_t node_log_end(const struct node *node);
 const void *node_log_read(const struct node *node, uint64_t number, size_t *bytes);
 const void *node_record_get(const struct node *node, uint32_t record, size_t *bytes);
 
 /* The log of a replica: entries with consecutive indices in memory, each with a record in the disk's log, which must
- * not contain anything else. After a crash, the log ends before the first record that is torn or unreadable; no
- * other node was told about the entries after it. After a failed write, record numbers no longer match the disk's,
- * so the model must stop until it is restarted. The model defines the type of an entry. Pointers to entries are
- * valid until the log changes. */
+ * not contain anything else. After a crash, the log ends before the first record that is torn or unreadable; the
+ * entries after it were never acknowledged. After a failed write, record numbers no longer match the disk's, so the
+ * model must stop until it is restarted. The model defines the type of an entry. Pointers to entries are valid until
+ * the log changes. */
 struct durable_log {
     void *entries; /* `count` of them, one after another, from index `first` on */
     struct durable_place {
-        disk_ticket ticket; /* of the entry's newest write */
+        disk_ticket ticket; /* ticket of the entry's newest write */
         uint64_t record;    /* record number in the disk's log */
     } * places;             /* one for each entry */
     uint64_t first, count, capacity;
@@ -620,7 +620,7 @@ struct durable_log {
 void durable_log_begin(struct durable_log *log, size_t entry_bytes);           /* empty; the first entry gets index 1 */
 uint64_t durable_log_last(const struct durable_log *log);                      /* index of the last entry */
 void *durable_log_at(const struct durable_log *log, uint64_t index);           /* NULL: not in memory */
-disk_ticket durable_log_ticket(const struct durable_log *log, uint64_t index); /* for an entry in memory */
+disk_ticket durable_log_ticket(const struct durable_log *log, uint64_t index); /* the entry must be in memory */
 /* The record number of an entry; if there is no such entry yet, the number of the next record. */
 uint64_t durable_log_record(const struct durable_log *log, uint64_t index);
 
@@ -654,7 +654,8 @@ void durable_log_recovered(struct node *node, struct durable_log *log);
 
 enum admin_kind { ADMIN_MEMBER_ADD, ADMIN_MEMBER_REMOVE, ADMIN_TRANSFER_LEADER, ADMIN_LEARNER_ADD };
 
-/* Goes to the node that claims to lead. For a transfer, any of the targets may become leader. */
+/* An operator's request. It goes to the node that claims to be leader. For a transfer, any of the targets may become
+ * leader. */
 struct admin_request {
     enum admin_kind kind;
     const node_id *targets; /* nodes of this system, ascending */
@@ -701,7 +702,7 @@ enum probe_kind {
     PROBE_ENTER,
     PROBE_LEAVE,
     /* b of the c readers of content a have received it, as reported by any node of the system. If b and c are 0, the
-     * content has just been published, and nobody has it yet. */
+     * content has just been published, and no reader has it yet. */
     PROBE_REACH,
     PROBE_KIND_COUNT
 };
@@ -714,7 +715,7 @@ struct probe {
 };
 
 /* Adds a word to the run's trace hash: for models whose messages come from outside of the simulated world, so that a
- * run that does not repeat is noticed. */
+ * run that is not reproducible is detected. */
 void node_fold(struct node *node, uint64_t word);
 
 /* Publishes a fact, for invariants, metrics and pictures. */
@@ -731,7 +732,7 @@ struct inspector {
     void (*number)(struct inspector *to, const char *name, int64_t value);
     void (*text)(struct inspector *to, const char *name, const char *value);
     void (*node)(struct inspector *to, const char *name, node_id value); /* shown by its name; NODE_NONE: none */
-    /* Bit i stands for the i-th node of the system, in the order of node_peer. Nodes are shown by name. May be NULL:
+    /* Bit i represents the i-th node of the system, in the order of node_peer. Nodes are shown by name. May be NULL:
      * then use `number`. */
     void (*members)(struct inspector *to, const char *name, uint64_t bits);
 };
@@ -755,7 +756,7 @@ struct parameter {
     enum parameter_type type;
     size_t offset;              /* within the model's params struct */
     const char *preset;         /* default, in the scenario language: "\"50ms\"", "true", "[\"150ms\", \"300ms\"]" */
-    double low, high;           /* allowed range of a number (durations in seconds); both 0: only the type's own */
+    double low, high;           /* allowed range of a number (durations in seconds); both 0: the type's full range */
     const char *const *choices; /* for PARAM_CHOICE; ends with NULL */
     const char *const *choice_meanings; /* one for each choice, or NULL */
     const char *meaning;                /* a sentence */
@@ -819,9 +820,9 @@ struct claim {
     const char *unless; /* parameter values that void the claim, in words; NULL: none */
 };
 
-/* For `faults` of a claim: the faults that a protocol survives if its nodes store everything durably that they must
- * not forget. With these faults, no disk loses or changes data that it has reported as durable. You can add other
- * kinds: SPACELIKE_BENIGN_FAULTS " transfer-leader". */
+/* For `faults` of a claim: the faults that a protocol survives if its nodes durably store everything that they must not
+ * forget. With these faults, no disk loses or changes data that it has reported as durable. You can add other kinds:
+ * SPACELIKE_BENIGN_FAULTS " transfer-leader". */
 #define SPACELIKE_BENIGN_FAULTS                                                                                        \
     "partition crash restart pause torn-write slow-disk stall-disk full-disk clock-jump clock-drift slow-node "        \
     "degrade drop-messages"
@@ -840,8 +841,8 @@ struct boundary {
     const char *why;    /* a sentence */
 };
 
-/* The model that a hunt uses for a dependency of another model. Without a row, it takes the model that supports
- * these operations and claims the most. */
+/* The model that a hunt uses for a dependency of another model. Without a row, the hunt takes the model that supports
+ * these operations and has the most claims. */
 struct companion {
     uint32_t use;       /* index in the model's table `uses` */
     const char *when;   /* "lock=redlock": only with this setting of the hunted model; NULL: always */
@@ -854,11 +855,11 @@ struct model_use {
     const char *name;    /* the last row may have "*": all others that the scenario gives, in its order */
     const char *meaning; /* a sentence */
     uint32_t operations; /* operations that it gets: bit 1 << kind; 0: those that this system itself gets */
-    bool is_optional;    /* node_use tells whether it exists */
+    bool is_optional;    /* node_use says whether it exists */
     bool is_passed_on;   /* clients' operations go there unchanged, so their effects are found there */
     bool is_apart;       /* a separate system: no other dependency of this model with this mark may be the same one */
-    /* For models that support OP_ORDER: the part of an order that is stored there ("charge"). If the order is done,
-     * the key `order_keys` + its number has its amount at the end, otherwise nothing; checks look at that. The first
+    /* For models that support OP_ORDER: the part of an order that is stored there ("charge"). If the order is done, the
+     * key `order_keys` + its number has its amount at the end, otherwise nothing; checks inspect that key. The first
      * such row is the order itself. Without any, the called nodes store it. If the last row, "*", also has parts, a
      * scenario may name all systems of an order itself, and leave out those of the other rows. NULL: no part. */
     const char *order_part;
@@ -924,9 +925,9 @@ struct model {
      * them at their defaults, with which the claims are strongest. Ends with NULL; NULL: none. */
     const char *const *promises;
 
-    /* Clients contain this code: the node that a client calls acts on the client's machine. Requests and replies
-     * between the two take no time and use no network. But a message from such a node to itself does, because it
-     * goes from the client to that node. NULL: never. */
+    /* Whether the model's code runs in the client: the node that a client calls acts on the client's machine. Requests
+     * and replies between the two take no time and use no network. But a message from such a node to itself does,
+     * because it goes from the client to that node. NULL: never. */
     bool (*acts_at_client)(const void *params);
 
     /* First boot, or the boot after the disk was lost, which the node cannot distinguish. The state is zeroed, and
@@ -941,13 +942,13 @@ struct model {
     /* An operator's request, from the faults member-add, learner-add, member-remove, transfer-leader and replace.
      * NULL: not supported. */
     enum admin_answer (*admin)(struct node *node, void *state, const struct admin_request *request);
-    /* All writes up to `ticket` are durable, except those reported as failed. If `failed` is set, only the write
-     * `ticket` is meant, which never will be. */
+    /* All writes up to `ticket` are durable, except those reported as failed. If `failed` is set, the call reports only
+     * the write `ticket`, which will never be durable. */
     void (*disk_done)(struct node *node, void *state, disk_ticket ticket, bool failed);
 
     /* Read-only views of a state, for users and metrics. Any of them may be NULL. */
     void (*inspect)(const void *state, struct inspector *to);
-    /* The value that this node would have for `key` if everything stopped now. True with 0 if it should have a value
+    /* The value that this node would hold for `key` if everything stopped now. True with 0 if it should have a value
      * but does not, so that it differs from its replicas; false if this node is not responsible for the key. */
     bool (*peek)(const void *state, uint64_t key, int64_t *value);
     /* For systems that keep concurrent values: all of them, at most `room`; returns their number. NULL: there is
@@ -978,7 +979,7 @@ struct model {
      * is given): NULL, or a static sentence that says what is wrong. The handler may be NULL: then any model that
      * supports the operations in `uses` is suitable. */
     const char *(*check_use)(const void *params, uint32_t use, const struct model *used);
-    /* The same for the parameters of the dependency. The handler may be NULL. */
+    /* Like check_use, for the parameters of the dependency. The handler may be NULL. */
     const char *(*check_used)(const void *params, uint32_t use, const struct model *used, const void *used_params);
     const struct companion *companions; /* ends with a NULL model; NULL: none */
     bool is_single;                     /* its systems have only one node */
@@ -995,9 +996,9 @@ struct model {
      * unless that is NULL) that can still matter, without times. Two states with the same hash count as equal.
      * False: this one cannot be hashed. NULL: none can. */
     bool (*digest)(const struct node *node, const void *state, const struct message *message, uint64_t *hash);
-    /* Also for `spacelike explore`: whether the receiver of `message`, which is in flight, will neither act on it
-     * nor reply, whenever it arrives, and even if the node crashes before. An example is a reply that only counts in
-     * an earlier term. NULL: never. */
+    /* Also for `spacelike explore`: whether the receiver of `message`, which is in flight, will neither act on it nor
+     * reply, whenever it arrives, and even if the node crashes first. An example is a reply that only counts in an
+     * earlier term. NULL: never. */
     bool (*ignores)(const struct node *node, const void *state, const struct message *message);
     /* Also for `spacelike explore`: whether all nodes of a system with these parameters are equivalent. If two of
      * them are swapped everywhere, the system continues as before, except for their names. The handler may be NULL:
@@ -1010,11 +1011,13 @@ struct model {
     /* Whether the model can run a system of this name: NULL, or a static sentence that says what is wrong. "{system}"
      * in it stands for the name. The handler may be NULL. */
     const char *(*check_system)(const char *name);
-    /* Clients write small numbers, for nodes that know no large ones. */
+    /* Clients write only small numbers, because the nodes cannot handle large ones. */
     bool has_small_values;
-    /* The run is over: frees what the first pointer of node_lasting points to; not called if that is NULL. */
+    /* Called when the run is over. Frees what the first pointer of node_lasting points to; not called if that is
+     * NULL. */
     void (*release)(void *lasting);
-    /* For models whose ids are numbers that stand for texts: the text, valid until the next call. May be NULL. */
+    /* For models whose ids are numbers that represent strings: returns the string, valid until the next call. May be
+     * NULL. */
     const char *(*id_text)(int64_t id);
 };
 

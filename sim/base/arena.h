@@ -1,6 +1,6 @@
 /* Memory of a run: one address range per arena, handed out by a bump pointer and by free lists of size classes.
  *
- * An arena reserves its whole range when it is made, keeps it for life, and frees it in one step. Nothing that
+ * An arena reserves its whole range when it is made, keeps it for its lifetime, and frees it in one step. Nothing that
  * belongs to a run lives elsewhere, so that a run can be copied and restored as bytes. Allocation in the event loop
  * goes through arena_alloc and arena_free, which reuse memory by size class and hardly ever call the system.
  *
@@ -17,8 +17,8 @@ enum { ARENA_CLASSES = 64 }; /* up to 64 GiB in one piece */
 
 struct arena {
     uint8_t *base; /* start of the range; 64-byte aligned */
-    size_t used; /* bytes handed out so far, free lists included; all beyond is zero (code that lowers `used` must clear
-                    it) */
+    size_t used;   /* bytes handed out so far, free lists included; the rest is zero (code that lowers `used` must clear
+                      it) */
     size_t reserved;                 /* size of the range */
     size_t mapped;                   /* accessible part of the range */
     const char *name;                /* for the report when the arena is exhausted */
@@ -38,8 +38,8 @@ void arena_init_in(struct arena *arena, const char *name, struct range range, si
 void arena_each_free(const struct arena *arena, size_t least, void (*visit)(void *context, void *block, size_t bytes),
                      void *context);
 
-/* Zeroed (`bytes` of it), 16-byte aligned (64 for sizes of 64 and more); never NULL. Ends the program with a report
- * (exit 4) when the arena is exhausted. */
+/* Returns `bytes` of zeroed memory, 16-byte aligned (64 for sizes of 64 and more); never NULL. Ends the program with a
+ * report (exit 4) when the arena is exhausted. */
 void *arena_alloc(struct arena *arena, size_t bytes);
 void *arena_take(struct arena *arena, size_t bytes); /* not zeroed: the caller writes all of it */
 

@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Writes the bytes that `length` digits without padding encode; `bytes` has room for as many. `last_digits`: "+/", or
- * "-_" in URLs. False if there is another character. */
+/* Writes the bytes that `length` digits without padding encode; `bytes` must have room for `length` bytes.
+ * `last_digits`: "+/", or "-_" in URLs. False if there is another character. */
 bool base64_decode(const char *text, size_t length, const char *last_digits, void *bytes, size_t *count);
 
 #endif

@@ -1,5 +1,5 @@
-/* Ranges of addresses for arenas: range.c has them from the system, web/range.c from the memory of a module in a web
- * page. The build chooses one.
+/* Ranges of addresses for arenas: range.c gets them from the operating system, web/range.c from the memory of a module
+ * in a web page. The build chooses one.
  *
  * Where the system limits addresses (ulimit -v), a range is only a place far from everything else, and an arena maps
  * just the part that it hands out. This does not affect a run, unless it needs more than the limit allows. */
@@ -10,16 +10,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { RANGE_PAGE = 1 << 16 }; /* a multiple of the pages of all machines */
+enum { RANGE_PAGE = 1 << 16 }; /* a multiple of every machine's page size */
 
-/* Zero wherever it is mapped. */
+/* All mapped memory starts as zero. */
 struct range {
     uint8_t *base;
     size_t bytes, mapped;
 };
 
-/* How large a range may be that would be `bytes` long if addresses cost nothing, a multiple of RANGE_PAGE: that, except
- * in a page. */
+/* The size to reserve for a range that would ideally have `bytes`; a multiple of RANGE_PAGE. It is `bytes`, except in a
+ * web page, where addresses are scarce. */
 size_t range_affordable(uint64_t bytes);
 
 bool range_is_scarce(void);
@@ -27,12 +27,12 @@ bool range_is_scarce(void);
 /* Reserves a range, near `hint` if addresses are free there (NULL: anywhere). The range may lie elsewhere, so check its
  * base if the place matters. Ends the program with a report (exit 4) if the system refuses. */
 struct range range_reserve(const char *name, void *hint, size_t bytes);
-/* Gives a range back. `is_zero`: its owner has cleared all that was used, so that the next range_reserve of the same
- * size can have it. range_is_worth_clearing says whether to do that. */
+/* Releases a range. `is_zero`: its owner has cleared all that was used, so that the next range_reserve of the same size
+ * can reuse it. range_is_worth_clearing says whether to do that. */
 void range_give_back(struct range range, bool is_zero);
 bool range_is_worth_clearing(size_t used);
 
-/* Much of the range will be used: a few large pages are cheaper than many small ones. */
+/* Call it if much of the range will be used: a few large pages are cheaper than many small ones. */
 void range_prefer_large_pages(struct range range);
 
 /* Maps more of the range, at least up to `end`, and returns how much is mapped then. Ends the program like

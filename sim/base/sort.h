@@ -10,8 +10,8 @@ struct sort_entry {
     uint64_t what; /* the value that belongs to the key */
 };
 
-/* Sorts by ascending key and keeps the order of equal ones. `spare` has room for as many entries. The time grows with
- * `count` and the number of bytes in which keys differ. For many entries that is much faster than sorting by
+/* Sorts by ascending key and keeps the order of equal ones. `spare` must have room for `count` entries. The time grows
+ * with `count` and the number of bytes in which keys differ. For many entries that is much faster than sorting by
  * comparison. */
 void sort_entries(struct sort_entry *entries, struct sort_entry *spare, uint32_t count);
 
@@ -20,7 +20,7 @@ static inline uint64_t sort_key_of(int64_t number) {
     return (uint64_t)number ^ (UINT64_C(1) << 63);
 }
 
-/* Sorts ascending, such as a few durations. */
+/* Sorts integers, such as a few durations, in ascending order. */
 void sort_integers(int64_t *numbers, size_t count);
 
 #endif

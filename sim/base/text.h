@@ -15,23 +15,23 @@ struct text {
 void text_add(struct text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void text_add_bytes(struct text *text, const char *bytes, size_t length);
 void text_add_json(struct text *text, const char *string); /* quoted and escaped; invalid UTF-8 becomes U+FFFD */
-/* Shortest form that reads back the same; null unless finite. */
+/* Adds the shortest form that parses back to the same number; null if it is not finite. */
 void text_add_json_number(struct text *text, double number);
-/* A cell of CSV, quoted where that is necessary. Text that a spreadsheet would take for a formula ("=1+1", "@x", "-a")
- * gets a ' before it; numbers stay as they are. */
+/* Adds a CSV cell, quoted if necessary. Text that a spreadsheet would take for a formula ("=1+1", "@x", "-a") gets a '
+ * before it; numbers stay as they are. */
 void text_add_csv(struct text *text, const char *cell);
 void text_free(struct text *text);
 
 /* The name of `names` (`count` of them) that `word` most likely meant, or NULL when none is close (edit distance with
- * transpositions at most a third of the length of `word`, at least 1; upper and lower case count as equal). The first
- * of several that are as close. */
+ * transpositions at most a third of the length of `word`, at least 1; upper and lower case count as equal). In a tie,
+ * the first name wins. */
 const char *text_suggest(const char *word, const char *const *names, size_t count);
 
 /* Writes the names that `word` may have meant into `near`: at most `most`, the closest first, each once. These are the
  * names that text_suggest would accept, and those that contain the word or are part of it. Returns how many. */
 size_t text_near(const char *word, const char *const *names, size_t count, const char **near, size_t most);
 
-/* Whether a word is among `words`, which single spaces separate. */
+/* Whether a word is among `words`, a list separated by single spaces. */
 bool text_has_word(const char *words, const char *word);
 
 /* True if the bytes are well-formed UTF-8 (no overlong forms, surrogates or values beyond U+10FFFF); else `*at` is

@@ -1,8 +1,8 @@
 /* Exponential and normal samples from tables: a multiplication and a comparison in 98 of 100 draws.
  *
  * Marsaglia and Tsang, The ziggurat method for generating random variables, Journal of Statistical Software 5(8), 2000;
- * a sample's layer and its place come from other bits of a draw (Doornik, An improved ziggurat method, 2005). Only IEEE
- * operations and our own logarithm and exponential are used, so that every machine gets the same bits. */
+ * a sample's layer and its place come from different bits of a draw (Doornik, An improved ziggurat method, 2005). Only
+ * IEEE operations and our own logarithm and exponential are used, so that every machine gets the same bits. */
 #ifndef SIM_BASE_ZIGGURAT_H
 #define SIM_BASE_ZIGGURAT_H
 

@@ -21,8 +21,8 @@ struct call_owner {
     /* The call has ended with REPLY_OK, REPLY_FAIL or REPLY_UNKNOWN. Its slot is free, but `call` keeps its contents
      * until another call takes the slot. */
     void (*ended)(void *context, const struct call *call, const struct reply *reply);
-    /* A timer of a node's call ran out. The node handles it when a core is free, and then calls call_act. NULL: handled
-     * at once. */
+    /* A timer of a node's call has expired. The node handles it when a core is free, and then calls call_act. NULL:
+     * handled at once. */
     void (*wake)(void *context, node_id endpoint, uint64_t name);
 };
 
@@ -48,28 +48,28 @@ enum call_state {
     CALL_QUEUED,  /* waits for a connection */
     CALL_REFUSED, /* rejected by an open breaker: ends at once */
     CALL_ASKING,
-    CALL_WAITING /* for the end of a backoff */
+    CALL_WAITING /* waits for a backoff to end */
 };
 
 struct call {
-    /* attempt: its timeout, a hedge, the end of a backoff, or the start of a planned call. */
+    /* The attempt's timer: for its timeout, a hedge, the end of a backoff, or the start of a planned call. */
     struct timer deadline, attempt;
     struct caller *caller;
     struct request request; /* without `from` and `call`, which each attempt fills in */
-    uint32_t index;         /* set by the owner; part of the call's name, which tells late replies apart */
+    uint32_t index;         /* set by the owner; part of the call's name, which identifies late replies */
     uint32_t number;        /* number of the attempt; also part of that name */
-    uint32_t tries, hops;   /* attempts that count against retries.attempts; redirects followed in this try */
+    uint32_t tries, hops;   /* attempts that count against retries.attempts; redirects followed in this attempt */
     uint32_t attempts;      /* requests sent */
     enum call_state state;
     bool is_named; /* identified by its caller's session, else by the request on whose behalf it was made */
     bool may_be_done, is_probe, is_hedged, has_deadline;
     bool is_disconnected;        /* the last reply came from a machine whose process is down */
     node_id failed;              /* the first node that refused or did not reply; NODE_NONE: none */
-    node_id asked, asked_before; /* asked_before: the first node of a hedged try; else NODE_NONE */
+    node_id asked, asked_before; /* the first node of a hedged attempt; otherwise NODE_NONE */
     sim_time sent;               /* time of the last request */
     uint32_t next, previous;     /* neighbours in the list of the caller's calls, oldest first; UINT32_MAX ends it */
     uint32_t next_waiting, previous_waiting;
-    uint64_t wait; /* name, for a recorder, of the wait for a connection */
+    uint64_t wait; /* the recorder's name for the wait for a connection */
     uint64_t tag;  /* free for the owner's use */
 };
 
@@ -83,9 +83,9 @@ struct call *calls_at(const struct calls *calls, uint32_t slot); /* its address 
 
 uint32_t call_take(struct calls *calls, struct caller *caller);  /* returns a slot */
 void call_plan(struct calls *calls, uint32_t slot, sim_time at); /* calls owner->due at that time */
-/* The slot's request, index and is_named must be set. `first`: the node to ask first; NODE_NONE: the route chooses. */
+/* The slot's request, index and is_named must be set. `first`: the node to call first; NODE_NONE: the route chooses. */
 void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id first);
-/* Ends a call whose outcome no longer matters. Frees the slot, and may tell the nodes that were asked. */
+/* Ends a call whose outcome no longer matters. Frees the slot, and may notify the nodes that were called. */
 void call_drop(struct calls *calls, uint32_t slot);
 /* Frees the slot of a caller that crashed and lost its state. */
 void call_forget(struct calls *calls, uint32_t slot);

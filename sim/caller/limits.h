@@ -10,7 +10,7 @@ struct breaker {
     uint8_t *failed; /* ring of the last attempts: 1 for a failed one */
     uint32_t at, count, failures;
     sim_time open_until; /* 0: closed */
-    bool is_probing;     /* the one attempt after a pause is in flight */
+    bool is_probing;     /* the single trial attempt after a pause is in flight */
 };
 
 struct limits {

@@ -22,7 +22,7 @@ struct retries_config {
  * attempt tests whether the system has recovered. */
 struct breaker_config {
     double open_at;   /* share of failed attempts that opens it */
-    uint32_t of_last; /* number of last attempts that it looks at; 0: no breaker */
+    uint32_t of_last; /* number of recent attempts that it considers; 0: no breaker */
     sim_time length;  /* length of the pause */
 };
 
@@ -31,10 +31,10 @@ struct call_policy {
     sim_time deadline; /* time from the start of the call; SIM_NEVER: only the deadline of the request on whose behalf a
                           node calls */
     struct retries_config retries;
-    sim_time hedge; /* wait for a reply before a second node is asked as well; 0: never */
+    sim_time hedge; /* wait for a reply before a second node is also called; 0: never */
     struct breaker_config breaker;
-    uint32_t pool; /* most attempts in flight at the same time, further ones wait; 0: no limit */
-    bool cancels;  /* tells nodes when their reply is no longer needed */
+    uint32_t pool; /* maximum concurrent attempts; further ones wait; 0: no limit */
+    bool cancels;  /* notifies nodes when their reply is no longer needed */
 };
 
 #endif

@@ -1,4 +1,4 @@
-/* The choice of the node to ask, and what replies teach about it. */
+/* Chooses the node to call, and learns from the replies. */
 #ifndef SIM_CALLER_ROUTE_H
 #define SIM_CALLER_ROUTE_H
 
@@ -10,8 +10,8 @@ struct route {
     enum route_kind kind;
     node_id first; /* the nodes of the target: first .. first + count - 1 */
     uint32_t count;
-    node_id preferred; /* the believed leader, the nearest node, or the one that the caller stays with */
-    uint32_t turn;     /* position of round-robin */
+    node_id preferred; /* the presumed leader, the nearest node, or the caller's sticky node */
+    uint32_t turn;     /* round-robin position */
     node_id *servers; /* for "key": the node that serves each node's keys, as far as known; NULL: each serves its own */
     sim_time fastest; /* shortest time from a request to its success, so no reply comes sooner; 0: none so far */
     struct last_success {

@@ -1,5 +1,5 @@
-/* The order that a history of registers implies, without looking at clocks: the order of each client's operations,
- * which write each read saw, and what follows from both.
+/* The order that a history of registers implies, without using clocks: the order of each client's operations, which
+ * write each read saw, and what follows from both.
  *
  * A client's operation precedes another of the same client if it completed before the other began. The value that a
  * read returned identifies the writer if it was written only once, by a successful or unanswered operation. Failed
@@ -24,10 +24,10 @@ struct causal_order_node {
     uint32_t operation;    /* index in the history */
     uint32_t key;          /* numbered from 0 */
     uint32_t chain, place; /* place on the chain, from 1 */
-    uint32_t source;       /* node that wrote the value found, or one of the above */
-    int64_t found, made;   /* values */
+    uint32_t source;       /* node that wrote the value found, or one of the constants above */
+    int64_t found, made;   /* the value read, and the value written */
     bool reads, writes;    /* whether `found` and `made` are valid */
-    bool avoids;           /* a refused cas: the value was not `found` */
+    bool avoids;           /* a failed cas: the value was not `found` */
     bool shifts;           /* an unanswered increment or append: the value that it made is unknown */
     bool is_loose;         /* unanswered: it may have happened at any later time, or never */
     bool is_sure;          /* it was answered, or its write was certainly read */
@@ -74,7 +74,7 @@ struct causal_order {
     uint32_t *incoming;   /* edges by their target: `first_incoming[n]` on */
     uint32_t *first_incoming;
     uint32_t *waiting;  /* scratch, one word per node */
-    uint32_t on_circle; /* a node on the cycle that causal_order_close found */
+    uint32_t on_circle; /* a node on the cycle found by causal_order_close */
     uint32_t *clocks;   /* for each node, by chain: the last place on the chain that precedes the node */
     uint64_t steps;     /* work done so far */
 };
@@ -82,8 +82,8 @@ struct causal_order {
 enum causal_order_answer { ORDER_OK, ORDER_CYCLE, ORDER_FULL };
 
 /* Builds the order of `count` operations, given in order of invocation. `takes_turns`: what client_order_find returned
- * for the history. `max_bytes` bounds the clocks. False when that
- * bound or memory is exhausted. Free it in both cases. */
+ * for the history. `max_bytes` bounds the clocks. False when that bound or memory is exhausted. Free the order in
+ * either case. */
 bool causal_order_build(struct causal_order *order, const struct history *history, const bool *takes_turns,
                         const uint32_t *operations, uint32_t count, int64_t initial, size_t max_bytes);
 void causal_order_free(struct causal_order *order);
@@ -93,7 +93,7 @@ void causal_order_free(struct causal_order *order);
 uint32_t causal_order_candidates(const struct causal_order *order, const struct causal_order_node *node,
                                  uint32_t *first);
 
-/* Drops the inferred edges, and uses the nodes' present sources. */
+/* Drops the inferred edges, and uses the nodes' current sources. */
 bool causal_order_reset(struct causal_order *order);
 
 /* Computes the clocks from the edges. ORDER_CYCLE: the edges contradict each other. */
@@ -117,7 +117,7 @@ struct causal_order_conflict {
     uint32_t read, write;
 };
 
-/* Adds the edges that follow from the present clocks, and reports how many. ORDER_CYCLE: a read of the initial value
+/* Adds the edges that follow from the current clocks, and reports how many. ORDER_CYCLE: a read of the initial value
  * follows a write, and `conflict` describes it; or, if only the verdict counts, any contradiction. */
 enum causal_order_answer causal_order_infer(struct causal_order *order, const struct causal_order_question *question,
                                             uint32_t *added, struct causal_order_conflict *conflict);
@@ -138,7 +138,7 @@ causal_order_speaker_of(const struct history *history); /* describes as above; t
 void causal_order_tell(const struct causal_order *order, const struct causal_order_conflict *conflict,
                        const struct causal_order_speaker *speaker, struct check_result *result);
 
-/* Adds a sentence to the detail, as far as there is room. */
+/* Adds a sentence to the detail, truncated if there is no room. */
 void causal_order_say(struct check_result *result, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 #endif

@@ -20,10 +20,10 @@ enum check_evidence {
     CHECK_EVIDENCE_COUNT
 };
 
-/* What a check is judged for; each owner has its own verdict. */
+/* The scope of a check; each owner has its own verdict. */
 enum check_owner {
     CHECK_OF_RUN,
-    CHECK_OF_DATA, /* all workloads whose data lie in one system: they are one history (data.h) */
+    CHECK_OF_DATA, /* all workloads whose data is in one system: they form one history (data.h) */
     CHECK_OF_WORKLOAD,
     CHECK_OF_SYSTEM,
     CHECK_OWNER_COUNT
@@ -55,11 +55,11 @@ enum check_need {
     CHECK_NEEDS_LULL,        /* some time in which no fault begins or ends */
     CHECK_NEEDS_RECOVERY,    /* clients that continue after the end of the last fault */
     CHECK_NEEDS_PATIENCE,    /* the same, for two minutes more */
-    CHECK_NEEDS_LOSS,        /* a node that stays down for good */
+    CHECK_NEEDS_LOSS,        /* a node that stays down permanently */
     CHECK_NEEDS_OFFICE       /* a leader at the end, if the system has leaders: some lead only under load */
 };
 
-/* A judgement that several consecutive rows of one owner share. */
+/* A result that several consecutive rows of one owner share. */
 struct check_memory {
     bool has_sessions;
     struct session_result sessions[SESSION_GUARANTEE_COUNT];
@@ -82,7 +82,7 @@ struct check_question {
 };
 
 /* False if the check does not apply to the owner; reports then leave it out. `result` starts as "holds" with nothing
- * looked at; if it stays so, the verdict is inconclusive. */
+ * checked; if it still has checked nothing afterwards, the verdict is inconclusive. */
 typedef bool check_judge(const struct check_question *question, struct check_result *result);
 
 struct check {
@@ -94,11 +94,11 @@ struct check {
     enum check_evidence evidence;
     enum check_owner owner;
     enum check_family family;
-    bool is_always;        /* judged even if not expected, and listed if it looked at something */
+    bool is_always;        /* judged even if not expected, and listed if it checked something */
     bool is_quiet;         /* with is_always: listed only if it is violated or expected */
     bool is_with_previous; /* listed alternately with the row before: both for one owner, then both for the next */
     /* The verdict depends on timeouts that suit the network, and on capacity for the load. Hunts of a model provide
-     * both; those of a scenario judge it only if its author expects it. */
+     * both; hunts of a scenario judge it only if its author expects it. */
     bool is_timely;
     enum check_need needs;
 };

@@ -7,7 +7,7 @@
 
 #include "sim/load/history.h"
 
-/* For each operation, whether its client has only one open at a time. Free it; NULL: memory is exhausted. */
+/* For each operation, whether its client has only one open at a time. Free the result; NULL: memory is exhausted. */
 bool *client_order_find(const struct history *history);
 
 /* `takes_turns` is what client_order_find returned. */

@@ -15,7 +15,7 @@
  * The causal levels are decided by the patterns of Bouajjani, Enea, Guerraoui and Hamza (On verifying causal
  * consistency, POPL 2017), in polynomial time where each value is written once; where one is written several times,
  * every assignment of readers to writers is tried. Sequential consistency is NP-hard: the check derives which
- * operations must precede which, and if that is no contradiction, it searches for an order.
+ * operations must precede which, and if that gives no contradiction, it searches for an order.
  *
  * A client's operation precedes another of the same client if it completed before the other began; times mean nothing
  * else. An unanswered operation may have happened at any time after the client's earlier ones, or never. */
@@ -57,7 +57,7 @@ struct consistency {
     struct check_result *result;
 };
 
-/* Judge a history, or a key of it, whose order is built; `result` is set unless it holds. */
+/* Judge a history, or one key of it, whose order has been built. `result` is set only if the check does not hold. */
 void causal_judge(struct consistency *check, struct causal_order *order);
 void sequential_judge(struct consistency *check, struct causal_order *order);
 
@@ -71,7 +71,7 @@ bool consistency_finds_phantom(struct consistency *check, const struct causal_or
 void consistency_tell(const struct consistency *check, const struct causal_order *order,
                       const struct causal_order_conflict *conflict, struct check_result *result);
 
-/* Takes the steps done since `before` from the budget; false when it is used up. */
+/* Subtracts the steps done since `before` from the budget; false when the budget is used up. */
 bool consistency_pay(struct consistency *check, const struct causal_order *order, uint64_t before);
 
 enum sequential_answer { SEQUENTIAL_FOUND, SEQUENTIAL_REFUTED, SEQUENTIAL_FULL };

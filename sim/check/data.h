@@ -1,4 +1,4 @@
-/* Which workloads form one history: those whose data lie in the same system, whatever other systems lie between it and
+/* Which workloads form one history: those whose data is in the same system, whatever other systems lie between it and
  * the clients (cluster_keeper). A workload reads values that the others wrote, so none of them can be judged alone. */
 #ifndef SIM_CHECK_DATA_H
 #define SIM_CHECK_DATA_H
@@ -6,7 +6,7 @@
 #include "sim/load/load.h"
 
 struct shared_data {
-    const struct history *history; /* of the run; operations have the first workload that shares their data */
+    const struct history *history; /* the run's history; each operation has the first workload that shares its data */
     uint16_t *first;               /* by workload: the first one that shares its data */
     uint32_t *system;              /* by workload: the system that holds its data */
     bool *is_shared;               /* by workload: whether others share its data */

@@ -9,8 +9,8 @@
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"
 
-/* Call it at the end of a run, for the data in system `system`, whose operations have `workload` in the history. Looks
- * at nothing if there are no counters; inconclusive if no node can be asked for their values. */
+/* Call it at the end of a run, for the data in system `system`, whose operations have `workload` in the history. Checks
+ * nothing if there are no counters; inconclusive if no node can be asked for their values. */
 struct check_result exactly_once_check(const struct cluster *cluster, const struct history *history,
                                        const struct measures *measures, uint16_t workload, uint32_t system);
 

@@ -5,7 +5,7 @@
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"
 
-/* Replication may take this long: younger differences are no violation. */
+/* Replication may take this long, so more recent differences are not violations. */
 #define FINAL_PATIENCE (2 * SIM_SECOND)
 
 /* Judges all writes since the warm-up. Inconclusive if no node can be asked about some of them: no leader or live
@@ -17,11 +17,11 @@ struct check_result final_check_writes(const struct cluster *cluster, const stru
  * before the end, and nothing else can be compared. */
 struct check_result final_check_replicas(const struct cluster *cluster, const struct measures *measures);
 
-/* Adds to a violation of state-machine safety which key differs now, and how; or that none does. */
+/* Extends a state-machine safety violation: says which key differs now and how, or that none does. */
 void final_tell_state(const struct cluster *cluster, const struct measures *measures, uint32_t system,
                       struct check_result *result);
 
-/* Keys with a lifetime that are still there long after its end. */
+/* Finds keys that still exist long after their lifetime ended. */
 struct check_result final_check_expiry(const struct cluster *cluster, const struct measures *measures);
 
 #endif

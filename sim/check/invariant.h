@@ -55,8 +55,7 @@ uint32_t invariants_judge(struct invariants *invariants, const struct probe *pro
 /* Call it when a node crashes: it is no longer leader, and its log is what it publishes after its restart. */
 void invariants_crashed(struct invariants *invariants, node_id node);
 
-/* For searches that try every order of events: pasts with the same hash are judged alike from now on, whatever
- * follows. */
+/* For searches that try every order of events: two pasts with the same hash get the same verdicts, whatever follows. */
 uint64_t invariants_digest(const struct invariants *invariants);
 
 struct check_result invariants_result(const struct invariants *invariants, enum invariant_kind kind);

@@ -1,4 +1,4 @@
-/* What the invariants remember of one system: mirrors of the logs, committed and applied entries, leaders. */
+/* The invariants' state for one system: mirrors of the logs, committed and applied entries, leaders. */
 #ifndef SIM_CHECK_INVARIANT_STATE_H
 #define SIM_CHECK_INVARIANT_STATE_H
 
@@ -17,7 +17,7 @@ struct log_mirror {
     uint32_t base;
     uint32_t length; /* including the base */
     uint32_t capacity;
-    uint32_t judged;  /* entries[] up to this many passed log-matching in their places; a crash leaves them there */
+    uint32_t judged;  /* this many entries[] have passed log-matching in their positions; a crash keeps them */
     uint32_t applied; /* entries applied since the log was last empty */
     bool leads;
     uint64_t term; /* the term in which it leads */
@@ -70,7 +70,7 @@ struct invariants {
     const char *(*name_of)(const void *context, node_id node);
     const void *context;
     struct log_mirror *mirrors;
-    uint32_t *leaders; /* places of the nodes that lead now */
+    uint32_t *leaders; /* indices of the current leaders */
     uint32_t leader_count;
     struct fact_table leader_of; /* (term, 0): its first leader */
     struct fact_table chain_of;  /* (index, term): the chain of the first such entry, and its node */
@@ -86,7 +86,7 @@ struct invariants {
     struct applied_entry *applied;
     uint32_t applied_count, applied_capacity;
     struct check_result results[INVARIANT_COUNT];
-    uint32_t broke; /* invariants that the present probe violates */
+    uint32_t broke; /* invariants that the current probe violates */
 };
 
 /* The fact about (a, b). Creates it if there is none, and sets *is_new. */
@@ -115,7 +115,7 @@ void mirror_empty(struct log_mirror *mirror);
 /* The first `base` entries are the committed ones from now on; what follows them stays. */
 void mirror_rebase(struct invariants *invariants, struct log_mirror *mirror, uint32_t base);
 
-/* The node leads in the term from now on, or is no longer leader. */
+/* Records that the node is now leader of the term, or is no longer leader. */
 void mirror_lead(struct invariants *invariants, struct log_mirror *mirror, uint64_t term, sim_time at);
 void mirror_stop_leading(struct invariants *invariants, struct log_mirror *mirror);
 

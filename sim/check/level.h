@@ -2,7 +2,7 @@
  *
  * Only replies received in the window count, but writes count whenever they were made. So a window is blamed only for
  * what its own operations saw. An operation outside the window that reads and writes counts as a plain write of the
- * value that it made.
+ * value that it produced.
  *
  *   linearizable         linear.h
  *   sequential, sequential-per-key, causal   consistency.h; each is tried if the one before does not hold

@@ -5,8 +5,9 @@
  * at a time, depth first; remember every (set of linearized operations, state) seen; and undo at a dead end. Failed
  * operations never happened. An `info` operation stays open forever: it may take effect at any time after its
  * invocation or never; an `info` read says nothing and is left out. All keys advance round-robin in slices of steps,
- * and the first refuted key ends the search, so that a hard key starves no easy one. If one operation completes at the
- * very nanosecond at which another is invoked, they count as concurrent, since their order is not known. */
+ * and the first refuted key ends the search, so that a hard key does not starve the easy ones. If one operation
+ * completes at the very nanosecond at which another is invoked, they count as concurrent, since their order is not
+ * known. */
 #ifndef SIM_CHECK_LINEAR_H
 #define SIM_CHECK_LINEAR_H
 

@@ -1,4 +1,4 @@
-/* What each operation of one key needs and makes: the form in which the search sees a history.
+/* What each operation of one key needs and produces: the form in which the search sees a history.
  *
  * Once its result is known, every operation on the register is described by two things. It needs the value to be a
  * certain one (a read, a successful cas, an increment, an append), or any but a certain one (a failed cas), or nothing
@@ -9,7 +9,7 @@
 
 #include "sim/load/history.h"
 
-enum { VALUE_DULL = -1 }; /* number of a value that no operation of the key needs, avoids or expects */
+enum { VALUE_DULL = -1 }; /* the number for any value that no operation on the key needs, avoids or expects */
 
 enum linear_need { NEED_NOTHING, NEED_EQUAL, NEED_OTHER };
 
@@ -27,7 +27,7 @@ struct linear_step {
     bool keeps;
     uint32_t opens;  /* completions before its invocation: it may be placed once all of them are */
     uint32_t closes; /* its own place in the order of completions */
-    uint32_t slot;   /* bit that stands for it while it is open; reused by later operations */
+    uint32_t slot;   /* bit that represents it while it is open; reused by later operations */
 };
 
 /* An operation that may take effect at any time after its invocation, or never. */
@@ -36,7 +36,7 @@ struct linear_pending {
     uint32_t opens;
 };
 
-/* Pending operations that do the same. Whichever of them takes effect, the one invoked first can stand in for it,
+/* Pending operations with the same effect. Whichever of them takes effect, the one invoked first can stand in for it,
  * because it is available whenever the others are: so they are used in the order of invocation. */
 struct linear_class {
     enum operation_kind kind;

@@ -4,7 +4,7 @@
  * keep it small. Each is sound and complete; the proofs are beside the code.
  *   1. A step that keeps the value is placed as soon as it fits.
  *   2. A pending operation is used only just before a step that does not fit without it.
- *   3. The value is not left for good while a step that needs it is still to come.
+ *   3. The value is not replaced permanently while a step that needs it is still to come.
  *   4. When nothing needs the value any more, a write whose readers are all open is placed at once with its readers.
  *   5. A list shows the one chain of pending appends that led to it, so that no other is tried. */
 #ifndef SIM_CHECK_LINEAR_SEARCH_H
@@ -46,7 +46,7 @@ struct linear_search {
     uint32_t passed;            /* completions up to the first of an unplaced step */
     uint64_t *open;             /* slots of placed steps that are open */
     uint64_t *used;             /* pending operations used */
-    struct linear_value value;  /* present value of the register */
+    struct linear_value value;  /* current value of the register */
     uint32_t avoiding;          /* unplaced steps that avoid a value */
     struct linear_place *order; /* the linearization so far */
     uint32_t placed;
@@ -58,7 +58,7 @@ struct linear_search {
     uint32_t chain_count, chain_capacity;
     uint32_t *chain;       /* classes of the chain being built, the last one first */
     int64_t *goals;        /* the value that each operation of the chain must make */
-    bool has_origin;       /* the chain of a list is found, whether or not it begins at the present value */
+    bool has_origin;       /* the chain of a list is found, whether or not it begins at the current value */
     uint32_t furthest;     /* largest `passed` of any configuration */
     uint64_t steps, limit; /* work done, and where to pause */
     bool is_out_of_memory;
@@ -86,10 +86,10 @@ enum linear_moves_answer { MOVES_FOUND, MOVES_NONE, MOVES_PAUSED };
  * limit starts the same chains from scratch. */
 enum linear_moves_answer linear_moves_find(struct linear_search *search, struct linear_frame *frame);
 
-/* A step still to come needs the value, and no operation could make it again once it is replaced. */
+/* Whether a step still to come needs the value, and no operation could restore it once it is replaced. */
 bool linear_is_bound(const struct linear_search *search, struct linear_value value);
 
-/* The class's next operation may take effect now. */
+/* Whether the class's next operation may take effect now. */
 bool linear_is_available(const struct linear_search *search, const struct linear_class *class);
 
 #endif

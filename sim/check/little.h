@@ -1,6 +1,6 @@
 /* Little's law (1961), as a check of the simulator itself: in every queue of every run, the mean length is the arrival
- * rate times the mean stay. Over a finite time this holds exactly if jobs present at either end count only for the part
- * of their stay within it; so a difference of a nanosecond is a bug in the simulator. */
+ * rate times the mean time in the queue. Over a finite time this holds exactly if jobs present at either end count only
+ * for the part of their stay within it; so a difference of a nanosecond is a bug in the simulator. */
 #ifndef SIM_CHECK_LITTLE_H
 #define SIM_CHECK_LITTLE_H
 

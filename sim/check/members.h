@@ -13,7 +13,7 @@
 struct check_result members_check(const struct cluster *cluster, const struct measures *measures, uint32_t system);
 
 /* Violated if a node has been down for DETECTION_BOUND, and no other node has noticed. Inconclusive if no node was down
- * so long, or if some of the nodes were no members. */
+ * that long, or if some of the nodes were not members. */
 struct check_result members_check_losses(const struct cluster *cluster, const struct measures *measures,
                                          uint32_t system);
 

@@ -6,11 +6,11 @@
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"
 
-/* Judges the transactions whose messages lie in a system. */
+/* Judges the transactions whose messages are stored in a system. */
 struct check_result message_transactions_check(const struct cluster *cluster, const struct history *history,
                                                const struct measures *measures, uint32_t system);
 
-/* Judges the messages of a system from which consumers make new ones, for others to receive. */
+/* Judges messages from which consumers derive new messages for others to receive. */
 struct check_result message_transactions_check_outcomes(const struct cluster *cluster, const struct history *history,
                                                         const struct measures *measures, uint32_t system);
 

@@ -1,5 +1,5 @@
-/* Whether groups of consumers miss messages that are sent while they wait for some. That is the least that a
- * subscription gives, even if a group that is absent gets nothing. */
+/* Whether groups of consumers miss messages that are sent while they wait for some. A subscription must deliver at
+ * least those, even if it delivers nothing to an absent group. */
 #ifndef SIM_CHECK_MISSED_MESSAGES_H
 #define SIM_CHECK_MISSED_MESSAGES_H
 
@@ -7,7 +7,7 @@
 #include "sim/load/history.h"
 #include "sim/measure/measure.h"
 
-/* A group waits if one of its consumers asked this long before the message was sent, and had no reply yet. */
+/* A group waits if one of its consumers polled this long before the message was sent, and had no reply yet. */
 #define MISSED_BEFORE SIM_SECOND
 /* It missed the message if that consumer still had no reply this long after the message was acknowledged, and no node
  * has the message at the end. */

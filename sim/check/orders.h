@@ -8,8 +8,8 @@
 
 enum orders_promise { ORDERS_ONCE, ORDERS_WHOLE };
 
-/* Judges the orders of a workload. An order that is partly done is no violation if the last fault ended too shortly
- * before the end of the run: the node that must finish it may not have had the time. */
+/* Judges the orders of a workload. An order that is partly done is not a violation if the last fault ended too close to
+ * the end of the run: the node that must finish it may not have had time. */
 struct check_result orders_check(const struct cluster *cluster, const struct history *history,
                                  const struct measures *measures, uint16_t workload, uint32_t system,
                                  enum orders_promise promise);

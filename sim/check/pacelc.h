@@ -1,5 +1,5 @@
-/* The label of PACELC that a run supports, from its numbers (Abadi, Consistency tradeoffs in modern distributed
- * database system design, 2012): under a Partition, Availability or Consistency; Else, Latency or Consistency.
+/* The PACELC label that a run's measurements support (Abadi, Consistency tradeoffs in modern distributed database
+ * system design, 2012): under a Partition, Availability or Consistency; Else, Latency or Consistency.
  *
  * Under a partition. A side counts if it has a live node, and clients that can reach only this side.
  *
@@ -28,13 +28,13 @@ enum pacelc_else { PACELC_ELSE_UNDECIDED, PACELC_ELSE_LATENCY, PACELC_ELSE_CONSI
 
 struct pacelc_evidence {
     bool has_partition;
-    uint64_t messages_stopped; /* by partitions */
+    uint64_t messages_stopped; /* messages stopped by partitions */
     const struct partition_side *sides;
     uint32_t side_count;
     uint32_t system; /* only sides of this system count */
     double available_at;
     struct level_result partition_level, else_level;
-    uint64_t lost_writes;         /* acknowledged under the partition */
+    uint64_t lost_writes;         /* lost writes that were acknowledged during the partition */
     uint64_t reads, stale_reads;  /* reads without a partition that can be judged */
     double stale_low, stale_high; /* bounds of the share of stale reads, with the confidence that the caller chose */
 };

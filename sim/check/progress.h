@@ -9,7 +9,7 @@
 #include "sim/check/verdict.h"
 #include "sim/load/load.h"
 
-/* Less time than this after the last fault says nothing about liveness. */
+/* Minimum time after the last fault that is needed to judge liveness. */
 #define PROGRESS_LEAST_CALM (2 * SIM_SECOND)
 #define PROGRESS_BOUND (10 * SIM_SECOND)
 /* With fewer operations, a network that loses messages may have made all of them fail. */
@@ -27,9 +27,9 @@ struct progress_question {
 bool progress_is_healed(const struct cluster *cluster, sim_time *since);
 
 /* Call it at the end of a run. Violated if no operation of the workload succeeded within the bound although one could
- * have: the detail says of each node of the system whether it is up and what its state is (`inspect`). Inconclusive if
- * a fault lasts to the end, if too little of the run is left after the last one, or if the workload sent no or too few
- * requests then. */
+ * have: the detail says, for each node of the system, whether it is up and what its state is (`inspect`). Inconclusive
+ * if a fault lasts to the end, if too little of the run is left after the last one, or if the workload sent no or too
+ * few requests then. */
 struct check_result progress_check(const struct progress_question *question);
 
 #endif

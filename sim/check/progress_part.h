@@ -10,12 +10,12 @@ enum progress_part_kind { PART_OPERATION, PART_KEY, PART_CLIENT, PART_OPERATION_
 struct progress_part {
     enum progress_part_kind kind;
     uint64_t name;                 /* enum operation_kind, key or client */
-    enum operation_kind operation; /* on that key; for PART_OPERATION_ON_KEY */
+    enum operation_kind operation; /* kind of operation on that key; for PART_OPERATION_ON_KEY */
     uint64_t asked;                /* operations that had time to succeed after the last fault; none did */
 };
 
 /* Finds a part of the workload that was served before the last fault ended at `since`, and never again, though clients
- * sent requests for it until `until`: so many that it cannot be chance, given its earlier share of failures. */
+ * sent requests for it until `until`: too many failures to be chance, given its earlier failure rate. */
 bool progress_find_stuck(const struct history *history, uint16_t workload, sim_time since, sim_time until,
                          struct progress_part *stuck);
 

@@ -1,4 +1,4 @@
-/* Whether a node returns a value again that a write at this node has replaced. Even if clocks differ and replicas
+/* Whether a node returns a value after a write at the same node has replaced it. Even if clocks differ and replicas
  * exchange their values later, a write has to replace what its own node had. */
 #ifndef SIM_CHECK_RETURNING_VALUES_H
 #define SIM_CHECK_RETURNING_VALUES_H
@@ -7,7 +7,8 @@
 #include "sim/load/history.h"
 #include "sim/machine/cluster.h"
 
-/* A value counts if one write wrote it, with a single request: a repeated request may write it again later. */
+/* A value counts only if a single write with a single request wrote it, because a retried request may write it again
+ * later. */
 struct check_result returning_values_check(const struct cluster *cluster, const struct history *history,
                                            uint16_t workload);
 

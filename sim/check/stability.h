@@ -11,7 +11,8 @@
 #include "sim/machine/cluster.h"
 
 #define STABILITY_SETTLES (2 * SIM_SECOND)
-enum { STABILITY_ELECTIONS = 3 }; /* this many in one period are endless elections; a single one may just be late */
+/* This many in one period count as endless elections; a single one may just be late. */
+enum { STABILITY_ELECTIONS = 3 };
 
 struct election {
     node_id leader;

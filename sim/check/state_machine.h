@@ -33,7 +33,7 @@ struct state_machine {
 
 struct state_machine_operation {
     uint32_t invoked, completed; /* positions, all different; MACHINE_NEVER: it is pending, and may happen or not */
-    uint32_t class;              /* pending operations that do the same are of the same class */
+    uint32_t class;              /* pending operations with the same effect have the same class */
     bool is_read_only;           /* it never changes the state, whatever the state is */
 };
 

@@ -14,8 +14,8 @@ enum { VERDICT_DETAIL_BYTES = 2048, VERDICT_TIME_BYTES = 40 };
 struct check_result {
     enum verdict verdict;
     sim_time at;                       /* when the violation became certain; -1 if it holds */
-    uint64_t looked_at;                /* facts or operations judged: a check that looked at nothing proves nothing */
-    char detail[VERDICT_DETAIL_BYTES]; /* sentences for people; empty if it holds. Lines are separated by '\n' */
+    uint64_t looked_at;                /* facts or operations judged: a check that examined nothing proves nothing */
+    char detail[VERDICT_DETAIL_BYTES]; /* human-readable sentences; empty if it holds. Lines are separated by '\n' */
 };
 
 const char *verdict_name(enum verdict verdict); /* "holds", "violated", "inconclusive" */

@@ -24,7 +24,7 @@ struct witness {
     char after[96];           /* "leaves the value 4"; empty if that is not known */
     char values[64];          /* how to read values that are not numbers: "3#12: ..."; or empty */
     bool has_times;           /* times are nanoseconds of a run; otherwise positions of events in a file */
-    struct witness_bar *bars; /* by their beginning */
+    struct witness_bar *bars; /* ordered by start */
     uint32_t count, left_out; /* bars shown; operations of the smallest failing prefix that are not shown */
     uint32_t path_count;      /* operations in the longest order, shown or not */
 };
@@ -32,8 +32,8 @@ struct witness {
 /* Makes an empty witness with room for at most `room` bars. False when memory is exhausted. */
 bool witness_begin(struct witness *witness, uint32_t room);
 
-/* Keeps at most `most` bars, the most telling ones: the culprit, those in conflict, those open at the same time, and
- * the last ones of the order. */
+/* Keeps at most `most` bars, the most informative ones: the culprit, those in conflict, those open at the same time,
+ * and the last ones of the order. */
 void witness_choose(struct witness *witness, uint32_t most);
 void witness_free(struct witness *witness);
 

@@ -28,7 +28,7 @@ static inline void heap_push(struct heap *heap, struct queue_entry entry) {
     }
 }
 
-/* The first entry, left where it is; NULL when there is none. */
+/* Returns the first entry without removing it; NULL if there is none. */
 static inline const struct queue_entry *heap_peek(struct heap *heap) {
     if (heap->has_gap) {
         heap_close_gap(heap);
@@ -36,13 +36,13 @@ static inline const struct queue_entry *heap_peek(struct heap *heap) {
     return heap->count == 0 ? NULL : &heap->entries[HEAP_FIRST];
 }
 
-/* Takes the entry that heap_peek just gave. */
+/* Removes the entry that heap_peek just returned. */
 static inline void heap_drop(struct heap *heap) {
     heap->count--;
     heap->has_gap = true;
 }
 
-/* The entries, in no order: heap->count of them. */
+/* All heap->count entries, in no particular order. */
 struct queue_entry *heap_entries(const struct heap *heap);
 
 #endif

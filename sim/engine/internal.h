@@ -13,16 +13,16 @@ enum { SNAPSHOT_PAGE = 4096 }; /* the unit that snapshots share; a multiple of t
 struct world_outside {
     world_watcher watcher;
     void *watcher_context;
-    uint64_t running;            /* place among ties of the event that the watcher saw last */
+    uint64_t running;            /* tie-break position of the last event that the watcher saw */
     struct snapshots *snapshots; /* NULL before the first save */
 };
 
 struct world {
-    sim_time now;      /* first: world_now reads it there */
-    uint64_t sequence; /* the next one to draw */
+    sim_time now;      /* must be the first member: world_now reads it there */
+    uint64_t sequence; /* the next sequence number to assign */
     uint64_t hash;
     uint64_t events;
-    uint64_t chance; /* randomness of the current future */
+    uint64_t chance; /* randomness of the current branch */
     struct queue queue;
     struct event *slots; /* events, by the slot of a queue entry; slot 0 is never used */
     uint32_t slot_count, slot_capacity;
@@ -41,7 +41,7 @@ struct world {
     struct arena state, inputs, streams[WORLD_STREAMS];
     uint32_t stream_count;
     size_t stream_end;  /* end of the part of the range that streams have not used yet, in bytes */
-    struct range range; /* holds all arenas; without a base, each has its own */
+    struct range range; /* holds all arenas; if it has no base, each arena has its own range */
     bool is_running;    /* inside world_run */
     struct world_outside outside;
 };

@@ -1,9 +1,9 @@
 /* Entries for the more distant future, in buckets of time (after Tang, Goh and Thng, Ladder queue, ACM TOMACS 15(3),
  * 2005).
  *
- * New entries beyond the rungs are collected, unsorted, in the top. When the rungs are used up, the top is dealt out
- * into the buckets of a first rung; a bucket with too many entries for sorting them at once is dealt out into a rung of
- * its own, below. So an entry is moved a few times, however many there are. */
+ * New entries beyond the rungs are collected, unsorted, in the top. When the rungs are used up, the top is distributed
+ * over the buckets of a first rung; a bucket with too many entries to sort at once is distributed over a new, lower
+ * rung. So an entry is moved a few times, however many there are. */
 #ifndef SIM_ENGINE_LADDER_H
 #define SIM_ENGINE_LADDER_H
 
@@ -13,11 +13,12 @@
 enum { LADDER_RUNGS = 12 };
 
 struct rung {
-    uint64_t start, end;          /* the span of its buckets; `end` is exclusive */
-    uint32_t shift;               /* a bucket is 2^shift ns wide */
-    uint32_t at, count;           /* buckets before `at` are used up */
-    uint32_t most;                /* a bucket with more entries is dealt out before it is sorted */
-    struct queue_entry **buckets; /* place for the next entry of each; at the end of a chunk, or NULL: in a new one */
+    uint64_t start, end; /* the span of its buckets; `end` is exclusive */
+    uint32_t shift;      /* a bucket is 2^shift ns wide */
+    uint32_t at, count;  /* buckets before `at` are used up */
+    uint32_t most;       /* a bucket with more entries is split before it is sorted */
+    /* Next free place in each bucket; at the end of a chunk, or NULL: a new chunk is needed. */
+    struct queue_entry **buckets;
 };
 
 struct ladder {
@@ -26,15 +27,15 @@ struct ladder {
     struct queue_entry *top; /* in the form of a bucket */
     struct chunk *free;
     struct queue_entry *row, *loose; /* the row returned last, and a buffer of the same size */
-    uint32_t capacity;               /* of both */
-    uint32_t *cells;                 /* for sorting */
+    uint32_t capacity;               /* capacity of each of the two */
+    uint32_t *cells;                 /* scratch space for sorting */
     struct arena *arena;
 };
 
 /* The entry must not be before the horizon that ladder_next returned last. */
 void ladder_push(struct ladder *ladder, struct queue_entry entry);
 
-/* Takes back entries that are all before the horizon, as a new lowest rung. False if there is no room for another
+/* Reinserts entries that are all before the horizon, as a new lowest rung. False if there is no room for another
  * rung. */
 bool ladder_push_before(struct ladder *ladder, const struct queue_entry *entries, uint32_t count, uint64_t horizon);
 

@@ -21,7 +21,7 @@ struct queue {
     uint64_t horizon; /* earlier entries are in the row or in the heap; UINT64_MAX: all are, and the ladder is empty */
     struct queue_entry *row; /* sorted; the remaining entries are row[row_at] .. row[row_end - 1] */
     uint32_t row_at, row_end;
-    uint32_t row_near;     /* for prefetching the events of entries: how far that has come in the row; 0 in a new row */
+    uint32_t row_near;     /* how far prefetching of events has advanced in the row; 0 in a new row */
     uint32_t most_in_heap; /* further entries go onto the ladder */
     struct heap heap;
     struct ladder ladder;
@@ -31,7 +31,7 @@ struct queue {
 void queue_init(struct queue *queue, struct arena *arena, bool only_heap);
 void queue_push(struct queue *queue, sim_time time, uint64_t sequence, uint32_t slot);
 
-/* Takes out the first entry. False if there is none up to and including `until`; `entry` is then undefined. */
+/* Removes the first entry. False if there is none up to and including `until`; `entry` is then undefined. */
 bool queue_pop(struct queue *queue, sim_time until, struct queue_entry *entry);
 
 /* Returns the first entry without removing it; NULL if there is none. Valid until the next push or pop. */

@@ -19,7 +19,7 @@
 
 #include "sim/engine/world.h"
 
-struct snapshot; /* belongs to its world, and ends with it at the latest */
+struct snapshot; /* belongs to its world, and cannot outlive it */
 
 /* `like`: an earlier snapshot of this world to share equal pages with; NULL: none. Takes about as long as reading the
  * state once. */
@@ -28,12 +28,12 @@ struct snapshot *world_save(struct world *world, const struct snapshot *like);
 /* The snapshot stays valid. The watcher stays registered, because it is not part of the world. */
 void world_restore(struct world *world, const struct snapshot *snapshot);
 
-void snapshot_free(struct snapshot *snapshot); /* NULL is allowed; in any order */
+void snapshot_free(struct snapshot *snapshot); /* NULL is allowed; snapshots can be freed in any order */
 
 sim_time snapshot_at(const struct snapshot *snapshot);
 size_t snapshot_bytes(const struct snapshot *snapshot);     /* size of the saved state */
 size_t snapshot_own_bytes(const struct snapshot *snapshot); /* the part not shared with `like` */
-size_t world_snapshot_bytes(const struct world *world);     /* of all snapshots, shared pages once */
+size_t world_snapshot_bytes(const struct world *world);     /* size of all snapshots; shared pages count once */
 
 /* For savers: saves `bytes` at `memory`, in a stream, as they are now. */
 void snapshot_keep(struct snapshot *snapshot, void *memory, size_t bytes);

@@ -19,7 +19,7 @@ struct event {
     uint8_t kind;   /* index of the handler */
     uint8_t flags;  /* meaning depends on the kind */
     uint16_t small; /* meaning depends on the kind */
-    uint32_t node;  /* the endpoint that it happens at, or NODE_NONE */
+    uint32_t node;  /* the endpoint where it happens, or NODE_NONE */
     uint64_t word;  /* meaning depends on the kind */
     void *payload;  /* owned by the event until its handler runs */
 };
@@ -28,8 +28,8 @@ struct event {
  *
  * Arming draws a sequence, as scheduling an event would. A new entry is queued only if the new deadline comes before
  * the queued one; else the queued entry fires early, finds that the timer is due later, and puts itself back at the
- * deadline with the sequence drawn at arming. So every timer fires at the place in the order that an eager
- * queue would give it. Early firings are no events: they are neither hashed nor counted. */
+ * deadline with the sequence drawn at arming. So every timer fires at the place in the order that an eager queue would
+ * give it. Early firings are not events: they are neither hashed nor counted. */
 struct timer {
     sim_time deadline;  /* SIM_NEVER when not armed */
     uint64_t sequence;  /* drawn at arming */
@@ -39,7 +39,7 @@ struct timer {
     uint16_t small;
     uint32_t node;
     uint64_t word;
-    uint32_t slot; /* of the live entry; 0: none */
+    uint32_t slot; /* slot of the live entry; 0: none */
 };
 
 struct world; /* lives in its own state arena */
@@ -65,17 +65,17 @@ struct world_options {
 
 struct world *world_new(struct world_options options);
 void world_free(struct world *world);
-/* For a run that is over: gives back the addresses that it did not need, where they are scarce. Little can be added to
- * it from then on. */
+/* Releases the addresses that a finished run did not need, on platforms where addresses are scarce. Afterwards, little
+ * can be added to the world. */
 void world_shrink(struct world *world);
 
 uint64_t world_seed(const struct world *world);
 
-/* Begins the future with this number: from now on, random draws differ from those of futures with other numbers. 0 is
- * the run's own future. Earlier draws stay, so layers above must redraw what they have already planned (cluster_redraw,
+/* Begins the branch with this number: from now on, random draws differ from those of branches with other numbers. 0 is
+ * the original run. Earlier draws stay, so layers above must redraw what they have already planned (cluster_redraw,
  * load_redraw). */
 void world_choose_future(struct world *world, uint64_t number);
-/* Applies the current future to a draw key. Call it when the key is used, not when it is made. */
+/* Applies the current branch to a draw key. Call it when the key is used, not when it is made. */
 uint64_t world_key(const struct world *world, uint64_t key);
 /* The time is the first member of a world, so that reading it takes no function call. */
 static inline sim_time world_now(const struct world *world) {
@@ -146,7 +146,7 @@ void world_each_pending(const struct world *world, world_visitor visit, void *co
 void world_interrupt(struct world *world);
 bool world_was_interrupted(const struct world *world); /* whether the last world_run was interrupted */
 
-uint64_t world_events(const struct world *world); /* executed so far */
+uint64_t world_events(const struct world *world); /* number of events executed so far */
 uint64_t world_hash(const struct world *world);
 void world_fold(struct world *world, uint64_t word); /* adds a word to the trace hash: a result, a probe */
 

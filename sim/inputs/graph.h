@@ -26,10 +26,10 @@ struct graph_config {
     const uint32_t *celebrities; /* numbers of followers of the first users, descending */
     uint32_t celebrity_count;
     double active; /* share of active users */
-    uint64_t seed; /* seed of the graph rather than of the run, so that all seeds of a sweep have the same graph */
+    uint64_t seed; /* the graph's own seed, so that all seeds of a sweep have the same graph */
 
     const struct graph_edge *edges; /* the given edges; NULL: the graph is generated */
-    uint64_t edge_count, left_out;  /* left out: duplicate edges, and those from a user to the same user */
+    uint64_t edge_count, left_out;  /* edges left out: duplicates and self-loops */
     const char *file;               /* the file with the edges; NULL: none */
     const char *const *names;       /* names of the users in the edges; NULL: their numbers */
     struct graph **built;           /* shared by all copies of the configuration */

@@ -15,7 +15,7 @@ struct arrivals {
         double factor; /* product of the rates of all phases in progress */
     } * steps;         /* by time; before the first, the factor is 1 */
     uint32_t step_count;
-    double most; /* no factor is greater */
+    double most; /* the greatest factor */
 };
 
 /* The workload must outlive the result. */

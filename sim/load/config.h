@@ -18,7 +18,7 @@ enum acknowledge {
 struct consumers_config {
     uint32_t count;
     uint32_t groups, group; /* number of groups, and the first one; consumers join them in turn */
-    uint32_t batch;         /* most messages that a consumer receives at a time */
+    uint32_t batch;         /* maximum messages that a consumer receives at a time */
     int32_t acknowledge;    /* enum acknowledge */
     struct dist work;       /* time to process a message */
     struct dist lives;      /* time until a consumer crashes; the constant 0: never */
@@ -42,7 +42,7 @@ struct keys_config {
     double hot_keys, hot_operations; /* for hotspot: this share of the keys gets this share of the operations */
 };
 
-/* What users of a feed do (feed.c). Counters and sets also have the quiet period. */
+/* What users of a feed do (feed.c). Counters and sets also use the quiet period. */
 struct feed_config {
     struct keys_config posters; /* users who post; the workload's `keys` are the users of all other operations */
     uint32_t page;              /* posts per page */
@@ -51,8 +51,8 @@ struct feed_config {
     sim_time settles; /* length of that quiet period */
 };
 
-/* A rate limit: how often a user (key) may be served within any window of a given length. Systems do not know it;
- * checks and metrics apply it. */
+/* A rate limit: how often a user (key) may be served within any window of a given length. Only checks and metrics use
+ * it; systems do not see it. */
 struct limit_config {
     uint32_t most; /* 0: no limit */
     sim_time per;
@@ -88,8 +88,8 @@ struct workload_config {
     double mix[OPERATION_COUNT]; /* probabilities, sum 1; for transactions: those of their parts */
     double deletions;            /* share of all operations; part of the writes */
     double insertions, renewals; /* shares of all operations; part of the compare-and-sets */
-    uint32_t parts;              /* most parts of a transaction; for messages, 0: no transactions */
-    uint32_t least_parts;        /* fewest parts of a transaction without messages */
+    uint32_t parts;              /* maximum parts of a transaction; for messages, 0: no transactions */
+    uint32_t least_parts;        /* minimum parts of a transaction without messages */
     bool has_distinct_keys;      /* no key occurs twice in a transaction */
     bool has_lasting_keys;       /* keys are not replaced after a number of changes */
     int32_t compare;             /* enum compared_by */
@@ -123,7 +123,7 @@ static inline bool workload_has_transactions(const struct workload_config *workl
  * first. */
 #define ORDERS_PATIENCE (10 * SIM_SECOND)
 
-/* When clients stop if the scenario does not say. */
+/* When clients stop by default. */
 sim_time workload_usual_end(const struct workload_config *workload, sim_time duration);
 
 static inline uint32_t workload_endpoints(const struct workload_config *workload) {

@@ -13,7 +13,7 @@ enum outcome {
     OUTCOME_INFO  /* may or may not have happened, at any time after the invocation */
 };
 
-/* What the history knows of a page that a user loaded. Final reads of counters and sets have PAGE_AUDITED, too. */
+/* What the history records about a page that a user loaded. Final reads of counters and sets have PAGE_AUDITED, too. */
 enum page_fate {
     PAGE_DROPPED, /* its contents are unknown: `result` is 0 */
     PAGE_KEPT,    /* `result` holds its parts for the rest of the run */
@@ -27,9 +27,9 @@ struct operation {
     uint64_t key;
     int64_t value;    /* argument of write, increment, append; new value of cas; parts of a transaction */
     int64_t expected; /* for cas */
-    int64_t result;   /* of an OK operation, as spacelike.h defines it by kind; for OP_HANDLE: the partition or queue of
-                         the message */
-    uint32_t process; /* the client; one client may have several operations open */
+    int64_t result; /* result of an OK operation, as spacelike.h defines it for each kind; for OP_HANDLE: the partition
+                       or queue of the message */
+    uint32_t process;    /* the client; one client may have several operations open */
     uint32_t sequence;   /* number within the client's session, from 1 */
     node_id served_by;   /* node whose reply completed it, or NODE_NONE */
     uint8_t kind;        /* enum operation_kind */
@@ -40,9 +40,9 @@ struct operation {
                             reads of counters and sets: enum page_fate */
     uint16_t stands_for; /* number of loads that this one represents, if the history holds only a random sample; 0: only
                             itself */
-    bool is_by_version; /* a cas that compared the key's version: if refused, the value may still have been the expected
-                           one */
-    bool is_expiry;     /* no client asked for it: the key may have expired (load_checker_history) */
+    bool is_by_version;  /* a cas that compared the key's version: if it failed, the value may still have been the
+                            expected one */
+    bool is_expiry;      /* not a client's operation: the key may have expired (load_checker_history) */
 };
 
 struct history {

@@ -1,4 +1,4 @@
-/* The clients and their operations, shared by the files that make the load. */
+/* The clients and their operations, shared by the files that generate the load. */
 #ifndef SIM_LOAD_INTERNAL_H
 #define SIM_LOAD_INTERNAL_H
 
@@ -28,10 +28,10 @@ struct plan {
     uint32_t first;   /* 1 + the node to call first; 0: as the workload routes its operations */
 };
 
-/* What the load knows of a client's call, by the call's slot. */
+/* The load's record of a client's call, indexed by the call's slot. */
 struct invocation {
     struct plan plan;
-    uint32_t index; /* in the history */
+    uint32_t index; /* index in the history */
 };
 
 struct consumer;
@@ -45,10 +45,10 @@ struct client {
     struct seen {
         uint64_t key;
         int64_t value;
-    } seen[SEEN_KEYS];         /* the last value that the client saw of a key, which its cas expects */
+    } seen[SEEN_KEYS];         /* the last value that the client saw for each key, which its cas expects */
     uint32_t *versions;        /* versions of the keys in `seen`; NULL: not compared */
     uint32_t trials;           /* for a staleness workload */
-    struct consumer *consumer; /* NULL: the client is no consumer */
+    struct consumer *consumer; /* NULL: the client is not a consumer */
 };
 
 struct workload_state {
@@ -92,7 +92,7 @@ static inline const struct workload_config *load_workload_of(const struct load *
 struct plan load_new_plan(struct load *load, struct client *client);
 enum operation_kind load_choose_kind(const struct workload_config *workload, struct draw *draw); /* by the mix */
 uint64_t load_draw_key(struct load *load, const struct client *client, struct draw *draw, bool is_insert);
-/* Remembers the value and version that the client saw of a key. */
+/* Remembers the value and version that the client saw for a key. */
 void load_remember(struct client *client, const struct operation *operation, uint32_t version);
 /* Planners for the rows in workload_kind.c. */
 void load_plan_on_keys(struct load *load, struct client *client, struct draw *draw, struct plan *plan); /* by the mix */
@@ -111,7 +111,7 @@ void load_invoke(struct load *load, uint32_t client, const struct plan *plan);
 void load_plan(struct load *load, uint32_t client, const struct plan *plan, sim_time at); /* invokes it at that time */
 void load_on_due(void *context, uint32_t slot);
 void load_on_end(void *context, const struct call *call, const struct reply *reply);
-struct operation *load_operation(const struct load *load, uint32_t index); /* NULL: the history does not have it */
+struct operation *load_operation(const struct load *load, uint32_t index); /* NULL: not in the history */
 void load_give_up(const struct load *load, uint32_t slot);                 /* the client crashed, and no longer waits */
 uint16_t load_attempts(const struct call *call);                           /* as the history stores them */
 
@@ -122,7 +122,7 @@ void load_plan_messages(struct load *load, struct client *client, struct draw *d
 /* The value that the client's operation with this sequence writes. No other operation writes it. */
 int64_t load_value(const struct load *load, uint32_t client, uint32_t sequence);
 int64_t load_next_message(struct load *load, struct client *client); /* a new value each time */
-/* Adds the messages of a transaction to the history, behind it, as operations of their own. They end with it. */
+/* Adds the messages of a transaction to the history, after it, as operations of their own. They end with it. */
 void load_note_messages(struct load *load, const struct operation *transaction);
 uint32_t load_count_messages(const struct load *load, const struct operation *transaction);
 void load_end_messages(struct load *load, uint32_t transaction);
@@ -131,7 +131,7 @@ void load_end_messages(struct load *load, uint32_t transaction);
 void load_feed_init(struct load *load, uint32_t workload);
 void load_feed_start(struct load *load, uint32_t workload); /* plans the audit */
 void load_feed_plan(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
-/* Whether the history keeps an operation. It keeps a sample of the loads, each of which stands for others. */
+/* Whether the history keeps an operation. It keeps a sample of the loads, each of which represents several. */
 bool load_feed_keeps(struct load *load, const struct client *client, struct operation *operation);
 void load_feed_succeeded(struct load *load, const struct client *client, struct operation *operation);
 

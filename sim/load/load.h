@@ -51,7 +51,7 @@ sim_time load_settles(const struct workload_config *workload, sim_time duration)
 /* The session of a client's requests. A consumer gets a new one after each crash. */
 uint64_t load_session_of(const struct load *load, uint32_t client);
 
-/* The number of open client operations. Adds to `asked`, by node, those whose last request went there. */
+/* The number of open client operations. Also counts each in `asked`, under the node that got its last request. */
 uint32_t load_under_way(const struct load *load, uint32_t *asked);
 
 /* For exploring every order of events: a hash of what clients wait for. If they may begin more operations, it includes
@@ -64,7 +64,7 @@ struct absence {
     node_id consumer; /* endpoint */
     uint32_t workload;
 };
-const struct absence *load_absences(const struct load *load, uint32_t *count); /* ordered by beginning */
+const struct absence *load_absences(const struct load *load, uint32_t *count); /* ordered by start */
 
 /* Call it after load_finish. The history as checkers need it, with changes that no client made (checker_history.c). If
  * it has additional operations, indices differ from those of load_history. */

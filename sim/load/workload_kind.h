@@ -1,5 +1,5 @@
-/* The kinds of workloads, each described once: a row here is what scenarios, clients, metrics and checks know of a
- * kind.
+/* The kinds of workloads, each described once: scenarios, clients, metrics and checks learn everything about a kind
+ * from its row.
  *
  * A new kind is a constant below, a row in workload_kind.c, and the function that plans its clients' operations. */
 #ifndef SIM_LOAD_WORKLOAD_KIND_H
@@ -71,7 +71,7 @@ struct workload_description {
     /* Whether the history keeps this operation. NULL: it keeps all. */
     bool (*keeps)(struct load *load, const struct client *client, struct operation *operation);
     void (*succeeded)(struct load *load, const struct client *client, struct operation *operation);
-    /* When clients stop if the scenario does not say. NULL: at the end of the run. */
+    /* When clients stop by default. NULL: at the end of the run. */
     sim_time (*usual_end)(const struct workload_config *workload, sim_time duration);
 };
 

@@ -32,10 +32,10 @@ struct message_notice {
     node_id from, to;
     const char *type; /* "raft.append", "request", "reply" */
     uint32_t encoded_bytes;
-    sim_time arrives; /* SIM_NEVER: lost on the way; `lost` is then also called at once */
+    sim_time arrives; /* SIM_NEVER: lost in flight; `lost` is then also called at once */
 };
 
-/* Called at once, in the order given. Any function may be NULL. Messages cost nothing until an observer asks for
+/* Called at once, in the order given. Any function may be NULL. Messages cost nothing unless an observer subscribes to
  * them. */
 struct cluster_observer {
     void *context;
@@ -46,7 +46,7 @@ struct cluster_observer {
     void (*paused)(void *context, node_id node, bool begins);
     void (*fault)(void *context, uint32_t occurrence, bool starts); /* index for cluster_occurrence */
     void (*sent)(void *context, const struct message_notice *notice);
-    /* To the machine: it may still wait for a core. */
+    /* The message has reached the machine; it may still wait for a core. */
     void (*delivered)(void *context, const struct message_notice *notice);
     void (*lost)(void *context, const struct message_notice *notice);
 };
@@ -56,18 +56,19 @@ struct cluster_observer {
  * begins, and is given that name (`go_on`) right before the work continues; 0: the event itself is the cause again. */
 enum wait_kind {
     WAIT_NONE,
-    WAIT_INPUT,     /* for a core */
-    WAIT_SEND,      /* a message or reply, for a write */
-    WAIT_WRITE,     /* for a sync; never continued by `go_on`: the disk's event represents all writes that it covers */
-    WAIT_SEGMENT,   /* in a connection, until it has arrived */
-    WAIT_CONNECTION /* a call, for a free connection; 0 then returns to the work that continued before */
+    WAIT_INPUT, /* waits for a core */
+    WAIT_SEND,  /* a message or reply waits for a write */
+    /* Waits for a sync; never continued by `go_on`: the disk's event represents all writes that it covers. */
+    WAIT_WRITE,
+    WAIT_SEGMENT,   /* waits in a connection until it has arrived */
+    WAIT_CONNECTION /* a call waits for a free connection; 0 then returns to the work that continued before */
 };
 struct cluster_recorder {
     void *context;
     uint64_t (*hold)(void *context, enum wait_kind what);
     void (*go_on)(void *context, enum wait_kind what, uint64_t name);
 };
-/* Zeroed: no recorder, as when a run begins. */
+/* An all-zero struct means no recorder, as at the start of a run. */
 void cluster_record(struct cluster *cluster, struct cluster_recorder recorder);
 uint64_t cluster_wait_begins(const struct cluster *cluster, enum wait_kind what);
 void cluster_wait_ends(const struct cluster *cluster, enum wait_kind what, uint64_t name);
@@ -95,10 +96,10 @@ struct event_summary cluster_event_summary(const struct cluster *cluster, const 
 struct cluster *cluster_new(struct world *world, const struct cluster_config *config);
 void cluster_observe(struct cluster *cluster, struct cluster_observer observer); /* at most 10 */
 
-/* Boots every node at the present time (0), and schedules the faults. */
+/* Boots every node at the current time (0), and schedules the faults. */
 void cluster_start(struct cluster *cluster);
 
-/* The run is over: frees what models keep outside of the world. */
+/* Call it when the run is over. Frees what models keep outside the world. */
 void cluster_release(const struct cluster *cluster);
 
 /* Applies another configuration from now on; for use between two calls of world_run. It has the same systems, models,
@@ -130,8 +131,8 @@ struct exits cluster_exits(const struct cluster *cluster, uint32_t system);
  * describes those. */
 const struct model_use *model_use_at(const struct model *model, uint32_t use);
 
-/* The system that holds the data of operations that clients ask of a system: that system, or the only one to which it
- * passes them on unchanged. */
+/* The system that holds the data for operations that clients send to a system: either that system itself, or the only
+ * one to which it forwards them unchanged. */
 uint32_t cluster_keeper(const struct cluster *cluster, uint32_t system);
 /* The same for one key, if a keeper spreads its keys over other systems; UINT32_MAX: unknown. */
 uint32_t cluster_home(const struct cluster *cluster, uint32_t system, uint64_t key);
@@ -144,9 +145,9 @@ void cluster_depend(const struct cluster *cluster, uint32_t system, bool *needed
 
 bool cluster_is_up(const struct cluster *cluster, node_id node);
 bool cluster_is_paused(const struct cluster *cluster, node_id node);
-/* According to its last probe. */
+/* The node's role, according to its last probe. */
 enum node_role cluster_role(const struct cluster *cluster, node_id node, uint64_t *term);
-sim_time cluster_wall(const struct cluster *cluster, node_id endpoint); /* as node_wall; clients' clocks are right */
+sim_time cluster_wall(const struct cluster *cluster, node_id endpoint); /* like node_wall; clients' clocks are exact */
 /* The same at an earlier time; at the time of a change, the value before it. */
 sim_time cluster_wall_at(const struct cluster *cluster, node_id endpoint, sim_time at);
 node_id cluster_leader(const struct cluster *cluster, uint32_t system); /* live, with the highest term; or NODE_NONE */
@@ -183,7 +184,7 @@ void cluster_writes(const struct cluster *cluster, node_id node, cluster_write_h
 /* All concurrent values that the node has for a key; at most `room`. Returns how many. */
 size_t cluster_siblings(const struct cluster *cluster, node_id node, uint64_t key, int64_t *values, size_t room);
 
-/* True if a partition in force stops messages from a to b. */
+/* True if an active partition stops messages from a to b. */
 bool cluster_is_cut(const struct cluster *cluster, node_id from, node_id to);
 
 /* Mean one-way latency from a to b in ns, without faults. */
@@ -213,7 +214,7 @@ void cluster_wake(struct cluster *cluster, node_id node, uint64_t word); /* does
 /* Passes a reply to the node's model; for use in `answered` or `woken`. */
 void cluster_answer(struct cluster *cluster, node_id node, const struct reply *reply);
 uint32_t cluster_boots(const struct cluster *cluster, node_id node);
-/* Ends the program if the node has no such dependency, or its model does not declare that it asks for this. */
+/* Ends the program if the node has no such dependency, or its model does not declare that it sends this operation. */
 void cluster_check_use(const struct node *node, uint32_t use, const struct request *request);
 
 /* Tells `to` that `from` no longer waits for a reply to its request `call`: if the request still waits for a core
@@ -263,25 +264,26 @@ uint64_t fault_touched_total(const struct fault_config *fault, const struct faul
 
 struct traffic { /* without a node's messages to itself; since the start, or since cluster_reset_traffic (the end of the
                     warm-up) */
-    /* lost: to a partition, loss, a node that is down or a full queue. */
+    /* Lost messages: dropped by a partition, random loss, a node that is down, or a full queue. */
     uint64_t messages_sent, messages_delivered, messages_lost, messages_duplicated;
     uint64_t bytes_sent, cross_region_bytes;
     uint64_t disk_writes, disk_bytes, disk_syncs;
     uint64_t queue_drops;
 };
-struct traffic cluster_traffic(const struct cluster *cluster); /* of all systems */
-/* By system. A message belongs to the system whose node sent it; a client's request to the one that it asks. */
+struct traffic cluster_traffic(const struct cluster *cluster); /* total of all systems */
+/* Traffic by system. A message belongs to the system whose node sent it; a client's request belongs to the system that
+ * receives it. */
 const struct traffic *cluster_traffic_of_systems(const struct cluster *cluster);
 /* Number of messages stopped by partitions, since the start. */
 uint64_t cluster_messages_cut(const struct cluster *cluster, uint32_t system);
 void cluster_reset_traffic(struct cluster *cluster);
 
 struct queue_measures {    /* a node's cores, since the reset */
-    double mean_length;    /* waiting, time average */
-    double mean_number;    /* waiting and in service, time average */
-    double mean_wait_s;    /* of inputs that began service */
+    double mean_length;    /* time-averaged number of waiting inputs */
+    double mean_number;    /* time-averaged number of inputs waiting or in service */
+    double mean_wait_s;    /* mean wait of inputs that began service */
     double mean_sojourn_s; /* time spent waiting and in service, for inputs that left */
-    double utilisation;    /* busy cores over cores */
+    double utilisation;    /* share of the cores that is busy */
     uint64_t arrivals, served, dropped;
 };
 struct queue_measures cluster_queue(const struct cluster *cluster, node_id node);
@@ -295,7 +297,7 @@ struct queue_line cluster_queue_line(const struct cluster *cluster, node_id node
 /* The work of a machine since the start of the run, over all its processes: the busy time of all its cores together,
  * and the number of syncs that its disk has begun. */
 sim_time cluster_core_time(const struct cluster *cluster, node_id node);
-uint64_t cluster_served(const struct cluster *cluster, node_id node); /* requests answered with success, so far */
+uint64_t cluster_served(const struct cluster *cluster, node_id node); /* requests answered successfully so far */
 uint64_t cluster_disk_syncs(const struct cluster *cluster, node_id node);
 
 /* Little's law for a node's cores, since the reset. The number of inputs, summed over time, equals the time that they
@@ -303,10 +305,10 @@ uint64_t cluster_disk_syncs(const struct cluster *cluster, node_id node);
  * lost in a crash. The two sums are counted separately: the first when the number changes, the second when an input
  * leaves. */
 struct queue_balance {
-    uint64_t inputs; /* that arrived */
+    uint64_t inputs; /* inputs that arrived */
     bool is_balanced;
-    double waiting_s, stay_waiting_s; /* of waiting inputs */
-    double number_s, stay_s;          /* of all inputs, waiting or in service */
+    double waiting_s, stay_waiting_s; /* waiting inputs only */
+    double number_s, stay_s;          /* all inputs, waiting or in service */
 };
 struct queue_balance cluster_queue_balance(const struct cluster *cluster, node_id node);
 

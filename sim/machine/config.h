@@ -18,8 +18,8 @@ enum full_queue_policy {
 
 enum queue_order { QUEUE_FIRST_IN, QUEUE_LAST_IN };
 
-/* late-count: a bug for the check of Little's law to find. The number at a node's cores is summed over time when an
- * input arrives, but not when one leaves. */
+/* late-count: a bug that the check of Little's law must find. The number of inputs at a node's cores is summed over
+ * time when an input arrives, but not when one leaves. */
 enum queue_bug { QUEUE_BUG_NONE, QUEUE_BUG_LATE_COUNT };
 
 /* In the order of the model's table, including dependencies that the scenario leaves out; if the model has no table, in
@@ -42,28 +42,29 @@ struct system_config {
 
     const uint32_t *regions; /* one per node; NULL or CONFIG_NO_REGION: none */
 
-    struct dist disk_sync; /* from the start of a sync until it is durable; one sync at a time, later writes wait for
-                              the next */
+    struct dist disk_sync; /* time from the start of a sync until the data is durable; syncs run one at a time, and
+                              later writes wait for the next */
     struct dist disk_read; /* time for each piece that a running node reads, in addition to the time for its bytes */
-    double disk_bits_per_second; /* for writes of syncs, and for reads; 0: unlimited */
+    double disk_bits_per_second; /* bandwidth for syncs and reads; 0: unlimited */
     sim_time disk_delay; /* how long the operating system may cache a write before it syncs; such a write counts as done
                             at once. 0: every write requests a sync, and is done when that has ended */
 
     const sim_time *clock_offsets; /* wall clock minus true time, one per node; NULL: 0 */
     const double *clock_drifts;    /* parts per million, one per node; NULL: 0 */
 
-    double port_bits_per_second; /* of each node's port, in each direction; 0: the speed in the network's base */
+    double port_bits_per_second; /* speed of each node's port, in each direction; 0: the network's base speed */
 
     uint32_t cores;
-    struct dist service;                        /* for inputs without a service time of their own */
-    const struct dist *type_services;           /* one per message type of the model; NULL: `service` for all */
-    const bool *type_has_service;               /* beside it */
-    struct dist request_service, reply_service; /* of requests; of replies from other systems, if different */
-    struct dist timer_service;                  /* also for disk completions */
+    struct dist service;              /* service time for inputs without one of their own */
+    const struct dist *type_services; /* one per message type of the model; NULL: `service` for all */
+    const bool *type_has_service;     /* by message type: whether its entry in `type_services` applies */
+    /* Service times of requests, and of replies from other systems if those differ. */
+    struct dist request_service, reply_service;
+    struct dist timer_service; /* service time of timers and of disk completions */
     bool has_request_service, has_reply_service, has_timer_service;
-    uint32_t queue_limit; /* messages waiting, beyond those in service */
+    uint32_t queue_limit; /* maximum waiting messages, not counting those in service */
     enum full_queue_policy when_full;
-    enum queue_order queue_order; /* of requests */
+    enum queue_order queue_order; /* order in which requests are served */
     enum queue_bug queue_bug;
 
     const struct use_config *uses;
@@ -97,7 +98,7 @@ struct path_config {
     double bits_per_second; /* for a link or type of message: 0: the speed of the ports; for the base: the speed of
                                ports, 0: unlimited */
     bool ordered;           /* first in, first out, for each pair of endpoints */
-    int32_t transport;      /* enum transport: whether what is lost is sent again */
+    int32_t transport;      /* enum transport: whether lost messages are retransmitted */
 };
 
 enum selector_kind {
@@ -106,12 +107,12 @@ enum selector_kind {
     SELECT_REGION,     /* index: region; its nodes and its clients */
     SELECT_CLIENTS,    /* all clients of all workloads */
     SELECT_CLIENTS_OF, /* clients whose requests are routed to node `index` at that moment */
-    SELECT_LEADER,     /* nodes of system `system`, or of any if UINT32_MAX, that say they lead, in the highest term */
-    SELECT_FOLLOWERS,  /* live nodes of the system(s) that are not the leader */
-    SELECT_MINORITY,   /* the largest minority of a system's nodes, drawn */
-    SELECT_MAJORITY,   /* the smallest majority of a system's nodes, drawn */
-    SELECT_RANDOM,     /* `index` different nodes, drawn */
-    SELECT_ALL         /* every node */
+    SELECT_LEADER, /* nodes of system `system`, or of any if UINT32_MAX, that claim to be leader in the highest term */
+    SELECT_FOLLOWERS, /* live nodes of the system(s) that are not the leader */
+    SELECT_MINORITY,  /* a random largest minority of a system's nodes */
+    SELECT_MAJORITY,  /* a random smallest majority of a system's nodes */
+    SELECT_RANDOM,    /* `index` distinct random nodes */
+    SELECT_ALL        /* every node */
 };
 
 struct selector {
@@ -131,16 +132,16 @@ struct message_path_config {
 };
 
 struct network_config {
-    struct path_config base; /* all properties given */
+    struct path_config base; /* has all properties set */
     const char *const *regions;
     uint32_t region_count;
     const sim_time *round_trip;      /* region_count squared, row by row; one way is half */
     struct dist region_jitter;       /* added to each one-way latency between regions or within one */
-    const struct link_config *links; /* later ones win over earlier ones */
+    const struct link_config *links; /* later links override earlier ones */
     uint32_t link_count;
     const struct message_path_config *messages;
     uint32_t message_count;
-    sim_time tcp_rto_min; /* least retransmission timeout; 0: 200 ms */
+    sim_time tcp_rto_min; /* minimum retransmission timeout; 0: 200 ms */
     /* Timeout of a connection without a measured round trip; 0: the same as after a handshake. */
     sim_time tcp_rto_initial;
 };
@@ -168,15 +169,16 @@ struct fault_config {
     enum fault_kind kind;
 
     enum fault_schedule schedule;
-    sim_time at;            /* first start, of FAULT_ONCE and FAULT_EVERY; the earliest of FAULT_RANDOM */
+    sim_time at;            /* first start for FAULT_ONCE and FAULT_EVERY; earliest start for FAULT_RANDOM */
     sim_time length;        /* SIM_NEVER: until the end (crash: until a restart) */
-    sim_time every, jitter; /* each start is put off by a uniform draw of 0..jitter */
-    uint32_t count;         /* most occurrences of FAULT_EVERY; 0: no bound */
-    const struct dist *drawn_length, *drawn_every, *drawn_jitter; /* instead of the fixed time; NULL: that applies */
-    bool waits_first;               /* with drawn_every: the first start is a draw after `at`, not at it */
-    bool is_each;                   /* each node that it hits has an occurrence, and so a length, of its own */
-    sim_time mean_gap, mean_length; /* of FAULT_RANDOM, both exponential */
-    uint32_t most;                  /* FAULT_RANDOM: most occurrences at the same time; 0: 1 */
+    sim_time every, jitter; /* each start is delayed by a uniform draw of 0..jitter */
+    uint32_t count;         /* maximum occurrences of FAULT_EVERY; 0: no limit */
+    /* Distributions that replace the fixed times; NULL: the fixed time applies. */
+    const struct dist *drawn_length, *drawn_every, *drawn_jitter;
+    bool waits_first;               /* with drawn_every: the first start is one drawn interval after `at` */
+    bool is_each;                   /* each node that it hits has its own occurrence, and so its own length */
+    sim_time mean_gap, mean_length; /* for FAULT_RANDOM; both are exponential */
+    uint32_t most;                  /* FAULT_RANDOM: maximum concurrent occurrences; 0 means 1 */
 
     enum partition_form form;
     /* For PARTITION_GROUPS. ISOLATE only uses groups[0], and ONE_WAY cuts messages from groups[0] to groups[1]. */
@@ -184,7 +186,7 @@ struct fault_config {
     uint32_t group_count;
 
     struct selector_group targets; /* targets of a fault without a direction; for degrade: `from` */
-    struct selector_group to;      /* of degrade */
+    struct selector_group to;      /* for degrade */
     double times;                  /* slow-disk, slow-node */
     double ppm;                    /* clock-drift: the rate while it lasts */
     sim_time by;                   /* clock-jump */
@@ -203,6 +205,6 @@ struct fault_config {
  * in their row. */
 const char *fault_story(const struct fault_config *fault);
 
-bool fault_is_random(const struct fault_config *fault); /* some of its times are drawn */
+bool fault_is_random(const struct fault_config *fault); /* whether any of its times is random */
 
 #endif

@@ -1,5 +1,5 @@
-/* The kinds of faults, each described once: a row here is what scenarios, the schema, stories, hunts, shrinking,
- * reports and pictures know of a kind, and what the machines do when it strikes.
+/* The kinds of faults, each described once: a kind's row is all that scenarios, the schema, stories, hunts, shrinking,
+ * reports and pictures know about it, and defines its effect on the machines.
  *
  * A new kind is a constant below, and a row with its functions in fault_kind.c. */
 #ifndef SIM_MACHINE_FAULT_KIND_H
@@ -52,8 +52,8 @@ enum fault_object {
 };
 
 enum fault_span {
-    FAULT_LASTS,  /* for its given length, else until the end of the run */
-    FAULT_BLINKS, /* over at once, unless it is given a length */
+    FAULT_LASTS,  /* lasts for its given length, or else until the end of the run */
+    FAULT_BLINKS, /* ends at once, unless it is given a length */
     FAULT_INSTANT /* takes no time */
 };
 
@@ -66,13 +66,13 @@ enum fault_harm {
     HARM_UNTIL_RESTART = 16, /* only a restart repairs its damage */
     HARM_SPEED = 32,         /* something is slower or faster: systems can tolerate it all the time */
     HARM_CHANCE = 64,        /* each message is affected at random: systems can tolerate that all the time, too */
-    HARM_COMMON = 128        /* any machine meets it: the faults to expect where a model claims nothing */
+    HARM_COMMON = 128        /* can happen to any machine: the faults to expect if a model claims nothing */
 };
 
 enum argument_type {
     ARGUMENT_NODES,           /* struct selector_group, of nodes */
     ARGUMENT_ENDPOINTS,       /* struct selector_group, of nodes and clients */
-    ARGUMENT_MESSAGE,         /* const char *: a type of messages */
+    ARGUMENT_MESSAGE,         /* const char *: a message type */
     ARGUMENT_TIMER,           /* const char *: the name of a model's timer */
     ARGUMENT_FLAG,            /* bool */
     ARGUMENT_COUNT,           /* uint32_t */
@@ -86,10 +86,11 @@ enum argument_type {
 struct fault_argument {
     const char *name; /* its key in scenarios */
     enum argument_type type;
-    size_t offset;      /* in struct fault_config */
-    double low, high;   /* range; both 0: only the type's own */
+    size_t offset;      /* offset in struct fault_config */
+    double low, high;   /* allowed range; both 0: the type's full range */
     double least, most; /* range that hunts draw from, durations in milliseconds */
-    /* default, in the scenario language; NULL: it must be given, but for messages and timers: all. */
+    /* Default, in the scenario language. NULL: the argument is required, except for messages and timers, where it means
+     * all. */
     const char *preset;
     const char *meaning;
 };
@@ -99,7 +100,7 @@ struct active_fault;
 struct packet;
 
 struct fault_description {
-    const char *name;    /* in scenarios, and in the claims of models */
+    const char *name;    /* its name in scenarios and in the claims of models */
     const char *meaning; /* a sentence without its full stop, for the schema */
     enum fault_object acts_on;
     enum fault_span span;
@@ -142,8 +143,8 @@ bool fault_asks_leader(enum fault_kind kind);      /* the fault is a request to 
 bool fault_is_named(const char *names, enum fault_kind kind);
 /* Whether a claim with that list tolerates the kind: the list has the kind itself, or a more severe one. */
 bool fault_is_borne(const char *names, enum fault_kind kind);
-bool fault_harms(enum fault_kind kind, uint32_t harm); /* in any of these ways */
-/* Not every leader accepts requests of operators. */
+bool fault_harms(enum fault_kind kind, uint32_t harm); /* whether it does any of these kinds of harm */
+/* Not every leader accepts operators' requests. */
 bool fault_is_understood(const struct model *model, enum fault_kind kind);
 
 #endif

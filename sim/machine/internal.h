@@ -30,7 +30,7 @@ enum { TYPE_REQUEST, TYPE_REPLY, TYPE_FIRST_OF_MODELS }; /* numbers of message t
 struct packet {
     uint32_t references;
     node_id from;
-    uint32_t type; /* over all systems */
+    uint32_t type; /* type number, unique across all systems */
     uint32_t encoded_bytes;
     uint32_t body_bytes;
     uint32_t system; /* system that the message belongs to; known once it is sent */
@@ -58,18 +58,19 @@ struct input {
 
 struct cores {
     struct input *waiting;                         /* a ring */
-    uint32_t head, count, capacity, message_count; /* message_count: those that the limit counts */
+    uint32_t head, count, capacity, message_count; /* message_count: inputs that count towards the limit */
     uint32_t busy;
     struct input *in_service; /* one per core, valid if its timer is armed or paused */
     struct timer *timers;     /* one per core: when its service ends */
     sim_time *left;           /* while the node is paused: remaining service time; -1: idle */
     uint64_t draw_key, draws;
     double slow; /* factor of slow-node faults */
-    /* measures */
+    /* Metrics. */
     sim_time since;
     unsigned __int128 area_waiting, area_busy, sum_wait, sum_sojourn; /* number times ns; ns */
     uint64_t busy_before;                                             /* ns of all cores together, up to the reset */
-    /* Inputs that left the queue, and the node, for any reason; without the time before the reset: for Little's law. */
+    /* Time spent by inputs that left the queue, and the node, for any reason; excludes the time before the reset. For
+     * Little's law. */
     unsigned __int128 stay_waiting, stay;
     uint64_t arrivals, begun, served, dropped;
     sim_time measured_from;
@@ -123,13 +124,13 @@ struct disk {
     struct timer flush;          /* disk with delayed syncs: when the next sync begins, then when it ends */
     disk_ticket flushing;        /* this sync covers tickets up to here; 0: it has not begun */
     disk_ticket lied;            /* newest ticket that such a sync claimed to cover while the disk lied */
-    uint32_t stalls;             /* stall-disk faults that hold it */
+    uint32_t stalls;             /* number of active stall-disk faults */
     bool is_stalled_sync;        /* a sync ended while stalled, and waits */
-    uint32_t lies;               /* lying-sync faults that hold it */
-    uint32_t fulls;              /* full-disk faults that hold it */
+    uint32_t lies;               /* number of active lying-sync faults */
+    uint32_t fulls;              /* number of active full-disk faults */
     uint32_t full_by;            /* latest occurrence of those faults */
     uint32_t untold;             /* failed writes not yet reported to the model */
-    struct ticket_range *failed; /* since the boot, ascending */
+    struct ticket_range *failed; /* tickets that failed since the boot, ascending */
     uint32_t failed_count, failed_capacity;
     bool is_lost; /* emptied by a lose-disk fault, and nothing has become durable since */
     double slow;  /* factor of slow-disk faults */
@@ -141,10 +142,10 @@ struct disk {
     struct disk_block *records; /* durable named records, followed by the numbered pages */
     uint32_t record_count, record_capacity;
     uint32_t named_count;
-    struct timer reading;    /* the end of the oldest read */
+    struct timer reading;    /* fires when the oldest read ends */
     struct disk_read *reads; /* a ring: reads in progress and waiting */
     uint32_t read_head, read_count, read_capacity;
-    uint64_t read_last; /* name of the newest */
+    uint64_t read_last; /* name of the newest read */
     uint64_t read_key, read_draws;
     sim_time read_stalled_at; /* when the oldest should have ended */
     bool is_stalled_read;     /* the read waits for the end of a stall */
@@ -160,7 +161,7 @@ struct clock {
     int64_t own_ppb;                /* its rate when no fault changes it */
     sim_time wall_offset;           /* wall clock minus monotonic clock */
     const struct clock_past *past;  /* its state before the last change; NULL: it never changed */
-    sim_time deadlines[];           /* of the node's timers, on its monotonic clock; valid while that drifts */
+    sim_time deadlines[]; /* deadlines of the node's timers on its monotonic clock; valid while that clock drifts */
 };
 
 /* A clock as it was until it was changed. */
@@ -183,10 +184,10 @@ struct node_draws {
     uint64_t keys[NODE_DRAW_STREAMS], counts[NODE_DRAW_STREAMS];
 };
 
-/* 64 bytes: one line of a cache. */
+/* 64 bytes: one cache line. */
 struct node_timer {
     struct timer timer;
-    uint64_t generation; /* grows at each arm and cancel: tells a queued firing that it is stale */
+    uint64_t generation; /* incremented at each arm and cancel, so that a queued firing can tell that it is stale */
 };
 
 /* The first cache line of 64 bytes holds what every message and timer needs; the second holds the rest. What many nodes
@@ -199,10 +200,10 @@ struct node {
     struct cores *cores; /* NULL: no input has waited or taken service time */
     struct disk *disk;   /* NULL: no write and no disk fault so far */
     node_id id;
-    uint32_t pauses;      /* pause faults that hold it */
-    uint16_t first_type;  /* number over all systems of the model's message type 0 */
-    uint16_t timer_count; /* of the model's timers */
-    uint16_t type_count;  /* of the model's message types */
+    uint32_t pauses;      /* number of active pause faults */
+    uint16_t first_type;  /* global number of the model's message type 0 */
+    uint16_t timer_count; /* number of the model's timers */
+    uint16_t type_count;  /* number of the model's message types */
     bool is_up : 1;
     bool has_service : 1; /* false: handling takes no time, and only inputs that arrived during a pause wait */
     bool is_drifting : 1; /* its clock has a rate of its own */
@@ -214,11 +215,12 @@ struct node {
     struct node_draws *draws; /* NULL: none yet */
     struct memory_block *memory;
     uint64_t term;
-    sim_time out_since; /* since when the system is known to run without the node; SIM_NEVER: the node is part of it */
+    /* Time from which the system is known to run without the node; SIM_NEVER: the node is part of it. */
+    sim_time out_since;
     uint32_t system_index;
     uint32_t boots;
-    uint64_t served;   /* requests answered with success, since the start */
-    uint32_t refusals; /* refuse faults that hold it */
+    uint64_t served;   /* requests answered successfully since the start */
+    uint32_t refusals; /* number of active refuse faults */
     enum node_role role;
 };
 _Static_assert(sizeof(struct node) <= 128, "a node fits into two cache lines: runs of 100,000 nodes depend on it");
@@ -231,19 +233,19 @@ struct port_side {
 
 struct port {
     struct port_side out, in;
-    uint8_t epoch; /* grows whenever its machine loses power */
+    uint8_t epoch; /* incremented whenever its machine loses power */
 };
 
-/* 64 bytes: one line of a cache. */
+/* 64 bytes: one cache line. */
 struct link {
-    uint64_t key; /* from << 32 | to; UINT64_MAX: an empty place of the table */
+    uint64_t key; /* from << 32 | to; UINT64_MAX: an empty slot */
     const struct path_config *path;
     uint64_t name; /* a hash from which draw keys are made; the key for latencies is stored */
     uint64_t latency_key;
     sim_time busy_until, last_delivery;
-    struct connection *connection; /* of TCP; NULL: none needed so far */
+    struct connection *connection; /* TCP connection; NULL: none needed so far */
     uint32_t messages;
-    uint8_t epoch; /* of the sender's port, when a message last waited here */
+    uint8_t epoch; /* epoch of the sender's port when a message last waited here */
 };
 
 /* An endpoint's links are adjacent in memory, so that they can be prefetched before it sends. */
@@ -268,7 +270,7 @@ struct active_fault {
     uint64_t draw_key; /* for its effects on single messages and disks */
     uint64_t draws;
     sim_time until;       /* planned end; SIM_NEVER: the end of the run */
-    sim_time last_delay;  /* degrade: of the message being sent */
+    sim_time last_delay;  /* degrade: delay of the message being sent */
     uint8_t *from, *to;   /* degrade, drop-messages, one-way: members; others: `from` holds the targets, those of an
                              administrator's request until it is done, and `to` their outcomes (admin.c) */
     int32_t *groups;      /* partition: group of each endpoint, -1: none; ring: position on it */
@@ -299,8 +301,8 @@ struct inside {
     const char *handler, *about;
 };
 
-/* Parts of operations, and lists that transactions append to; parts.c. Places are hash tables with open addressing:
- * they hold numbers plus 1. */
+/* Parts of operations, and lists that transactions append to; parts.c. The `places` are open-addressing hash tables
+ * that hold numbers plus 1. */
 struct parts {
     struct operation_part *items; /* the items of all spans, one after the other */
     struct parts_span {
@@ -332,10 +334,10 @@ struct cluster {
     const char **names; /* by endpoint */
     uint64_t *name_hashes;
     uint32_t *regions;
-    node_id *routes;          /* by client: the node its requests go to */
-    bool *has_client_crashed; /* by client, until it is back */
+    node_id *routes;          /* by client: the node that its requests go to */
+    bool *has_client_crashed; /* by client; true until it restarts */
     uint32_t node_count, endpoint_count;
-    const char **type_names;                   /* of message types over all systems */
+    const char **type_names;                   /* names of the message types of all systems */
     const char *kind_names[WORLD_EVENT_KINDS]; /* for higher layers: what an endpoint does; NULL: unknown */
     uint32_t type_count;
     uint32_t cancel_type; /* the last one */
@@ -346,17 +348,17 @@ struct cluster {
     struct open_calls calls;
     struct parts parts;
     struct lent lent;
-    sim_time measured_from; /* the last reset of the measures */
+    sim_time measured_from; /* time of the last reset of the metrics */
     struct fault_state *fault_states;
     struct active_fault *active;
     uint32_t active_count, active_capacity;
     bool *acts_at_client;    /* by system */
-    bool any_acts_at_client; /* the model of one of them acts at its clients */
+    bool any_acts_at_client; /* some system's model acts at its clients */
     struct fault_occurrence *occurrences;
     uint32_t occurrence_count, occurrence_capacity;
     struct cluster_observer observers[10];
     uint32_t observer_count;
-    bool has_message_observer; /* one of the observers wants to know about messages */
+    bool has_message_observer; /* some observer subscribes to messages */
     cluster_client_handler on_reply;
     void *on_reply_context;
     struct inside inside;
@@ -395,21 +397,22 @@ static inline sim_time time_of(double ns) {
 /* node.c */
 void *node_take(struct node *node, size_t bytes); /* like node_alloc, but not zeroed */
 void node_init(struct cluster *cluster, struct node *node, node_id id, uint32_t system, uint32_t first_type);
-/* Around every call of a model's code: the handler's name in struct model, and what it is about, or NULL. */
+/* Brackets every call of a model's code. Takes the handler's name in struct model, and what it is about, or NULL. */
 void node_enter(const struct node *node, const char *handler, const char *about);
 void node_leave(const struct node *node);
-/* Ends the run because a model gave `call` a number that the machine could not survive: "timer 5, but has 2". */
+/* Ends the run because a model gave `call` an invalid number: "timer 5, but has 2". */
 void node_refuse(const struct node *node, const char *call, const char *what, uint64_t number, uint64_t count)
     __attribute__((noreturn));
 void node_run(struct node *node, struct input *input); /* calls the model; takes over the input's packet */
-enum admin_answer node_admin(struct node *node, const struct admin_request *request); /* the node is up */
-void node_run_packet(struct node *node, struct packet *packet, sim_time waited);      /* waited: for a core */
+enum admin_answer node_admin(struct node *node, const struct admin_request *request); /* the node must be up */
+/* Waited: the input waited for a core. */
+void node_run_packet(struct node *node, struct packet *packet, sim_time waited);
 void node_timer_fired(struct node *node, uint32_t timer);
 
 /* process.c */
 void node_boot(struct node *node);
 void node_booted(struct node *node);         /* called when the node has read its disk */
-bool node_is_alive(const struct node *node); /* it is up or booting */
+bool node_is_alive(const struct node *node); /* whether it is up or booting */
 uint32_t node_crash(struct node *node);      /* call it only if the node is up; returns how many writes were lost */
 void node_lose_power(struct node *node);     /* part of a crash; a node without power no longer replies */
 void node_kill(struct node *node);           /* the process ends, but its machine stays up */
@@ -428,7 +431,7 @@ bool process_is_refusing(struct node *node, const struct packet *request);
 void clock_init(struct node *node);
 struct clock *clock_of(struct node *node);                               /* creates it if necessary */
 void node_set_clock_rate(struct node *node, int64_t ppb);                /* also moves the armed timers */
-void node_jump_clock(struct node *node, sim_time by);                    /* the wall clock alone */
+void node_jump_clock(struct node *node, sim_time by);                    /* moves only the wall clock */
 void node_arm_locally(struct node *node, uint32_t timer, sim_time left); /* left: on the node's monotonic clock */
 
 /* core.c */
@@ -438,11 +441,11 @@ void core_submit(struct node *node, struct input input); /* from a timer or the 
 void core_submit_packet(struct node *node, struct packet *packet);
 void core_served(struct node *node, uint32_t core);
 void core_cancelled(struct node *node, node_id from, uint64_t call); /* the caller no longer waits for this request */
-void cores_clear(struct node *node);                                 /* a crash */
+void cores_clear(struct node *node);                                 /* called at a crash */
 void cores_pause(struct node *node);
 void cores_resume(struct node *node);
 void cores_reset_measures(struct node *node);
-void cores_set_pace(struct node *node, double slow); /* slow: factor by which services take longer */
+void cores_set_pace(struct node *node, double slow); /* slow: factor on service times */
 
 /* disk.c */
 struct disk *disk_of(struct node *node); /* creates it if necessary */
@@ -459,11 +462,11 @@ void disk_send_after(struct node *node, disk_ticket ticket, node_id to, struct p
 void disk_release_held(struct node *node);
 uint32_t disk_crash(struct node *node); /* drops everything that is not durable; returns how many writes */
 bool disk_has_failed(const struct disk *disk, disk_ticket ticket);
-/* Writes that wait for a sync, whether or not they count as done. */
+/* Number of writes that wait for a sync, whether or not they count as done. */
 uint64_t disk_writes_waiting(const struct node *node);
-sim_time disk_begin_sync(struct node *node); /* of everything written so far; returns how long it takes */
+sim_time disk_begin_sync(struct node *node); /* covers everything written so far; returns how long it takes */
 void disk_make_durable(struct node *node, disk_ticket upto);
-sim_time disk_reading_time(const struct node *node);                            /* of all that is durable */
+sim_time disk_reading_time(const struct node *node);                            /* time to read all durable data */
 void disk_log_set(struct node *node, uint64_t number, struct disk_block block); /* number >= first; gaps: unreadable */
 void disk_log_truncate(struct node *node, uint64_t end);
 void disk_log_trim(struct node *node, uint64_t first);
@@ -500,11 +503,12 @@ void disk_begin_full(struct node *node, uint32_t occurrence);
 void disk_end_full(struct node *node);
 void disk_tear(struct node *node, uint64_t key); /* call it right before a crash */
 uint32_t disk_empty(struct node *node);          /* only for nodes that are down; returns how many records are lost */
-/* Returns how many records. */
+/* Returns the number of corrupted records. */
 uint32_t disk_corrupt(struct node *node, uint64_t key, uint32_t wanted, bool is_detected);
 
 /* port.c */
-/* When a message's last bit has left its sender, through its port and a link of that speed (0: as fast as the port). */
+/* The time at which a message's last bit has left its sender, through its port and a link of that speed (0: as fast as
+ * the port). */
 sim_time port_leave(struct cluster *cluster, node_id from, struct link *link, double link_speed, uint32_t bytes);
 /* The time at which a message that arrives now is complete. */
 sim_time port_enter(struct cluster *cluster, node_id to, uint32_t bytes);
@@ -569,7 +573,7 @@ void fault_schedule_next(struct cluster *cluster, uint32_t fault, sim_time befor
  * occurrence for each node; or NODE_NONE. */
 void fault_schedule_end(struct cluster *cluster, struct active_fault *active, uint64_t number, node_id node);
 
-/* admin.c: asks the leaders for what the fault wants, and repeats the request until it is done. */
+/* admin.c: sends the fault's request to the leaders, and repeats the request until it is done. */
 void admin_ask(struct cluster *cluster, struct active_fault *active);
 void admin_ask_again(struct cluster *cluster, const struct event *event);
 /* True while a machine is being replaced: its operator finishes the replacement, however short the fault is meant to
@@ -590,7 +594,7 @@ struct degradation {
 struct degradation faults_degrade(struct cluster *cluster, node_id from, node_id to);
 /* Counts the outcome of that message for the faults that caused it. */
 void faults_count_degraded(struct cluster *cluster, node_id from, node_id to, bool is_lost, bool is_doubled);
-/* Counts for all faults of this kind that hold the node. */
+/* Counts writes for all active faults of this kind on the node. */
 void faults_count_writes(struct cluster *cluster, node_id node, enum fault_kind kind, uint64_t writes);
 void faults_count_service(struct cluster *cluster, node_id node);
 void faults_count_refusal(struct cluster *cluster, node_id node);

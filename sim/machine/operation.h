@@ -1,5 +1,5 @@
-/* The kinds of operations, each described once: a row here is what clients, measures, checks, reports and pictures know
- * of a kind. What it does to data is in spacelike.h and operation_apply.
+/* The kinds of operations, each described once: a kind's row is all that clients, metrics, checks, reports and pictures
+ * know about it. Its effect on data is defined in spacelike.h and operation_apply.
  *
  * A new kind is a constant at the end of enum operation_kind, and a row in operation.c. */
 #ifndef SIM_MACHINE_OPERATION_H
@@ -58,8 +58,8 @@ void operation_print(enum operation_kind kind, uint64_t key, char *text, size_t 
 /* Whether it may change data; `expected` is that of the request. */
 bool operation_changes(enum operation_kind kind, int64_t expected);
 
-/* The list to which `value` was appended when it got the digest `list`: the inverse of operation_append, so that a
- * checker knows the list that an acknowledged append found. */
+/* The inverse of operation_append: the list that gives the digest `list` when `value` is appended. With it, a checker
+ * knows which list an acknowledged append found. */
 int64_t operation_unappend(int64_t list, int64_t value);
 
 #endif

@@ -9,11 +9,11 @@ struct admitted_requests {
     uint32_t asked, let_in;
     uint32_t over;    /* admitted, although the user had certainly reached the limit */
     uint32_t refused; /* rejected, although the user was below the limit */
-    uint32_t most;    /* most requests admitted for one user within the limit's window */
+    uint32_t most;    /* maximum requests admitted for one user within the limit's window */
     uint32_t first;   /* index in the history of the first request over the limit */
 };
 
-/* Applies the workload's limit to the operations that the filter takes. */
+/* Applies the workload's limit to the operations that the filter selects. */
 struct admitted_requests admitted_requests_count(const struct limit_config *limit, const struct filter *filter);
 
 #endif

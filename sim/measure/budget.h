@@ -1,10 +1,10 @@
 /* Error budgets: how much of its allowed failures a service has used, which faults caused them, and when alarms would
- * have rung.
+ * have fired.
  *
  * An operation is good if it succeeded, within the objective's time if there is one. In a period, a share of 1 - share
  * may be bad: that is the budget. The burn rate is the share of bad operations divided by the share that may be bad; at
  * 1 the budget lasts exactly for the period. The alarms are those of Beyer and others, The Site Reliability Workbook,
- * 2018, chapter 5: for a period of 30 days they ring if the budget burned 14.4 times too fast in the last hour and the
+ * 2018, chapter 5: for a period of 30 days they fire if the budget burned 14.4 times too fast in the last hour and the
  * last 5 minutes, 6 times in 6 hours and 30 minutes, or once in 3 days and 6 hours. Their windows scale with the
  * period. */
 #ifndef SIM_MEASURE_BUDGET_H
@@ -14,13 +14,13 @@
 
 enum { BUDGET_ALARMS = 3 };
 
-/* A time in which operations were bad, each soon after the one before, and which used at least a hundredth of a
- * period's budget. "Soon" is within the fastest alarm's short window, ten usual gaps between replies, or the scenario's
+/* A series of bad operations, each soon after the one before, that used at least a hundredth of a period's budget.
+ * "Soon" is within the fastest alarm's short window, ten usual gaps between replies, or the scenario's
  * "outage_after". */
 struct budget_incident {
     sim_time from, until; /* end of the first and of the last bad operation */
     double spent;         /* share of a period's budget that it used */
-    sim_time noticed;     /* when an alarm rang for it; SIM_NEVER: none did */
+    sim_time noticed;     /* when an alarm fired for it; SIM_NEVER: none did */
 };
 
 struct budget_alarm {
@@ -30,7 +30,7 @@ struct budget_alarm {
     bool is_false; /* no incident caused it */
 };
 
-/* The rest of a period's budget from a time on. */
+/* The remaining budget of a period, from a given time on. */
 struct budget_point {
     sim_time at;
     double left;
@@ -53,7 +53,7 @@ struct budget {
 /* Whether an operation that ended counts as bad. */
 bool budget_is_bad(const struct objective_config *objective, const struct operation *operation);
 
-/* The length of an alarm's long window, or of the short one that makes it stop soon after the trouble. */
+/* The length of an alarm's long window, or of the short one that clears the alarm soon after the incident. */
 sim_time budget_window(const struct objective_config *objective, uint32_t alarm, bool is_short);
 
 /* Measures the budget from the operations that a workload with an objective invoked after the warm-up, and that ended.

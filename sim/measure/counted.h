@@ -1,5 +1,5 @@
-/* Metrics of messages and requests by node and by type of message. Only runs that are asked for them count them, so
- * other runs pay nothing.
+/* Metrics of messages and requests by node and by type of message. They are counted only on request, so other runs pay
+ * nothing.
  *
  * A name is that of a row, with the type of message in place of TYPE: "raft.append.bytes". It may begin with the system
  * or node that sent the messages or served the requests: "store/network.bytes", "store/1/raft.append.bytes". */
@@ -14,7 +14,7 @@ struct counted_row {
 extern const struct counted_row counted_rows[]; /* ends with a NULL name */
 
 struct counted_metric {
-    const char *name; /* as it was asked for */
+    const char *name; /* as it was requested */
     enum { COUNTED_MESSAGES, COUNTED_BYTES, COUNTED_REQUESTS } what;
     size_t type_length;    /* the messages whose type is the first part of `type`; 0: all */
     const char *type;      /* the name without system and node */
@@ -35,8 +35,8 @@ struct counted {
     uint32_t count;
 };
 
-/* Observes the cluster, before it starts. NULL if none of the names is that of a metric that is to be counted. */
+/* Observes the cluster, before it starts. NULL if none of the names is that of a metric that needs counting. */
 struct counted *counted_new(struct cluster *cluster, const char *const *names, uint32_t name_count);
-const uint64_t *counted_read(struct counted *counted); /* the counts up to now; NULL if `counted` is */
+const uint64_t *counted_read(struct counted *counted); /* the counts so far; NULL if `counted` is NULL */
 
 #endif

@@ -6,7 +6,7 @@
 #include "sim/load/history.h"
 
 struct derived_message {
-    uint32_t process, operation; /* the sender, and the sending's index in the history */
+    uint32_t process, operation; /* the sender, and the index of the send in the history */
     int64_t of;
 };
 

@@ -1,4 +1,4 @@
-/* How items that are meant for many readers spread (PROBE_REACH): how many readers have one after which time. */
+/* How items that are meant for many readers spread (PROBE_REACH): how many readers have an item, over time. */
 #ifndef SIM_MEASURE_DISSEMINATION_H
 #define SIM_MEASURE_DISSEMINATION_H
 
@@ -9,7 +9,7 @@
 enum { DISSEMINATION_CLASSES = 10, DISSEMINATION_KEPT = 64, DISSEMINATION_POINTS = 64 };
 
 struct dissemination {
-    uint64_t content, readers; /* readers: how many the item is meant for */
+    uint64_t content, readers; /* number of readers that the item is meant for */
     sim_time since;            /* when the item appeared */
     uint32_t count;
     struct dissemination_point {
@@ -24,7 +24,7 @@ struct disseminations {
     struct dissemination_birth {
         uint64_t content;
         sim_time at;
-    } births[DISSEMINATION_BIRTHS]; /* ring buffer of the last ones */
+    } births[DISSEMINATION_BIRTHS]; /* ring buffer of the newest items */
     uint64_t born;
     struct dissemination *kept[DISSEMINATION_CLASSES]; /* DISSEMINATION_KEPT in each class; NULL: none yet */
     uint32_t counts[DISSEMINATION_CLASSES];

@@ -16,9 +16,9 @@ struct succession {
  * is part of the search for the next.
  *
  * A leader is lost when it crashes or steps down. If a partition or pause hit it and lasts until then, or until another
- * node leads in a higher term while it still believes to be leader, it was lost when the fault began, or at its last
- * commit if that came later. A leader that was replaced for no such reason, while it still believed to be leader, was
- * not lost.
+ * node leads in a higher term while it still considers itself leader, it was lost when the fault began, or at its last
+ * commit if that came later. A leader that was replaced for no such reason, while it still considered itself leader,
+ * was not lost.
  *
  * Returns `*count` successions, in the order of the leaders; free() them. */
 struct succession *elections_measure(const struct evidence *evidence, const struct tenure *tenures,

@@ -38,7 +38,7 @@ struct uptime {
     struct filter filter;
     struct outage_walk walk;
     struct outages *items;
-    bool *are_made, *were_asked; /* were_asked: an operation was open in the window */
+    bool *are_made, *were_asked; /* an operation was open in the window */
 };
 
 /* Results that need a pass over the whole history. Each is computed on its first use, because many are never used. On
@@ -89,7 +89,7 @@ const struct samples *lazy_trials(const struct measures *measures);
 const struct staleness *lazy_staleness(const struct measures *measures);
 const struct held_writes *lazy_held_writes(const struct measures *measures, uint32_t system);
 const struct side_table *lazy_sides(const struct measures *measures);
-/* Selects the values that a filter takes from samples of `measures`. Valid until the next call. */
+/* Selects the values that match a filter from the samples of `measures`. Valid until the next call. */
 const struct chosen *lazy_choose(const struct measures *measures, const struct samples *samples,
                                  const struct filter *filter);
 /* NULL if no operation was open in the window. Valid until the next call. */

@@ -4,8 +4,8 @@
 
 #include "sim/measure/measure.h"
 
-/* An all-zero struct is empty. The set is ascending and disjoint after intervals_tidy; the other functions keep it
- * so. */
+/* An all-zero struct is empty. The set is ascending and disjoint after intervals_tidy; the other functions preserve
+ * that. */
 struct intervals {
     struct interval *items; /* from malloc; intervals_free */
     uint32_t count, capacity;
@@ -31,7 +31,8 @@ static inline bool window_has(const struct window *window, sim_time at) {
     return low < window->count && window->intervals[low].from <= at;
 }
 
-bool window_has_all(const struct window *window, sim_time from, sim_time until); /* whether it has the whole interval */
-sim_time window_length(const struct window *window);                             /* sum of all its intervals */
+/* Whether it contains the whole interval. */
+bool window_has_all(const struct window *window, sim_time from, sim_time until);
+sim_time window_length(const struct window *window); /* total length of its intervals */
 
 #endif

@@ -14,15 +14,15 @@ struct issued_id {
 struct issued_ids {
     struct issued_id *ids; /* ascending; equal ids in the order of their operations */
     uint32_t count;
-    uint32_t doubled;   /* ids issued before */
+    uint32_t doubled;   /* ids that had already been issued */
     uint32_t late;      /* ids smaller than one that a client had already received when they were requested */
     sim_time late_most; /* longest time since that client received the greater id */
-    uint32_t far;       /* ids on an index page (100 neighbours) that none of the 100 ids before was on */
+    uint32_t far;       /* ids on an index page (100 neighbours) that none of the previous 100 ids touched */
     double missing;     /* share of the numbers between the smallest and the greatest id that were never issued */
     bool is_long;       /* some ids have more than 64 bits */
 };
 
-/* Collects the ids of the operations that the filter takes. */
+/* Collects the ids of the operations that the filter selects. */
 struct issued_ids issued_ids_collect(const struct cluster *cluster, const struct filter *filter);
 void issued_ids_free(struct issued_ids *seen);
 

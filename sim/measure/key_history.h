@@ -1,9 +1,9 @@
 /* The history of each key: its operations, its kind of data, and which operation wrote a value.
  *
  * A key is judged if its versions can be told apart. In a register, each version has its own value: that of a write or
- * cas, or the result of an increment or append. (An increment can make the same value as a write; then the one
+ * cas, or the result of an increment or append. (An increment can produce the same value as a write; then the one
  * acknowledged later counts.) A counter, with increments of positive amounts alone, grows with each. Keys with other
- * increments are not judged. Workloads whose data are in different systems do not share keys. */
+ * increments are not judged. Workloads whose data is in different systems do not share keys. */
 #ifndef SIM_MEASURE_KEY_HISTORY_H
 #define SIM_MEASURE_KEY_HISTORY_H
 
@@ -45,7 +45,7 @@ struct key_histories {
 };
 
 struct key_histories
-key_histories_make(const struct evidence *evidence); /* key_histories_free; the history must not change */
+key_histories_make(const struct evidence *evidence); /* free with key_histories_free; the history must not change */
 void key_histories_free(struct key_histories *key_histories);
 
 /* The version with a value; NULL if its writer is unknown. The value 0 means that the key is empty: deleted, or not

@@ -1,8 +1,7 @@
 /* Metrics of a run, by name and window, computed from the history, the probes and the cluster's counters.
  *
- * While the run goes on, a recorder notes leadership, crashes, applied indices and faults; after it, metrics are
- * computed from the record and the history when they are asked for. Durations are in seconds. A metric without
- * samples has no value. */
+ * During the run, a recorder notes leadership, crashes, applied indices and faults; after it, metrics are computed from
+ * the record and the history on demand. Durations are in seconds. A metric without samples has no value. */
 #ifndef SIM_MEASURE_MEASURE_H
 #define SIM_MEASURE_MEASURE_H
 
@@ -42,7 +41,8 @@ struct measures_config {
     uint32_t fault_count;
     const struct price *prices;
     uint32_t price_count;
-    const char *const *asked; /* names of metrics that will be read: only these are counted, of those in counted.h */
+    /* Names of the metrics that will be read; of those in counted.h, only these are counted. */
+    const char *const *asked;
     uint32_t asked_count;
     sim_time warmup, duration, outage_after;
 };
@@ -56,7 +56,7 @@ struct measures *measures_new(struct cluster *cluster, const struct load *load, 
 sim_time measures_next_mark(struct measures *measures);
 void measures_mark(struct measures *measures);
 
-/* Notes the cluster's counters, so that a window of the caller's own may begin or end now. */
+/* Notes the cluster's counters, so that a custom window can begin or end now. */
 void measures_note(struct measures *measures);
 
 /* Call it once, after the run and load_finish. It computes the windows; the rest is computed on first use. If the run
@@ -72,7 +72,7 @@ const struct window *measures_find_window(const struct measures *measures, const
 /* The window as the clients of one system see it: for them, a partition has healed when this system's replicas have
  * converged. */
 const struct window *measures_find_window_of(const struct measures *measures, uint32_t system, const char *name);
-/* A window's description for people: "whole run", "without a partition"; for a fault or phase "during its-name".
+/* A human-readable description of a window: "whole run", "without a partition"; for a fault or phase "during its-name".
  * Returns `text`. */
 const char *measures_window_words(const char *name, char *text, size_t size);
 
@@ -96,7 +96,7 @@ struct partition_side {
     uint32_t system;
     const node_id *nodes; /* ascending; valid as long as the run */
     uint32_t node_count;
-    bool lives;                                               /* at some time, one of its nodes was up */
+    bool lives;                                               /* one of its nodes was up at some point */
     uint32_t clients;                                         /* clients that invoked an operation */
     uint64_t asked[OPERATION_COUNT], served[OPERATION_COUNT]; /* while a node was up; served: within the deadline */
     double latency_p50[OPERATION_COUNT], latency_p99[OPERATION_COUNT]; /* seconds, of successful operations; -1: none */
@@ -118,8 +118,8 @@ struct stale_reads measures_stale_reads(const struct measures *measures, const s
 struct stalest_read {
     uint64_t judged;    /* reads in the window that can be judged; 0: there is no stalest one */
     uint64_t outdated;  /* those whose data had been outdated for at least `least` */
-    uint32_t operation; /* in the history */
-    sim_time age;       /* since its data was certainly outdated; 0: it was not */
+    uint32_t operation; /* index in the history */
+    sim_time age;       /* time since its data was certainly outdated; 0: it was not */
 };
 struct stalest_read measures_stalest_read(const struct measures *measures, const struct window *window,
                                           uint32_t workload, sim_time least);

@@ -16,10 +16,10 @@ enum message_state {
 
 /* The outcome of one message for one group. */
 struct message_fate {
-    uint32_t sent;     /* index in the history of its sending */
+    uint32_t sent;     /* index of its send in the history */
     uint32_t group;    /* index */
     uint32_t handled;  /* how often the work on it was completed */
-    uint32_t cut;      /* how often it was cut short by a crash, and may have taken effect */
+    uint32_t cut;      /* how often a crash interrupted that work, which may still have taken effect */
     uint32_t received; /* how often a consumer got it */
     uint32_t at;       /* index in the history of the first work on it */
     bool is_late;      /* a later message of the same client, for the same key, was handled before */
@@ -30,9 +30,9 @@ struct message_group {
     uint32_t system; /* the system that keeps the messages */
     uint64_t topic, number;
     uint32_t workload; /* workload of the group's first consumer that asked for messages */
-    sim_time since;    /* its first reply: the system knew the group by then */
+    sim_time since;    /* time of its first reply: the system knew the group by then */
     bool is_alone;     /* the topic has no other group */
-    uint32_t first;    /* index of its first message; they are in the order of sending */
+    uint32_t first;    /* index of its first message; they are in send order */
     uint32_t count;
     uint32_t strangers; /* messages that it handled, but that no client sent, or whose sending certainly failed */
     uint32_t stranger;  /* index in the history of the work on the first of them */

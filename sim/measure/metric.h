@@ -66,7 +66,7 @@ bool metric_takes_offset(const struct metric *metric);
 const struct metric *metric_find(const char *name, uint32_t *kind);
 bool metric_is_known(const char *name);
 
-/* Some metrics later got a better name, which all input accepts as well. Results use the released name, so convert
+/* Some metrics later got a better name, which is also accepted in all input. Results use the released name, so convert
  * names with this function before you compare them with results. `name` may have a workload's prefix. Returns `name`
  * itself, or a text that lasts as long as `arena`. */
 const char *metric_released_name(const char *name, struct arena *arena);
@@ -91,7 +91,7 @@ char *metric_print(char *text, size_t size, const char *name, double value); /* 
 /* Whether `name` is a model metric with a statistic, such as "gossip.rounds.p99". Returns its index in the model's
  * table in `*metric`, and that of the statistic in model_metrics_statistics. */
 bool metric_find_own(const char *name, const struct model *model, uint32_t *metric, uint32_t *statistic);
-/* Whether `name` is such a metric, or one that a run counts if it is asked (counted.h): "raft.append.bytes". */
+/* Whether `name` is such a metric, or one that a run counts on request (counted.h): "raft.append.bytes". */
 bool metric_is_of_model(const char *name, const struct model *model);
 bool metric_is_scaled(const char *name); /* for model metrics: samples are billionths of the unit */
 

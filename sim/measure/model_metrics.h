@@ -1,8 +1,8 @@
 /* Model metrics: values that nodes report with PROBE_MEASURE, under the model's name. "gossip.rounds.p99" is the 99th
  * percentile of what the model "gossip" calls "rounds".
  *
- * The first MODEL_METRICS_EXACT samples of a metric are kept as they are, those that a node reports together with the
- * same value as one. Of further samples, a run keeps only what its windows need: for the time between two borders of
+ * The first MODEL_METRICS_EXACT samples of a metric are kept as they are, equal samples that a node reports together
+ * count as one. For further samples, a run keeps only what its windows need: for the time between two borders of
  * windows, a histogram with an error of at most MODEL_METRICS_ERROR, the smallest and the greatest value, and each
  * node's sum. So counts, sums, means, extremes and variation stay exact, however long a run is, and only p50 and p99
  * may be inexact. */
@@ -45,7 +45,7 @@ struct model_metrics_samples {
     struct arena *arena;
     const struct cluster_config *config;
     const struct traffic_notes *borders;   /* one at each border of a window; NULL: none */
-    sim_time warmup;                       /* a border too */
+    sim_time warmup;                       /* the end of the warm-up is also a border */
     struct model_metrics_series **systems; /* by system, then by number of the metric */
 };
 
@@ -53,7 +53,7 @@ void model_metrics_begin(struct model_metrics_samples *samples, struct arena *ar
                          const struct cluster_config *config);
 void model_metrics_add(struct model_metrics_samples *samples, uint32_t system, uint32_t metric, node_id node,
                        sim_time at, int64_t value);
-/* Ends the collection of samples. Values are available only after it. */
+/* Ends the collection of samples. Values are available only after this call. */
 void model_metrics_finish(struct model_metrics_samples *samples);
 
 uint32_t model_metrics_count(const struct model *model);
@@ -69,7 +69,7 @@ struct model_metrics_answer {
     double values[MODEL_METRICS_STATISTICS];
 };
 
-/* The value of a metric of a model by its full name, over all systems with that model or one (FILTER_ANY: all).
+/* The value of a model metric by its full name, for one system or for all systems with that model (FILTER_ANY).
  * "variation" compares the sums of the nodes of these systems, including those that reported nothing: their standard
  * deviation over their mean. `last` caches the last result for this window. */
 bool model_metrics_value(const struct model_metrics_samples *samples, const char *name, const struct filter *filter,

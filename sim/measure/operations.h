@@ -11,7 +11,7 @@ struct samples operations_latency(const struct evidence *evidence);
  * time left, are not counted. */
 bool operations_availability(const struct filter *filter, double *share);
 
-/* How one operation counts in that share. */
+/* How one operation counts towards that share. */
 enum operation_answer { ANSWER_OPEN, ANSWER_NONE, ANSWER_SERVED }; /* open: not counted */
 enum operation_answer operations_answer(const struct evidence *evidence, const struct operation *operation);
 

@@ -15,8 +15,8 @@ struct order_part {
     int64_t amount;   /* 0: the system holds nothing */
 };
 
-/* All parts of the order, the order itself first, as the model says that `system` runs (`order_part` of its uses);
- * returns how many. */
+/* Lists all parts of the order, the order itself first, according to the model that `system` runs (`order_part` of its
+ * dependencies). Returns how many. */
 uint32_t orders_parts(const struct measures *measures, uint32_t system, uint64_t order,
                       struct order_part parts[static ORDER_PARTS_MOST]);
 

@@ -1,4 +1,4 @@
-/* Outages: times in which clients sent requests and none succeeded. */
+/* Outages: periods in which clients sent requests and none succeeded. */
 #ifndef SIM_MEASURE_OUTAGE_H
 #define SIM_MEASURE_OUTAGE_H
 
@@ -26,10 +26,10 @@ struct outages {
     sim_time longest, total;
 };
 
-/* Finds the outages in one window. An outage lasts from the last success (at the start of the window: from then, or
- * from the first invocation) until the next one (or the end of the window), if operations waited in vain for at least
- * `outage_after` of it. A pause of that length without requests is not part of it. False if no operation was invoked or
- * in flight in the window. */
+/* Finds the outages in one window. An outage lasts from the last success until the next one, or until the end of the
+ * window. If the window has no earlier success, it begins at the start of the window, or at the first invocation. It
+ * counts only if operations waited without success for at least `outage_after` of that time. A pause of that length
+ * without requests is not part of it. False if no operation was invoked or in flight in the window. */
 bool outages_measure(struct outage_walk *walk, const struct window *window, struct outages *outages);
 
 #endif

@@ -1,6 +1,6 @@
 /* The sides of partitions: which nodes and clients could still communicate during each partition.
  *
- * The nodes of a system between which messages pass both ways, directly or through others of them, are one side. A
+ * A side is a set of a system's nodes that can exchange messages in both directions, directly or through each other. A
  * client is on a side if it can reach nodes of that side only. A client that reaches several sides, or no node, is on
  * none. Sides with the same nodes are the same side, however often a partition cuts them off. */
 #ifndef SIM_MEASURE_PARTITION_SIDES_H
@@ -10,11 +10,11 @@
 
 enum { SIDE_NONE = UINT16_MAX };
 
-/* A time in which the same partitions were active. */
+/* A period in which the same partitions were active. */
 struct side_stretch {
     sim_time from, until;
     const uint16_t *side_of; /* by endpoint; NULL: too many endpoints to store */
-    uint8_t *lives;          /* by side: at some time, one of its nodes was up */
+    uint8_t *lives;          /* by side: one of its nodes was up at some point */
     uint32_t side_count;     /* sides known by then */
 };
 

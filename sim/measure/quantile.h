@@ -1,6 +1,5 @@
-/* Samples that belong to operations: exact quantiles, means and counts over any choice of operations.
- *
- * The samples are sorted once; a choice of them then is a pass over them and no further sort. */
+/* Samples that belong to operations: exact quantiles, means and counts over any selection of operations. The samples
+ * are sorted once; after that, a selection takes a single pass. */
 #ifndef SIM_MEASURE_QUANTILE_H
 #define SIM_MEASURE_QUANTILE_H
 
@@ -22,14 +21,14 @@ struct samples {
 };
 
 void samples_add(struct samples *samples, const struct evidence *evidence, int64_t value, uint32_t operation);
-void samples_sort(struct samples *samples); /* ascending; needed before samples_choose */
+void samples_sort(struct samples *samples); /* sorts ascending; call it before samples_choose */
 void samples_free(struct samples *samples);
 
 static inline bool samples_is_chosen(const struct sample *sample, const struct filter *filter) {
     return filter_matches(filter, sample->invoked, sample->kind, sample->workload);
 }
 
-/* The values of the samples that a filter takes, ascending. One pass serves all their quantiles. */
+/* The values of the samples that a filter selects, ascending. One pass serves all their quantiles. */
 struct chosen {
     int64_t *values; /* from malloc; chosen_free */
     uint32_t count;

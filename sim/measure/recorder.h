@@ -12,7 +12,7 @@
 struct tenure {
     struct leadership seen; /* until: SIM_NEVER while it leads */
     uint32_t system;
-    bool has_crashed;                   /* it ended by a crash */
+    bool has_crashed;                   /* it ended in a crash */
     sim_time first_commit, last_commit; /* when it reported a commit index as leader; SIM_NEVER: it did not */
 };
 
@@ -26,7 +26,7 @@ struct heal {
     sim_time fault_ended; /* before `at` if a machine read its disk first: the heal counts in that fault's window */
 };
 
-/* A time during which no majority of a system's nodes was up. */
+/* A period in which no majority of a system's nodes was up. */
 struct quorum_loss {
     sim_time from, until; /* until: SIM_NEVER while it lasts */
     uint32_t system;      /* index of the system; the number of systems: any system */
@@ -37,7 +37,7 @@ struct recorder {
     struct arena *arena;
     const struct cluster *cluster;
     uint32_t node_count, system_count;
-    struct tenure *tenures; /* in the order of their beginning */
+    struct tenure *tenures; /* ordered by start */
     uint32_t tenure_count, tenure_capacity;
     uint32_t *open;      /* by node: index of its current tenure, plus 1; 0: none */
     uint64_t *applied;   /* by node: highest index applied since it started */

@@ -12,14 +12,14 @@ struct set_element {
     int64_t value;
     uint32_t put;          /* index in the history */
     sim_time known;        /* when it was acknowledged; SIM_NEVER: it was not */
-    sim_time hidden_until; /* when the last read that lacks it began, after it was known; -1: none lacks it */
+    sim_time hidden_until; /* start of the last read that lacks it although it was known; -1: no such read */
     bool is_read;          /* a read began after it was known */
     bool is_lost;          /* it was known a quiet period before a final read that lacks it */
 };
 
 enum set_error {
     SET_LACKS,    /* a final read lacks an element */
-    SET_MADE_UP,  /* nobody put it into the set */
+    SET_MADE_UP,  /* no client put it into the set */
     SET_TOO_SOON, /* the request to put it was sent later */
     SET_REJECTED, /* the system rejected the request to put it */
     SET_REPEATED, /* the same element twice, or not in ascending order */
@@ -32,14 +32,14 @@ struct set_reads {
     uint32_t reads, stale;        /* stale: reads that lack an element which was known when they began */
     uint32_t final_reads;
     struct set_wrong {
-        uint32_t count; /* for SET_LACKS, elements; otherwise reads and elements in them */
-        uint32_t read;  /* the first: index in the history */
-        uint32_t put;   /* of its element; UINT32_MAX: none */
+        uint32_t count; /* for SET_LACKS, the number of elements; otherwise reads and the elements in them */
+        uint32_t read;  /* the first such read: index in the history */
+        uint32_t put;   /* the put of its element; UINT32_MAX: none */
         int64_t value;
     } wrong[SET_ERROR_COUNT];
 };
 
-/* Collects the reads that the filter takes, and the elements of its workloads and systems. `settles`: length of the
+/* Collects the reads that the filter selects, and the elements of its workloads and systems. `settles`: length of the
  * quiet period before the final reads. */
 struct set_reads set_reads_collect(const struct cluster *cluster, const struct filter *filter, sim_time settles);
 void set_reads_free(struct set_reads *seen);

@@ -5,7 +5,7 @@
 #include "sim/measure/key_history.h"
 #include "sim/measure/quantile.h"
 
-/* One sample a read that can be judged, in each, by value. */
+/* Each array has one sample per read that can be judged, sorted by value. */
 struct staleness {
     struct samples age;      /* ns since the data was certainly outdated when the read was invoked; 0: it was not */
     struct samples versions; /* acknowledged writes that the read missed; 0: none, the read is not stale */
@@ -13,9 +13,9 @@ struct staleness {
 
 /* A read is stale if, when it was invoked, a write to its key had been acknowledged that is certainly newer than what
  * it returned: invoked after the acknowledgement of the write that was read (key_history.h). Its age counts from the
- * first such acknowledgement. Of a counter, it is stale if its value is below the sum of the increments acknowledged
- * before it; its age counts from the acknowledgement with which the sum exceeded the value. Reads of a value that
- * nobody is known to have written are left out. */
+ * first such acknowledgement. A read of a counter is stale if its value is below the sum of the increments acknowledged
+ * before it; its age counts from the acknowledgement that took the sum above the value. Reads of a value without a
+ * known writer are left out. */
 struct staleness staleness_measure(const struct evidence *evidence, const struct key_histories *key_histories);
 void staleness_free(struct staleness *staleness);
 
@@ -29,9 +29,9 @@ bool staleness_consistent_at(const struct samples *trials, const struct filter *
 /* The offsets that were tested, ascending, each once; free() them. */
 uint32_t staleness_offsets(const struct evidence *evidence, sim_time **offsets);
 
-/* The offset from which on a share of 0.999 is not stale. Shares of longer offsets count with those of shorter ones
- * where chance has them fall; between two offsets that were tested it is interpolated (where no stale read was
- * seen at the longer one, as if half a read had been). False if no offset that was tested is long enough. */
+/* The smallest offset at which a share of 0.999 of the reads is not stale. Where the share falls with a longer offset,
+ * by chance, the offsets are pooled. Between two tested offsets the result is interpolated; if the longer one had no
+ * stale read, it counts as having half of one. False if no offset that was tested is long enough. */
 bool staleness_visibility(const struct samples *trials, const struct filter *filter, sim_time *offset);
 
 #endif

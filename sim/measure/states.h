@@ -1,8 +1,8 @@
-/* What a run reached: things that a test must have seen at least once, or it has tested less than it seems to.
+/* The states that a run reached. A test that never reaches a state has tested less than it seems to.
  *
- * A state is a fault under way, a lasting state of the nodes ("no-leader"), or something that a node did
- * ("snapshot-installed"). "A while B": A happened, or began, while B lasted. What nodes did is known from what they
- * publish, so the same names serve for every model. */
+ * A state is an active fault, a lasting state of the nodes ("no-leader"), or something that a node did
+ * ("snapshot-installed"). "A while B": A happened, or began, while B lasted. States are derived from probes, so the
+ * same names work for every model. */
 #ifndef SIM_MEASURE_STATES_H
 #define SIM_MEASURE_STATES_H
 
@@ -10,12 +10,12 @@
 
 enum { STATES_MOST = 48 };
 
-/* First the lasting states, then the moments, then the kinds of faults in their order. */
+/* First the lasting states, then the momentary ones, then the kinds of faults in their order. */
 uint32_t states_count(void);
 const char *states_name(uint32_t state);
 const char *states_meaning(uint32_t state); /* a sentence without its full stop */
-bool states_lasts(uint32_t state);          /* it may stand behind "while" */
-bool states_is_of_leaders(uint32_t state);  /* only systems that elect leaders get there */
+bool states_lasts(uint32_t state);          /* whether it may follow "while" */
+bool states_is_of_leaders(uint32_t state);  /* only systems that elect leaders can reach it */
 bool states_is_fault(uint32_t state);       /* a kind of fault, or "fault": any other */
 
 /* "crash while partition", or "crash" alone: then `during` is UINT32_MAX. */
@@ -24,20 +24,20 @@ struct state_pair {
 };
 
 enum states_word { STATES_GOOD, STATES_BAD_STATE, STATES_BAD_DURING };
-/* Which part of the words names nothing; that part is from `*at` on. */
+/* Says which part of the words is not a known name; that part begins at `*at`. */
 enum states_word states_read(const char *words, struct state_pair *pair, const char **at);
 
 struct states_reached {
     uint64_t alone;               /* bits 1 << state */
-    uint64_t during[STATES_MOST]; /* by state: bits of what lasted when it happened or began */
+    uint64_t during[STATES_MOST]; /* by state: bits of the states that lasted when it happened or began */
 };
 
 bool states_has(const struct states_reached *reached, struct state_pair pair);
 
 struct states;
-/* From now on, in a world that has not begun. */
+/* Starts watching a world that has not begun yet. */
 struct states *states_watch(struct cluster *cluster);
-/* So far. Kinds of faults that touched nothing in the whole run were not reached. */
+/* The states reached so far. Kinds of faults that affected nothing in the whole run do not count as reached. */
 struct states_reached states_reached(struct states *states);
 
 #endif

@@ -6,7 +6,7 @@
 #include "sim/measure/measure.h"
 
 struct takeover {
-    uint64_t on; /* of PROBE_ENTER */
+    uint64_t on; /* the number from PROBE_ENTER */
     uint32_t system;
     sim_time left, taken; /* taken: SIM_NEVER until another node continues the work */
 };
@@ -19,11 +19,11 @@ struct takeovers {
     struct takeover_work {
         uint64_t on, name;
         node_id node;
-    } * works; /* under way */
+    } * works; /* work in progress */
     uint32_t work_count, work_capacity;
 };
 
-/* PROBE_ENTER, PROBE_LEAVE. */
+/* Handles PROBE_ENTER and PROBE_LEAVE. */
 void takeovers_probe(struct takeovers *takeovers, struct arena *arena, uint32_t system, const struct probe *probe);
 void takeovers_crashed(struct takeovers *takeovers, struct arena *arena, uint32_t system, node_id node, sim_time now);
 

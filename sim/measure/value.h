@@ -1,20 +1,20 @@
 /* The functions that compute metrics, which the table in metric.c names, and what their arguments mean. Not for other
- * folders. Each gives false where the metric has no value. */
+ * folders. Each returns false if the metric has no value. */
 #ifndef SIM_MEASURE_VALUE_H
 #define SIM_MEASURE_VALUE_H
 
 #include "sim/measure/internal.h"
 
-/* A metric that was asked for, its name's prefix resolved. */
+/* A requested metric, with the prefix of its name resolved. */
 struct query {
     const struct measures *measures;
     struct filter filter; /* its window, workload and system; for OP metrics also the kind */
-    uint32_t argument;    /* of the metric's row */
+    uint32_t argument;    /* from the metric's row */
     const char *offset;   /* "5ms", for metrics that take one */
     bool is_all;          /* the window is "all" */
 };
 
-/* By system: the one that was asked for and its dependencies; free() it. NULL: all were asked for. */
+/* By system: marks the requested system and its dependencies; free() the result. NULL: all systems were requested. */
 bool *value_dependencies(const struct query *query);
 
 /* If a function has an enum above it, its argument is one of those values. For quantiles (latency, age, versions,
@@ -58,7 +58,7 @@ bool value_limit(const struct query *query, double *value);
 /* metric_orders.c */
 bool value_orders(const struct query *query, double *value); /* an enum order_fate */
 
-/* metric_budget.c: of the first workload with an objective that the filter takes. */
+/* metric_budget.c: of the first workload with an objective that the filter selects. */
 enum { BUDGET_LEFT, BUDGET_BURN, BUDGET_INCIDENTS, BUDGET_UNNOTICED, BUDGET_NOTICE, BUDGET_RUNG, BUDGET_FALSE };
 bool value_budget(const struct query *query, double *value);
 

@@ -1,6 +1,5 @@
-/* What is looked at between events: the counters where windows begin and end, and replicas that heal.
- *
- * Looking changes nothing in the run: no event, no draw. */
+/* Observations between events: the counters where windows begin and end, and replicas that heal. Observing does not
+ * change the run: it adds no event and no draw. */
 #ifndef SIM_MEASURE_WINDOW_EDGES_H
 #define SIM_MEASURE_WINDOW_EDGES_H
 
@@ -20,10 +19,10 @@ struct window_edges {
     struct traffic_notes notes;
     struct convergence_watch *watches; /* in order of time */
     uint32_t watch_count, watch_capacity;
-    uint32_t partitions; /* in force */
-    sim_time healed;     /* when the last partition ended; SIM_NEVER while one holds, and before all */
-    sim_time last;       /* mark */
-    bool is_asked;       /* somebody runs the world from mark to mark */
+    uint32_t partitions; /* active partitions */
+    sim_time healed;     /* when the last partition ended; SIM_NEVER while one is active, and before the first */
+    sim_time last;       /* the last mark */
+    bool is_asked;       /* the caller runs the world from mark to mark */
 };
 
 struct window_edges *window_edges_new(struct cluster *cluster, const struct load *load,
@@ -32,8 +31,8 @@ struct window_edges *window_edges_new(struct cluster *cluster, const struct load
 sim_time window_edges_next(struct window_edges *edges);           /* SIM_NEVER: none */
 void window_edges_read(struct window_edges *edges);
 
-/* The heals of all systems that can be seen to converge, in order of time: those that publish what they apply, by the
- * recorder, the others by watches. `sees` has one flag a system. From malloc. */
+/* The heals of all systems whose convergence can be observed, in order of time. The recorder covers systems that
+ * publish what they apply, and watches cover the others. `sees` has one flag per system. The result is from malloc. */
 struct heal *window_edges_heals(const struct window_edges *edges, uint32_t *count, bool *sees);
 
 #endif

@@ -8,19 +8,19 @@
 
 struct windows {
     struct window *items;   /* "all", "partition", "healing", "connected", then faults and phases in their order */
-    struct intervals *sets; /* what the items point into */
+    struct intervals *sets; /* storage that the items point into */
     uint32_t count, capacity;
 };
 
 #define WINDOWS_HEALING_MOST (30 * SIM_SECOND)
 
-/* What ends the time of healing after a partition: all groups have converged. A group is a system that clients ask, and
- * its dependencies; it has converged when those of them have that can be seen to. */
+/* Healing after a partition ends when all groups have converged. A group is a system that clients call, plus its
+ * dependencies. It has converged once all of its systems with observable convergence have. */
 struct convergences {
     const struct heal *heals; /* in order of time */
     uint32_t heal_count;
-    const bool *sees;   /* by system: its replicas can be seen to converge */
-    const bool *groups; /* by group, and in it by system: it is one of them */
+    const bool *sees;   /* by system: its convergence can be observed */
+    const bool *groups; /* by group, then by system: the system is in the group */
     uint32_t group_count, system_count;
 };
 

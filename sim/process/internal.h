@@ -1,4 +1,4 @@
-/* Shared by the files of this folder: a process, its threads, and who does what.
+/* Shared by the files of this folder: a process, its threads, and the job of each file.
  *
  * process.c starts a program and carries its lines. threads.c lets its threads run one after the other. calls.c answers
  * their system calls. clock.c gives them a clock that needs no system call. sandbox.c says what they may do. */
@@ -15,29 +15,29 @@
 enum thread_state {
     THREAD_READY,   /* it waits for its turn */
     THREAD_WAITING, /* in a system call whose condition is not true yet */
-    THREAD_OUTSIDE, /* the kernel holds it, for something that is not simulated; it runs on by itself */
+    THREAD_OUTSIDE, /* blocked in the kernel on something that is not simulated; it resumes by itself */
     THREAD_LEFT     /* a process's first thread that has ended before the others; the kernel keeps it */
 };
 
 struct thread {
-    pid_t id, group; /* group: the process that it belongs to; a program may start others */
+    pid_t id, group; /* the process that it belongs to; a program may start others */
     enum thread_state state;
-    int signal;                        /* to deliver when it continues; 0: none */
-    uint64_t turn;                     /* among equal threads, the lowest one is next */
-    long call;                         /* the system call for which the thread waits */
-    uint64_t words[6];                 /* its arguments */
-    sim_time until;                    /* on the process's clock; SIM_NEVER: no timeout */
-    sim_time lead;                     /* how much earlier that is in simulated time: looks at the clock cost none */
-    bool is_woken;                     /* a waiting thread whose condition another thread has made true */
-    bool is_repeated;                  /* the call was tried and found nothing, and waits on with the same timeout */
-    bool is_signalled;                 /* a signal has arrived during the call */
+    int signal;        /* to deliver when it continues; 0: none */
+    uint64_t turn;     /* among equal threads, the lowest one is next */
+    long call;         /* the system call for which the thread waits */
+    uint64_t words[6]; /* its arguments */
+    sim_time until;    /* on the process's clock; SIM_NEVER: no timeout */
+    sim_time lead;     /* how much earlier that is in simulated time, because clock reads take none */
+    bool is_woken;     /* a waiting thread whose condition another thread has made true */
+    bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
+    bool is_signalled; /* a signal has arrived during the call */
     struct user_regs_struct registers; /* at the beginning of the call */
 };
 
 /* A process of the program, which has its own memory: the first one, or one that it started. */
 struct address_space {
     pid_t group;
-    pid_t parent;         /* the process that started it; 0: none of the program's */
+    pid_t parent;         /* the process that started it; 0: not one of the program's processes */
     int memory;           /* /proc/PID/mem */
     uint64_t arguments;   /* address of ARGUMENT_BYTES for arguments of system calls that the program did not pass */
     uint64_t clock_place; /* address of its struct clock_page; 0: its clock needs system calls */
@@ -52,13 +52,13 @@ enum timer_kind {
 struct timer {
     enum timer_kind kind;
     pid_t group;
-    int number;               /* of the file, or of the timer, as the program knows it */
-    int file;                 /* our own handle of the file; -1: none */
+    int number;               /* number of the file or timer, as the program knows it */
+    int file;                 /* our own handle for the file; -1: none */
     uint64_t clock;           /* CLOCK_REALTIME, ... */
-    sim_time until, interval; /* on the process's clock; SIM_NEVER: not set; interval 0: it ends once */
+    sim_time until, interval; /* on the process's clock; SIM_NEVER: not set; interval 0: it fires once */
     int signal;               /* 0: none */
-    pid_t thread;             /* that gets the signal; 0: any */
-    uint64_t value;           /* that goes with the signal */
+    pid_t thread;             /* the thread that gets the signal; 0: any */
+    uint64_t value;           /* the value sent with the signal */
 };
 
 struct process {
@@ -74,21 +74,21 @@ struct process {
     sim_time now, wall;  /* as given to process_run */
     bool is_clock_stale; /* a thread has run since `moved` was read */
     sim_time moved;      /* how far clock reads have moved the clock beyond `now` */
-    struct text unread;  /* lines for its input that have not been passed on: `input_at` on */
+    struct text unread;  /* input lines not yet delivered, from `input_at` on */
     size_t input_at;
-    struct text said; /* what it wrote, from `said_at` on */
+    struct text said; /* its output, from `said_at` on */
     size_t said_at;
     struct draw random;
-    uint32_t random_files; /* number of files made so far that stand for /dev/urandom */
+    uint32_t random_files; /* number of files created so far in place of /dev/urandom */
     char *folder;
     uint64_t memory_bytes;
     uint32_t seconds;
-    uint32_t exits;           /* processes that it started, that have ended, and that it has not asked about yet */
+    uint32_t exits;           /* child processes that have ended, and that it has not waited for yet */
     uint32_t idle_calls;      /* calls that found nothing to do since the last input or output */
     sim_time idle_slept;      /* length of the last sleep after such calls; 0: there was input or output since */
     uint64_t idle_turn;       /* `turns` when that sleep began */
-    bool is_polling;          /* it asks again and again instead of waiting */
-    bool has_blocked_signals; /* one was sent that no thread takes: only a call that asks for signals does */
+    bool is_polling;          /* it polls instead of blocking */
+    bool has_blocked_signals; /* a signal was sent that all threads block: only a call that waits for signals gets it */
     bool loads_library;       /* the last file that it opened is the C++ library */
     uint32_t runs;
     unsigned doubts;
@@ -96,7 +96,7 @@ struct process {
 };
 
 enum { PROCESS_NUMBER = 1000 }; /* what getpid returns, so that it is the same in every run */
-enum { CLOCK_MOST = 1000000 };  /* nanoseconds by which looks at a clock move it at most beyond the simulated time */
+enum { CLOCK_MOST = 1000000 };  /* how far clock reads can advance a clock beyond the simulated time, ns */
 enum { ARGUMENT_BYTES = 4096 };
 
 /* The wall clock at the start of a run, in nanoseconds since 1970: the first day of 2024. */
@@ -105,18 +105,18 @@ enum { ARGUMENT_BYTES = 4096 };
 #define MONOTONIC_START (1000 * SIM_SECOND)
 
 /* threads.c */
-bool thread_await_stop(pid_t id, int *status); /* for stops that come at once; false: the thread is gone */
+bool thread_await_stop(pid_t id, int *status); /* for stops that happen at once; false: the thread is gone */
 struct thread *thread_add(struct process *process, pid_t id, pid_t group);
 void threads_run(struct process *process);
-bool threads_are_outside(const struct process *process); /* whether the kernel holds one */
-void threads_kill(struct process *process);              /* and waits until they are gone */
+bool threads_are_outside(const struct process *process); /* whether a thread is blocked in the kernel */
+void threads_kill(struct process *process);              /* also waits until they are gone */
 void process_stop(struct process *process, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* calls.c */
-sim_time clocks_now(struct process *process); /* the clock by which threads wait */
-/* A time of one of the program's clocks on that one. */
+sim_time clocks_now(struct process *process); /* the clock that threads' timeouts use */
+/* Converts a time on one of the program's clocks to that clock. */
 sim_time clocks_from(const struct process *process, uint64_t clock, sim_time time);
-/* `delay` from now. */
+/* The time that is `delay` from now. */
 sim_time clocks_after(struct process *process, sim_time delay);
 enum call_result {
     CALL_GOES_ON, /* the thread continues at once, with or without the real call */
@@ -129,7 +129,7 @@ enum call_result syscall_answer(const struct thread *thread, long result);
 /* Makes the call of a stopped thread with these registers instead of its own, and returns the result. The thread gets
  * its arguments back, because programs rely on that. */
 long syscall_make(const struct thread *thread, const struct user_regs_struct *changed);
-/* Decides about the system call at which the thread has stopped. */
+/* Decides how to handle the system call at which the thread has stopped. */
 enum call_result syscall_begin(struct process *process, struct thread *thread);
 /* Whether the condition that the thread waits for is true now. */
 bool syscall_is_ready(struct process *process, const struct thread *thread);
@@ -139,36 +139,36 @@ bool syscall_end(struct process *process, struct thread *thread);
 /* Wakes threads that may wait for the thread `id`, which has ended. */
 void syscalls_notice_exit(struct process *process, pid_t id, pid_t group);
 
-/* Our own handle of a file that the process has open; -1: it has none with this number. */
+/* Our own handle for a file that the process has open; -1: it has none with this number. */
 int file_borrow(pid_t group, int file);
 
 /* signals.c */
 enum call_result signal_send(struct process *process, const struct thread *thread); /* kill, tkill, tgkill */
-/* Sends a signal to a process, or to one of its threads (0: any that takes it). With a `value`, it is one of a timer.
- * False: errno says why not. */
+/* Sends a signal to a process, or to one of its threads (0: any that takes it). With a `value`, it is a timer's signal.
+ * On failure, returns false and sets errno. */
 bool signal_raise(struct process *process, pid_t group, pid_t thread, int signal, const uint64_t *value);
-/* Wakes the thread that takes a signal which the kernel has sent. */
+/* Wakes the thread that receives a signal sent by the kernel. */
 void signal_notice(struct process *process, pid_t group, pid_t thread, int signal);
-/* Whether a signal waits for the thread that is not in the set of blocked ones at `place`. */
+/* Whether the thread has a pending signal that is not in the blocked set at `place`. */
 bool signal_is_pending(const struct process *process, const struct thread *thread, uint64_t place);
 bool signal_is_deadly(pid_t group, int signal); /* whether the process ends if this signal reaches it */
 
 /* timers.c */
 enum call_result timers_handle(struct process *process, const struct thread *thread);
-bool timers_end(struct process *process);                 /* those whose time has come; false: none */
-sim_time timers_next(const struct process *process);      /* when the next one ends */
-void timers_forget(struct process *process, pid_t group); /* of a process that has ended */
+bool timers_end(struct process *process);                 /* fires those that are due; false: none */
+sim_time timers_next(const struct process *process);      /* when the next timer fires */
+void timers_forget(struct process *process, pid_t group); /* for a process that has ended */
 
 /* clock.c */
 bool clock_install(struct process *process, struct thread *thread, struct address_space *space);
-void clocks_set(struct process *process);   /* before threads run */
+void clocks_set(struct process *process);   /* call it before threads run */
 void clocks_fetch(struct process *process); /* updates `moved`, if a thread has run */
-/* `moved` after one more look: a nanosecond at first, and after thousands of looks so much more that a loop which waits
- * for a time soon gets there. */
+/* The value of `moved` after one more clock read. A read adds a nanosecond at first, and much more after thousands of
+ * reads, so that a loop that waits for a time soon reaches it. */
 sim_time clock_after_look(sim_time moved);
 
 /* counter.c */
-void counter_install(const struct process *process, const struct thread *thread); /* in a new program */
+void counter_install(const struct process *process, const struct thread *thread); /* call it for a new program */
 void counter_notice_open(struct process *process, const struct thread *thread, const char *path);
 /* Whether the thread got this signal because it reads the processor's counter or its random numbers. If so, the thread
  * is given the value and continues. */
@@ -177,11 +177,11 @@ bool counter_read(struct process *process, const struct thread *thread, int sign
 /* memory.c */
 struct address_space *space_of(const struct process *process, pid_t group);
 bool memory_get(const struct process *process, pid_t group, uint64_t address, void *bytes, size_t size);
-/* False: no text that fits ends there. */
+/* False: the text does not end within the given room. */
 bool memory_get_text(const struct process *process, pid_t group, uint64_t address, char *text, size_t size);
 bool memory_put(const struct process *process, pid_t group, uint64_t address, const void *bytes, size_t size);
 
-/* sandbox.c: in the new process, before the program starts. False: errno says why. */
+/* sandbox.c: in the new process, before the program starts. On failure, returns false and sets errno. */
 bool sandbox_enter(const char *folder);
 
 #endif

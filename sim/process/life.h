@@ -10,20 +10,21 @@
 #include "sim/process/process.h"
 
 struct life;
-/* Something that a program was given, and everything before it. It never changes. */
+/* One input to a program, linked to all earlier ones. It never changes. */
 struct moment;
 
-/* `name` names the program's folder, and tells the random numbers of several programs apart. */
+/* `name` names the program's folder, and gives each program different random numbers. */
 struct life *life_new(const struct process_plan *plan, const char *name);
 void life_free(struct life *life);
 
-/* Starts the program, again if it runs already, in its folder as it is. `before`: NULL for the first time. */
+/* Starts the program, or restarts it if it is running, and keeps the contents of its folder. `before` is NULL the first
+ * time. */
 const struct moment *life_start(struct life *life, const struct moment *before, sim_time monotonic, sim_time wall);
-/* Gives it a line (NULL: only time), and lets it run until it waits. */
+/* Gives the program a line (NULL: only advances the time), and lets it run until it blocks. */
 const struct moment *life_go_on(struct life *life, const struct moment *before, const char *line, size_t length,
                                 sim_time monotonic, sim_time wall);
 
-uint32_t life_starts(const struct moment *moment); /* how often it has been started up to then */
+uint32_t life_starts(const struct moment *moment); /* number of starts up to that moment */
 
 /* The process as the last call left it, to read what it wrote; NULL: it could not be started. */
 struct process *life_process(const struct life *life);

@@ -1,12 +1,12 @@
 /* A real program that runs in simulated time: a process whose clock, sleeps, timeouts and random numbers come from its
- * caller, so that idle time costs nothing and a run repeats.
+ * caller, so that idle time costs nothing and a run is reproducible.
  *
  * The process reads lines from its standard input and writes lines to its standard output. process_run lets it work
  * until each of its threads waits: for input, for a time, or for another thread. Only one thread runs at a time, and
  * the next one takes over when it waits, so threads always take turns in the same order.
  *
- * Linux on x86-64 does this with ptrace and a filter for system calls (threads.c). Elsewhere process_start says that it
- * cannot. What the process may do is in sandbox.c. */
+ * Linux on x86-64 does this with ptrace and a filter for system calls (threads.c). On other platforms, process_start
+ * fails with a message. sandbox.c defines what the process may do. */
 #ifndef SIM_PROCESS_PROCESS_H
 #define SIM_PROCESS_PROCESS_H
 
@@ -19,10 +19,10 @@ struct process_plan {
     const char *const *environment; /* its variables, such as "LANG=C"; ends with NULL; NULL: the usual ones */
     const char *folder;             /* the process starts there, and may write only there */
     const char *errors;             /* file for its standard error; appended to */
-    uint64_t seed;                  /* of its random numbers */
+    uint64_t seed;                  /* seed of its random numbers */
     sim_time monotonic, wall;       /* its clocks at the start */
-    uint64_t memory_bytes;          /* it is ended if it uses more */
-    uint32_t seconds;               /* processor time for one process_run, after which it is ended */
+    uint64_t memory_bytes;          /* it is killed if it uses more */
+    uint32_t seconds;               /* processor time limit for one process_run; it is killed after that */
 };
 
 /* Why a program may behave differently if it is started again: bits of process_doubts. */
@@ -42,14 +42,14 @@ void process_write(struct process *process, const char *line, size_t length);
 void process_run(struct process *process, sim_time monotonic, sim_time wall);
 /* The next line of its standard output, without its newline, valid until the next call for this process; NULL: none. */
 const char *process_read(struct process *process, size_t *length);
-/* When it wants to run again if no input comes, on its monotonic clock; SIM_NEVER: not by itself. */
+/* When it next wakes without input, on its monotonic clock; SIM_NEVER: only input wakes it. */
 sim_time process_wakes_at(const struct process *process);
 /* Why the process has ended, as a sentence without its subject: "exited with status 1"; NULL: it has not. */
 const char *process_end_reason(const struct process *process);
-/* What runs there by now, which may not be what was started: a script may have been replaced by what it calls. Each
- * text is to be freed; several words are separated by NUL bytes. False: it cannot be found out. */
+/* What the process is running now, which may not be what was started: a script may have replaced itself with another
+ * program. Free each text; words are separated by NUL bytes. False: this cannot be determined. */
 struct process_identity {
-    char *program; /* its file */
+    char *program; /* path of its executable */
     char *words, *variables;
     size_t words_length, variables_length;
 };

@@ -1,5 +1,5 @@
-/* Scripts that only start another program, as version managers put them on the path (pyenv's `python3` starts three
- * programs before Python). Each start of a node would take long, so the program that is meant is found once. */
+/* Scripts that only start another program, like those that version managers put on the path (pyenv's `python3` starts
+ * three programs before Python). They would make every start of a node slow, so the real program is resolved once. */
 #ifndef SIM_PROCESS_WRAPPER_H
 #define SIM_PROCESS_WRAPPER_H
 
@@ -7,11 +7,11 @@
 
 struct command_line {
     const char *const *words;     /* the program and its arguments; ends with NULL */
-    const char *const *variables; /* of its environment; NULL: the usual ones */
+    const char *const *variables; /* its environment; NULL: the usual variables */
 };
 
-/* If the command is a shell script, starts it, sees what it has become when it waits for its first message, and
- * replaces `*command` by that. Leaves it as it is if the script itself is still running. */
+/* If the command is a shell script, starts it, checks which program is running when it waits for its first message, and
+ * replaces `*command` with that program. Leaves the command unchanged if the script itself is still running. */
 void wrapper_skip(struct command_line *command);
 
 #endif

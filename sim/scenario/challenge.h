@@ -1,5 +1,5 @@
-/* A challenge: a scenario whose goals the starting design misses, and what may be changed to reach them. The goals are
- * the scenario's expectations. `spacelike practice` and the web page run it; to everything else it is a note. */
+/* A challenge: a scenario whose goals the starting design misses, and the changes that are allowed to meet them. The
+ * goals are the scenario's expectations. `spacelike practice` and the web page run it; all other commands ignore it. */
 #ifndef SIM_SCENARIO_CHALLENGE_H
 #define SIM_SCENARIO_CHALLENGE_H
 
@@ -32,7 +32,7 @@ struct challenge_choice {
 /* One option of each choice, by index. */
 struct challenge_design {
     uint32_t options[CHALLENGE_MOST_CHOICES];
-    const char *why; /* what this design shows; NULL for others than solutions and traps */
+    const char *why; /* what this design shows; NULL unless it is a solution or a trap */
 };
 
 struct challenge {
@@ -40,7 +40,7 @@ struct challenge {
     uint64_t first_seed, last_seed;
     bool has_budget;
     double budget;
-    const char *unit; /* of prices; NULL: dollars a month */
+    const char *unit; /* unit of prices; NULL: dollars a month */
     const char *runs; /* what its runs are called, in the plural: "sales" */
     const struct challenge_choice *choices;
     uint32_t choice_count;

@@ -1,5 +1,5 @@
-/* What someone who reads a scenario may want to change, for a page to show as sliders, choices and switches. A change
- * is a setting, as `--set` has them. */
+/* The settings that a reader of a scenario may want to change, which a page shows as sliders, choices and switches.
+ * Each change is a setting in the form of `--set`. */
 #ifndef SIM_SCENARIO_CONTROLS_H
 #define SIM_SCENARIO_CONTROLS_H
 

@@ -1,10 +1,10 @@
-/* Descriptions for people: text in lines of limited width, and terms with their meaning beside them. */
+/* Human-readable descriptions: text in lines of limited width, and terms with their meaning beside them. */
 #ifndef SIM_SCENARIO_DESCRIBE_H
 #define SIM_SCENARIO_DESCRIBE_H
 
 #include "sim/base/text.h"
 
-enum { DESCRIBE_COLUMN = 24 }; /* where the words beside a term begin */
+enum { DESCRIBE_COLUMN = 24 }; /* column at which a term's meaning begins */
 
 /* Where a description goes. Widths are in characters. */
 struct description {
@@ -12,7 +12,7 @@ struct description {
     size_t width;
 };
 
-/* Lines of words, each after `indent` blanks. A longer word has a line of its own. */
+/* Wraps words into lines, each indented by `indent` spaces. A word that is too long gets its own line. */
 void describe_words(const struct description *to, size_t indent, const char *words);
 
 /* "  TERM    its meaning", with the meaning from DESCRIBE_COLUMN on; below the term if the term is too long. */

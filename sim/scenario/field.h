@@ -37,10 +37,11 @@ enum field_type {
     FIELD_CUSTOM           /* filled by `read`; without `read`, the owner of the table reads it */
 };
 
-/* Reads `item` into `to`, which is the object's struct plus the field's offset. False after a problem was added. */
+/* Reads `item` into `to`, which is the object's struct plus the field's offset. On failure, adds a problem and returns
+ * false. */
 typedef bool (*field_reader)(struct reader *reader, const struct field *field, const cJSON *item, void *to);
 
-/* The name and the meaning of a row of another table; NULL behind the last one. Neighbours with the same meaning are
+/* The name and the meaning of a row of another table; NULL after the last row. Neighbours with the same meaning are
  * listed together. */
 typedef const char *field_row(uint32_t index, const char **meaning);
 
@@ -49,14 +50,15 @@ struct field {
     const char *alias; /* a better name, added later and accepted wherever `name` is (alias.h); for optional keys */
     enum field_type type;
     size_t offset;
-    /* Range of a number, durations in seconds; both 0: only the type's own; high < low: no upper end. */
+    /* Range of a number, durations in seconds; both 0: the type's full range; high < low: no upper limit. */
     double low, high;
     const char *preset; /* JSON text of the default; NULL: the struct keeps its value */
     bool is_required;
     bool is_note;               /* does not affect runs: stored results stay comparable without it (identity.h) */
     bool is_alternative;        /* an object has exactly one of its alternatives */
     const char *const *choices; /* for FIELD_CHOICE; ends with NULL */
-    /* Beside `choices`, or NULL. A name in brackets at an end is accepted for the choice: "write-back" for "back". */
+    /* Parallel to `choices`, or NULL. A name in brackets at an end is an alias for the choice: "write-back" for
+     * "back". */
     const char *const *choice_meanings;
     field_row *row;                   /* for FIELD_CHOICE, instead of `choices` and `meaning` */
     const struct object_type *object; /* for FIELD_OBJECT; for FIELD_CUSTOM: what the schema refers to, or NULL */
@@ -80,16 +82,16 @@ struct object_type {
 /* The table of a model's parameters, in `arena`. */
 struct object_type *fields_of_parameters(struct arena *arena, const struct model *model);
 
-const char *field_choice(const struct field *field, uint32_t index); /* for FIELD_CHOICE; NULL behind the last */
+const char *field_choice(const struct field *field, uint32_t index); /* for FIELD_CHOICE; NULL after the last choice */
 void field_add_meaning(const struct field *field, struct text *out);
 
-/* "a whole number from 1 to 5", in `text`. */
+/* Writes the expected value into `text`: "a whole number from 1 to 5". */
 const char *field_expectation(const struct field *field, char *text, size_t size);
 
 /* Types whose values have one of several kinds; ends with NULL. */
 extern const struct object_type *const field_unions[];
 
-/* For use before `key` is added to `object`: if both are kinds of the same value, removes the present kind. */
+/* Call it before `key` is added to `object`: if both are kinds of the same value, removes the existing kind. */
 void fields_drop_other_kinds(cJSON *object, const char *key);
 
 bool field_has_range(const struct field *field); /* low or high is given */

@@ -12,12 +12,11 @@
 int64_t fit_quantile(const int64_t *values, uint32_t count, double share);
 
 /* Writes a distribution of `count` ascending durations in nanoseconds, at least one: {"exponential": {"mean": "5ms"}}.
- * A named one is chosen only if its quantiles are those of the values: within 3%, and three times the error that chance
- * explains. Otherwise it has up to a few hundred values. */
+ * A named one is chosen only if its quantiles match those of the values, within 3% and three times the sampling error.
+ * Otherwise the result lists up to a few hundred values. */
 void fit_write(const int64_t *values, uint32_t count, struct text *out);
 
-/* Replaces many ascending values by at most `most`, each the mean of an equal number of them. Returns how many there
- * are then. */
+/* Replaces many ascending values by at most `most`, each the mean of an equal number of them. Returns the new count. */
 uint32_t fit_reduce(int64_t *values, uint32_t count, uint32_t most);
 
 #endif

@@ -1,4 +1,4 @@
-/* Whether two scenarios are the same apart from their texts for people: stored results stay comparable when a title, a
+/* Whether two scenarios are the same apart from their descriptive texts: stored results stay comparable when a title, a
  * question or an answer is reworded. Keys with `is_note` (struct field) never count. */
 #ifndef SIM_SCENARIO_IDENTITY_H
 #define SIM_SCENARIO_IDENTITY_H

@@ -14,7 +14,7 @@
 
 enum { JSON_MOST_DEPTH = 64, JSON_MOST_BYTES = 16 << 20, JSON_MOST_VALUES = 1 << 20, JSON_MOST_MEMBERS = 10000 };
 
-/* Limits for stored results: programs write more than people do. */
+/* Limits for stored results, which are larger than files that people write. */
 enum { JSON_MOST_STORED_BYTES = 1 << 30, JSON_MOST_STORED_VALUES = 1 << 24 };
 
 struct json_place { /* position of a value, and of its key (of the value itself if it has no key) */
@@ -28,8 +28,8 @@ struct json_places {
     bool is_stored; /* a program wrote the text: it may be large, and the first of two equal keys counts */
 };
 
-/* The tree of `text` (free with cJSON_Delete), or NULL after the problem was added to `problems`. `file` is its index
- * in `problems`. Each item's `valueint`, which nothing else here uses, is its index in `places`: it survives
+/* The tree of `text` (free with cJSON_Delete), or NULL with a problem added to `problems`. `file` is its index in
+ * `problems`. Each item's `valueint`, which nothing else here uses, is its index in `places`: it survives
  * cJSON_Duplicate. */
 cJSON *json_parse(const char *text, size_t length, uint32_t file, struct json_places *places,
                   struct problems *problems);
@@ -44,13 +44,13 @@ struct json_place json_place_of(const struct json_places *places, const cJSON *i
 void json_set_place(struct json_places *places, cJSON *item, struct json_place place);
 
 const cJSON *json_get(const cJSON *object, const char *key); /* NULL: no such key; keys are case-sensitive */
-bool json_read_time(const cJSON *item, int64_t *time);       /* "150ms"; false without a change if it is no duration */
+bool json_read_time(const cJSON *item, int64_t *time); /* "150ms"; false, without a change, if it is not a duration */
 void json_set_time(cJSON *object, const char *key, int64_t time); /* replaces the value, or adds it at the end */
 
 /* The text of a tree; numbers in the shortest form that reads back the same. */
 void json_print(const cJSON *item, struct text *out);
 
-/* A value as a message shows it: `"text"`, 12, true, an array, an object; cut when long. Returns `text`. */
+/* A value as a message shows it: `"text"`, 12, true, an array, an object; truncated if long. Returns `text`. */
 const char *json_show(const cJSON *item, char *text, size_t size);
 
 #endif

@@ -1,5 +1,5 @@
-/* Reads JSON piece by piece, without a tree of it: for files of other programs, which may be larger than memory allows
- * a tree to be.
+/* Reads JSON piece by piece, without building a tree. It is for files from other programs, whose tree might not fit
+ * into memory.
  *
  * The caller enters objects and arrays, and reads or skips exactly one value for each member and element:
  *
@@ -9,7 +9,7 @@
  *         }
  *     }
  *
- * After the first mistake in the text, `problem` says what was expected, and everything else returns false, so loops
+ * After the first error in the text, `problem` says what was expected, and everything else returns false, so loops
  * end. */
 #ifndef SIM_SCENARIO_JSON_PULL_H
 #define SIM_SCENARIO_JSON_PULL_H
@@ -21,7 +21,7 @@
 struct json_pull {
     const char *at, *end;
     const char *problem;    /* "expected a comma"; NULL: none */
-    const char *problem_at; /* where */
+    const char *problem_at; /* position of the problem */
     bool needs_comma;       /* before the next member or element */
 };
 
@@ -37,15 +37,16 @@ char json_pull_peek(struct json_pull *pull);
  * something else, which is skipped. */
 bool json_pull_enter(struct json_pull *pull, char open);
 
-/* The next member's key, cut to `size` bytes with the zero; false behind the last one. */
+/* The next member's key, truncated to `size` bytes including the NUL; false after the last member. */
 bool json_pull_member(struct json_pull *pull, char *key, size_t size);
 bool json_pull_element(struct json_pull *pull);
 
-/* The text of a string, number, true or false, cut to `size` bytes with the zero. Of anything else it is empty. Returns
- * whether it was a string. */
+/* The text of a string, number, true or false, truncated to `size` bytes including the NUL. For other values it is
+ * empty. Returns whether it was a string. */
 bool json_pull_text(struct json_pull *pull, char *text, size_t size);
 
-/* A number, or a string that has one ("12"), as programs write 64 bits. False if it is neither. */
+/* Reads a number, or a string that contains one ("12"), which is how programs write 64-bit integers. False if it is
+ * neither. */
 bool json_pull_number(struct json_pull *pull, double *number);
 bool json_pull_integer(struct json_pull *pull, int64_t *number);
 

@@ -16,28 +16,29 @@ enum { LATENCIES_MOST = 100000000, LATENCIES_KEPT = 10000 };
 
 /* What the scenario says about the file; each may be NULL. */
 struct latencies_wish {
-    const char *column; /* of a table */
-    const char *metric; /* of k6; default http_req_duration */
+    const char *column; /* name of a table's column */
+    const char *metric; /* name of a k6 metric; default http_req_duration */
     const char *unit;   /* unit for numbers that have none: "ms" */
 };
 
 /* A point of the cumulative distribution. */
 struct latency_point {
-    double share; /* of the values that are at most `value` */
+    double share; /* share of the values that are at most `value` */
     double value; /* ns */
 };
 
 struct latencies {
     const char *format; /* "k6's JSON" */
     char source[80];    /* column, metric or series; may be empty */
-    uint64_t count;     /* measured values behind it; 0: the file does not say */
+    uint64_t count;     /* number of measured values; 0: the file does not say */
     int64_t *values;    /* ascending, in ns; if the file has single values */
     uint32_t value_count;
-    struct latency_point *points; /* ascending; otherwise */
+    struct latency_point *points; /* ascending; if it has no single values */
     uint32_t point_count;
 };
 
-/* Reads a file's text, which is changed. False with a message in `error`, and the line in `line`. */
+/* Reads a file's text, and modifies it. On failure, returns false with a message in `error` and the line number in
+ * `line`. */
 bool latencies_read(char *text, size_t length, const struct latencies_wish *wish, struct latencies *to,
                     struct text *error, uint32_t *line);
 
@@ -54,7 +55,7 @@ struct latencies_reading {
     const struct latencies_wish *wish;
     struct latencies *to;
     struct text *error;
-    uint32_t line; /* of the error */
+    uint32_t line; /* line of the error */
     uint32_t capacity;
 };
 
@@ -66,11 +67,11 @@ double latencies_unit(const char *name); /* in ns; 0: there is no such unit */
 void latencies_add_value(struct latencies_reading *reading, double ns);
 void latencies_add_point(struct latencies_reading *reading, double share, double ns);
 
-/* Each is true if the text has this format, whether or not it could be read; then errors are in the reading. */
+/* Each returns true if the text has its format, even if reading it failed; errors are then stored in the reading. */
 bool latencies_read_wrk(struct latencies_reading *reading);
 bool latencies_read_percentiles(struct latencies_reading *reading);
 bool latencies_read_hdr_log(struct latencies_reading *reading);
 bool latencies_read_json(struct latencies_reading *reading);
-void latencies_read_table(struct latencies_reading *reading); /* any other text */
+void latencies_read_table(struct latencies_reading *reading); /* reads any other text */
 
 #endif

@@ -17,7 +17,7 @@ struct problem {
 
 struct problem_file {
     const char *name;
-    bool is_option; /* a "--set" on the command line, not a file */
+    bool is_option; /* in a "--set" on the command line, not in a file */
 };
 
 /* Empty if zeroed except for `arena`. Beyond PROBLEMS_MOST, problems are only counted. */
@@ -29,7 +29,7 @@ struct problems {
     uint32_t file_count, file_capacity;
 };
 
-uint32_t problems_add_file(struct problems *problems, const char *name, bool is_option); /* its index */
+uint32_t problems_add_file(struct problems *problems, const char *name, bool is_option); /* returns its index */
 
 void problems_add(struct problems *problems, uint32_t file, uint32_t line, uint32_t column, const char *format, ...)
     __attribute__((format(printf, 5, 6), nonnull(5)));

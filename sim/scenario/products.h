@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-/* Says which model is like the product, which scenario to begin with, and which parameters match the product's
+/* Says which model resembles the product, which scenario to start from, and which parameters match the product's
  * defaults; false: the name is unknown. */
 bool product_explain(const char *name, const struct description *to);
 

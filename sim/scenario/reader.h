@@ -12,11 +12,11 @@ struct reader {
     const struct scenario_options *options;
     struct source *source;
     struct scenario *scenario;
-    struct arena *arena;    /* the scenario's */
+    struct arena *arena;    /* the scenario's arena */
     const cJSON *preset_of; /* while a default is read: the object that lacks the key */
     char path[1024];        /* path of the value being read: "systems.store.nodes" */
     size_t path_length;
-    struct system_config *systems; /* of the scenario, while it is being filled */
+    struct system_config *systems; /* the scenario's systems, while it is being filled */
     bool tries_options;            /* a challenge's options are tried; the rest is valid, and unchanged */
 };
 
@@ -33,9 +33,10 @@ bool reader_fail_expected(struct reader *reader, const cJSON *item, const char *
 /* "unknown WHAT "NAME"; expected one of ...; did you mean ...?". At the key of `at` if `at_key`, else at its value. */
 bool reader_fail_unknown(struct reader *reader, const cJSON *at, bool at_key, const char *what, const char *name,
                          const char *const *names, size_t count);
-bool reader_is_set(const struct reader *reader, const cJSON *item); /* by --set, and not in a file */
-/* Whether a member of `map` exists only because of a wrong path in --set: it lacks the key that every member needs.
- * Then a problem names the other members. */
+/* Whether it comes from --set rather than from a file. */
+bool reader_is_set(const struct reader *reader, const cJSON *item);
+/* Whether a member of `map` exists only because of a wrong path in --set: it lacks the key that every member needs. If
+ * so, adds a problem that names the other members. */
 bool reader_fail_set_name(struct reader *reader, const cJSON *map, const cJSON *member, const char *what,
                           const char *needed);
 
@@ -57,14 +58,14 @@ bool reader_dist(struct reader *reader, const cJSON *item, struct dist *to);
 /* Reads a parameter: a distribution, or two durations with all times between them equally likely. `to`: const struct
  * dist *. */
 bool reader_times(struct reader *reader, const struct field *field, const cJSON *item, void *to);
-/* Returns a text in the arena; NULL after a problem. */
+/* Returns a text in the arena; NULL if there was a problem. */
 const char *reader_text(struct reader *reader, const cJSON *item, const char *expected);
 
 /* The text of the file that `item` names, relative to the scenario's folder, and the file's number for problems; the
- * caller frees the text. NULL after a problem. */
+ * caller frees the text. NULL if there was a problem. */
 char *reader_file(struct reader *reader, const cJSON *item, const char *expected, uint32_t *file);
 
-/* The length of an array of low to high elements; UINT32_MAX after a problem. */
+/* The length of an array, which must have `low` to `high` elements; UINT32_MAX if there was a problem. */
 uint32_t reader_array(struct reader *reader, const cJSON *item, uint32_t low, uint32_t high, const char *expected);
 
 /* Memory for `count` elements, at least one; part of the scenario. */
@@ -74,7 +75,7 @@ void *reader_alloc(struct reader *reader, uint64_t count, size_t element);
  * `reserved`. */
 bool reader_check_name(struct reader *reader, const cJSON *at, bool at_key, const char *name,
                        const char *const *reserved);
-extern const char *const reader_target_words[]; /* end with NULL */
+extern const char *const reader_target_words[]; /* ends with NULL */
 extern const char *const reader_window_words[];
 
 bool reader_sum_is_one(double sum); /* within 1e-9 */
@@ -82,8 +83,8 @@ bool reader_sum_is_one(double sum); /* within 1e-9 */
 /* "1-20" or "7": digits only, and no more than 64 bits. */
 bool reader_parse_seeds(const char *text, uint64_t *first, uint64_t *last);
 
-/* Reads the scenario once more with these settings ("path=value" each). Adds a problem at `at` if it is not valid then.
- * `is_same`: the settings change nothing. */
+/* Reads the scenario once more with these settings ("path=value" each). Adds a problem at `at` if the result is not
+ * valid. `is_same`: the settings change nothing. */
 bool reader_try_settings(struct reader *reader, const cJSON *at, const char *const *sets, uint32_t count,
                          bool *is_same);
 
@@ -95,11 +96,12 @@ void read_edges(struct reader *reader, cJSON *graph_item, struct graph_config *g
 void read_regions(struct reader *reader, const cJSON *network);
 void read_systems(struct reader *reader, const cJSON *systems);
 void read_uses(struct reader *reader, const cJSON *systems); /* of all systems, once each is known */
-/* Whether the systems to which `system` passes these operations on support them; else adds a problem at `at`. */
+/* Whether these operations are supported by the systems to which `system` forwards them. If not, adds a problem at
+ * `at`. */
 void check_passed_on(struct reader *reader, const cJSON *at, uint32_t system, uint64_t abilities);
 
-/* Abilities of a model: its operations, and behind them the arguments of operations that it understands. Sets of them
- * have a bit for each: UINT64_C(1) << ability. */
+/* Abilities of a model: its operations, followed by the operation arguments that it understands. Sets of them have a
+ * bit for each: UINT64_C(1) << ability. */
 enum { ABILITY_VERSIONS = OPERATION_COUNT, ABILITY_LIFETIMES, ABILITY_GROUPS, ABILITY_FENCES, ABILITY_COUNT };
 uint64_t reader_abilities(const struct model *model);
 const char *reader_ability_name(uint32_t ability); /* as in "the model has no operation NAME"; NULL: there is none */
@@ -119,19 +121,20 @@ void read_phases(struct reader *reader, const cJSON *phases);
 void read_faults(struct reader *reader, const cJSON *faults);
 void read_objective(struct reader *reader, const cJSON *item, struct objective_config *objective); /* NULL: none */
 void read_expectations(struct reader *reader, const cJSON *expect);
-void read_challenge(struct reader *reader, const cJSON *item); /* last: its options are tried on the whole scenario */
+/* Comes last: its options are tried on the whole scenario. */
+void read_challenge(struct reader *reader, const cJSON *item);
 void read_sometimes(struct reader *reader, const cJSON *item, struct expectation *expectation); /* one of them */
 void find_warnings(struct reader *reader); /* for a scenario without problems */
 
 uint32_t workload_arrivals_outside(const struct workload_config *workload); /* arrivals of a trace before or after it */
-bool system_is_placed(const struct system_config *system);                  /* one of its nodes is in a region */
+bool system_is_placed(const struct system_config *system); /* whether one of its nodes is in a region */
 
 /* The region called `name`; CONFIG_NO_REGION after a problem. */
 uint32_t reader_region(struct reader *reader, const cJSON *at, bool at_key, const char *name);
 uint32_t reader_system(struct reader *reader, const cJSON *at, const char *name); /* UINT32_MAX after a problem */
 bool reader_message(struct reader *reader, const cJSON *at, bool at_key, const char *name); /* true: known */
 
-/* Which targets a TARGET may name in its place: bits 1 << enum selector_kind. */
+/* The kinds of targets that are allowed in a given place: bits 1 << enum selector_kind. */
 #define TARGETS_OF_LINKS (1u << SELECT_NODE | 1u << SELECT_SYSTEM | 1u << SELECT_REGION | 1u << SELECT_CLIENTS)
 #define TARGETS_OF_PARTITIONS (UINT32_MAX)
 #define TARGETS_OF_NODES (UINT32_MAX & ~(1u << SELECT_CLIENTS | 1u << SELECT_CLIENTS_OF))
@@ -151,7 +154,7 @@ extern const struct object_type *const scenario_object_types[]; /* all of them; 
 /* The object type of the field's value, or of the values in it; NULL: none. */
 const struct object_type *field_part(const struct field *field);
 
-/* `fault_type` has the keys of all faults; this one also the kinds, first and in the order of enum fault_kind. */
+/* `fault_type` has the keys of all faults; this one also has the kinds, first and in the order of enum fault_kind. */
 const struct object_type *fault_type_with_kinds(struct arena *arena);
 
 /* The faults that a claim tolerates: those in its list, and any that are milder than one of them. */

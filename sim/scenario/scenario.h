@@ -22,7 +22,7 @@ enum expectation_kind { EXPECT_CHECK, EXPECT_METRIC, EXPECT_FAULT, EXPECT_PACELC
 
 struct expectation {
     enum expectation_kind kind;
-    const char *subject;  /* name of the check, metric or fault; a label of PACELC; "A while B" */
+    const char *subject;  /* name of the check, metric or fault; a PACELC label; "A while B" */
     bool is_violated;     /* check: the violation is expected */
     bool is_effect;       /* it shows the scenario's point: a changed scenario need not meet it */
     const char *window;   /* metric: "all", "partition", the name of a fault or phase; NULL: "all", or from..until */
@@ -35,7 +35,7 @@ struct expectation {
     uint32_t line, column; /* position in the file */
 };
 
-/* Other randomness from a moment on; what has happened stays. */
+/* Different randomness from a given moment on; the past is unchanged. */
 struct chance_config {
     sim_time from;
     uint64_t seed; /* 0: the run keeps its own */
@@ -52,7 +52,7 @@ struct pods_config {
     const struct pod_label *labels;
     uint32_t label_count;
     const char *stateful_set; /* NULL: not given */
-    uint32_t count;           /* of pods with these labels; 0: as many as the system has nodes */
+    uint32_t count;           /* number of pods with these labels; 0: as many as the system has nodes */
     uint32_t balancer;        /* the system that models their Service; UINT32_MAX: none */
 };
 
@@ -65,9 +65,9 @@ struct scenario {
     uint64_t tie_salt; /* reorders events at the same instant; 0: the order in which they were scheduled */
     struct chance_config chance;
     sim_time duration, warmup, outage_after;
-    double pacelc_available; /* share that every side of a partition has to serve, to be called available */
+    double pacelc_available; /* share that every side of a partition must serve to count as available */
     bool is_large;           /* "size": "large": not in quick tests */
-    bool is_changed;         /* by `sets`: it differs from what its author wrote */
+    bool is_changed;         /* `sets` made it differ from what its author wrote */
 
     struct graph_config graph;
     struct network_config network;
@@ -84,11 +84,11 @@ struct scenario {
     uint32_t expectation_count;
     const struct price *prices;
     uint32_t price_count;
-    const struct challenge *challenge; /* NULL: it is none */
+    const struct challenge *challenge; /* NULL: it is not a challenge */
 
-    uint32_t node_count;     /* of all systems */
-    uint32_t endpoint_count; /* and clients */
-    uint64_t hash;           /* of everything that decides a run (struct scenario_identity), except options.seed */
+    uint32_t node_count;     /* nodes of all systems */
+    uint32_t endpoint_count; /* nodes and clients */
+    uint64_t hash;           /* hash of everything that decides a run (struct scenario_identity), except options.seed */
     /* JSON that runs without other files: extends, let and --set applied, traces included. Without the challenge. */
     const char *resolved;
     const char *warnings; /* lines about settings that are valid but probably not intended; "": none */
@@ -119,7 +119,7 @@ struct scenario_options {
  * position. Free with scenario_free. */
 struct scenario *scenario_read(const char *path, const struct scenario_options *options, struct text *errors);
 
-/* The same from memory; `path` is used in messages, and its folder for "extends". */
+/* Like scenario_read, but from memory; `path` is used in messages, and its folder for "extends". */
 struct scenario *scenario_parse(const char *text, size_t length, const char *path,
                                 const struct scenario_options *options, struct text *errors);
 void scenario_free(struct scenario *scenario);

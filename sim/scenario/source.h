@@ -27,7 +27,7 @@ char *source_read_file(struct source *source, const char *path, size_t *length, 
 /* `path`, relative to the folder of `file`. */
 const char *source_path(struct source *source, const char *file, const char *path);
 
-/* Each returns false after problems were added. */
+/* Each returns false if it added problems. */
 bool source_load(struct source *source, const char *path, const char *text, size_t length);
 bool source_apply_set(struct source *source, const char *option, const char *setting); /* "--set", "path=value" */
 /* "path=value" for a setting that may change in the middle of a run, at `from`; "faults=[...]" adds to the existing

@@ -1,7 +1,7 @@
 /* JSON that Spacelike wrote and reads again: baselines, summaries of runs, comparisons.
  *
  * Problems in such a file are reported with file, line and column, as for a scenario. Each kind has the version of its
- * format, so that a file in a newer format is refused and not misread. */
+ * format, so that a file in a newer format is rejected rather than misread. */
 #ifndef SIM_SCENARIO_STORED_JSON_H
 #define SIM_SCENARIO_STORED_JSON_H
 
@@ -15,8 +15,8 @@ struct stored_json {
     cJSON *tree;
 };
 
-/* Each returns false with messages in `error`; free in any case. `name` is what messages call the text, `expected` what
- * they say was expected if a file cannot be read. */
+/* On failure, each returns false with messages in `error`; free the result in either case. Messages call the text
+ * `name`, and say that `expected` was expected if a file cannot be read. */
 bool stored_json_read(struct stored_json *stored, const char *path, const char *expected, struct text *error);
 bool stored_json_parse(struct stored_json *stored, const char *name, const char *text, size_t length,
                        struct text *error);

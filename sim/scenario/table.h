@@ -1,4 +1,4 @@
-/* Text files of lines with fields, as spreadsheets, databases and logs write them. Lines and fields are cut in
+/* Text files of lines with fields, as spreadsheets, databases and logs write them. Lines and fields are split in
  * place. */
 #ifndef SIM_SCENARIO_TABLE_H
 #define SIM_SCENARIO_TABLE_H
@@ -8,7 +8,7 @@
 
 enum { TABLE_MOST_COLUMNS = 32 };
 
-/* The next line, ended in place, with any kind of line ending; NULL at the end. */
+/* The next line, NUL-terminated in place; any kind of line ending is accepted. NULL at the end. */
 char *table_next_line(char **at);
 
 /* True if the line is blank or a comment. */
@@ -17,8 +17,8 @@ bool table_is_empty(const char *line);
 /* The separator of a line's fields: a comma, a semicolon, a tab, or else white space. */
 char table_separator(const char *line);
 
-/* The fields of a line without their quotes and the spaces around them; NULL behind the last one. Returns how many
- * there are; more than TABLE_MOST_COLUMNS are left out. */
+/* The fields of a line without their quotes and the spaces around them; NULL after the last one. Returns how many there
+ * are; more than TABLE_MOST_COLUMNS are left out. */
 uint32_t table_fields(char *line, char separator, const char *fields[TABLE_MOST_COLUMNS]);
 
 #endif

@@ -1,5 +1,5 @@
 /* One drawing interface for every picture: PNG, SVG and PDF through cairo and pango, inline SVG for a page (with
- * colours as CSS variables, so that one drawing works in light and dark), and the window.
+ * colours as CSS variables, so that one drawing works in light and dark themes), and the window.
  *
  * Lengths are in pixels, y grows downwards, angles in radians clockwise from the right. Every label is recorded with
  * its rectangle and the active clip, so that tests can find labels that overlap or are cut off. */
@@ -60,10 +60,10 @@ enum canvas_form { CANVAS_PNG, CANVAS_SVG, CANVAS_PDF, CANVAS_MARKUP };
 
 struct canvas;
 
-/* Why this program draws no such pictures, for a message; NULL: it does. */
+/* Why this program cannot draw such pictures, for a message; NULL: it can. */
 const char *canvas_refusal(enum canvas_form form);
 
-/* A canvas of its own. The paper is painted, but in CANVAS_MARKUP the page's shows through. */
+/* Creates a canvas and paints its background. With CANVAS_MARKUP, the page's background shows through instead. */
 struct canvas *canvas_new(enum canvas_form form, double width, double height, enum theme theme, const char *title);
 /* `width` and `height` are in pixels of the file, and `scale` of these pixels make one unit of the drawing, so text
  * and lines grow too. Not for markup, which the page scales. */
@@ -101,7 +101,7 @@ struct rect canvas_text(struct canvas *canvas, double x, double y, enum anchor a
  * letters. */
 struct rect canvas_text_within(struct canvas *canvas, double x, double y, double most, enum anchor anchor,
                                enum type_style style, enum ink ink, const char *text);
-/* Text wrapped at spaces, with lines `leading` apart, and `y` the middle of the first one. There are at most `lines`
+/* Text wrapped at spaces, with lines `leading` apart; `y` is the middle of the first one. There are at most `lines`
  * lines, and the last one is shortened. Returns their number. */
 uint32_t canvas_paragraph(struct canvas *canvas, double x, double y, double most, double leading, uint32_t lines,
                           enum type_style style, enum ink ink, const char *text);

@@ -1,4 +1,4 @@
-/* Values for people: with their unit and three digits. */
+/* Human-readable values, with their unit and three digits. */
 #ifndef VIZ_CANVAS_FORMAT_VALUE_H
 #define VIZ_CANVAS_FORMAT_VALUE_H
 

@@ -19,15 +19,14 @@ struct column {
  * out. free() the result. */
 struct column *reduce_samples(const struct sample *samples, size_t count, double from, double until, uint32_t columns);
 
-/* Slices of `seconds` each, starting at 0, at most `most` of them. Their ends are round, so that something that
- * begins at a round time does not leak into the slice before. If `length` is not round, the last slice extends
- * beyond it. */
+/* Slices of `seconds` each, starting at 0, up to `most` of them. Their ends are round, so that something that begins at
+ * a round time does not leak into the slice before. If `length` is not round, the last slice extends beyond it. */
 struct slices {
     double seconds;
     uint32_t count;
 };
 struct slices slices_of(double length, double most);
-/* How much of `length` is in a slice; NAN: too little for a meaningful rate (only for the last one). */
+/* The part of `length` that falls into a slice; NAN: too little for a meaningful rate (only for the last one). */
 double slice_length(struct slices slices, uint32_t index, double length);
 
 /* The share-th quantile of ascending values: the smallest value that covers at least that share of them. */

@@ -21,7 +21,7 @@ enum ink {
     INK_PURPLE,
     INK_SKY,
     INK_YELLOW,
-    INK_INDIGO, /* from here on for things without a colour of their own: types of messages */
+    INK_INDIGO, /* this and the following are for things without a colour of their own, such as message types */
     INK_BROWN,
     INK_TEAL,
     INK_OLIVE,

@@ -1,4 +1,4 @@
-/* The positions of an architecture's parts: in layers from left to right, so that calls lead to the right. If a line
+/* The positions of an architecture's parts: in layers from left to right, so that calls point to the right. If a line
  * crosses several layers, it has a position between the boxes of each. */
 #ifndef VIZ_CHARTS_ARCHITECTURE_LAYOUT_H
 #define VIZ_CHARTS_ARCHITECTURE_LAYOUT_H
@@ -28,7 +28,8 @@ struct architecture_cell { /* a box, or the point at which a line crosses a laye
 struct architecture_layout {
     struct architecture_cell *cells; /* the parts come first, in their order */
     uint32_t cell_count, part_count, layer_count;
-    uint32_t *first_bends; /* by call: its cells between the two ends are consecutive; UINT32_MAX: it leads backwards */
+    /* By call: its cells between the two ends are consecutive; UINT32_MAX: it points backwards. */
+    uint32_t *first_bends;
     enum architecture_detail detail;
     uint32_t notes;  /* rows for notes in each box */
     double gap;      /* distance between two layers */

@@ -57,7 +57,7 @@ void chart_band(const struct chart *chart, const struct fact_point *low, const s
 
 /* A label at the end of a line, at the right of the plot. */
 struct end_label {
-    double y; /* pixels */
+    double y; /* in pixels */
     enum ink ink;
     char text[64];
 };
@@ -67,6 +67,6 @@ enum key_place { KEY_BOTTOM_RIGHT, KEY_TOP_RIGHT, KEY_TOP_LEFT };
 void chart_key(const struct chart *chart, const struct end_label *entries, uint32_t count, enum key_place place);
 double chart_end_room(struct canvas *canvas, const struct end_label *labels, uint32_t count);
 
-double snap(double pixel); /* to the middle of a pixel, so that thin lines are sharp */
+double snap(double pixel); /* rounds to the middle of a pixel, so that thin lines are sharp */
 
 #endif

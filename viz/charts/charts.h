@@ -37,7 +37,7 @@ void message_lives_draw(struct canvas *canvas, struct rect area, const struct fa
 /* Messages by partition, over time. */
 void message_places_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
 bool messages_are_there(const struct facts *facts);
-/* PACELC: the service on each side of a partition, and latency and staleness without one. */
+/* PACELC: availability on each side of a partition, and latency and staleness without one. */
 void pacelc_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
 void load_draw(struct canvas *canvas, struct rect area, const struct facts *facts); /* per node */
 /* Preferred heights; with less room, charts show fewer details. */

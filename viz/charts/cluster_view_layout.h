@@ -11,8 +11,8 @@ enum cluster_view_detail { DETAIL_DOTS, DETAIL_NAMES, DETAIL_FULL }; /* full: wi
 
 struct cluster_view_box {
     struct rect rect;
-    const char *name; /* NULL: it is the only one, so it needs neither a name nor a border */
-    uint32_t *nodes;  /* ids */
+    const char *name; /* NULL: it is the only box, so it needs neither a name nor a border */
+    uint32_t *nodes;  /* node ids */
     uint32_t node_count;
     uint32_t clients;
     struct point client_place; /* valid if it has clients */
@@ -24,9 +24,9 @@ struct cluster_view_layout {
     uint32_t *box_of_region; /* by region, with one more entry for nodes without a region. NULL: boxes are systems */
     struct point *places;    /* centres of the nodes */
     const struct moment *moment;
-    double radius; /* of a node */
+    double radius; /* radius of a node */
     enum cluster_view_detail detail;
-    uint32_t clients;        /* without a region */
+    uint32_t clients;        /* number of clients without a region */
     struct rect client_rect; /* valid if clients is not 0 */
 };
 

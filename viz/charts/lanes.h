@@ -11,7 +11,7 @@ struct lanes {
     sim_time ends[LANES_MOST]; /* end of the last thing in each lane */
 };
 
-/* The lane for the next thing, in the order of their starts: the first free one, or else the last. */
+/* The lane for the next item: the first free one, or else the last. Add items in order of their start. */
 uint32_t lanes_take(struct lanes *lanes, sim_time from, sim_time until);
 
 #endif

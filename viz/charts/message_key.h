@@ -13,7 +13,7 @@ enum { MESSAGE_KEY_TYPES = 8 };
 struct message_look {
     enum ink ink;
     uint32_t round; /* how many times all colours were used before: 0 to 2 */
-    bool is_hollow; /* its dot */
+    bool is_hollow; /* its dot is hollow */
 };
 
 struct message_key {
@@ -21,7 +21,7 @@ struct message_key {
         const char *name;
         uint32_t count;
         struct message_look look;
-    } types[MESSAGE_KEY_TYPES]; /* by name */
+    } types[MESSAGE_KEY_TYPES]; /* ordered by name */
     uint32_t type_count;
     uint32_t others;
 };

@@ -9,7 +9,7 @@
 
 struct pacelc_mark {
     const char *name;
-    struct fact_range served;  /* under a partition */
+    struct fact_range served;  /* share served during a partition */
     struct fact_range stale;   /* share of stale reads, without a partition */
     struct fact_range latency; /* in seconds, without a partition */
     bool is_aside;             /* a side that is served better than the worst one: drawn hollow */
@@ -18,8 +18,8 @@ struct pacelc_mark {
 struct pacelc_plot {
     const char *note;                  /* explains the marks and lines */
     const char *latency;               /* "read p50" */
-    const struct pacelc_mark *served;  /* left */
-    const struct pacelc_mark *without; /* right */
+    const struct pacelc_mark *served;  /* the left half */
+    const struct pacelc_mark *without; /* the right half */
     uint32_t served_count, without_count;
     const char *why_empty;                /* shown if there is no mark */
     const char *partition_why, *else_why; /* explanations for a single run, shown below; or NULL */

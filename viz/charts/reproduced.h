@@ -8,7 +8,7 @@ enum reproduced_mark { REPRODUCED_AGREES, REPRODUCED_CONTRADICTS, REPRODUCED_OPE
 
 struct reproduced {
     const char *name;
-    double given;           /* NAN: nothing was */
+    double given;           /* NAN: no figure was given */
     double ours, low, high; /* the ends are NAN without an interval, and infinite if there are too few runs */
     const char *given_text, *ours_text; /* as shown to readers: "50.00 ms", "given 50.19 ms" or "" */
     enum reproduced_mark mark;

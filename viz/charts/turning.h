@@ -1,4 +1,4 @@
-/* The share of branches that fail like the run did, by the time at which they start. */
+/* The share of branches that fail as the run did, by the time at which they start. */
 #ifndef VIZ_CHARTS_TURNING_H
 #define VIZ_CHARTS_TURNING_H
 
@@ -6,7 +6,7 @@
 #include "viz/canvas/canvas.h"
 #include "viz/run/facts.h"
 
-/* `facts`: the failing run, up to its failure. */
+/* `facts` describes the failing run, up to its failure. */
 void turning_draw(struct canvas *canvas, struct rect area, const struct facts *facts,
                   const struct turning_point *turning);
 

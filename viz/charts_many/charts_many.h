@@ -16,7 +16,7 @@ void sweep_draw(struct canvas *canvas, struct rect area, const struct many *many
 void heat_map_draw(struct canvas *canvas, struct rect area, const struct many *many, const struct many_choice *choice);
 /* Latency against staleness or availability, or the two requested metrics; the front is marked. */
 void pareto_draw(struct canvas *canvas, struct rect area, const struct many *many, const struct many_choice *choice);
-/* PACELC: the service on the worst side of a partition, and latency and staleness without one. */
+/* PACELC: availability on the worst side of a partition, and latency and staleness without one. */
 void pacelc_many_draw(struct canvas *canvas, struct rect area, const struct many *many,
                       const struct many_choice *choice);
 /* Compares designs, or points of a sweep: one panel per metric, with means and their intervals. */

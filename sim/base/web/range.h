@@ -1,4 +1,4 @@
-/* What only modules ask of their memory. */
+/* Memory functions that only WebAssembly modules need. */
 #ifndef SIM_BASE_WEB_RANGE_H
 #define SIM_BASE_WEB_RANGE_H
 
@@ -9,7 +9,8 @@ enum { RANGE_PAGES = 1 << 16 }; /* pages of 64 KiB that a module can have */
 /* 1 for each page that is still zero, so that a copy of the module can leave it out; the others may be zero, too. */
 const uint8_t *range_untouched(void);
 
-/* Before anything is reserved: a web page holds several runs, but a command only one, which may be larger. */
+/* Call it before anything is reserved. A web page holds several runs, but a command holds only one, which can therefore
+ * be larger. */
 void range_expect_one_run(void);
 
 #endif

@@ -1,4 +1,4 @@
-/* Counters of which only the final reads count. */
+/* Counters for which only the final reads count. */
 #ifndef SIM_CHECK_RECORDED_COUNTER_H
 #define SIM_CHECK_RECORDED_COUNTER_H
 

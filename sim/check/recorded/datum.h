@@ -1,4 +1,4 @@
-/* Data as they are written in a file: EDN (the notation of Clojure, which Jepsen and Knossos use) and JSON.
+/* Data as written in a file: EDN (the notation of Clojure, which Jepsen and Knossos use) and JSON.
  *
  * One reader serves both, since JSON's syntax is that of EDN except for the colon after a key and the names of a few
  * constants. Tags (#inst "...", #jepsen.history.Op{...}) and metadata are skipped, except for the tag noted in struct
@@ -34,12 +34,12 @@ struct document {
     struct values values;
     struct datum *data;
     uint32_t count, capacity;
-    uint32_t first, root_count; /* the outermost data */
+    uint32_t first, root_count; /* the top-level data */
 };
 
 enum syntax { SYNTAX_EDN, SYNTAX_JSON };
 
-/* The document must be freed whether or not the reading succeeds. */
+/* The document must be freed whether or not reading succeeds. */
 bool document_read(struct document *document, const char *bytes, size_t length, enum syntax syntax,
                    struct read_error *error);
 void document_init(struct document *document); /* an empty document, for readers of other formats */
@@ -62,7 +62,7 @@ const struct datum *datum_get(const struct document *document, const struct datu
 /* The text of a keyword, symbol or string; NULL for anything else. */
 const char *datum_name(const struct document *document, const struct datum *datum);
 
-bool datum_is_nil(const struct datum *datum);      /* true for NULL too */
+bool datum_is_nil(const struct datum *datum);      /* also true for NULL */
 bool datum_is_sequence(const struct datum *datum); /* list, vector or set */
 
 /* False unless the datum is a 64-bit integer. */

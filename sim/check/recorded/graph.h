@@ -70,7 +70,7 @@ struct cycle {
     uint32_t count, capacity;
 };
 
-/* Calls `found` with one cycle, about the shortest, for each strongly connected component that has one. It finds a
+/* Calls `found` with one cycle, roughly the shortest, for each strongly connected component that has one. It finds a
  * cycle whenever there is one, except with WALK_ONE_RW, which gives up after a bounded number of steps. */
 void graph_find_cycles(const struct graph *graph, struct walk walk,
                        void (*found)(void *context, const struct cycle *cycle), void *context);

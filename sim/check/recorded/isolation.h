@@ -1,6 +1,6 @@
 /* Levels of isolation, and which of them is stronger.
  *
- * A level combines three guarantees: how consistent the versions are that a transaction reads, whether each session
+ * A level combines three guarantees: the consistency of the versions that a transaction reads, whether each session
  * sees its own past, and whether every transaction sees all that completed before it began. One level includes another
  * if it guarantees at least as much in all three: so transactional causal consistency and snapshot isolation without
  * sessions are not comparable. */
@@ -21,7 +21,7 @@ enum judge_level {
     LEVEL_COUNT
 };
 
-/* How consistent the versions are that a transaction reads. */
+/* The consistency of the versions that a transaction reads. */
 enum isolation {
     ISOLATION_WRITES,    /* writes replace each other in one order */
     ISOLATION_COMMITTED, /* it reads committed versions */

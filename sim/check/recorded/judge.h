@@ -89,10 +89,10 @@ struct judgement {
     struct finding *findings;
     uint32_t finding_count, finding_capacity;
     struct witness witness; /* for the first object that is not linearizable; else empty */
-    struct text note;       /* remarks: why the verdict is inconclusive; counts that are no violation */
+    struct text note;       /* remarks: why the verdict is inconclusive; counts that are not violations */
 };
 
-/* False if the history is not one of this model: the error says where. Free the judgement in both cases. */
+/* False if the history does not fit this model: the error says where. Free the judgement in both cases. */
 bool judge(struct recorded *recorded, const struct judge_options *options, struct judgement *judgement,
            struct read_error *error);
 void judgement_free(struct judgement *judgement);

@@ -17,7 +17,7 @@ struct kv_operation {
 
 /* Adds the operations of a key to the list as operations on a register, if the results of its gets show which appends
  * made them, and in which order. Otherwise it returns false and adds nothing: when values repeat, or one append begins
- * with another, or a string can have come about in two ways. */
+ * with another, or a string can be produced in two ways. */
 bool kv_resolve(const struct kv_operation *operations, uint32_t count, uint32_t key, value_id initial,
                 const struct recorded *recorded, struct register_list *list);
 

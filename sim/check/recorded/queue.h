@@ -21,7 +21,7 @@ struct queue_operation {
 
 struct queue_history {
     struct recorded *recorded;
-    struct queue_operation *operations; /* by invocation; the elements of a drain in order */
+    struct queue_operation *operations; /* ordered by invocation; the elements of a drain are in order */
     uint32_t count, capacity;
     uint32_t *values; /* value of each element */
     uint32_t element_count;
@@ -29,8 +29,8 @@ struct queue_history {
     uint32_t empty_count;   /* dequeues that found nothing */
     bool has_unknown_drain; /* a drain with an unknown outcome may have taken any number of elements */
     bool has_drain;
-    bool is_distinct;   /* every element is put in once, and comes out at most once */
-    uint32_t *taken_by; /* by element: the first operation that takes it out, or UINT32_MAX */
+    bool is_distinct;   /* every element is enqueued once, and dequeued at most once */
+    uint32_t *taken_by; /* by element: the first operation that dequeues it, or UINT32_MAX */
 };
 
 bool queue_read(struct recorded *recorded, struct queue_history *queue, struct read_error *error);

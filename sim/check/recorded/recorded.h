@@ -27,23 +27,24 @@ struct recorded_operation {
 
 struct recorded {
     struct document document;
-    struct recorded_operation *operations; /* by invocation */
+    struct recorded_operation *operations; /* ordered by invocation */
     uint32_t count, capacity;
     uint32_t event_count;    /* positions are 1 to event_count */
     bool has_no_times;       /* the order of events says nothing about different processes */
-    uint32_t skipped;        /* events that are not a client's: a nemesis, a log line */
+    uint32_t skipped;        /* events that do not come from a client: a nemesis, a log line */
     struct history *history; /* for ops.csv: the operations with Spacelike's own meaning; else NULL */
     struct arena arena;      /* memory of `history` */
     struct datum *pairs;     /* data that represent parts of longer lists; or NULL */
 };
 
-/* Reads a history of any format, which its content reveals. False with the error filled in. Free it in both cases. */
+/* Reads a history, and detects its format from the content. Returns false with the error filled in. Free the history in
+ * either case. */
 bool recorded_read(struct recorded *recorded, const char *bytes, size_t length, struct read_error *error);
 void recorded_free(struct recorded *recorded);
 
 /* The value that an operation returned or took: that of its completion, or else of its invocation. NULL if there is
- * none. If the operation may not have happened, it is the value of the invocation, because its completion may have
- * anything (`:timed-out`). */
+ * none. If the operation may not have happened, it is the value of the invocation, because its completion may hold any
+ * value (`:timed-out`). */
 const struct datum *recorded_value(const struct recorded_operation *operation);
 
 /* The name of its function; "" if the file gives none. */

@@ -1,5 +1,5 @@
-/* Recorded operations as a history of registers, for the search of linear.h: numbers stand for values, and positions
- * for times. */
+/* Recorded operations as a history of registers, for the search of linear.h: numbers represent values, and positions
+ * represent times. */
 #ifndef SIM_CHECK_RECORDED_REGISTERS_H
 #define SIM_CHECK_RECORDED_REGISTERS_H
 
@@ -31,8 +31,8 @@ void judge_level(const struct history *history, const uint32_t *origins, struct 
 /* Which versions a session may not see again after another version. */
 enum returns { RETURNS_OF_NOTHING, RETURNS_OF_READS, RETURNS_OF_ALL /* including its own writes */ };
 
-/* Finds versions that came back in a session, and values that were never written. The history is from `recorded`, which
- * has its values. Adds a doubt if repeated values leave the verdict open. */
+/* Finds versions that reappeared in a session, and values that were never written. The history is from `recorded`,
+ * which has its values. Adds a doubt if repeated values leave the verdict open. */
 void judge_returns(const struct history *history, const uint32_t *origins, struct recorded *recorded,
                    enum returns returns, int64_t initial, struct judgement *judgement);
 

@@ -1,4 +1,4 @@
-/* Versions of a key as sessions saw them: each read or write of a version is a sight. */
+/* Versions of a key as sessions saw them: each read or write of a version is called a sight. */
 #ifndef SIM_CHECK_RECORDED_SIGHTS_H
 #define SIM_CHECK_RECORDED_SIGHTS_H
 
@@ -16,8 +16,8 @@ struct sight {
 
 /* Orders the versions of a key by what sessions saw before they wrote, in addition to real time. `sights` are those of
  * the key by process and operation, `writes` its writes by value, each value once. Returns the sight with which a
- * session goes back in every such order, or NULL. `steps` is the remaining budget; if it is 0 afterwards, it was too
- * small. */
+ * session goes back in every such order, or NULL. `steps` is the remaining budget; if it is 0 afterwards, the budget
+ * was too small. */
 const struct sight *sights_find_return(const struct history *history, const struct sight *sights, uint32_t count,
                                        const struct sight *writes, uint32_t write_count, uint64_t *steps);
 

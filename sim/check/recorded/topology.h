@@ -12,7 +12,7 @@
 struct arrow {
     uint32_t from, to;
     uint32_t next_out, next_in; /* the next arrow with the same tail, and with the same head: arrow + 1, or 0 */
-    uint32_t level, reason;     /* the reason has a meaning only for the caller */
+    uint32_t level, reason;     /* only the caller interprets the reason */
 };
 
 struct topology {
@@ -25,7 +25,7 @@ struct topology {
     uint32_t search_count;
     uint32_t first_moved; /* the first place whose node has changed since the caller set this */
     uint32_t *queue, *places, *moved;
-    uint64_t steps; /* arrows looked at */
+    uint64_t steps; /* arrows examined */
 };
 
 void topology_init(struct topology *topology, uint32_t node_count);

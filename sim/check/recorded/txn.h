@@ -45,8 +45,8 @@ struct version {
     uint32_t writer_micro;
     uint32_t failed_writer; /* a failed transaction that wrote it, or TXN_NONE */
     bool is_ambiguous;      /* several transactions wrote it, so it proves nothing */
-    bool is_intermediate;   /* its writer wrote the key again */
-    bool is_read;           /* by a committed transaction */
+    bool is_intermediate;   /* its writer later wrote the key again */
+    bool is_read;           /* a committed transaction read it */
     uint32_t position;      /* for lists: place in the order of the key, from 1; 0: never read */
     uint32_t next_of_key;   /* the key's next version in order of first mention, or TXN_NONE */
 };
@@ -60,7 +60,7 @@ struct txn_history {
     struct recorded *recorded;
     const struct judge_options *options;
     struct judgement *judgement;
-    struct txn *txns; /* by invocation */
+    struct txn *txns; /* ordered by invocation */
     uint32_t txn_count;
     struct micro *micros;
     uint32_t micro_count;
@@ -114,8 +114,9 @@ void txn_look_at_registers(struct txn_history *history);
  * initial state is sure to be older than what was missed. */
 void txn_look_for_vanished(struct txn_history *history);
 
-/* Does the same for transactional causal consistency, once all other edges are there: causes come before effects, so
- * some versions must have been replaced before others. False, with a doubt, if there are too many sessions for that. */
+/* Does the same for transactional causal consistency, once all other edges have been added: causes come before effects,
+ * so some versions must have been replaced before others. False, with a doubt, if there are too many sessions for
+ * that. */
 bool txn_look_at_causes(struct txn_history *history);
 
 /* Call it for each version that a committed transaction read: finds aborted, intermediate and phantom reads. */

@@ -17,8 +17,8 @@ enum { VALUE_NIL = 0 }; /* the number of nil (null) */
 enum value_kind {
     VALUE_KIND_NIL,
     VALUE_KIND_BOOLEAN,
-    VALUE_KIND_INTEGER,   /* it fits 64 bits */
-    VALUE_KIND_NUMBER,    /* any other: a fraction, a ratio, a large integer */
+    VALUE_KIND_INTEGER,   /* fits in 64 bits */
+    VALUE_KIND_NUMBER,    /* any other number: a fraction, a ratio, a large integer */
     VALUE_KIND_STRING,    /**/
     VALUE_KIND_CHARACTER, /* \a */
     VALUE_KIND_KEYWORD,   /* :a */

@@ -6,9 +6,9 @@
 
 #include <stdbool.h>
 
-/* "formats" or one of them, or "schemas"; false if the name is none of these. */
+/* Explains "formats", a single format, or "schemas"; false if the name is none of these. */
 bool format_explain(const char *name, const struct description *to);
-/* The page of "schemas". */
+/* Prints the page for "schemas". */
 void schemas_explain(const struct description *to);
 
 #endif

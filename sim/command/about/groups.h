@@ -1,4 +1,4 @@
-/* All commands, by what people want to do with them; the most useful first. */
+/* All commands, grouped by purpose, with the most useful first. */
 #ifndef SIM_COMMAND_ABOUT_GROUPS_H
 #define SIM_COMMAND_ABOUT_GROUPS_H
 

@@ -1,4 +1,4 @@
-/* The options of a command, as its help describes them: for completion in shells. */
+/* The options of a command, as its help describes them: for shell completion. */
 #ifndef SIM_COMMAND_ABOUT_OPTION_WORDS_H
 #define SIM_COMMAND_ABOUT_OPTION_WORDS_H
 
@@ -7,11 +7,12 @@
 
 struct option_words {
     char name[32];     /* "seed" */
-    char meaning[100]; /* the first line of it */
+    char meaning[100]; /* the first line of its help */
     bool takes_value;
 };
 
-/* Each option once, at most `most`; returns how many. A line of help about options begins with two spaces and "--". */
+/* Lists each option once, up to `most`, and returns how many. A line of help about options begins with two spaces and
+ * "--". */
 size_t option_words_read(const char *help, struct option_words *out, size_t most);
 
 #endif

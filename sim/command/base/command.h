@@ -14,10 +14,10 @@ enum exit_status {
     EXIT_BROKE = 1,        /* an invariant or expectation was violated */
     EXIT_INPUT = 2,        /* bad command line or input */
     EXIT_INCONCLUSIVE = 3, /* a checker ran out of its budget */
-    EXIT_OWN_FAULT = 4     /* an error in Spacelike itself, including a run that does not repeat */
+    EXIT_OWN_FAULT = 4     /* an error in Spacelike itself, including a run that is not reproducible */
 };
 
-/* The more severe of two, in the order 4, 2, 1, 3, 0. */
+/* The more severe of two exit statuses, in the order 4, 2, 1, 3, 0. */
 enum exit_status exit_worse(enum exit_status a, enum exit_status b);
 
 struct command {
@@ -85,21 +85,21 @@ bool option_can_write(const char *command, const struct option_spec *spec, const
  * of operands, or -1 after a message on stderr. */
 int options_parse(int argc, char **argv, const struct option_spec *specs);
 
-/* A message on stderr: "spacelike run: ...", and EXIT_INPUT. */
+/* Prints a message on stderr ("spacelike run: ..."), and returns EXIT_INPUT. */
 enum exit_status usage_error(const char *command, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* Reads an unsigned 64-bit integer; false after a message. */
 bool options_read_u64(const char *command, const char *option, const char *text, uint64_t *value);
 
-/* "3", "1-100" */
+/* Reads a range such as "3" or "1-100". */
 bool options_read_range(const char *command, const char *option, const char *text, uint64_t *first, uint64_t *last);
 
-/* EXIT_INPUT after a message if one of these metrics does not exist. */
+/* Prints a message and returns EXIT_INPUT if one of these metrics does not exist. */
 enum exit_status options_check_metrics(const char *command, const char *const *metrics, uint32_t count);
 
 /* ---- Output ---- */
 
-double wall_seconds(void);           /* from a clock that never goes back */
+double wall_seconds(void);           /* from a monotonic clock */
 const char *build_description(void); /* "release gcc 12.2.0 x86_64" */
 
 /* The sources that this program was built from, such as "1f0c9a3b52d4". If they were changed or are unknown, a hash
@@ -114,17 +114,17 @@ const struct model_list *built_in_models(void);
 /* ---- Files that come with the program ---- */
 
 const char *scenario_folder(void);
-const char *results_folder(void); /* of the reproductions */
-const char *header_folder(void);  /* of spacelike.h, for plug-ins */
+const char *results_folder(void); /* folder of the reproductions */
+const char *header_folder(void);  /* folder of spacelike.h, for plug-ins */
 const char *page_frame(void);     /* a file: the web page of `spacelike page`, without its scenarios */
 bool is_installed(void);          /* the files above are installed copies, which must not be changed */
 
-/* The file that an operand means. "scenarios/raft/healthy.json" is the program's own copy if there is no such file
+/* The file that an operand refers to. "scenarios/raft/healthy.json" is the program's own copy if there is no such file
  * here. */
 char *shipped_path(char *operand);
-bool is_shipped(const char *path); /* one of the program's own scenarios */
+bool is_shipped(const char *path); /* whether it is a bundled scenario */
 
-/* The whole file; NULL with a message on stderr. free() it. */
+/* Reads the whole file; free() the result. On failure, prints a message on stderr and returns NULL. */
 char *read_file(const char *command, const char *path, size_t *length);
 
 /* ---- Commands to repeat or continue ---- */

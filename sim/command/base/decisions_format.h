@@ -8,8 +8,8 @@
 /* Adds the version to the decisions of a file. */
 void decisions_add_format(struct text *decisions);
 
-/* Removes the version from the fingerprint that was read from the record beside `scenario`. False after a message if
- * a newer program wrote the record, because then the difference means nothing. */
+/* Removes the version from the fingerprint that was read from the record beside `scenario`. Prints a message and
+ * returns false if a newer program wrote the record, because then the difference means nothing. */
 bool decisions_take_format(const char *command, const char *scenario, struct decisions_difference *difference);
 
 #endif

@@ -1,10 +1,10 @@
-/* Unpacks text: inflate.c with zlib, wasi/inflate.c with what the module's launcher has. The build chooses one. */
+/* Decompresses text: inflate.c uses zlib, and wasi/inflate.c uses the module's launcher. The build chooses one. */
 #ifndef SIM_COMMAND_BASE_INFLATE_H
 #define SIM_COMMAND_BASE_INFLATE_H
 
 #include "sim/base/text.h"
 
-/* Adds what was deflated (RFC 1951). False: it is damaged, or has more than `most` bytes. */
+/* Adds the decompressed data (RFC 1951). False: the input is damaged, or the result has more than `most` bytes. */
 bool inflate_text(const struct text *packed, size_t most, struct text *out);
 
 #endif

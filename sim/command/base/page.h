@@ -14,10 +14,10 @@ void page_command_without(int argc, char *const *argv, const char *option, struc
 
 struct page_origin page_origin_of(const char *command, double wall_s);
 
-/* Writes the page, and prints its path; EXIT_INPUT after a message if that fails. */
+/* Writes the page, and prints its path; on failure, prints a message and returns EXIT_INPUT. */
 enum exit_status page_write(const char *command, const char *path, const struct text *page, FILE *say_to);
 
-/* Finishes a picture, writes it, and frees it; false after a message if that fails. */
+/* Finishes a picture, writes it, and frees it; on failure, prints a message and returns false. */
 bool page_write_picture(const char *command, const char *path, struct canvas *canvas);
 
 /* The page of a sweep's results. */

@@ -15,19 +15,19 @@ struct playable {
 
 /* `text` must run without other files. */
 void playable_add(struct playable *playable, const char *name, const char *text);
-/* Adds the run of this scenario with its seed and all changes. `tie_salt`: of the run; 0: the scenario's. */
+/* Adds the run of this scenario with its seed and all changes. `tie_salt` is the run's salt; 0 means the scenario's. */
 void playable_add_run(struct playable *playable, const char *name, const struct scenario *scenario, uint64_t tie_salt);
 void playable_free(struct playable *playable);
 
-/* False after a message if a player is wanted, but no report that could have it. */
+/* Prints a message and returns false if a player is requested without a report to contain it. */
 bool playable_check(const char *command, bool has_player, const char *report);
 
-/* A page that opens the first scenario; false after a message if this program was built without the module for web
- * pages. */
+/* Makes a page that opens the first scenario. Prints a message and returns false if this program was built without the
+ * module for web pages. */
 bool playable_page(const char *command, const struct playable *playable, struct text *page);
 
-/* Adds buttons to a report (viz/page) that play its scenarios. Without the module for web pages, the report stays as
- * it is, after a message. */
+/* Adds buttons to a report (viz/page) that play its scenarios. Without the module for web pages, it prints a message
+ * and leaves the report unchanged. */
 void playable_add_to_report(const char *command, const struct playable *playable, struct text *report);
 
 #endif

@@ -7,8 +7,8 @@
 /* The end of the help of every command that takes `--plugin`. */
 extern const char plugin_help[];
 
-/* Removes `--plugin FILE` and `--plugin=FILE` from argv, and loads each plug-in once. EXIT_INPUT after a message if
- * one is not a library, has no models, was built for another interface, or has invalid tables. */
+/* Removes `--plugin FILE` and `--plugin=FILE` from argv, and loads each plug-in once. Prints a message and returns
+ * EXIT_INPUT if one is not a library, has no models, was built for another interface, or has invalid tables. */
 enum exit_status plugins_take(int *argc, char **argv);
 
 /* ", plug-in mine.so 0123456789abcdef" for each loaded plug-in, with the hash of its file, to document where results

@@ -1,17 +1,17 @@
-/* The program as the system knows it: program.c asks the kernel, wasi/program.c the module's launcher. The build
- * chooses one. */
+/* What the operating system knows about this program: program.c asks the kernel, and wasi/program.c asks the module's
+ * launcher. The build chooses one. */
 #ifndef SIM_COMMAND_BASE_PROGRAM_H
 #define SIM_COMMAND_BASE_PROGRAM_H
 
 #include <limits.h>
 #include <stdbool.h>
 
-/* Before anything is opened or printed. */
+/* Call it before anything is opened or printed. */
 void program_prepare(void);
 
-bool program_file(char path[PATH_MAX]); /* the file that runs; false: unknown */
+bool program_file(char path[PATH_MAX]); /* path of the running executable; false: unknown */
 
-/* What people write before the program's name to start it: "npx ", or "". */
+/* The prefix that users type before the program's name: "npx ", or "". */
 const char *program_starter(void);
 
 #endif

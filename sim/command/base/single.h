@@ -6,7 +6,7 @@
 #include "sim/study/hunt/turning_point.h"
 #include "sim/study/run/run.h"
 
-/* Reads a scenario from a file or a link (link.h); NULL after its errors on stderr. */
+/* Reads a scenario from a file or a link (link.h). On failure, prints the errors on stderr and returns NULL. */
 struct scenario *single_read(const char *path, const struct scenario_options *reading);
 
 /* The command that repeats the run, as typed in the current folder. */
@@ -17,13 +17,13 @@ void single_replay(const struct scenario *scenario, const char *const *sets, uin
 void single_expect_crash(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                          const struct run_options *options);
 
-/* A progress line on stderr, for run_options.progress; and its end. */
+/* Show a progress line on stderr (for run_options.progress), and end it. */
 bool progress_show(void *context, const struct run_progress *progress);
 /* The same for turning_options.progress. */
 void progress_show_futures(void *context, const struct turning_point *turning, uint32_t futures);
 void progress_clear(void);
 
-/* A line about a run that is slow, for slow_run_tell. */
+/* Prints a line about a slow run, for slow_run_tell. */
 void single_tell_slow(const char *line);
 
 enum exit_status exit_of_verdict(enum verdict verdict);

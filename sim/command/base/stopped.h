@@ -1,4 +1,4 @@
-/* Messages of commands that were told to stop (sim/study/sweep/stop.h): how far they got, and how to continue. */
+/* Messages from interrupted commands (sim/study/sweep/stop.h): how far they got, and how to continue. */
 #ifndef SIM_COMMAND_BASE_STOPPED_H
 #define SIM_COMMAND_BASE_STOPPED_H
 
@@ -8,7 +8,7 @@
 /* Stores the command as it was given. Call it before the options are sorted. */
 void stopped_remember(int argc, char *const *argv);
 
-/* "stopped after 3 of 40 runs", on stderr after all other output. */
+/* Prints "stopped after 3 of 40 runs" on stderr, after all other output. */
 void stopped_tell(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* Then prints the command as it was given, but with this value of an option ("--seeds"; NULL: unchanged). It either
@@ -16,7 +16,7 @@ void stopped_tell(const char *format, ...) __attribute__((format(printf, 1, 2)))
 void stopped_go_on(const char *option, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void stopped_begin_again(const char *option, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* For run_options.progress: shows it on a terminal, and ends the run if the command is told to stop. */
+/* For run_options.progress: shows progress on a terminal, and ends the run if the command is interrupted. */
 bool stopped_watch_run(void *context, const struct run_progress *progress);
 
 #endif

@@ -8,7 +8,7 @@
 
 enum { TABLE_MOST_COLUMNS = 64 };
 
-/* Zeroed, it is empty. */
+/* An all-zero struct is an empty table. */
 struct table {
     /* One letter per column, 'l' or 'r'; the last one also applies to all further columns; NULL: "lr". */
     const char *align;

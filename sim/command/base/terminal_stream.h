@@ -1,5 +1,5 @@
 /* How stdout and stderr reach a terminal: terminal_stream.c replaces the streams, wasi/terminal_stream.c lets the
- * module's launcher ask. The build chooses one. */
+ * module's launcher call in. The build chooses one. */
 #ifndef SIM_COMMAND_BASE_TERMINAL_STREAM_H
 #define SIM_COMMAND_BASE_TERMINAL_STREAM_H
 
@@ -8,17 +8,17 @@
 
 #include <stdint.h>
 
-/* What has been written to one terminal, up to a character that is not complete. */
+/* The state of one terminal's output: holds back an incomplete character. */
 struct terminal_text {
-    bool is_marked;    /* the next byte says which sequence of ours */
-    char character[5]; /* that has begun, in UTF-8 */
-    int held, length;  /* bytes of it that came, and that it has */
+    bool is_marked;    /* the next byte selects one of our sequences */
+    char character[5]; /* the incomplete UTF-8 character */
+    int held, length;  /* its bytes so far, and its full length */
 };
 
-/* Adds to `out` what the terminal is to get: visible signs for control characters, escape sequences for marks. */
+/* Adds the text for the terminal to `out`: visible signs for control characters, escape sequences for marks. */
 void terminal_text_add(struct terminal_text *text, const char *bytes, size_t length, struct text *out);
 
 #define TERMINAL_UNKNOWN SIZE_MAX
-size_t terminal_stream_columns(FILE *stream); /* 0: this is no terminal; TERMINAL_UNKNOWN: nobody says how wide it is */
+size_t terminal_stream_columns(FILE *stream); /* 0: not a terminal; TERMINAL_UNKNOWN: the width is unknown */
 
 #endif

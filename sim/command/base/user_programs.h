@@ -1,6 +1,6 @@
 /* The user's own programs, which run on the nodes of systems of model `program`: `--program ./node` for all of them,
- * `--program mine=./node` for one. A scenario never starts a program by itself, so that nobody runs a stranger's code
- * by opening a scenario. */
+ * `--program mine=./node` for one. A scenario never starts a program by itself, so opening a scenario cannot run a
+ * stranger's code. */
 #ifndef SIM_COMMAND_BASE_USER_PROGRAMS_H
 #define SIM_COMMAND_BASE_USER_PROGRAMS_H
 
@@ -8,8 +8,7 @@
 
 extern const char user_programs_help[];
 
-/* Removes `--program COMMAND` from argv. EXIT_INPUT after a message if a command
- * cannot be run. */
+/* Removes `--program COMMAND` from argv. Prints a message and returns EXIT_INPUT if a command cannot be run. */
 enum exit_status user_programs_take(int *argc, char **argv);
 
 /* ", program mine 0123456789abcdef" for each of them, with a hash of its files, to document where results come from. */

@@ -21,7 +21,7 @@ double bench_seconds(void); /* processor time of this thread */
 cJSON *bench_group(cJSON *parent, const char *name);
 void bench_add(cJSON *group, const char *name, int decimals, double value);
 
-/* Prints a line for people; nothing with --json. */
+/* Prints a human-readable line; prints nothing with --json. */
 void bench_say(const struct bench *bench, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* A scenario of this folder, which must be valid, or the program ends. `set` changes it as --set does; NULL: no

@@ -8,11 +8,11 @@
 struct github_failure {
     const char *path, *label; /* "seed 7", or "" */
     const char *output;       /* lines; the first one says what failed */
-    uint32_t line, column;    /* of the expectation; 0: unknown */
+    uint32_t line, column;    /* position of the expectation; 0: unknown */
 };
 
 bool github_is_here(void); /* whether this is such a runner */
-/* Prints the failures for the runner, and adds them to the summary, of `cases` in all. */
+/* Prints the failures for the runner, and adds them to the summary. `cases` is the total number of cases. */
 void github_tell(const struct github_failure *failures, size_t count, size_t cases);
 
 #endif

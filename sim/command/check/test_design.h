@@ -10,11 +10,11 @@ enum design_role { ROLE_START, ROLE_SOLUTION, ROLE_TRAP, ROLE_OTHER };
 struct design_test {
     enum design_role role;
     uint32_t index;  /* of the solution or trap */
-    uint64_t number; /* ROLE_OTHER: of the design (design_of_number) */
+    uint64_t number; /* for ROLE_OTHER: the design's number (design_of_number) */
 };
 
-/* Calls `add` for each test. `with_all`: also for every other design that must fail, because it is no solution and
- * contains none. */
+/* Calls `add` for each test. `with_all`: also for every other design that must fail, because it neither is nor contains
+ * a solution. */
 void test_designs_list(const struct challenge *challenge, bool with_all,
                        void (*add)(void *context, const struct design_test *test), void *context);
 

@@ -18,7 +18,7 @@ void explore_print_json(const struct scenario *scenario, const struct explore_st
 /* For a scenario without anything to judge. */
 void explore_print_unjudged(const struct scenario *scenario, FILE *to);
 
-/* Prints a row of the table of stages; the first one after the table's head. */
+/* Prints a row of the table of stages; before the first row, it also prints the header. */
 void explore_print_stage(const struct explore_stage *stage, bool is_first);
 
 #endif

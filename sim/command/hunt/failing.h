@@ -10,8 +10,9 @@ struct failing_order {
     uint32_t set_count;
 };
 
-/* The one scenario that a command was given, with as many `operands` as options_parse found. If it expects its
- * violation, it is read as if it did not, and `says_so` prints that. NULL after a message. */
+/* Reads the single scenario that a command was given; `operands` is the number that options_parse found. If it expects
+ * its violation, it is read as if it did not, and `says_so` prints that. On failure, prints a message and returns
+ * NULL. */
 struct scenario *failing_read(int operands, char **argv, const struct failing_order *order, bool says_so);
 
 #endif

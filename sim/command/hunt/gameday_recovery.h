@@ -1,4 +1,4 @@
-/* spacelike gameday for a scenario without faults and expectations: whether the system recovers from usual faults. */
+/* spacelike gameday for a scenario without faults and expectations: whether the system recovers from common faults. */
 #ifndef SIM_COMMAND_HUNT_GAMEDAY_RECOVERY_H
 #define SIM_COMMAND_HUNT_GAMEDAY_RECOVERY_H
 

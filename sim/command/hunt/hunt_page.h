@@ -8,9 +8,9 @@
 struct hunt_page {
     const char *operand;    /* the model or scenario that was hunted */
     char *const *scenarios; /* one path per finding */
-    const char *again;      /* the command */
+    const char *again;      /* the command that repeats the hunt */
     const char *path;
-    bool has_player; /* to play the failures */
+    bool has_player; /* the page can play the failures */
     FILE *say_to;
 };
 

@@ -1,10 +1,10 @@
-/* The findings of a hunt and the states it reached, for people and as JSON, on stdout. */
+/* Prints the findings of a hunt and the states that it reached on stdout, as text or as JSON. */
 #ifndef SIM_COMMAND_HUNT_HUNT_TELL_H
 #define SIM_COMMAND_HUNT_HUNT_TELL_H
 
 #include "sim/study/hunt/hunt.h"
 
-/* How many runs failed, how many were inconclusive and, if none failed, which states no run reached. */
+/* Prints how many runs failed, how many were inconclusive and, if none failed, which states no run reached. */
 void hunt_tell(const struct hunt_options *options, const struct hunt_result *result);
 void hunt_tell_finding(const struct hunt_options *options, const struct hunt_finding *finding, const char *path);
 /* One path per finding. */

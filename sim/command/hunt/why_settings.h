@@ -8,7 +8,8 @@
 enum exit_status why_settings(const struct scenario *scenario, const struct failing_order *order, uint32_t jobs,
                               bool json);
 
-/* Prints how to run it, if the scenario has such settings. `path`: of the scenario; `order` NULL: without options. */
+/* Prints the command to run, if the scenario has such settings. `path` is the scenario's path. If `order` is NULL, the
+ * command has no options. */
 void why_settings_suggest(const struct scenario *scenario, const char *path, const struct failing_order *order);
 
 #endif

@@ -1,4 +1,4 @@
-/* Values that a scenario does not give. Its author should know what was assumed. */
+/* Values that a scenario leaves at their defaults. Its author should know what was assumed. */
 #ifndef SIM_COMMAND_MCP_ASSUMED_H
 #define SIM_COMMAND_MCP_ASSUMED_H
 

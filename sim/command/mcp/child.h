@@ -4,8 +4,8 @@
 
 #include "sim/command/base/command.h"
 
-/* The exit status, or -1 with a sentence in `out` if it cannot be run or takes longer than `seconds`. `arguments` ends
- * with NULL, without the program's name. `out` gets both stdout and stderr. */
+/* Returns the exit status, or -1 with a sentence in `out` if it cannot be run or takes longer than `seconds`.
+ * `arguments` ends with NULL, and does not include the program's name. `out` gets both stdout and stderr. */
 int child_run(const char *const *arguments, uint32_t seconds, struct text *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* What an assistant can ask for: each tool is one command of this program, with few arguments and a short answer. */
+/* The tools that an assistant can call. Each is one command of this program, with few arguments and a short answer. */
 #ifndef SIM_COMMAND_MCP_TOOLS_H
 #define SIM_COMMAND_MCP_TOOLS_H
 

@@ -1,4 +1,4 @@
-/* Designs as people type them. */
+/* Parses designs as users type them. */
 #ifndef SIM_COMMAND_PRACTICE_CHOOSE_H
 #define SIM_COMMAND_PRACTICE_CHOOSE_H
 
@@ -6,7 +6,7 @@
 #include "sim/scenario/challenge.h"
 
 /* Changes one option of the design. `words`: "Web servers=8", shorter "web=8"; "1c" for the third option of the first
- * choice; or the name of an option that no other choice has. False with a message. */
+ * choice; or the name of an option that no other choice has. On failure, returns false with a message. */
 bool choose_option(const struct challenge *challenge, const char *words, struct challenge_design *design,
                    struct text *error);
 

@@ -4,7 +4,7 @@
 
 #include "sim/command/practice/practice_show.h"
 
-/* Tries all designs within the budget, the ones with the fewest changes first, `most` at most. */
+/* Tries up to `most` designs within the budget, starting with those that have the fewest changes. */
 enum exit_status show_best(const struct practice *practice, uint64_t most, uint32_t jobs, bool is_json);
 
 #endif

@@ -1,4 +1,4 @@
-/* The challenges that come with the program, and those in files of one's own. */
+/* The bundled challenges, and those in the user's own files. */
 #ifndef SIM_COMMAND_PRACTICE_PRACTICE_FIND_H
 #define SIM_COMMAND_PRACTICE_PRACTICE_FIND_H
 
@@ -10,12 +10,12 @@ struct practice_list {
     size_t count;
 };
 
-/* EXIT_INPUT after messages if one cannot be read. */
+/* Prints messages and returns EXIT_INPUT if a challenge cannot be read. */
 enum exit_status practices_find(struct practice_list *list);
 void practices_free(struct practice_list *list);
-void practices_print_names(void); /* on stdout, with spaces between them */
+void practices_print_names(void); /* prints them on stdout, separated by spaces */
 
-/* By its name or its path; NULL after a message. Free with scenario_free. */
+/* Reads a challenge by name or path. On failure, prints a message and returns NULL. Free with scenario_free. */
 struct scenario *practice_read(const char *command, const char *name);
 
 #endif

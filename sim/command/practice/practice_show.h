@@ -1,4 +1,4 @@
-/* Challenges and their designs for people, on a terminal. */
+/* Prints challenges and their designs on a terminal. */
 #ifndef SIM_COMMAND_PRACTICE_PRACTICE_SHOW_H
 #define SIM_COMMAND_PRACTICE_PRACTICE_SHOW_H
 
@@ -7,7 +7,7 @@
 
 /* A challenge as the command line names it. */
 struct practice {
-    const char *name; /* as people type it: "flash-sale", "lessons/mine.json" */
+    const char *name; /* as users type it: "flash-sale", "lessons/mine.json" */
     const struct scenario *scenario;
     bool colour;
 };
@@ -16,18 +16,18 @@ struct practice {
 void show_challenge(const struct practice *practice, const struct challenge_design *now);
 void show_choices(const struct practice *practice, const struct challenge_design *now);
 
-/* What a design reached and missed. */
+/* Prints the goals that a design met and missed. */
 void show_result(const struct practice *practice, const struct challenge_design *design,
                  const struct judged_design *judged);
-/* What decided it, and the command that shows the moment. */
+/* Prints what decided the result, and the command that shows that moment. */
 void show_decision(const struct practice *practice, const struct challenge_design *design,
                    const struct decision *decision);
 
 /* "read latency p99" for "read.latency.p99" */
 void add_metric_words(const char *metric, struct text *out);
 
-/* Designs side by side: their prices, and the worst result for each goal. `titles`: one for each, or NULL for their
- * words. */
+/* Designs side by side: their prices, and the worst result for each goal. `titles`: one for each, or NULL to describe
+ * each by its options. */
 void show_designs(const struct practice *practice, const char *const *titles, const struct challenge_design *designs,
                   const struct judged_design *judged, uint32_t count);
 

@@ -7,8 +7,8 @@
 /* As a standalone SVG. */
 void reproduce_plot(const struct reproduction *reproduction, const struct measured *measured, struct text *out);
 
-/* Reads the measured values from figures.csv, which has one line per figure; false after a message if the figures
- * are different ones. */
+/* Reads the measured values from figures.csv, which has one line per figure; prints a message and returns false if it
+ * lists different figures. */
 bool reproduce_read_figures(const struct reproduction *reproduction, const char *csv, struct measured *measured,
                             struct text *error);
 

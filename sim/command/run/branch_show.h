@@ -13,7 +13,7 @@ struct future_metric {
 struct future_check {
     char *name; /* with its system, if there are several: "election-safety of store" */
     enum verdict verdict;
-    bool is_expected; /* a violation */
+    bool is_expected; /* the violation is expected */
     char *detail;
 };
 

@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-enum { COURSE_ROWS = 13, COURSE_COLUMNS = 7, COURSE_QUESTIONS = 64 /* at most */ };
+enum { COURSE_ROWS = 13, COURSE_COLUMNS = 7, COURSE_QUESTIONS = 64 /* maximum number of rows */ };
 
 #define COURSE_LAST "last"
 
@@ -21,7 +21,7 @@ struct course_column {
 
 /* Another table that supports an answer. */
 struct course_table {
-    const char *title; /* NULL ends them */
+    const char *title; /* NULL ends the tables */
     uint32_t seeds; /* number of runs for the means of each row, with intervals; 0: one run with the scenario's seed */
     struct course_row rows[COURSE_ROWS];
     struct course_column columns[COURSE_COLUMNS];

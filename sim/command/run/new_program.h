@@ -1,4 +1,4 @@
-/* Programs to start from, for spacelike new program LANGUAGE. */
+/* Starter programs, for spacelike new program LANGUAGE. */
 #ifndef SIM_COMMAND_RUN_NEW_PROGRAM_H
 #define SIM_COMMAND_RUN_NEW_PROGRAM_H
 

@@ -17,7 +17,7 @@ struct operators {
 };
 
 bool operators_check(struct operators *operators); /* false after a message */
-/* Runs a prepared run to its end, and records the requested data. */
+/* Runs a prepared run to completion, and records the requested data. */
 void operators_watch(struct operators *operators, struct run *run);
 /* Call these two after run_conclude. */
 struct telemetry_report operators_telemetry(const struct operators *operators, const struct run *run);

@@ -1,4 +1,4 @@
-/* A run's report for people, on a terminal or in a file. */
+/* The human-readable report of a run, on a terminal or in a file. */
 #ifndef SIM_COMMAND_RUN_REPORT_H
 #define SIM_COMMAND_RUN_REPORT_H
 
@@ -13,7 +13,7 @@ struct report_style {
     double wall_s;
     const char *replay;
     const struct where *where;           /* NULL: not requested */
-    const struct telemetry_report *seen; /* the same */
+    const struct telemetry_report *seen; /* NULL: not requested */
     bool is_whole;                       /* with all tables, not only the most important ones */
     const struct run *unchanged;         /* the same run without the changes of --set; NULL: not compared */
     const char *const *metrics;          /* names given with --metric, ending with NULL; NULL: none */

@@ -1,4 +1,5 @@
-/* Advice about a scenario: the models' notes on their parameters, and warnings about clients that waited in vain. */
+/* Advice about a scenario: the models' notes on their parameters, and warnings about clients that waited for a node
+ * that never replied. */
 #ifndef SIM_COMMAND_RUN_REPORT_ADVICE_H
 #define SIM_COMMAND_RUN_REPORT_ADVICE_H
 
@@ -7,9 +8,9 @@
 #include <stdio.h>
 
 void report_advice(const struct scenario *scenario, FILE *to);
-/* Retries for which a silent node leaves no time. */
+/* Warns of retries that never happen, because a silent node uses up the deadline. */
 void report_vain_retries(const struct scenario *scenario, FILE *to);
-/* Operations that waited for a silent node until their deadline. */
+/* Warns of operations that waited for a silent node until their deadline. */
 void report_waiting(const struct run *run, FILE *to);
 
 #endif

@@ -8,8 +8,8 @@
 
 struct sampled {
     const char **names;          /* as requested, followed by "everything" */
-    struct sampling_cost *costs; /* the same */
-    uint32_t count;              /* without the last one; 0: none were requested, and everything is empty */
+    struct sampling_cost *costs; /* in the same order as the names */
+    uint32_t count;              /* excludes "everything"; 0: none were requested, and all members are empty */
 };
 
 /* `wishes`: the values of --trace; only sampling strategies count. Free with sampled_free. */

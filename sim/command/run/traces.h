@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 struct traces_order {
-    const char *command, *path; /* path NULL: no traces */
+    const char *command, *path; /* NULL: no traces */
     const char *format;         /* "otlp", "otlp-lines" or "perfetto"; NULL: according to the file name */
     const char *clocks;         /* "true" or "own"; NULL: true */
     /* Values of --trace: "slowest", "median", "failed", "1234", "head=1%", "tail=1s"; none: the slowest. */

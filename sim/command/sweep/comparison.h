@@ -46,8 +46,8 @@ bool comparison_has(const struct comparison *comparison, const char *metric);
 bool comparison_is_about(const struct comparison *comparison, const char *metric, const char *window);
 
 void comparison_show_designs(const struct comparison *comparison);
-/* Metrics from the scenarios' expectations come first, unless the plan names metrics. False with a message in
- * `error`. */
+/* Metrics from the scenarios' expectations come first, unless the plan names metrics. On failure, returns false with a
+ * message in `error`. */
 bool comparison_show_table(const struct comparison *comparison, const struct sweep_plan *plan,
                            const char *const *metrics, uint32_t count, struct text *error);
 

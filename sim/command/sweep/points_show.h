@@ -1,4 +1,4 @@
-/* The results of a sweep for people: by point, or one metric per line. Shared by sweep, merge and query. */
+/* Prints the results of a sweep: by point, or one metric per line. Shared by sweep, merge and query. */
 #ifndef SIM_COMMAND_SWEEP_POINTS_SHOW_H
 #define SIM_COMMAND_SWEEP_POINTS_SHOW_H
 
@@ -11,8 +11,8 @@ struct points_view {
     const char *window; /* "all" */
 };
 
-/* One paragraph per point or, if metrics are requested, one line per point and metric. False after a message on
- * stderr if a requested metric has no values. */
+/* One paragraph per point or, if metrics are requested, one line per point and metric. Prints a message on stderr and
+ * returns false if a requested metric has no values. */
 bool points_show(struct store *store, const struct grid *grid, const struct point_summary *summaries, uint64_t count,
                  const struct points_view *view, FILE *to);
 

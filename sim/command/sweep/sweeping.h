@@ -18,10 +18,9 @@ struct sweep_plan {
 void sweep_plan_init(struct sweep_plan *plan, int argc, const char *command); /* room for argc values of each list */
 void sweep_plan_free(struct sweep_plan *plan);
 
-/* Reads seeds and jobs, and checks that the metrics exist; EXIT_INPUT after a message. */
+/* Reads seeds and jobs, and checks that the metrics exist. On failure, prints a message and returns EXIT_INPUT. */
 enum exit_status sweep_plan_check(struct sweep_plan *plan);
-/* Makes runs compute those of the metrics that they only compute on request. sweep_plan_check does this for
- * plan->metrics. */
+/* Requests those of the metrics that runs compute only on request. sweep_plan_check does this for plan->metrics. */
 void sweep_plan_count(struct sweep_plan *plan, const char *const *metrics, uint32_t count);
 /* For "db/queue.wait.mean": checks that the scenario has a system or workload of that name. */
 enum exit_status sweep_check_owners(const struct sweep_plan *plan, const struct scenario *scenario);
@@ -50,8 +49,8 @@ enum exit_status sweeping_open(struct sweeping *sweeping, const struct sweep_pla
 /* Runs whatever is missing in the file `db`, shows progress on a terminal, and prints the time taken. */
 enum exit_status sweeping_run(struct sweeping *sweeping, const char *db);
 
-/* Adds runs until there are this many seeds. False if there are no more: after a message if something went wrong, or
- * if the command was told to stop (`stopped`). */
+/* Adds runs until there are this many seeds. Returns false if it cannot: either something went wrong and it printed a
+ * message, or the command was interrupted (`stopped`). */
 bool sweeping_extend(struct sweeping *sweeping, uint64_t seeds);
 
 void sweeping_close(struct sweeping *sweeping); /* also frees the store, unless it is NULL */

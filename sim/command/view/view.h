@@ -21,7 +21,7 @@ struct view_order {
     sim_time at, span;
     bool wants_why;        /* finds and marks the turning point of the failure */
     bool opens_window;     /* no output file was named */
-    sim_time closes_after; /* in real time; 0: when the user closes it */
+    sim_time closes_after; /* real time until the window closes; 0: when the user closes it */
     bool tells_frames;     /* prints the time per frame when it is closed */
     const char **metrics;  /* for pictures of many runs */
     uint32_t metric_count;
@@ -38,16 +38,16 @@ enum exit_status view_sweep(const struct view_order *order);
 enum exit_status view_window(const struct view_order *order);
 enum exit_status view_comparison(const struct view_order *order, const char *json);
 
-/* Reads a run saved by spacelike run --out DIR, and the options to read its scenario; NULL after a message. Free
- * with saved_run_free. */
+/* Reads a run saved by spacelike run --out DIR, and the options to read its scenario. On failure, prints a message and
+ * returns NULL. Free with saved_run_free. */
 struct saved_run *view_saved_run(const struct view_order *order, struct scenario_options *reading);
 
-/* Marks the requested pictures among `names`, or number `usual` by default. False after a message if a name does not
- * exist. The names in `others` need another kind of operand, which `hint` explains. */
+/* Marks the requested pictures among `names`, or number `usual` by default. Prints a message and returns false if a
+ * name does not exist. The names in `others` need another kind of operand, which `hint` explains. */
 bool view_list(const struct view_order *order, const char *const *names, uint32_t count, uint32_t usual,
                const char *const *others, uint32_t other_count, const char *hint, bool *is_listed);
 
-/* Pictures that are written once all are drawn. Zeroed, it is empty. */
+/* Pictures that are written once all are drawn. An all-zero struct is empty. */
 struct view_pictures {
     struct output_file files[VIEW_MOST_PICTURES];
     char names[VIEW_MOST_PICTURES][64];

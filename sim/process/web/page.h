@@ -1,5 +1,5 @@
-/* What the script of a web page does to run programs in JavaScript (viz/web/programs.js). A process has a number; times
- * are in nanoseconds, as numbers of the script. */
+/* Functions that a web page's script provides to run JavaScript programs (viz/web/programs.js). A process has a number;
+ * times are in nanoseconds, as JavaScript numbers. */
 #ifndef SIM_PROCESS_WEB_PAGE_H
 #define SIM_PROCESS_WEB_PAGE_H
 
@@ -8,7 +8,7 @@
 
 #ifdef __wasm__
 #define PAGE_RUNS(name) __attribute__((import_module("programs"), import_name(#name)))
-#else /* for tools that read the sources as those of a program */
+#else /* for tools that parse the sources as a native program */
 #define PAGE_RUNS(name)
 #endif
 
@@ -20,12 +20,12 @@ PAGE_RUNS(end) void page_program_end(uint32_t program);
 
 /* Passes a line to its standard input, when it runs next. */
 PAGE_RUNS(write) void page_program_write(uint32_t program, const char *line, size_t length);
-/* Lets it work, the first time from its beginning. Returns the number of bytes that it has written, which `read`
- * copies. `wall` counts from the start of a run. */
+/* Runs the program; the first call starts it. Returns the number of bytes that it has written, which `read` copies.
+ * `wall` counts from the start of a run. */
 PAGE_RUNS(run) size_t page_program_run(uint32_t program, double monotonic, double wall);
 PAGE_RUNS(read) void page_program_read(uint32_t program, char *out);
 
-PAGE_RUNS(wakes_at) double page_program_wakes_at(uint32_t program); /* negative: not by itself */
+PAGE_RUNS(wakes_at) double page_program_wakes_at(uint32_t program); /* negative: only input wakes it */
 /* The length of the sentence that says why it has ended; 0: it has not. */
 PAGE_RUNS(end_reason) size_t page_program_end_reason(uint32_t program, char *out, size_t room);
 

@@ -10,7 +10,7 @@
 bool claimed_is_to_clients(const char *check);
 
 /* True if the check judges what clients saw, and some clients bypass a system that keeps copies of another one's data,
- * such as a cache. It cannot know what these clients write, and claims nothing then. */
+ * such as a cache. That system cannot know what these clients write, so it claims nothing. */
 bool claimed_is_bypassed(const struct scenario *scenario, const char *check);
 
 /* True if the check is claimed, and tolerates all kinds of faults in the scenario. */

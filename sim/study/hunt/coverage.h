@@ -8,7 +8,7 @@
 struct hunt_coverage {
     uint64_t drawn[STATES_MOST]; /* runs with such a fault, by state */
     uint64_t alone[STATES_MOST];
-    uint64_t during[STATES_MOST][STATES_MOST]; /* [what happened][what lasted] */
+    uint64_t during[STATES_MOST][STATES_MOST]; /* [what happened][the state that lasted] */
 };
 
 /* `drawn`: bits 1 << state of the faults that the run's scenario has. */

@@ -1,5 +1,6 @@
-/* The decisions of a failing run, kept beside its scenario: who led, voted, wrote and committed what and when, up to
- * the failure. If the scenario no longer fails after a change elsewhere, the first decision that differs says why. */
+/* The decisions of a failing run, kept beside its scenario: which nodes led, voted, wrote and committed, and when, up
+ * to the failure. If the scenario no longer fails after a change elsewhere, the first decision that differs says
+ * why. */
 #ifndef SIM_STUDY_HUNT_DECISIONS_H
 #define SIM_STUDY_HUNT_DECISIONS_H
 
@@ -17,9 +18,9 @@ struct decisions_difference {
     bool is_kept;                   /* there is a record, and it could be read */
     bool is_cut;                    /* the end of the record is missing, so it was not compared */
     bool is_same;                   /* the run made the same decisions up to the recorded failure */
-    uint64_t line;                  /* the first that differs, from 1; the fingerprint's line not counted */
+    uint64_t line;                  /* the first line that differs, from 1, not counting the fingerprint's line */
     char was[200], is[200];         /* empty: nothing more was decided */
-    struct fingerprint fingerprint; /* recorded */
+    struct fingerprint fingerprint; /* the recorded fingerprint */
 };
 
 /* Compares a run of the scenario with the decisions kept beside it. */

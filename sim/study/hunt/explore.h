@@ -4,7 +4,7 @@
  * time moves the clock forward, and those that were due earlier are late. So all orders are tried, but not all lengths
  * of time between events. Clients wait for their first reply forever. When a node gives up on a request to another
  * system, that counts as one of its timeouts. Syncs take time as long as a node may still crash; after the last crash
- * they finish at once. The scenario's own faults do not strike. Bandwidths, service times, and random losses and
+ * they finish at once. The scenario's own faults are not injected. Bandwidths, service times, and random losses and
  * duplicates are left out. Messages overtake one another, even where the network keeps them in order.
  *
  * Two states that are equal in everything that matters have the same future, so the second one is left out; models say
@@ -13,7 +13,7 @@
  * on the probes that nodes report.
  *
  * Millions of states are made of a few thousand states of single nodes. So the search runs a model only the first time
- * that an event meets a node in some state, and remembers the effect (explore_effects.c). */
+ * that an event reaches a node in a given state, and remembers the effect (explore_effects.c). */
 #ifndef SIM_STUDY_HUNT_EXPLORE_H
 #define SIM_STUDY_HUNT_EXPLORE_H
 
@@ -22,10 +22,10 @@
 enum { EXPLORE_NODES = 64, EXPLORE_STEPS = 400, EXPLORE_LINE = 240 };
 
 struct explore_bounds {
-    uint32_t operations; /* of clients */
-    uint32_t timeouts;   /* timers of nodes that fire */
+    uint32_t operations; /* client operations */
+    uint32_t timeouts;   /* node timers that fire */
     uint32_t crashes;    /* each may be followed by a restart */
-    uint32_t losses;     /* messages */
+    uint32_t losses;     /* lost messages */
     uint32_t steps;      /* step limit per behaviour; 0: EXPLORE_STEPS */
 };
 
@@ -34,13 +34,13 @@ enum explore_saving {
     EXPLORE_ORDERS = 1,  /* one order is enough for two events that do not affect each other */
     EXPLORE_COVERED = 2, /* a state that was visited with more of the bounds left need not be tried with less */
     EXPLORE_IGNORED = 4, /* a message that will have no effect is ignored */
-    EXPLORE_EQUALS = 8,  /* one node stands for all equal ones that have done nothing yet */
+    EXPLORE_EQUALS = 8,  /* one node represents all equivalent nodes that have done nothing yet */
     EXPLORE_EFFECTS = 16 /* an event has the same effect as before on the same node in the same state */
 };
 
 struct explore_options {
     struct explore_bounds bounds;
-    uint64_t most_states; /* limit at which the search ends unfinished */
+    uint64_t most_states; /* state limit at which the search stops unfinished */
     uint32_t jobs;        /* processes for a long search; 0: one. With several, counts can differ from run to run */
     uint32_t without;     /* reductions to switch off: a set of enum explore_saving */
     void (*progress)(void *context, uint64_t states, uint32_t depth); /* called during the search; NULL: no callback */
@@ -58,14 +58,15 @@ struct explored {
     uint64_t mispredicted;   /* steps that differed from their prediction */
     uint32_t deepest;
     uint64_t bytes;     /* memory for recognising visited states */
-    bool is_whole;      /* all behaviours within the bounds were tried; else one failed, or there were too many */
-    bool is_merged;     /* every state could be compared; else a model could not say what matters in some */
+    bool is_whole;      /* all behaviours within the bounds were tried; otherwise one failed, or there were too many */
+    bool is_merged;     /* every state could be compared; otherwise a model had no digest for some */
     bool was_cut;       /* some behaviours were longer than bounds.steps */
-    bool is_stopped;    /* the process was told to stop before all was tried */
+    bool is_stopped;    /* the process was interrupted before the search finished */
     bool is_idle;       /* explore_in_stages only: some stages were completed, but clients did nothing in any of them */
     uint32_t judged;    /* bits 1 << enum invariant_kind: invariants that had something to judge */
-    bool has_elections; /* in a system that clients call */
-    /* The shortest behaviour that breaks an invariant, without the steps that follow by themselves; 0 steps: none does.
+    bool has_elections; /* a system that clients call holds elections */
+    /* The shortest behaviour that breaks an invariant, without the steps that follow automatically; 0 steps: there is
+     * none.
      */
     uint32_t step_count;
     bool is_shortest; /* false: there were too many states to look for a shorter one */

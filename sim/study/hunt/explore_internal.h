@@ -15,7 +15,7 @@ struct plain_scenario {
     struct message_path_config *messages;
 };
 
-/* Sync time, in ns, of a disk that has none: without it, a sync could not be late. */
+/* Sync time in ns for a disk that has none, because an instant sync could never be late. */
 enum { EXPLORE_SYNC = 10000 };
 
 void explore_simplify(const struct scenario *scenario, struct plain_scenario *plain);
@@ -29,7 +29,7 @@ enum { EXPLORE_PARTS = EXPLORE_NODES + 1 };
 /* Messages come first. The other events belong to the part at which they happen. */
 enum pending_kind {
     PENDING_MESSAGE,
-    PENDING_URGENT_MESSAGE, /* to its own sender, or to a client */
+    PENDING_URGENT_MESSAGE, /* a message to its own sender, or to a client */
     PENDING_SERVICE,
     PENDING_DISK,
     PENDING_TIMER,
@@ -46,17 +46,17 @@ struct pending_event {
 
 struct explore_state {
     struct explore_bounds left;
-    uint64_t touched, down; /* bit 1 << node: something has happened there; it is down */
-    uint64_t invariants;    /* digest of what they remember */
+    uint64_t touched, down; /* bit 1 << node: something has happened at the node; the node is down */
+    uint64_t invariants;    /* digest of the invariants' state */
     /* `count` events. If the state was read, `ignored` more follow: messages that the last step made ineffective. */
     struct pending_event *events;
     uint32_t count, ignored, capacity;
-    bool is_read;    /* from the world; otherwise it was predicted */
+    bool is_read;    /* read from the world; otherwise it was predicted */
     bool is_strange; /* a model has no digest for it */
 
     /* Set by explore_state_sum_up. */
     bool has_choices;
-    uint32_t urgent;  /* the event that follows by itself; UINT32_MAX: none */
+    uint32_t urgent;  /* the event that must happen next; UINT32_MAX: none */
     uint64_t hash;    /* excludes the remaining bounds; 0 if is_strange */
     uint64_t timers;  /* hash of the timers and arrivals that the bounds allow */
     uint64_t syncing; /* bit 1 << node: its disk has work */
@@ -87,7 +87,7 @@ struct choice {
     node_id node;      /* where it happens */
     uint64_t event;    /* name of the pending event; 0 for a crash or a restart */
     uint64_t name;     /* identifies the choice across states */
-    uint64_t sequence; /* of the event, once the choice was executed in the world */
+    uint64_t sequence; /* the event's sequence, once the choice was executed in the world */
     bool is_urgent;    /* nothing else could have happened */
 };
 
@@ -99,21 +99,21 @@ struct choices {
 enum act explore_act_of(enum pending_kind kind); /* the act that lets such an event happen */
 uint64_t explore_choice_name(uint64_t what, enum act act, node_id node);
 void explore_choices_reserve(struct choices *choices, uint32_t count);
-/* Replaces the choices by those of a state, in no order. */
+/* Replaces the choices with those of a state, in no particular order. */
 void explore_list_choices(const struct explorer *explorer, const struct explore_state *state, struct choices *choices);
-/* Puts them in the order in which they are tried, and keeps one of several equal ones. */
+/* Sorts the choices into the order in which they are tried, and removes duplicates. */
 void explore_sort_choices(struct choices *choices);
 /* Sets `left` and `touched` of the state after a choice. */
 void explore_spend(const struct explore_state *from, const struct choice *choice, struct explore_state *to);
 /* Sets the sequence of a choice from a state that was read. */
 void explore_find_event(const struct explore_state *state, struct choice *choice);
 void explore_execute(struct run *run, const struct choice *choice);
-/* Either order of two such choices in this state leads to the same state. */
+/* Whether both orders of these two choices lead from this state to the same state. */
 bool explore_is_independent(const struct explore_state *state, const struct choice *a, const struct choice *b);
 
 /* ---- explore_effects.c: the next state without running a model ---- */
 
-struct effects; /* what events did earlier */
+struct effects; /* remembered effects of earlier events */
 
 struct effects *effects_new(void);
 void effects_free(struct effects *effects);
@@ -128,21 +128,21 @@ void effects_distrust(const struct explorer *explorer, const struct explore_stat
 bool effects_predict(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
                      struct explore_state *to);
 
-/* ---- explore_path.c: the path from the start to the present state ---- */
+/* ---- explore_path.c: the path from the start to the current state ---- */
 
 /* The state after some steps of the path. */
 struct level {
     struct explore_state state;
     struct choices choices;
-    struct choices sleep; /* those that need not be tried here, because another order of the same events was tried */
+    struct choices sleep; /* choices that need not be tried here, because another order of the same events was tried */
     uint32_t next;        /* the choice to try next */
     uint32_t made;        /* steps up to here that were not urgent */
-    struct snapshot *snapshot; /* of the world in this state; NULL: none */
+    struct snapshot *snapshot; /* snapshot of the world in this state; NULL: none */
 };
 
 enum search_end {
     SEARCH_GOES_ON, /* after a search: everything was tried */
-    SEARCH_GAVE_UP, /* too many states, or the process was told to stop */
+    SEARCH_GAVE_UP, /* too many states, or the process was interrupted */
     SEARCH_FAILED,  /* a worker process crashed */
     SEARCH_FOUND    /* an invariant broke at the end of the path */
 };
@@ -154,7 +154,7 @@ struct explorer {
     const struct explore_options *options;
     struct explored *explored;
     uint32_t node_count;
-    uint32_t longest; /* path of this search */
+    uint32_t longest; /* longest path of this search */
     uint32_t most;    /* limit on a path's choices during the search for the shortest; else UINT32_MAX */
     uint32_t jobs;    /* processes that a search may use */
     bool has_equals;  /* some nodes are interchangeable */
@@ -168,7 +168,7 @@ struct explorer {
     struct level levels[EXPLORE_STEPS + 1];
     struct explore_state predicted;
     struct choice path[EXPLORE_STEPS];
-    uint32_t path_length;                /* of the present path; after SEARCH_FOUND, of the failing one */
+    uint32_t path_length;                /* length of the current path; after SEARCH_FOUND, of the failing one */
     uint32_t world_level;                /* the level whose state the world has; UINT32_MAX: none */
     char *line;                          /* text of the step that is replayed, to which probes are added; or NULL */
     uint64_t contents[EXPLORE_CONTENTS]; /* values proposed and decided on that path, named A, B, ... */
@@ -183,12 +183,12 @@ static inline uint32_t explore_part(const struct explorer *explorer, node_id nod
     return node < explorer->node_count ? node : explorer->node_count;
 }
 
-void explore_path_begin(struct explorer *explorer); /* with the world at its start */
+void explore_path_begin(struct explorer *explorer); /* the world must be at its start */
 void explore_path_free(struct explorer *explorer);
 /* Brings the world to the end of the path. False: a prediction on the way was wrong. The path then ends with the
  * world's actual state, which the caller has to enter. */
 bool explore_path_catch_up(struct explorer *explorer);
-/* Makes the path one step longer, unless it meets a wrong prediction. May set SEARCH_FOUND. */
+/* Extends the path by one step, unless it finds a wrong prediction. May set SEARCH_FOUND. */
 void explore_path_step(struct explorer *explorer, const struct choice *choice);
 void explore_path_cut(struct explorer *explorer, uint32_t length);
 
@@ -207,7 +207,8 @@ void explore_add_up(struct explored *sum, const struct explored *other);
 
 /* Lets explorer->jobs processes finish the search. False: this system cannot do that. */
 bool explore_in_team(struct explorer *explorer);
-/* In a worker, after every few steps: reports progress, gives work to idle workers, and notices the end. */
+/* A worker calls it every few steps: reports progress, gives work to idle workers, and checks whether the search has
+ * ended. */
 void explore_team_meet(struct explorer *explorer);
 
 /* ---- explore_judged.c: what invariants look at ---- */

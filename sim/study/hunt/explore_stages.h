@@ -5,7 +5,7 @@
 
 #include "sim/study/hunt/explore.h"
 
-enum { EXPLORE_STAGES = 9 }; /* at the most */
+enum { EXPLORE_STAGES = 9 }; /* maximum number of stages */
 
 struct explore_stage {
     struct explore_bounds bounds;
@@ -14,9 +14,9 @@ struct explore_stage {
 };
 
 /* Calls `told` after each stage. Ends with the first stage that finds a failure, whose steps are in `explored`. Without
- * a failure, `explored` has the sums over all stages; it is whole if some whole stage had events and, if there are
- * clients, operations. Of options->bounds only `steps` is used; options->most_states is the limit for all stages
- * together. */
+ * a failure, `explored` has the sums over all stages; it counts as complete if some complete stage had events and, if
+ * there are clients, operations. Of options->bounds only `steps` is used; options->most_states is the limit for all
+ * stages together. */
 void explore_in_stages(const struct scenario *scenario, const struct explore_options *options,
                        void (*told)(void *context, const struct explore_stage *stage), void *context,
                        struct explored *explored);

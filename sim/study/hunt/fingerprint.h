@@ -18,8 +18,9 @@ struct fingerprint {
 /* The check whose violation is the run's failure; NULL if none broke. Expected violations do not count. */
 const struct run_check *fingerprint_check(const struct run *run);
 
-/* The expectation that broke though no check did: a bound, a label, a fault that touched nothing, a violation that did
- * not come. One of a metric without samples only if no other broke. NULL: none. */
+/* The expectation that failed although no check did: a bound, a label, a fault that affected nothing, or a violation
+ * that did not happen. An expectation about a metric without samples is returned only if no other failed. NULL:
+ * none. */
 const struct run_expectation *fingerprint_expectation(const struct run *run);
 
 struct fingerprint fingerprint_of(const struct run *run);

@@ -2,12 +2,12 @@
  *
  * The faults of a set begin together: at the earliest time of a fault in the scenario, or after a tenth of the run if
  * none has a time. Each lasts as long as the scenario says; a random one lasts for its mean length. Expectations about
- * faults outside the set are left out. A set is tried only if no smaller set within it broke, so each broken set is a
- * smallest one. If none does, the scenario is tried as it is.
+ * faults outside the set are left out. A set is tried only if no smaller set within it broke, so each broken set is
+ * minimal. If no set breaks, the scenario is tried as it is.
  *
  * Where the scenario expects a violation, that is the failure to look for: its checks have to hold, and the faults of a
- * set come when the scenario says. Its other expectations, of metrics and faults, are about failing runs, and are left
- * out. */
+ * set begin at their times in the scenario. Its other expectations, about metrics and faults, describe failing runs,
+ * and are left out. */
 #ifndef SIM_STUDY_HUNT_GAMEDAY_H
 #define SIM_STUDY_HUNT_GAMEDAY_H
 
@@ -17,9 +17,9 @@ enum { GAMEDAY_MOST_FAULTS = 32, GAMEDAY_DETAIL_BYTES = 400 };
 
 struct gameday_set {
     uint32_t faults;                /* bits, by their number in the scenario */
-    uint32_t size;                  /* how many */
-    uint32_t broken;                /* seeds with which something broke */
-    bool is_whole;                  /* each fault comes when the scenario says */
+    uint32_t size;                  /* number of faults */
+    uint32_t broken;                /* number of seeds with which something broke */
+    bool is_whole;                  /* each fault begins at its time in the scenario */
     bool is_idle;                   /* none of its faults had an effect, with any seed */
     bool is_open;                   /* all expectations are about faults outside the set, so nothing was judged */
     char why[GAMEDAY_DETAIL_BYTES]; /* what broke first, with the first of these seeds */
@@ -27,7 +27,7 @@ struct gameday_set {
 };
 
 struct gameday_options {
-    uint64_t first, last; /* seeds of each set */
+    uint64_t first, last; /* range of seeds for each set */
     uint32_t least, most; /* faults per set: sets of more than `least` are only tried if nothing has broken */
     uint32_t jobs;        /* worker processes; 0: one per core */
     void (*progress)(uint64_t done, uint64_t runs, uint32_t size); /* NULL: no callback */
@@ -36,9 +36,9 @@ struct gameday_options {
 struct gameday {
     struct gameday_set *sets; /* by size; the first is the steady state, without any fault */
     uint32_t count;
-    uint32_t tried;    /* largest size of which all sets were tried, except those that contain a smaller broken set */
-    bool is_stopped;   /* by a signal (stop.h): `sets` also has the larger ones that broke until then */
-    bool lacks_memory; /* for some run: the game day ended there, without a result */
+    uint32_t tried;    /* largest size for which all sets were tried, except those that contain a smaller broken set */
+    bool is_stopped;   /* stopped by a signal (stop.h): `sets` also has the larger sets that had broken by then */
+    bool lacks_memory; /* a run ran out of memory: the game day ended there, without a result */
     struct gameday_set whole; /* all faults at their own times, with the first seed; tried only if no set broke */
 };
 

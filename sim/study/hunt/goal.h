@@ -8,8 +8,8 @@
 #include <cjson/cJSON.h>
 #include <stdint.h>
 
-/* One expectation of a scenario, free with cJSON_Delete; NULL with a message. The names in it are checked later, when
- * the scenario is read. */
+/* Reads a goal as a scenario's expectation; free it with cJSON_Delete. On failure, returns NULL with a message. The
+ * names in it are checked later, when the scenario is read. */
 cJSON *goal_read(const char *words, struct text *error);
 
 /* Adds those expectations of a resolved scenario that also make sense under another fault schedule: bounds on metrics,

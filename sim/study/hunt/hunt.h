@@ -1,4 +1,4 @@
-/* A hunt: scenario after scenario drawn by the swarm, on worker processes, until something breaks.
+/* A hunt runs scenarios drawn by the swarm on worker processes, until something breaks.
  *
  * A failure is an invariant, check or goal that broke, or a run that crashed its process. Failures with the same
  * fingerprint are one finding. The failure with the lowest seed is reported first, however many workers there are
@@ -11,13 +11,13 @@
 #include "sim/study/hunt/trial.h"
 
 struct hunt_finding {
-    uint64_t seed;  /* the lowest that fails in this way */
-    uint64_t seeds; /* how many fail in this way */
+    uint64_t seed;  /* the lowest seed that fails in this way */
+    uint64_t seeds; /* number of seeds that fail in this way */
     struct trial trial;
-    double wall_s; /* since the hunt began */
+    double wall_s; /* time since the hunt began */
 };
 
-/* A seed whose run was neither good nor bad: a checker ran out of its budget, or had nothing to judge. */
+/* A seed whose run was inconclusive: a checker ran out of its budget, or had nothing to judge. */
 struct hunt_doubt {
     uint64_t seed;
     char check[40];
@@ -25,7 +25,7 @@ struct hunt_doubt {
 };
 
 struct hunt_progress {
-    uint64_t runs, inconclusive, failed; /* so far */
+    uint64_t runs, inconclusive, failed; /* failed runs so far */
     uint64_t idle;                       /* runs that had nothing to judge */
     uint64_t events;
     double simulated_s, wall_s;
@@ -37,10 +37,10 @@ struct hunt_options {
     uint64_t seed_first, seed_last;
     double seconds; /* limit on wall-clock time; 0: until all seeds are done */
     uint32_t jobs;  /* 0: one per core */
-    bool finds_all; /* goes on after a failure */
+    bool finds_all; /* continues after a failure */
     uint64_t clean; /* seeds that must be judged and clean: more seeds replace those without a verdict. 0: just the
                        seeds above */
-    /* Called after each run, and while none ends; false stops. NULL: no callback. */
+    /* Called after each run, and periodically while no run ends; returning false stops the hunt. NULL: no callback. */
     bool (*progress)(void *context, const struct hunt_progress *progress);
     void *progress_context;
 };
@@ -54,13 +54,14 @@ struct hunt_goal {
 
 struct hunt_result {
     struct hunt_progress totals;
-    struct hunt_finding findings[HUNT_MOST_FINDINGS]; /* by their seeds; further kinds of failure count as failed */
+    /* Ordered by seed; further kinds of failure only count as failed. */
+    struct hunt_finding findings[HUNT_MOST_FINDINGS];
     uint32_t finding_count;
     struct hunt_coverage reached;
     struct hunt_goal goals[HUNT_MOST_GOALS]; /* the last of the swarm's goals, if there are more */
     uint32_t goal_count;
-    uint64_t next_seed;        /* if the hunt was told to stop (stop.h): all seeds before this one are done */
-    struct hunt_doubt *doubts; /* by their seeds; free() them */
+    uint64_t next_seed;        /* if the hunt was interrupted (stop.h): all seeds before this one are done */
+    struct hunt_doubt *doubts; /* ordered by seed; free() them */
     uint32_t doubt_count;
 };
 
@@ -73,14 +74,14 @@ const char *hunt_lack(const struct hunt_result *result);
 /* Number of runs that did not fail and in which everything was judged. Confidence in untried seeds rests on these. */
 uint64_t hunt_clean(const struct hunt_result *result);
 
-bool hunt_has_open_goal(const struct hunt_result *result); /* a goal that no run could judge, or reached */
+bool hunt_has_open_goal(const struct hunt_result *result); /* a goal that no run could judge or reach */
 
 /* Adds a goal to `words`, as it is written in reports. */
 void hunt_goal_words(const struct hunt_options *options, const struct hunt_result *result, uint32_t goal,
                      struct text *words);
 
-/* A finding as a scenario that fails by itself: its faults are single ones at fixed times on named nodes if it still
- * fails with these, else they stay as drawn. */
+/* Turns a finding into a standalone failing scenario. Its faults are pinned to fixed times and named nodes if it still
+ * fails that way; otherwise they stay as drawn. */
 void hunt_scenario(const struct hunt_options *options, const struct hunt_finding *finding, struct text *out);
 
 #endif

@@ -1,6 +1,6 @@
 /* A game day for a scenario without faults and expectations, such as a learned one: does the system recover?
  *
- * Each system meets a few usual faults, one at a time, for RECOVERY_FAULT_TIME. RECOVERY_WAIT after the fault has
+ * Each system gets a few common faults, one at a time, for RECOVERY_FAULT_TIME. RECOVERY_WAIT after the fault has
  * ended, requests have to succeed nearly as often as without it. A system that fails this has collapsed: its overload
  * has outlasted its cause (Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021). */
 #ifndef SIM_STUDY_HUNT_RECOVERY_H
@@ -37,7 +37,8 @@ struct recovery recovery_run(const struct scenario *scenario, const struct model
                              const struct gameday_options *options);
 void recovery_free(struct recovery *recovery);
 
-/* The collapse to look at first: one that most seeds show, and that can be repeated in reality. NULL: there is none. */
+/* The collapse to look at first: one that most seeds show, and that can be reproduced on a real system. NULL: there is
+ * none. */
 const struct recovery_case *recovery_worst(const struct scenario *scenario, const struct recovery *recovery);
 
 /* The scenario with this fault and seed, and with the expectation that it recovers. */

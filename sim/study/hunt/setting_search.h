@@ -1,7 +1,7 @@
-/* Which timeout or retry setting causes a failure: the same run again, with one setting changed at a time.
+/* Finds the timeout or retry setting that causes a failure, by repeating the run with one setting changed at a time.
  *
- * A timeout is doubled until the run holds, and halved; attempts are reduced. A retry budget and cancellation are added
- * where they are missing. A change counts only if it also helps with the next failing seeds. */
+ * A timeout is doubled until the run holds, and is also halved; attempts are reduced. A retry budget and cancellation
+ * are added where they are missing. A change counts only if it also helps with the next failing seeds. */
 #ifndef SIM_STUDY_HUNT_SETTING_SEARCH_H
 #define SIM_STUDY_HUNT_SETTING_SEARCH_H
 
@@ -28,7 +28,7 @@ struct setting_result {
     char result[64]; /* value of the failed expectation with the scenario's own seed: "99.8 %"; "": none */
 };
 
-/* A setting of the calls of one caller to one system, which may have several entries in "uses". */
+/* A setting for the calls from one caller to one system, which may have several entries in "uses". */
 struct setting {
     enum setting_kind kind;
     char *caller, *called; /* names; caller NULL: the only workload */

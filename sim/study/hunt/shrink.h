@@ -1,8 +1,8 @@
 /* Shrinking: finds a small scenario that fails in the same way, by leaving things out and trying again.
  *
- * First every fault that struck becomes a single one with its time and targets (pin_faults.h), and everything after the
- * failure is cut off. Then, round by round until nothing gets smaller: faults, operations, clients and nodes are taken
- * away (halves first, then single ones: Zeller's delta debugging), parameters fall back to their defaults,
+ * First every fault occurrence becomes a single fault with its time and targets (pin_faults.h), and everything after
+ * the failure is cut off. Then, round by round until nothing gets smaller: faults, operations, clients and nodes are
+ * removed (halves first, then single ones: Zeller's delta debugging), parameters fall back to their defaults,
  * distributions become constants, times become round and short. Each step is a run in a process of its own, and stays
  * only if that run fails with the same fingerprint and for the same reason: if the models claimed the broken check
  * before, they still do; and if it held without the parameter "bug", or without faults, it still does. If the end of
@@ -32,8 +32,9 @@ struct shrink_progress {
 
 struct shrink_options {
     const struct model_list *models;
-    uint64_t most_runs;                                                      /* 0: 10000 */
-    bool (*progress)(void *context, const struct shrink_progress *progress); /* false stops. NULL: no callback */
+    uint64_t most_runs; /* 0: 10000 */
+    /* Returning false stops. NULL: no callback. */
+    bool (*progress)(void *context, const struct shrink_progress *progress);
     void *progress_context;
 };
 
@@ -44,7 +45,7 @@ struct shrink_result {
     uint64_t runs;
     uint32_t sets_tried; /* number of smaller sets of its faults, if all were tried and none fails in the same way with
                             its seed; else 0 */
-    bool ran_out;        /* it used up its runs, or was stopped: the scenario may get smaller still */
+    bool ran_out;        /* it used up its runs, or was stopped: a smaller scenario may still exist */
 };
 
 void shrink_scenario(const struct scenario *scenario, const struct shrink_options *options,

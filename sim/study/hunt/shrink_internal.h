@@ -8,18 +8,18 @@
 
 struct shrink {
     const struct shrink_options *options;
-    const char *path; /* of the scenario, for messages */
+    const char *path; /* the scenario's path, for messages */
     struct fingerprint wanted;
     cJSON *best;        /* the smallest tree so far that fails in the wanted way */
     sim_time failed_at; /* when `best` fails; -1: unknown */
-    uint64_t events;    /* in a run of `best` */
+    uint64_t events;    /* number of events in a run of `best` */
     struct shrink_progress progress;
     uint64_t more_seeds; /* number of seeds to try a candidate with, besides its own */
     uint64_t checker_steps;
     bool blames_bug;      /* the parameter "bug" is set, and the scenario does not fail without it */
     uint64_t sound_seeds; /* number of seeds with which that was tried, besides the scenario's own */
     bool blames_faults;   /* a check of histories or of the final state broke, and holds without faults */
-    bool is_bound;        /* a bound on a metric broke, or another expectation that is no check */
+    bool is_bound;        /* a bound on a metric broke, or another expectation that is not a check */
     bool keeps_ends; /* the end of the run is judged, and faults that last until then would break that by themselves */
     sim_time calm;   /* time without faults that must remain at the end; -1: a fault may last to the end */
     bool keeps_promise;  /* the models claim the check that breaks */
@@ -27,17 +27,17 @@ struct shrink {
     uint64_t *seen;      /* hashes of the trees at the end of each round */
     uint32_t seen_count;
     bool has_programs;       /* nodes run real programs, so a run takes a thousand times as long */
-    bool keeps_quiet_period; /* the duration stays, and the time at which clients stop */
+    bool keeps_quiet_period; /* keeps the duration, and the time at which clients stop */
     bool is_over;            /* no more runs */
 };
 
-/* Takes the candidate: if it fails in the wanted way it becomes the best, else it is deleted. */
+/* Takes ownership of the candidate. If it fails in the wanted way, it becomes the best; otherwise it is deleted. */
 bool shrink_try(struct shrink *shrink, cJSON *candidate);
 
 /* A copy of the best, to change and try. */
 cJSON *shrink_copy(const struct shrink *shrink);
 
-/* Delta debugging of the array that `find` finds in a tree: takes away as many elements as it can. */
+/* Delta debugging of the array that `find` finds in a tree: removes as many elements as it can. */
 void shrink_array(struct shrink *shrink, cJSON *(*find)(cJSON *root));
 
 /* Removes all occurrences of a fault at once, fault by fault. */

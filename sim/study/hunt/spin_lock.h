@@ -1,4 +1,4 @@
-/* A lock in memory that processes share, for work that takes nanoseconds. Zeroed, it is free. */
+/* A lock in memory that processes share, for work that takes nanoseconds. All zero means unlocked. */
 #ifndef SIM_STUDY_HUNT_SPIN_LOCK_H
 #define SIM_STUDY_HUNT_SPIN_LOCK_H
 

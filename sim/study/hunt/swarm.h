@@ -4,7 +4,7 @@
  * and a mix of faults in which some kinds are off and some are heavy: a run with all kinds at once hides what a run
  * with few of them shows (Groce et al., Swarm Testing, ISSTA 2012). Besides single faults there are fault bursts, whose
  * faults follow each other within the time of an election. Half of the seeds test one claim, with parameters under
- * which it is made; some go close to one of its boundaries without crossing it.
+ * which the claim applies; some approach one of its boundaries without crossing it.
  *
  * Faults come in the first part of the run, the storm; in some seeds a minority of nodes stays faulty after it, while
  * nothing else happens. Then all faults have ended, and the system must make progress. In other seeds clients stop

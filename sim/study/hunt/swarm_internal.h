@@ -19,16 +19,16 @@ struct swarm_system {
 
 struct swarm {
     const struct swarm_options *options;
-    /* The options given, if clients call another system, which uses the hunted one; else NULL. */
+    /* The original options, if clients call another system that uses the hunted one; otherwise NULL. */
     const struct swarm_options *behind;
-    const char *behind_name; /* of the hunted system, which is then a dependency */
+    const char *behind_name; /* name of the hunted system, which is then a dependency */
     uint64_t seed, attempt;
-    const struct boundary *edge; /* boundary that this seed goes close to, with its faults and parameters but without
-                                    crossing it; or NULL */
-    uint64_t no_edges;           /* bits: boundaries whose claim is void with these parameters */
-    /* Claim to test: parameters are drawn until it is made; NULL: all that are made are judged. */
+    const struct boundary
+        *edge; /* boundary that this seed approaches, with its faults and parameters but without crossing it; or NULL */
+    uint64_t no_edges; /* bits: boundaries whose claim is void with these parameters */
+    /* The claim to test: parameters are drawn until it applies. NULL: all claims that apply are judged. */
     const struct claim *wanted;
-    cJSON *fitted;          /* parameters that replace drawn ones, so that the claim is made; NULL: none */
+    cJSON *fitted;          /* parameters that replace drawn ones, so that the claim applies; NULL: none */
     bool has_lone_duration; /* one duration does not fit the others, so timeouts prove nothing */
     cJSON *root;
     struct swarm_system systems[SWARM_MOST_SYSTEMS];
@@ -40,7 +40,7 @@ struct swarm {
     bool is_overloaded;       /* the backlog may last long after the faults */
     bool is_rare;             /* so few operations follow the faults that random losses alone may fail all of them */
     bool loses_node;          /* a node is lost permanently */
-    bool is_patient;          /* clients continue long enough after the faults to see what is stuck for good */
+    bool is_patient;          /* clients continue long enough after the faults to show what is permanently stuck */
     bool is_focused;          /* the run is about a sequence of faults, so there are few others to disturb it */
     bool has_many_clients;    /* so many clients that replicas may take long to catch up */
     bool is_small;            /* smallest batches, pieces and snapshot intervals, with much data */
@@ -72,24 +72,24 @@ void swarm_allow_drift(struct swarm *swarm, double bound);
 /* The kinds of faults that a claim tolerates, as bits. */
 uint32_t swarm_kinds_borne(const struct claim *claim);
 
-/* Called once per seed: choose the boundary to go close to and the claim to test, if any. */
+/* Called once per seed: choose the boundary to approach and the claim to test, if any. */
 void swarm_choose_edge(struct swarm *swarm);
 void swarm_choose_claim(struct swarm *swarm);
 /* Whether the chosen boundary or claim is still valid with the drawn parameters. `draft` is the scenario with these,
  * but without faults. If not, parameters are drawn again. */
 bool swarm_is_at_edge(struct swarm *swarm, const struct scenario *draft);
 bool swarm_has_claim(struct swarm *swarm, const struct scenario *draft);
-/* Finds parameters with which the claim to test is made, mostly with a feature on that is off by default. True: draw
- * the scenario again, with `fitted`. */
+/* Finds parameters under which the claim to test applies, usually by enabling a feature that is off by default. True:
+ * draw the scenario again, with `fitted`. */
 bool swarm_fit_claim(struct swarm *swarm, const struct scenario *draft);
 
-/* Whether the check judges that work ends in time. It may never end if timeouts do not fit each other. */
+/* Whether the check requires work to end in time. Work may never end if timeouts do not fit each other. */
 bool swarm_has_to_end(const struct check *check);
 
 bool swarm_claims_what_needs(const struct swarm *swarm, const struct scenario *draft, enum check_need need);
 bool swarm_expects_what_needs(const cJSON *expected, enum check_need need);
 double swarm_preset_drift_bound(const struct model *model);
-/* Which faults and how much drift are allowed. */
+/* Determines which faults and how much drift are allowed. */
 void swarm_find_limits(struct swarm *swarm, const struct scenario *draft);
 void swarm_add_expectations(const struct swarm *swarm, const struct scenario *draft, const cJSON *given);
 
@@ -124,7 +124,8 @@ void swarm_stop_clients(struct swarm *swarm); /* for the quiet period at the end
 
 /* Call these in this order: the load depends on how long an operation takes. */
 void swarm_draw_systems(struct swarm *swarm); /* the hunted one and its dependencies */
-/* The last attempt does, because random parameters have not fitted together. */
+/* Whether parameters keep their defaults. They do in the last attempt, after random parameters failed to fit
+ * together. */
 bool swarm_keeps_presets(const struct swarm *swarm);
 void swarm_draw_network(struct swarm *swarm);
 void swarm_draw_workload(struct swarm *swarm);

@@ -16,7 +16,7 @@ struct trial {
     bool is_judged;                 /* some check or expectation found something to judge */
     bool lacks_samples;             /* only bounds on metrics without samples broke */
     uint64_t goals_judged;          /* goals judged or reached, as bits: the lowest is for the last expectation */
-    struct states_reached reached;  /* nothing, if the process crashed */
+    struct states_reached reached;  /* empty if the process crashed */
     int32_t expectation;            /* index in the scenario, if a bound broke and no check; else -1 */
     sim_time failed_at;             /* -1: unknown */
     sim_time ended;
@@ -52,8 +52,8 @@ struct trial_order {
     uint64_t checker_steps;
 };
 
-/* With the scenario's own seed and then, until a run fails in the wanted way, with the seeds 1 to `more`. Returns the
- * run that did, or the last one. */
+/* Runs the scenario's own seed, and then seeds 1 to `more`, until a run fails in the wanted way. Returns that run, or
+ * the last one. */
 struct trial trial_run_seeds(const char *text, size_t length, const struct trial_order *order);
 
 /* For worker processes: ends this process by a signal if one run uses more than TRIAL_SECONDS of processor time. Real

@@ -7,7 +7,7 @@
 enum turning_outcome { FUTURE_UNKNOWN, FUTURE_HOLDS, FUTURE_FAILS };
 
 /* Describes the event right after `before`, the last moment at which the failure was undecided. `outcomes`: those of
- * the futures from there, in their order. Leaves the run at some later time. */
+ * the branches from there, in their order. Leaves the run at some later time. */
 void turning_name_event(struct turning_point *turning, struct run *run, const struct snapshot *before,
                         const enum turning_outcome *outcomes);
 

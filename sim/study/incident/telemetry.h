@@ -1,5 +1,5 @@
-/* One incident as operators would have seen it: whether metrics, log and traces showed it, when, and what they
- * named. The incident is the first fault of the run, and ends when the next one begins. */
+/* One incident as operators would have seen it: whether metrics, log and traces showed it, when, and what they pointed
+ * to. The incident is the first fault of the run, and ends when the next one begins. */
 #ifndef SIM_STUDY_INCIDENT_TELEMETRY_H
 #define SIM_STUDY_INCIDENT_TELEMETRY_H
 
@@ -23,7 +23,7 @@ struct telemetry_report {
 };
 
 /* The report of a concluded run that was scraped and logged. Requests that take `slow` or longer count as too slow, for
- * alarms and for sampling by tail. */
+ * alarms and for tail sampling. */
 struct telemetry_report telemetry_report_of(const struct run *run, const struct scrapes *scrapes,
                                             const struct run_log *log, sim_time slow);
 

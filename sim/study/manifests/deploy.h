@@ -1,5 +1,5 @@
-/* Manifests in scenarios: a first scenario from manifests alone, and their replicas, cores, probes and pods for the
- * systems of a scenario that was learned from traces. */
+/* Applies manifests to scenarios. It either writes a first scenario from manifests alone, or adds their replicas,
+ * cores, probes and pods to a scenario that was learned from traces. */
 #ifndef SIM_STUDY_MANIFESTS_DEPLOY_H
 #define SIM_STUDY_MANIFESTS_DEPLOY_H
 

@@ -1,4 +1,4 @@
-/* What the files of Docker Compose and Kubernetes say about services: names, replicas, limits, probes, and which other
+/* What Docker Compose and Kubernetes files say about services: names, replicas, limits, probes, and which other
  * services they name. Everything else in them is left unread, and so is not checked. */
 #ifndef SIM_STUDY_MANIFESTS_MANIFESTS_H
 #define SIM_STUDY_MANIFESTS_MANIFESTS_H
@@ -11,15 +11,15 @@ enum { MANIFESTS_MOST_BYTES = 32 << 20, MANIFESTS_MOST_SERVICES = 1000, MANIFEST
 
 struct health_probe {
     bool is_given;
-    sim_time every, timeout, delay; /* delay: after a start, until it is probed */
-    uint32_t failures, successes;   /* in a row, until the verdict changes */
+    sim_time every, timeout, delay; /* delay: time from a start until the first probe */
+    uint32_t failures, successes;   /* consecutive results needed to change the verdict */
 };
 
 /* How a service mesh calls a service. */
 struct mesh_route {
     const char *place;          /* "mesh.yaml:3"; NULL: there is no route */
     uint32_t attempts;          /* including the first; 0: not given */
-    sim_time timeout, deadline; /* of an attempt, and of the call; 0: not given */
+    sim_time timeout, deadline; /* time limits of an attempt and of the call; 0: not given */
 };
 
 struct named_text {
@@ -31,7 +31,7 @@ struct named_texts {
     uint32_t count, capacity;
 };
 
-/* A service of Compose, or a Deployment, StatefulSet or the like. */
+/* A Compose service, or a Deployment, StatefulSet or similar. */
 struct deployed {
     const char *name;
     const char *kind;      /* "Deployment"; for Compose "service" */
@@ -40,11 +40,11 @@ struct deployed {
     const char *image;     /* without registry and tag: "postgres"; NULL: not given */
     uint32_t replicas;     /* 0: it does not run */
     bool has_replicas;
-    uint32_t most_replicas; /* with an autoscaler, whose least number is `replicas`; otherwise 0 */
+    uint32_t most_replicas; /* with an autoscaler, whose minimum is `replicas`; otherwise 0 */
     double cpus, memory;    /* limits of a replica, memory in bytes; 0: none */
     struct health_probe readiness, liveness;
     struct mesh_route route;
-    bool is_exposed;                     /* clients outside can reach it */
+    bool is_exposed;                     /* external clients can reach it */
     struct named_texts labels, selector; /* all labels of its pods; the labels that select them */
     struct named_texts aliases;          /* its other names, without texts */
     struct named_texts environment;
@@ -55,7 +55,7 @@ struct deployed {
 
 struct manifests {
     struct arena arena;
-    const char *namespace; /* the only one to read, and the default for objects; NULL: read all, with "default" */
+    const char *namespace; /* the only namespace to read, and the default for objects; NULL: read all, with "default" */
     struct deployed *services[MANIFESTS_MOST_SERVICES];
     uint32_t count;
     uint32_t files;    /* number of files with Compose or Kubernetes content */
@@ -66,7 +66,7 @@ struct manifests {
 struct manifests *manifests_new(const char *namespace);
 void manifests_free(struct manifests *manifests); /* NULL is allowed */
 
-/* Whether the text looks like a file of Compose or Kubernetes, in YAML or JSON. */
+/* Whether the text looks like a Compose or Kubernetes file, in YAML or JSON. */
 bool manifests_recognise(const char *text, size_t length);
 
 /* Adds what a file says; later files override earlier ones. `path` is for messages, and its folder for .env and for

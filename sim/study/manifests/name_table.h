@@ -1,4 +1,4 @@
-/* Finds things by their names, in constant time: files may have very many anchors, keys and variables. */
+/* Looks up items by name in constant time, because files can have many anchors, keys and variables. */
 #ifndef SIM_STUDY_MANIFESTS_NAME_TABLE_H
 #define SIM_STUDY_MANIFESTS_NAME_TABLE_H
 

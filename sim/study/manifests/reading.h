@@ -1,7 +1,7 @@
-/* What the readers of Compose and Kubernetes share: typed values of a tree, and the first problem with them.
+/* Shared by the Compose and Kubernetes readers: typed values of a tree, and the first problem with them.
  *
- * A value that is missing or null leaves the result unchanged. After a problem, reading goes on without effect, so
- * callers only ask `has_failed` at the end. */
+ * A value that is missing or null leaves the result unchanged. After a problem, reading continues without effect, so
+ * callers only check `has_failed` at the end. */
 #ifndef SIM_STUDY_MANIFESTS_READING_H
 #define SIM_STUDY_MANIFESTS_READING_H
 
@@ -15,7 +15,7 @@ struct keyed {
     char path[160];                 /* "services.cart.deploy.replicas" */
 };
 
-/* An object of Kubernetes that says something about the pods of others. */
+/* A Kubernetes object that describes the pods of other objects. */
 struct related_object {
     const struct yaml_value *value;
     const char *kind, *namespace;
@@ -26,14 +26,14 @@ struct reading_state {
     struct manifests *manifests;
     struct text *error;
     bool has_failed;
-    uint32_t budget;             /* values that may still be read */
-    uint64_t steps;              /* bytes of texts and names compared so far: small files can ask for very many */
-    bool interpolates;           /* ${NAME} in values is replaced */
-    struct name_table variables; /* of .env files */
+    uint32_t budget;   /* values that may still be read */
+    uint64_t steps;    /* bytes of texts and names compared so far: even a small file can cause many comparisons */
+    bool interpolates; /* ${NAME} in values is replaced */
+    struct name_table variables; /* variables from .env files */
     struct name_table unset;     /* variables that were needed, and have no value */
     struct name_table trees;     /* by path: files that others name */
-    struct name_table by_name;   /* services; those of Kubernetes as "namespace/name" */
-    bool has_variables;          /* the first file of Compose has been read, and the .env beside it */
+    struct name_table by_name;   /* services; Kubernetes ones as "namespace/name" */
+    bool has_variables;          /* the first Compose file and the .env beside it have been read */
     struct related_object *objects;
     uint32_t object_count, object_capacity;
 };
@@ -41,13 +41,13 @@ struct reading_state {
 __attribute__((format(printf, 3, 4))) void reading_fail(struct reading_state *state, const struct keyed *at,
                                                         const char *format, ...);
 void reading_fail_expected(struct reading_state *state, const struct keyed *at, const char *expected);
-/* Counts work. Returns false after any problem, and too much work is one. */
+/* Counts work. Returns false after any problem; too much work counts as a problem. */
 bool reading_spend(struct reading_state *state, const struct keyed *at, uint64_t steps);
 
 /* The value at a path such as "deploy.replicas". Each value along the path must be a mapping. If one of them has the
  * tag !reset, it is returned instead. */
 struct keyed reading_get(struct reading_state *state, const struct keyed *from, const char *path);
-/* The number of members of a list or mapping, which the value has to be; 0 if it is missing. */
+/* The number of members of the value, which must be a list or mapping; 0 if it is missing. */
 uint32_t reading_count(struct reading_state *state, const struct keyed *at, enum yaml_shape shape);
 struct keyed reading_member(const struct keyed *of, uint32_t index);
 bool reading_has(const struct keyed *at); /* neither missing nor null */
@@ -80,7 +80,8 @@ struct deployed *reading_service(struct reading_state *state, const struct keyed
 
 /* Reads the file of variables at `path`, if there is one. */
 void variables_read(struct reading_state *state, const char *path);
-const char *variables_get(const struct reading_state *state, const char *name); /* the environment first; NULL: unset */
+/* Looks in the environment first; NULL: unset. */
+const char *variables_get(const struct reading_state *state, const char *name);
 /* The text with its variables replaced, in the arena; NULL after a problem. If `is_needed`, variables without a value
  * are noted, or are a problem if the text requires them. */
 const char *variables_replace(struct reading_state *state, const struct keyed *at, const char *text, bool is_needed);
@@ -88,7 +89,8 @@ const char *variables_replace(struct reading_state *state, const struct keyed *a
 /* ---- compose.c, kubernetes.c ---- */
 
 void compose_read(struct reading_state *state, const struct yaml_value *document);
-bool compose_is_started(const struct reading_state *state, const struct deployed *service); /* by its profiles */
+/* According to its profiles. */
+bool compose_is_started(const struct reading_state *state, const struct deployed *service);
 void kubernetes_read(struct reading_state *state, const struct yaml_value *document);
 void kubernetes_connect(struct reading_state *state);
 

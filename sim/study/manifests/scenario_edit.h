@@ -5,15 +5,15 @@
 #include "sim/scenario/source.h"
 
 struct text_change {
-    size_t at, removed; /* bytes */
-    uint32_t order;     /* of changes at the same place */
+    size_t at, removed; /* number of bytes removed */
+    uint32_t order;     /* order of changes at the same place */
     char *added;
 };
 
 struct scenario_edit {
     const char *text;
     struct source source; /* its tree has the items that the functions below take */
-    size_t *lines;        /* where each begins */
+    size_t *lines;        /* start of each line */
     struct text_change *changes;
     uint32_t count;
 };

@@ -1,4 +1,4 @@
-/* A file of YAML as a tree, with the position of each value. JSON is YAML, too.
+/* A YAML file as a tree, with the position of each value. JSON is YAML, too.
  *
  * libyaml parses the text. Aliases point to the value of their anchor, and merge keys ("<<") are resolved. Scalars
  * keep their text: the reader of a key knows whether it expects a number. */
@@ -20,7 +20,7 @@ struct yaml_member {
 
 struct yaml_value {
     const char *file;
-    const char *text; /* of a scalar; otherwise "" */
+    const char *text; /* a scalar's text; otherwise "" */
     struct yaml_member *members;
     uint32_t count;
     uint32_t line, column; /* from 1 */
@@ -29,8 +29,8 @@ struct yaml_value {
     bool replaces;         /* Compose's tags !reset and !override: it is not merged with an earlier file's value */
 };
 
-/* The file's documents as a list, in `arena`. NULL with "file:line:column: ..." in `error`. `file` has to last as long
- * as the tree. `budget`: the values that may still be read; it is reduced. */
+/* The file's documents as a list, in `arena`. On failure, returns NULL with "file:line:column: ..." in `error`. `file`
+ * must outlive the tree. `budget`: the values that may still be read; it is reduced. */
 const struct yaml_value *yaml_tree_read(struct arena *arena, const char *file, const char *text, size_t length,
                                         uint32_t *budget, struct text *error);
 

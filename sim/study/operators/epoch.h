@@ -1,4 +1,4 @@
-/* The date that files for other tools give the beginning of a run: 2000-01-01, 00:00 UTC. */
+/* The start date of a run in files for other tools: 2000-01-01, 00:00 UTC. */
 #ifndef SIM_STUDY_OPERATORS_EPOCH_H
 #define SIM_STUDY_OPERATORS_EPOCH_H
 

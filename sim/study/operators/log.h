@@ -15,7 +15,7 @@ struct run_log {
     struct text text;
     struct log_mark *marks; /* one per line */
     uint32_t mark_count;
-    uint64_t *leads; /* by node: 1 + the term in which it believes to be leader; 0: it does not */
+    uint64_t *leads; /* by node: 1 + the term in which it considers itself leader; 0: it does not */
 };
 
 /* Begins the log of a prepared run without any events yet. The log must not move until the run is freed. */

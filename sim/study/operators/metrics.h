@@ -5,7 +5,7 @@
 
 #include "sim/study/operators/scrape.h"
 
-/* The run may have been concluded. What clients did is taken from the history, at the same times as the scrapes. */
+/* The run may have been concluded. Client activity is taken from the history, at the same times as the scrapes. */
 void metrics_write(const struct run *run, const struct scrapes *scrapes, struct text *out);
 
 #endif

@@ -1,7 +1,7 @@
 /* What a monitoring system reads from the machines of a run at regular intervals.
  *
  * It reads between two events, as the metrics do, and changes nothing in the run. It sees what an operator's system
- * would: a node that is down or paused does not reply, and every node that believes to be leader counts as one. The
+ * would: a node that is down or paused does not reply, and every node that considers itself leader counts as one. The
  * network between it and the machines never fails. */
 #ifndef SIM_STUDY_OPERATORS_SCRAPE_H
 #define SIM_STUDY_OPERATORS_SCRAPE_H
@@ -31,7 +31,7 @@ struct scrapes {
 
 #define SCRAPE_LEAST (10 * SIM_MILLISECOND) /* minimum interval, because monitoring tools store milliseconds */
 
-/* Runs a prepared run to its end, and scrapes it on the way. Free with scrapes_free. */
+/* Runs a prepared run to its end, and scrapes it as it runs. Free with scrapes_free. */
 struct scrapes scrapes_run(struct run *run, sim_time every);
 /* The first scrape at that time or later, or else the last one: it shows what has happened by then. */
 uint32_t scrapes_index(const struct scrapes *scrapes, sim_time at);

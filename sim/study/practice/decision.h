@@ -1,4 +1,4 @@
-/* The moment that decided a design: of the first goal that it missed, in the first run that missed one. */
+/* The moment that decided a design's result. It refers to the first missed goal, in the first run that missed one. */
 #ifndef SIM_STUDY_PRACTICE_DECISION_H
 #define SIM_STUDY_PRACTICE_DECISION_H
 
@@ -7,7 +7,7 @@
 
 struct decision {
     uint64_t seed;
-    char goal[DESIGN_DETAIL_BYTES]; /* in words; or the guarantee that broke although no goal names it */
+    char goal[DESIGN_DETAIL_BYTES]; /* the goal in words; or the guarantee that broke although no goal names it */
     struct deciding_moment moment;
 };
 

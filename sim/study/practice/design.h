@@ -1,4 +1,4 @@
-/* A design of a challenge: runs with all of the challenge's seeds, judged by its goals. */
+/* A design for a challenge. It is run with all of the challenge's seeds, and judged by its goals. */
 #ifndef SIM_STUDY_PRACTICE_DESIGN_H
 #define SIM_STUDY_PRACTICE_DESIGN_H
 
@@ -11,7 +11,7 @@ struct judged_goal {
     /* The worst run: its seed, and its result for readers. */
     uint64_t seed;
     bool has_value;
-    double value; /* of a metric, or the number of touched nodes or messages */
+    double value; /* value of a metric, or the number of affected nodes or messages */
     char detail[DESIGN_DETAIL_BYTES];
 };
 
@@ -23,12 +23,12 @@ struct judged_design {
     bool is_too_expensive;
     uint32_t runs;
     struct judged_goal goals[CHALLENGE_MOST_GOALS]; /* one for each expectation of the scenario */
-    /* A guarantee that a system gives and broke, whatever the goals are: its name and what happened. Empty: none. */
+    /* A guarantee that a system broke, regardless of the goals: its name and what happened. Empty: none. */
     char broken[DESIGN_DETAIL_BYTES];
     uint64_t broken_seed;
     bool has_failed;      /* a run missed a goal or broke a guarantee */
-    uint64_t failed_seed; /* the first one that did */
-    bool holds;           /* all goals are reached, the budget included */
+    uint64_t failed_seed; /* seed of the first such run */
+    bool holds;           /* all goals are met, including the budget */
 };
 
 /* The settings of a design, as for --set. `sets` has room for DESIGN_MOST_SETS. Returns how many. */
@@ -42,13 +42,13 @@ struct scenario *design_read(const struct scenario *scenario, const struct model
 bool design_misses(const struct run_expectation *judged);
 
 struct design_order {
-    const struct scenario *scenario; /* with a challenge */
+    const struct scenario *scenario; /* must have a challenge */
     const struct model_list *models;
     uint64_t first_seed, last_seed; /* usually the challenge's */
     uint32_t jobs;                  /* processes; 0: one per core */
-    bool is_worker;                 /* this is a worker process: runs here, one after the other */
-    bool stops_early;               /* at the first run that fails */
-    /* After each run; false stops. NULL: no callback. */
+    bool is_worker;                 /* this is a worker process: runs execute here, one after the other */
+    bool stops_early;               /* stops at the first run that fails */
+    /* Called after each run; returning false stops. NULL: no callback. */
     bool (*progress)(void *context, uint32_t done, uint32_t runs);
     void *progress_context;
 };
@@ -73,7 +73,7 @@ void design_budget_words(const struct challenge *challenge, struct text *out); /
 bool design_contains(const struct challenge *challenge, const struct challenge_design *design,
                      const struct challenge_design *solution);
 
-/* All designs have a number from 0 on. */
+/* The number of designs; they are numbered from 0. */
 uint64_t design_count(const struct challenge *challenge);
 struct challenge_design design_of_number(const struct challenge *challenge, uint64_t number);
 

@@ -1,4 +1,4 @@
-/* Guesses: what somebody expects of a metric before it is measured. */
+/* Guesses: the value that a user expects for a metric before it is measured. */
 #ifndef SIM_STUDY_PRACTICE_GUESS_H
 #define SIM_STUDY_PRACTICE_GUESS_H
 
@@ -8,7 +8,7 @@
 const char *guess_form(const char *metric);
 
 /* Reads "2s", "95%" or "200". A number without its unit means percent or seconds, if the metric has that unit. False if
- * it is no such value. */
+ * the text is not such a value. */
 bool guess_read(const char *metric, const char *typed, double *value);
 
 /* "You guessed 2 s. It is 575 ms: 3.5 times too high." */

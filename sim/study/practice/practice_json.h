@@ -4,7 +4,7 @@
 
 #include "sim/study/practice/decision.h"
 
-/* What a challenge says of itself, as an object:
+/* A challenge's description, as an object:
  *
  *   title, question, chapter, hint, source   texts; null: none
  *   runs, seeds      what its runs are called; the first and the last seed
@@ -14,7 +14,7 @@
  *   solutions, traps {"design": [index of the option, for each choice], "words", "price": "$480", "why"} */
 void practice_describe(const struct scenario *scenario, struct text *out);
 
-/* What the runs of a design gave, as an object:
+/* The results of a design's runs, as an object:
  *
  *   design, words, price       as above
  *   holds                      all goals are reached

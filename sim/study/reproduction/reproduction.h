@@ -5,7 +5,7 @@
  * generated beside it, and depend only on version, files and models: README.md has the figures as a table and a
  * conclusion; figures.csv has one line per figure, for charts; samples.csv has one line per run, with the metrics that
  * the experiments name under "samples". The folder's parent has README.md, with head.md and all tables, and
- * host-times.tsv, the only file that differs between machines. Finished runs lie in NAME/runs/EXPERIMENT.db
+ * host-times.tsv, the only file that differs between machines. Finished runs are stored in NAME/runs/EXPERIMENT.db
  * (sim/study/sweep/store.h), from which an interrupted reproduction continues. */
 #ifndef SIM_STUDY_REPRODUCTION_REPRODUCTION_H
 #define SIM_STUDY_REPRODUCTION_REPRODUCTION_H
@@ -24,7 +24,7 @@ struct experiment {
     const char **sets;
     uint32_t set_count;
     struct grid grid;
-    uint64_t first, last, quick_last; /* seeds */
+    uint64_t first, last, quick_last; /* ranges of seeds */
     const char **quick_sets;          /* used instead of `sets` for a quick look: `sets` and additional ones */
     uint32_t quick_set_count;
     const struct study_metric *extra;       /* a measure beyond the metrics; NULL: none */
@@ -53,10 +53,10 @@ enum comparison {
 struct figure {
     const char *name;
     uint32_t experiment;
-    uint64_t point; /* of the experiment's grid */
+    uint64_t point; /* point in the experiment's grid */
     const char *metric, *window;
     enum statistic statistic;
-    double quantile, above; /* of STATISTIC_QUANTILE, STATISTIC_SHARE */
+    double quantile, above; /* for STATISTIC_QUANTILE and STATISTIC_SHARE */
     enum comparison comparison;
     bool has_given;
     double given;                /* the published figure, or that of the closed form */
@@ -78,7 +78,7 @@ struct reproduction {
     struct arena arena; /* owns all of the above */
 };
 
-/* NULL with messages, "file:line:column: ...". */
+/* On failure, returns NULL with messages of the form "file:line:column: ...". */
 struct reproduction *reproduction_read(const char *folder, const char *name, const struct model_list *models,
                                        struct text *errors);
 void reproduction_free(struct reproduction *reproduction);
@@ -88,7 +88,7 @@ void reproduction_free(struct reproduction *reproduction);
 enum finding {
     FINDING_AGREES,
     FINDING_CONTRADICTS,
-    FINDING_OPEN,  /* the runs are too few to tell */
+    FINDING_OPEN,  /* there are too few runs to tell */
     FINDING_BESIDE /* the figure is not meant to decide anything */
 };
 

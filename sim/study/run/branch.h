@@ -1,14 +1,15 @@
 /* Branches: a run reaches a moment once, and continues from there in several ways, one after the other.
  *
  * Each branch begins with exactly the same state and randomness: draws are addressed, so a message that is sent in two
- * branches takes the same time in both. run_choose_future gives a branch other randomness. */
+ * branches takes the same time in both. run_choose_future gives a branch different randomness. */
 #ifndef SIM_STUDY_RUN_BRANCH_H
 #define SIM_STUDY_RUN_BRANCH_H
 
 #include "sim/study/run/run.h"
 
-/* Gives the run other randomness from now on, chosen by `number`, from 1. Call it between two calls of run_advance and
- * before the conclusion. Random events that are already scheduled are drawn again, given the time that has passed. */
+/* Gives the run different randomness from now on, chosen by `number`, from 1. Call it between two calls of run_advance
+ * and before the conclusion. Random events that are already scheduled are drawn again, given the time that has
+ * passed. */
 void run_choose_future(struct run *run, uint64_t number);
 
 /* Continues the run with `scenario`: the run's own scenario, read again with changes from this moment on
@@ -19,7 +20,7 @@ bool run_change(struct run *run, const struct scenario *scenario, struct text *e
 /* Called after each branch is concluded, before the next begins. */
 typedef void (*branch_teller)(void *context, struct run *run, uint32_t branch);
 
-/* Runs all branches from the run's present moment. `scenarios` has one per branch; NULL: unchanged. Afterwards, the run
+/* Runs all branches from the run's current moment. `scenarios` has one per branch; NULL: unchanged. Afterwards, the run
  * is the last branch. False with a sentence in `error`, as for run_change. */
 bool branches_run(struct run *run, const struct scenario *const *scenarios, uint32_t count, branch_teller tell,
                   void *context, struct text *error);

@@ -22,9 +22,10 @@ void crash_watch(int status);
  * s the process ends. Waiting for a busy machine does not count, nor do many short events. This applies only during
  * events, because a check may call a model's `peek` for minutes, each time briefly. */
 void crash_in_events(bool is_inside);
-void crash_tick(int64_t tick_us); /* for tests: another tick than half a second; the two times are 6 and 120 of them */
+/* For tests: replaces the tick of half a second; the two limits are 6 and 120 ticks. */
+void crash_tick(int64_t tick_us);
 
-/* Ends the process as one that took too long, after this processor time of its own or this real time. */
+/* Ends the process with a timeout once it has used this much processor time or this much real time. */
 void crash_after(uint32_t busy_seconds, uint32_t real_seconds);
 
 /* Sets the function that names a model's origin: "plug-in ./mine.so", or NULL for the program itself. It is called in a
@@ -38,7 +39,7 @@ void crash_about(const struct cluster *cluster);
 /* Sets the command that repeats the run, with the folder of the program; NULL: unknown. The text is copied. */
 void crash_replay(const char *command);
 
-/* Sets the present activity outside a model's handlers, for the report: "loading the plug-in ./mine.so"; NULL: none.
+/* Sets the current activity outside a model's handlers, for the report: "loading the plug-in ./mine.so"; NULL: none.
  * The text is not copied. */
 void crash_doing(const char *what);
 

@@ -1,4 +1,4 @@
-/* The words of a crash report, made of what callers told (crash.h). A signal handler may call all of this. */
+/* The text of a crash report, built from what callers registered (crash.h). All of this is safe in a signal handler. */
 #ifndef SIM_STUDY_RUN_CRASH_REPORT_H
 #define SIM_STUDY_RUN_CRASH_REPORT_H
 
@@ -8,14 +8,14 @@ struct crash_text {
     char bytes[CRASH_NOTE_BYTES];
     size_t length;
 };
-void crash_text_add(struct crash_text *note, const char *text); /* what does not fit is left out */
+void crash_text_add(struct crash_text *note, const char *text); /* truncated if it does not fit */
 
 /* Adds what was running: "the model raft (built in) crashed in its handler message at store/2, 1.5 s", for the `what`
  * "crashed". */
 void crash_describe(struct crash_text *note, const char *what);
-void crash_tell(const struct crash_text *note); /* on stderr */
+void crash_tell(const struct crash_text *note); /* prints it on stderr */
 void crash_tell_replay(void);                   /* the command that repeats the run, if it is known */
 
-const struct cluster *crash_cluster(void); /* that runs; NULL: none */
+const struct cluster *crash_cluster(void); /* the running one; NULL: none */
 
 #endif

@@ -8,11 +8,11 @@ enum { DIFF_FOLLOWING = 5, DIFF_LINE = 240 };
 
 struct diff {
     bool is_same;             /* no event differs */
-    uint64_t event;           /* number of the first that differs, from 1 */
+    uint64_t event;           /* number of the first event that differs, from 1 */
     sim_time at;              /* the earlier of the two times */
-    char first[2][DIFF_LINE]; /* what it is in either run; empty: that run is over */
+    char first[2][DIFF_LINE]; /* that event in each run; empty: that run is over */
     bool differs_inside;      /* the events have the same description, but different content */
-    /* Events of the next second without an equal in the other run, at the endpoint of the first difference or at
+    /* Events of the next second without a match in the other run, at the endpoint of the first difference or at
      * endpoints that messages from there have reached. */
     char following[2][DIFF_FOLLOWING][DIFF_LINE];
     uint32_t following_count[2];

@@ -1,4 +1,4 @@
-/* Expectations in words, the same wherever they are read: on the terminal, on pages, in the tables of a sweep. */
+/* Expectations in words, worded the same everywhere: on the terminal, on pages, in the tables of a sweep. */
 #ifndef SIM_STUDY_RUN_EXPECTATION_H
 #define SIM_STUDY_RUN_EXPECTATION_H
 

@@ -4,7 +4,7 @@
 
 #include "sim/study/run/story.h"
 
-/* Lines in no order; free() them. */
+/* Returns the lines in no particular order; free() them. */
 struct story_line *model_story(const struct run *run, uint32_t *count);
 
 #endif

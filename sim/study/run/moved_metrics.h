@@ -7,7 +7,7 @@
 enum { MOVED_METRICS = 12 };
 
 struct moved_metric {
-    const char *name; /* lives in the first run */
+    const char *name; /* owned by the first run */
     bool has[2];
     double values[2];
 };
@@ -23,7 +23,7 @@ struct moved_metrics {
  */
 void moved_metrics_find(const struct run *a, const struct run *b, struct moved_metrics *moved);
 
-/* "better" or "worse", of the second value; "" if neither can be said. */
+/* Whether the second value is "better" or "worse"; "" if neither applies. */
 const char *moved_metric_direction(const struct moved_metric *metric);
 
 #endif

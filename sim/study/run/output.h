@@ -1,4 +1,4 @@
-/* Writing results: whole files or nothing. */
+/* Writes results atomically: whole files or nothing. */
 #ifndef SIM_STUDY_RUN_OUTPUT_H
 #define SIM_STUDY_RUN_OUTPUT_H
 
@@ -12,8 +12,8 @@ struct output_file {
 };
 
 /* Writes all files into `folder`, which is created if it does not exist (with its parents). Each is written under a
- * temporary name first, and all are renamed when all are complete: after a failure, no incomplete file remains. False
- * with a message in `error`. */
+ * temporary name first, and all are renamed when all are complete: after a failure, no incomplete file remains. On
+ * failure, returns false with a message in `error`. */
 bool output_write(const char *folder, const struct output_file *files, size_t count, struct text *error);
 
 /* Writes one file at `path` in the same way; if `path` is a device or a pipe, writes to it directly. */
@@ -37,12 +37,12 @@ FILE *output_open_scratch(struct output_stream *stream);
 void output_fail(struct output_stream *stream); /* notes errno as a failure */
 
 /* Call these before long work: they check whether a file can be written at `path`, or files into this folder, which
- * need not exist yet. False with a message in `error`. */
+ * need not exist yet. If not, they return false with a message in `error`. */
 bool output_check_file(const char *path, struct text *error);
 bool output_check_folder(const char *path, struct text *error);
 
-/* True if there is no file at `path`, or one with this content already. Ask before writing sources and scenarios, which
- * a person may have changed; results are simply replaced. */
+/* True if there is no file at `path`, or one with this content already. Call it before writing sources and scenarios,
+ * which the user may have edited; results are simply replaced. */
 bool output_loses_nothing(const char *path, const struct text *content);
 /* The same, for the command line: false with a message in `error` that ends with the `remedy`. */
 bool output_check_unchanged(const char *path, const struct text *content, const char *remedy, struct text *error);

@@ -1,6 +1,6 @@
 /* The probes of a run, kept in order, for stories and records of decisions.
  *
- * A node that boots publishes its log again, and later applies it again; a node that receives a rumor from many others
+ * A node that boots publishes its log again, and later applies it again; a node that receives a rumour from many others
  * reports each time. Stored one by one, such probes would grow with the square of a run's length. So a record holds a
  * probe and the row of predictable probes after it. A probe is predictable if it repeats one of the last three: for the
  * next entry that the node had published before, or as an equal sample. Readers still get each probe as it was
@@ -38,7 +38,7 @@ struct recent_probes {
         struct probe probe;
         bool has_term; /* `b` is the term of its entry */
     } ring[PROBES_MOST_PERIOD + 1];
-    uint64_t count; /* of all probes so far */
+    uint64_t count; /* number of probes so far */
 };
 
 struct probes {
@@ -58,15 +58,15 @@ void probes_keep(struct probes *probes, const struct probe *probe);
 struct probe_reader {
     const struct probes *probes;
     struct known_log *logs;
-    uint32_t nodes, next;  /* record */
-    uint32_t period, left; /* of the row of the record before it */
+    uint32_t nodes, next;  /* the next record */
+    uint32_t period, left; /* probes left in the row of the previous record */
     struct recent_probes recent;
 };
 
 struct probe_reader probes_read(const struct probes *probes, uint32_t nodes);
-bool probes_next(struct probe_reader *reader, struct probe *probe); /* false: that was all */
-/* Like probes_next, but passes over the middle of each row, so that the time to read does not grow with the length of
- * the logs that nodes recover. Of the probes of one kind in a row, the reader still gets the first and the last. */
+bool probes_next(struct probe_reader *reader, struct probe *probe); /* false: no more probes */
+/* Like probes_next, but skips the middle of each row, so that the time to read does not grow with the length of the
+ * logs that nodes recover. Of the probes of one kind in a row, the reader still gets the first and the last. */
 bool probes_skim(struct probe_reader *reader, struct probe *probe);
 /* The term of the entry that the node published last at this index, up to here; 0: unknown. */
 uint64_t probes_term_at(const struct probe_reader *reader, node_id node, uint64_t index);

@@ -1,7 +1,7 @@
-/* Failures too rare to wait for, by splitting (RESTART: Villen-Altamirano, 1991).
+/* Estimates failures that are too rare to wait for, by splitting (RESTART: Villen-Altamirano, 1991).
  *
  * The run reaches a higher level of danger whenever another fault begins while others last, or when a queue has grown
- * by another step. There it is copied, and each copy continues with other randomness (run_choose_future) until the
+ * by another step. There it is copied, and each copy continues with different randomness (run_choose_future) until the
  * danger is lower again; only the first continues from there. With n copies, the operations of each count 1/n, so sums
  * over a run have the same mean as over plain runs, whatever the numbers of copies are. */
 #ifndef SIM_STUDY_RUN_RARE_H
@@ -12,7 +12,7 @@
 enum { RARE_LEVELS = 32, RARE_COPIES = 200 };
 
 struct rare_plan {
-    uint32_t queue_step;          /* danger is the longest queue over this; 0: the number of faults that last */
+    uint32_t queue_step;          /* danger is the longest queue divided by this; 0: the number of active faults */
     uint32_t copies[RARE_LEVELS]; /* by level; at least 1 */
 };
 

@@ -9,7 +9,7 @@ enum { STORY_LINES = 12 };
 /* Decides which lines stay if there are too many. */
 enum story_rank {
     STORY_EVENT,
-    STORY_OF_MODEL, /* reported by a model: mostly the cause of the rest */
+    STORY_OF_MODEL, /* reported by a model: usually the cause of the rest */
     STORY_ROUTINE   /* a system elects its first leader */
 };
 

@@ -1,4 +1,4 @@
-/* The results of a run in forms for programs: the summary in JSON, operations and series in CSV. */
+/* The machine-readable results of a run: the summary in JSON, operations and series in CSV. */
 #ifndef SIM_STUDY_RUN_SUMMARY_H
 #define SIM_STUDY_RUN_SUMMARY_H
 
@@ -12,8 +12,8 @@ struct summary_host {
     const char *more;     /* a further member that was requested, such as "where": [...]; NULL: none */
 };
 
-/* The command that runs the same again: "spacelike run scenarios/raft/healthy.json --seed 7 --set ...", with what in
- * `options` changes the events or the verdicts. */
+/* The command that repeats the run: "spacelike run scenarios/raft/healthy.json --seed 7 --set ...", with those of the
+ * `options` that change the events or the verdicts. */
 void summary_replay(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                     const struct run_options *options, struct text *out);
 void summary_replay_of(const char *path, uint64_t seed, const char *const *sets, uint32_t set_count, struct text *out);
@@ -25,7 +25,7 @@ void summary_add_plugin(const char *path);
 void summary_add_program(const char *program); /* "mine=./node" */
 const char *summary_plugins(void);
 
-/* " --at 12.5s": an option of a command line, its value as a shell reads it back. */
+/* Adds a command-line option, such as " --at 12.5s", with its value quoted for a shell. */
 void summary_add_option(struct text *out, const char *option, const char *value);
 
 /* One JSON object ("schema": 1), followed by a line break. All but "host" depends on version, scenario and seed

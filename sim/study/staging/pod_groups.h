@@ -1,12 +1,12 @@
-/* Nodes as selectors of Chaos Mesh. One selector names pods of one namespace, or has the labels of one system; so a
- * list of nodes falls into groups. The scenario's "pods" say which system is which. */
+/* Converts nodes to Chaos Mesh selectors. A selector either names pods in one namespace or has the labels of one
+ * system, so a list of nodes is split into groups. The scenario's "pods" say which system is which. */
 #ifndef SIM_STUDY_STAGING_POD_GROUPS_H
 #define SIM_STUDY_STAGING_POD_GROUPS_H
 
 #include "sim/study/staging/schedule.h"
 
 struct pod_group {
-    uint32_t system; /* of its first node */
+    uint32_t system; /* system of its first node */
     node_id *nodes;
     uint32_t count;
 };
@@ -16,7 +16,7 @@ struct pod_groups {
     uint32_t count;
 };
 
-/* Adds those nodes that it does not have yet. Nodes that model a Service are no pods, and are left out. */
+/* Adds the nodes that are not in a group yet. Nodes that model a Service are not pods, and are left out. */
 void pod_groups_add(struct pod_groups *groups, const struct run *run, const node_id *nodes, uint32_t count);
 /* The pods at one end of a cut. If that end has only Services, they stand for their pods. If those pods are at the
  * other end, the Services stand for their callers instead. */

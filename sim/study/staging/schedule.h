@@ -1,14 +1,14 @@
-/* A fault schedule as the formats need it. */
+/* A fault schedule, in the form that the output formats need. */
 #ifndef SIM_STUDY_STAGING_SCHEDULE_H
 #define SIM_STUDY_STAGING_SCHEDULE_H
 
 #include "sim/study/staging/staging.h"
 
-/* Messages from these nodes do not reach those, or are changed on the way. */
+/* Messages from one set of nodes to another are dropped, or changed in flight. */
 struct cut {
     node_id *from, *to;
     uint32_t from_count, to_count;
-    bool is_both; /* and the other way round */
+    bool is_both; /* it also applies in the other direction */
 };
 
 struct staged_fault {
@@ -18,14 +18,14 @@ struct staged_fault {
     bool is_until_end; /* nothing ends it */
     const node_id *targets;
     uint32_t target_count;
-    struct cut *cuts; /* of partitions, degraded links and dropped messages */
+    struct cut *cuts; /* for partitions, degraded links and dropped messages */
     uint32_t cut_count;
 };
 
 struct schedule {
     const struct run *run;
     const char *title;
-    struct staged_fault *faults; /* by their start */
+    struct staged_fault *faults; /* ordered by start */
     uint32_t count;
 };
 

@@ -1,4 +1,5 @@
-/* The fault schedule of a run for tools that break real systems in the same way: which node was hit, when and how.
+/* Exports a run's fault schedule for tools that inject the same faults into real systems: which node was hit, when and
+ * how.
  *
  * Real systems have other names, and tools cannot do all that a simulation can. So each file says how it names nodes,
  * and has a comment for each fault that the tool cannot express, or expresses only roughly. */

@@ -7,7 +7,7 @@
 
 struct step {
     sim_time at;
-    uint32_t order; /* of steps at the same moment */
+    uint32_t order; /* order of steps at the same moment */
     char *command;
 };
 
@@ -17,11 +17,11 @@ struct steps {
     uint32_t count;
 };
 
-/* Steps may come in any order. Takes over `command`. */
+/* Steps may come in any order. Takes ownership of `command`. */
 void staged_steps_add(struct steps *steps, sim_time at, char *command);
 
-/* Writes all steps by their time, with `between` between any two lines, and frees them. A wait is its number of seconds
- * between `wait` and `wait_end`. */
+/* Writes all steps in order of time, with `between` between any two lines, and frees them. A wait is its number of
+ * seconds between `wait` and `wait_end`. */
 void staged_steps_write(struct steps *steps, const char *wait, const char *wait_end, const char *between,
                         struct text *out);
 

@@ -1,4 +1,4 @@
-/* Addressed draws (sim/base/draw.h) as a generator of GSL, for tests and analysis.
+/* Addressed draws (sim/base/draw.h) as a GSL generator, for tests and analysis.
  *
  * Only for GSL's samplers whose bits are the same on every machine (uniform, uniform_int, gaussian_ziggurat,
  * gaussian_ratio, poisson, binomial, geometric), and never inside a run: the others call the C library's log and exp.

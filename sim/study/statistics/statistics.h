@@ -2,7 +2,7 @@
  *
  * Runs with different seeds are independent, so intervals over seeds assume only what each function says. Observations
  * within one run are not independent: for those, use batch means and warm-up detection. Sources: Law, Simulation
- * Modeling and Analysis (5th edition, 2015), chapter 9, where no other is named.
+ * Modeling and Analysis (5th edition, 2015), chapter 9, unless another is named.
  * tests/study/statistics/test_statistics.c measures how often each interval covers the true value. */
 #ifndef SIM_STUDY_STATISTICS_STATISTICS_H
 #define SIM_STUDY_STATISTICS_STATISTICS_H
@@ -13,8 +13,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* A value with an interval that covers the true one with the confidence `level` (0.95) asked for. Where the samples are
- * too few for an end, that end is infinite; without samples, the value is a NaN. */
+/* A value with an interval that covers the true one with the requested confidence `level` (0.95). If there are too few
+ * samples for an end, that end is infinite; without samples, the value is a NaN. */
 struct estimate {
     double value, low, high;
 };
@@ -22,10 +22,10 @@ struct estimate {
 double statistics_mean(const double *values, size_t count);
 double statistics_variance(const double *values, size_t count); /* of the population, unbiased; 0 for one value */
 
-/* The mean of independent values by Student's t: exact for normal ones, close for others when there are many. */
+/* The mean of independent values by Student's t: exact for normal ones, approximate for others when there are many. */
 struct estimate statistics_mean_t(const double *values, size_t count, double level);
 
-/* Cuts the interval of a value that can only lie between `low` and `high`. */
+/* Clamps the interval of a value that must lie between `low` and `high`. */
 struct estimate statistics_within(struct estimate estimate, double low, double high);
 
 /* The mean of the differences a[i] - b[i] by Student's t: for two designs on the same seeds. Randomness that affects
@@ -36,8 +36,8 @@ struct estimate statistics_paired_t(const double *a, const double *b, size_t cou
  * only successes. */
 struct estimate statistics_share(uint64_t successes, uint64_t trials, double level);
 
-/* The same without approximation (Clopper and Pearson 1934): it covers at least `level`. Without a success, or with
- * nothing else, all the doubt is on one side: the bound is then the one-sided one, 3 / trials for a level of 0.95. */
+/* The same without approximation (Clopper and Pearson 1934): it covers at least `level`. With no successes or no
+ * failures, all the uncertainty is on one side: the bound is then the one-sided one, 3 / trials for a level of 0.95. */
 struct estimate statistics_share_exact(uint64_t successes, uint64_t trials, double level);
 
 /* Compares every one of `few` values with every one of `many` from the same distribution: the probability that the
@@ -45,7 +45,8 @@ struct estimate statistics_share_exact(uint64_t successes, uint64_t trials, doub
  * no two are equal. */
 double statistics_rank_chance(size_t few, size_t many, size_t misplaced);
 
-/* The smallest value that at least the share `q` of all values does not exceed: an observed one. `sorted` ascends. */
+/* The smallest value that at least the share `q` of all values does not exceed: an observed one. `sorted` must be
+ * ascending. */
 double statistics_quantile(const double *sorted, size_t count, double q);
 
 /* The quantile of the population between two order statistics; covers at least `level`, whatever the distribution
@@ -76,7 +77,7 @@ struct batch_means {
 };
 struct batch_means statistics_batch_means(const double *values, size_t count, size_t batches, double level);
 
-/* How many values to drop from the front of a series to lose its warm-up: MSER-5 (White 1997; White, Cobb and Spratt
+/* How many values to drop from the front of a series to remove its warm-up: MSER-5 (White 1997; White, Cobb and Spratt
  * 2000), the cut that minimises the standard error of the mean of what remains, in steps of 5. `count` when the minimum
  * lies in the second half: the series is too short to tell. */
 size_t statistics_warmup_mser5(const double *values, size_t count);

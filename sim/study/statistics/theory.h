@@ -1,5 +1,5 @@
-/* Closed forms that measured figures are compared with: computed here, never typed in, each with its formula and
- * source.
+/* Closed forms that measured figures are compared with: they are computed here, never hard-coded, and each has its
+ * formula and source.
  */
 #ifndef SIM_STUDY_STATISTICS_THEORY_H
 #define SIM_STUDY_STATISTICS_THEORY_H

@@ -1,9 +1,9 @@
-/* Earlier metrics of scenarios, for comparison with the present ones.
+/* Earlier metrics of scenarios, for comparison with the current ones.
  *
  * A baseline keeps, for each scenario, the trace hashes and all metrics of a few seeds. Results of the same version and
- * commit must be the same to the bit. Between different versions, a changed protocol also draws other random numbers.
- * So a metric has only changed if its mean over the seeds moved by more than the band, and by more than randomness
- * explains (baseline_judge.h). */
+ * commit must be identical, bit for bit. Between different versions, a changed protocol also draws different random
+ * numbers. So a metric has only changed if its mean over the seeds moved by more than the band, and by more than
+ * randomness explains (baseline_judge.h). */
 #ifndef SIM_STUDY_SWEEP_BASELINE_H
 #define SIM_STUDY_SWEEP_BASELINE_H
 
@@ -32,12 +32,12 @@ struct baseline_finding {
 struct baseline_result {
     struct baseline_finding *findings;
     uint32_t finding_count;
-    uint64_t compared; /* values */
+    uint64_t compared; /* number of values compared */
     bool is_exact;     /* same version and commit: all results had to be equal */
     bool is_known;     /* the baseline has this scenario */
     bool is_changed;   /* the scenario itself has changed: nothing was compared */
     bool is_blind;     /* the baseline has too few seeds to tell a change from randomness */
-    uint64_t wanted;   /* number of seeds of this version needed for a verdict; 0: there is one */
+    uint64_t wanted;   /* number of seeds of this version needed for a verdict; 0: there is a verdict */
 };
 
 /* A baseline as it was read; opaque JSON. */
@@ -51,7 +51,7 @@ void baseline_seeds(const struct baseline *baseline, uint64_t *first, uint64_t *
  * probability for all of them together. */
 void baseline_choose(struct baseline *baseline, const char *const *metrics, uint32_t count, size_t scenarios);
 
-bool baseline_is_noticed(const char *metric); /* by clients */
+bool baseline_is_noticed(const char *metric); /* whether clients notice it */
 
 /* Writing: the beginning, then the results of each scenario (point 0 of its store), then the end. */
 void baseline_begin(struct text *out, const char *version, const char *commit, uint64_t first, uint64_t last);

@@ -10,7 +10,7 @@ enum { BASELINE_FORMAT = 1 };
 /* A baseline as read from its file: the tree has the structure that baseline_add writes. */
 struct baseline {
     struct stored_json stored;
-    uint64_t first, last;       /* seeds */
+    uint64_t first, last;       /* range of seeds */
     const char *const *metrics; /* metrics to compare; none: the default ones */
     uint32_t metric_count;
     size_t scenarios; /* number of scenarios that are compared in total; 0: only this one */

@@ -1,7 +1,7 @@
 /* Whether a metric of a scenario has changed since its baseline, or only differs by randomness.
  *
- * A baseline has a few seeds, but the present build can run as many as necessary. So the values of both are ranked
- * together (Mann and Whitney 1947). The probability that a few old values lie at one end of many new ones by luck can
+ * A baseline has a few seeds, but the current build can run as many as necessary. So the values of both are ranked
+ * together (Mann and Whitney 1947). The probability that a few old values lie at one end of many new ones by chance can
  * be computed, whatever the distribution. Most metrics are settled by the seeds of the baseline alone; only one that
  * moved by more than its band needs more of them. */
 #ifndef SIM_STUDY_SWEEP_BASELINE_JUDGE_H
@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-enum { BASELINE_MOST_SEEDS = 256 }; /* of the present build */
+enum { BASELINE_MOST_SEEDS = 256 }; /* seeds of the current build */
 
 /* Values of the runs that have samples; `seeds` counts the others, too. */
 struct baseline_values {
@@ -20,9 +20,9 @@ struct baseline_values {
 
 enum baseline_verdict {
     BASELINE_SAME,   /* also if the difference can be explained by randomness */
-    BASELINE_MOVED,  /* by more than the band, and more than randomness explains */
+    BASELINE_MOVED,  /* it moved by more than the band, and more than randomness explains */
     BASELINE_LOST,   /* all runs of the baseline have it, and none does now */
-    BASELINE_UNKNOWN /* more seeds of the present build are needed */
+    BASELINE_UNKNOWN /* more seeds of the current build are needed */
 };
 
 /* `limit`: by how much the mean may move. `luck`: the probability that an unchanged metric is reported as moved.

@@ -1,4 +1,4 @@
-/* Compares designs on the same seeds. Draws are addressed, so that actions common to both designs meet the same
+/* Compares designs on the same seeds. Draws are addressed, so that actions common to both designs see the same
  * latencies, losses and faults. Differences are taken seed by seed. */
 #ifndef SIM_STUDY_SWEEP_COMPARE_H
 #define SIM_STUDY_SWEEP_COMPARE_H
@@ -10,7 +10,7 @@
 
 struct design {
     struct store *store;
-    uint64_t point; /* of the store's grid */
+    uint64_t point; /* point in the store's grid */
 };
 
 /* A metric of a design, against the first design. */

@@ -21,8 +21,8 @@ struct grid {
 };
 
 /* "path=a,b,c" (commas in brackets, braces and quotes do not separate), "path=1ms..100ms:20:log": 20 values from 1 ms
- * to 100 ms, evenly on a logarithmic scale (without ":log" on a linear one), "path=1..5": whole numbers. False with a
- * message without a line break in `error`. */
+ * to 100 ms, evenly on a logarithmic scale (without ":log" on a linear one), "path=1..5": whole numbers. On failure,
+ * returns false with a one-line message in `error`. */
 bool grid_add(struct grid *grid, const char *text, struct text *error);
 
 /* Adds the axes of "vary" from the JSON text of a scenario, if it has any. */

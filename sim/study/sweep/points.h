@@ -51,7 +51,8 @@ void points_json(struct store *store, const struct grid *grid, const struct poin
 /* The command that repeats a run. */
 void points_replay(struct store *store, const struct grid *grid, uint64_t point, uint64_t seed, struct text *out);
 
-/* A line per run: point, its parameters, seed, verdict, trace_hash, then a column per metric, "name" or "name@window".
+/* Writes one line per run: point, its parameters, seed, verdict, trace_hash, then a column per metric, "name" or
+ * "name@window".
  */
 bool points_csv(struct store *store, const struct grid *grid, struct text *out, struct text *error);
 

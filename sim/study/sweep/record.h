@@ -21,7 +21,7 @@ struct record_check {
 struct record {
     uint64_t point, seed;
     const char *verdict; /* "holds", "violated", "inconclusive", or "crashed" */
-    const char *detail;  /* of a crash */
+    const char *detail;  /* description of a crash */
     uint64_t trace_hash, events;
     double simulated_s;
     struct record_metric *metrics;
@@ -31,12 +31,12 @@ struct record {
     char *bytes; /* the text that the names point into, if the record was read; free with record_free */
 };
 
-/* The record of a finished run, as text that point_read reads back to the bit. `kept`: only these metrics (ends with
+/* The record of a finished run, as text that point_read reads back exactly. `kept`: only these metrics (ends with
  * NULL); NULL: all. `extra`: an additional measure, in the window "all"; NULL: none. */
 void point_write(struct run *run, uint64_t point, const char *const *kept, const struct study_metric *extra,
                  struct text *out);
 
-/* False if the text is no record. */
+/* False if the text is not a record. */
 bool point_read(const char *bytes, size_t length, struct record *record);
 void record_free(struct record *record);
 

@@ -1,4 +1,4 @@
-/* Handles requests to stop while many runs are in progress: from a scheduler at the end of a task's time, or from the
+/* Handles requests to stop while many runs are in progress: from a scheduler at a task's time limit, or from the
  * keyboard. */
 #ifndef SIM_STUDY_SWEEP_STOP_H
 #define SIM_STUDY_SWEEP_STOP_H
@@ -9,10 +9,10 @@
  * after this ignore them: a scheduler signals all processes of a task, but this process must end the others. Calls may
  * be nested; the last stop_end counts. */
 void stop_watch(void);
-int stop_signal(void); /* 0: none came */
+int stop_signal(void); /* 0: no signal has arrived */
 void stop_in_worker(void);
 
-/* Restores the signals' earlier effects, so that a second one ends the process at once. Returns the signal that was
+/* Restores the signals' previous handlers, so that a second one ends the process at once. Returns the signal that was
  * received; 0: none. */
 int stop_end(void);
 

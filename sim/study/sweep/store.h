@@ -10,20 +10,22 @@
 
 #include <sqlite3.h>
 
-/* What must be equal for results to be comparable, as texts. Stores in which they differ are never mixed. */
+/* The values, as texts, that must be equal for results to be comparable. Stores in which they differ are never
+ * mixed. */
 struct provenance {
     const char *version, *commit;
     const char *scenario; /* its path, which may differ */
     const char *plugins;  /* " --plugin ./mine.so" for replays, or ""; paths may differ, as `commit` has their hashes */
     const char *scenario_hash, *scenario_text;
     const char *sets;     /* JSON array: the --set of the whole sweep */
-    const char *vary;     /* grid_write */
+    const char *vary;     /* as grid_write writes it */
     const char *measures; /* JSON array of the stored metrics; NULL: all */
 };
 
 struct store;
 
-/* Opens or makes the file; ":memory:" keeps nothing. NULL with a message ended by a line break in `error`. */
+/* Opens or creates the file; ":memory:" keeps nothing. On failure, returns NULL with a newline-terminated message in
+ * `error`. */
 struct store *store_open(const char *path, struct text *error);
 struct store *store_open_existing(const char *path, struct text *error); /* read-only: must be a sweep's results */
 void store_close(struct store *store);

@@ -1,4 +1,5 @@
-/* Whether results can be kept in files: store_files.c says yes, wasi/store_files.c no. The build chooses one. */
+/* Whether results can be kept in files: they can with store_files.c, but not with wasi/store_files.c. The build chooses
+ * one. */
 #ifndef SIM_STUDY_SWEEP_STORE_FILES_H
 #define SIM_STUDY_SWEEP_STORE_FILES_H
 

@@ -14,7 +14,7 @@ struct store {
     bool is_settled;
     double settled_at, settling_s; /* when the log was last moved into the file, and how long that took */
     sqlite3_stmt *has, *put_run, *put_metric, *put_check;
-    char **values; /* values of provenance that were requested */
+    char **values; /* provenance values that were requested */
     uint32_t value_count;
 };
 
@@ -26,7 +26,7 @@ bool store_prepare(struct store *store, const char *sql, sqlite3_stmt **statemen
 bool store_step(struct store *store, sqlite3_stmt *statement, struct text *error);
 bool store_count(struct store *store, const char *sql, uint64_t *count, struct text *error); /* the first value */
 
-/* The property in which two results differ, so that they may not be mixed; in words. */
+/* Describes the property in which two results differ, and which prevents mixing them. */
 struct store_identity {
     const char *key, *what, *value;
 };

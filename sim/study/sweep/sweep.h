@@ -14,13 +14,13 @@
 #define SWEEP_LAST_SEED ((uint64_t)INT64_MAX)
 
 struct sweep_progress {
-    uint64_t runs, done; /* of this call; `done` includes failed runs */
+    uint64_t runs, done; /* counts for this call; `done` includes failed runs */
     uint64_t before;     /* runs that the store already had */
     uint64_t violated, crashed;
 };
 
 struct sweep_options {
-    const char *path; /* of the scenario */
+    const char *path; /* the scenario's path */
     const struct model_list *models;
     const char *const *sets; /* applied to all points, before the grid's values */
     uint32_t set_count;
@@ -31,13 +31,13 @@ struct sweep_options {
     const char *const *kept;          /* only these metrics are stored; ends with NULL. NULL: all */
     const char *const *metrics;       /* names of additional metrics to compute; ends with NULL. NULL: none */
     const struct study_metric *extra; /* an additional measure; NULL: none */
-    /* After each run; false stops. NULL: no callback. */
+    /* Called after each run; returning false stops. NULL: no callback. */
     bool (*progress)(void *context, const struct sweep_progress *progress);
     void *progress_context;
 };
 
-/* False with messages in `error`: the scenario cannot be read at some point of the grid, or the store cannot be
- * written. The runs stored so far are valid. `result` holds the counts at the end. */
+/* Returns false with messages in `error` if the scenario cannot be read at some point of the grid, or the store cannot
+ * be written. The runs stored so far are valid. `result` holds the counts at the end. */
 bool sweep_run(struct store *store, const struct sweep_options *options, struct sweep_progress *result,
                struct text *error);
 

@@ -1,5 +1,5 @@
-/* A process that works beside this one, with all that this one had in memory when it was started. worker_process.c
- * forks; wasi/worker_process.c copies the memory of a module into another thread. The build chooses one. */
+/* A worker process, which starts with a copy of this process's memory. worker_process.c forks; wasi/worker_process.c
+ * copies the memory of a module into another thread. The build chooses one. */
 #ifndef SIM_STUDY_SWEEP_WORKER_PROCESS_H
 #define SIM_STUDY_SWEEP_WORKER_PROCESS_H
 
@@ -11,35 +11,37 @@ enum { MOST_WORKERS = 256 };
 
 struct worker_process;
 
-/* Starting a process takes as long as some short tasks: so one that is as young as this gets another. */
+/* Starting a process takes as long as a short task, so a process younger than this gets another task. */
 extern const double worker_process_young_s;
 
 /* Zeroed memory that this process shares with the workers that it starts later. Only pages that are used cost memory.
- * NULL: this system has none, or refuses so many addresses. */
+ * NULL: this system has no shared memory, or refuses to reserve that many addresses. */
 void *worker_process_share(uint64_t bytes);
 void worker_process_unshare(void *memory, uint64_t bytes); /* NULL is allowed */
 
-/* Gives up the core for some microseconds, so that a process that shares memory with this one can go on. */
+/* Yields the core for a few microseconds, so that a process that shares memory with this one can continue. */
 void worker_process_pause(void);
 
 /* ---- In the worker ---- */
 
 struct worker_line; /* from the worker to the process that started it, and back */
 void worker_line_write(struct worker_line *line, const char *bytes, size_t length);
-bool worker_line_read_task(struct worker_line *line, uint64_t *task); /* waits for it; false: there are no more */
+bool worker_line_read_task(struct worker_line *line, uint64_t *task); /* waits for it; false: there are no more tasks */
 
 /* ---- In the process that started it ---- */
 
-/* Runs `work` there; what it returns is the process's exit status. Ends the program with a message if that fails. */
+/* Runs `work` in a new process; its result is the process's exit status. Ends the program with a message if that
+ * fails. */
 struct worker_process *worker_process_new(int (*work)(const void *context, uint64_t task, struct worker_line *line),
                                           const void *context, uint64_t task);
 void worker_process_free(struct worker_process *process);
 
 bool worker_process_give(struct worker_process *process, uint64_t task); /* false: it has ended */
 
-/* Waits until some have written or ended, and marks them; returns their number. 0: the time is over; less: a signal. */
+/* Waits until some workers have written or ended, marks them, and returns their number. 0: timed out; negative: a
+ * signal arrived. */
 int worker_process_wait(struct worker_process *const *processes, bool *has_news, uint32_t count, int most_ms);
-/* Adds what it wrote to `out`; true: it has ended. */
+/* Adds the worker's output to `out`; true: the worker has ended. */
 bool worker_process_read(struct worker_process *process, struct text *out);
 
 void worker_process_kill(struct worker_process *process, int signal);
@@ -47,7 +49,7 @@ void worker_process_kill(struct worker_process *process, int signal);
 struct worker_end {
     int status, signal; /* `signal` ended it; 0: it returned `status` */
 };
-/* Says that there are no more tasks, and waits for its end. */
+/* Tells the worker that there are no more tasks, and waits for it to end. */
 struct worker_end worker_process_end(struct worker_process *process);
 const char *worker_process_note(const struct worker_process *process); /* what it was doing when it crashed (crash.h) */
 

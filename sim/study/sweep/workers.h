@@ -21,8 +21,8 @@ struct worker_result {
 bool worker_lacked_memory(const struct worker_result *result);
 
 /* Runs tasks 0 to `tasks` - 1, `jobs` at the same time (0: as many as cores_given). `task` runs in the worker. `done`
- * runs here, in the order of the tasks' ends; it returns false to stop (what still runs is killed, its results are
- * dropped). */
+ * runs here, in the order in which tasks end. If it returns false, running tasks are killed and their results
+ * dropped. */
 void workers_run(uint64_t tasks, uint32_t jobs, int (*task)(void *context, uint64_t task, struct text *out),
                  bool (*done)(void *context, const struct worker_result *result), void *context);
 
