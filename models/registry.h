@@ -7,8 +7,8 @@
 extern const struct model *const model_registry[]; /* ends with NULL */
 extern const uint32_t model_registry_count;        /* without the NULL */
 
-/* A model that wraps a library is listed, and refuses every scenario, where the build lacks the library: in these
- * words. NULL: it lacks nothing. */
+/* If the build lacks the library that a model wraps, the model is still listed, but rejects every scenario with this
+ * message. NULL: it lacks nothing. */
 const char *model_lacks(const struct model *model);
 
 #endif

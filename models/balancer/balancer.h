@@ -27,7 +27,7 @@ enum balancer_bug { BALANCER_BUG_NONE, BALANCER_BUG_L01 };
 
 struct balancer_params {
     int32_t policy;
-    int64_t choices; /* d */
+    int64_t choices; /* d, as in the power of d choices */
     sim_time timeout;
 
     int32_t layer;
@@ -36,7 +36,7 @@ struct balancer_params {
     int64_t high_keys;
 
     sim_time ttl, late_ttl;
-    double late; /* share of clients that keep an answer for late_ttl */
+    double late; /* share of clients that cache a reply for late_ttl */
 
     int32_t tls;
     sim_time round_trip;

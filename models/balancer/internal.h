@@ -34,12 +34,12 @@ struct server {
     sim_time stage_ends;                   /* end of warming or draining */
     sim_time ejected_until;                /* 0: not ejected */
     sim_time ramp_ends;                    /* end of its slow start */
-    uint32_t open;                         /* calls of this balancer that chose it */
+    uint32_t open;                         /* open calls from this balancer to the server */
     uint32_t connections;                  /* connections and sessions that go there */
     uint32_t asked;                        /* requests in this second */
-    uint32_t failures;                     /* failures in a row */
+    uint32_t failures;                     /* consecutive failures */
     uint32_t ejections;                    /* ejections in quick succession */
-    uint32_t checks;                       /* checks in a row that contradict is_down */
+    uint32_t checks;                       /* consecutive checks that contradict is_down */
     bool is_down, was_asked, has_answered; /* according to checks; the last two are for this round */
     bool is_chosen;                        /* requests may go to it */
     bool is_failing;                       /* the last request or check failed */
@@ -49,7 +49,7 @@ struct server {
     bool is_probed;         /* this round's liveness probe has no reply yet */
 };
 
-/* The servers of one use. */
+/* The servers of one dependency. */
 struct pool {
     uint32_t use, count;
     node_id first;
@@ -96,11 +96,11 @@ struct balancer {
     bool is_counting; /* counts the requests of this second */
 };
 
-/* ---- pool.c: who is in service ---- */
+/* ---- pool.c: which servers are in service ---- */
 
 void pool_start(struct node *node, struct pool *pool, uint32_t use);
 bool pool_is_well(const struct server *server);             /* in service, and neither down nor ejected */
-void pool_refresh(struct node *node, struct pool *pool);    /* after its servers have changed */
+void pool_refresh(struct node *node, struct pool *pool);    /* call it after its servers have changed */
 void pool_return(struct node *node, struct server *server); /* it gets requests again, few at first */
 void pool_open(struct node *node, struct pool *pool, uint32_t server);
 void pool_close(struct node *node, struct pool *pool, uint32_t server);
@@ -128,7 +128,7 @@ uint32_t hashing_choose(struct node *node, struct pool *pool, uint64_t key);
 
 /* The server of the client's connection or session, or a newly chosen one. */
 uint32_t connection_server(struct node *node, struct pool *pool, const struct request *request);
-/* Whether the client has a connection or session to this pool that still holds. */
+/* Whether the client has a connection or session to this pool that is still valid. */
 bool connection_stays(const struct node *node, const struct pool *pool, const struct request *request);
 void connection_answered(const struct node *node, struct pool *pool, uint32_t server, const struct reply *reply);
 
@@ -136,10 +136,10 @@ bool connection_is_old(const struct node *node, sim_time opened, sim_time used);
 
 /* ---- dns.c ---- */
 
-uint32_t names_server(struct node *node, struct pool *pool, node_id client); /* the server that the client was told */
-void names_settle(struct node *node, struct pool *pool);                     /* before the named servers change */
+uint32_t names_server(struct node *node, struct pool *pool, node_id client); /* the server that the client resolved */
+void names_settle(struct node *node, struct pool *pool); /* call it before the named servers change */
 
-/* ---- tls.c: what it costs that encryption ends here ---- */
+/* ---- tls.c: the cost of terminating TLS ---- */
 
 /* A request or reply that waits for a core to decrypt or encrypt it. */
 struct sealed {
@@ -173,7 +173,7 @@ void scale_stop(struct node *node, struct pool *pool);                  /* stops
 /* ---- liveness.c ---- */
 
 void liveness_probe(struct node *node, struct balancer *balancer); /* sends probes, or judges those that it sent */
-bool liveness_on_reply(struct balancer *balancer, const struct reply *reply); /* false: not to a probe */
+bool liveness_on_reply(struct balancer *balancer, const struct reply *reply); /* false: it is not a reply to a probe */
 
 /* ---- upgrade.c ---- */
 

@@ -38,8 +38,8 @@ struct cache_entry {
     sim_time load_time;     /* how long the store took to reply */
     uint64_t uses, used;    /* uses: for LFU; used: number of the last use */
     uint32_t value_bytes;
-    uint32_t version;  /* of the value at the store; 0: unknown */
-    uint32_t place;    /* in `order` */
+    uint32_t version;  /* the value's version at the store; 0: unknown */
+    uint32_t place;    /* position in `order` */
     bool is_unwatched; /* the request to watch the key at the store failed: the next read sends it again */
 };
 
@@ -160,7 +160,7 @@ bool cache_copies(const struct node *node); /* whether writes are copied to othe
 void cache_copy(struct node *node, struct cache *cache, const struct request *write);
 void cache_copy_again(struct node *node, struct cache *cache);
 void cache_forget_copies(struct node *node, struct cache *cache, const struct request *written);
-void cache_ask_for_copies(struct node *node, struct cache *cache); /* at boot */
+void cache_ask_for_copies(struct node *node, struct cache *cache); /* call it at boot */
 void cache_message(struct node *node, struct cache *cache, const struct message *message);
 void cache_take_back(struct node *node, struct cache *cache, const struct request *write); /* write_back.c */
 

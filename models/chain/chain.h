@@ -33,7 +33,7 @@ struct chain_epoch { /* as stored on disk */
     uint64_t epoch, synced_epoch;
 };
 
-struct chain_beat { /* from a node to the master */
+struct chain_beat { /* heartbeat from a node to the master */
     uint64_t epoch;
     sim_time sent_at; /* on the sender's clock */
     bool is_synced;
@@ -55,11 +55,11 @@ struct chain_update {
     node_id client;
     uint32_t value_bytes;
     uint32_t kind;     /* enum operation_kind */
-    uint16_t changes;  /* 1: the key is set to `after`; 0: it keeps its value (a refused cas) */
+    uint16_t changes;  /* 1: the key is set to `after`; 0: it keeps its value (a failed cas) */
     uint16_t is_asked; /* 0 or 1, as in the request, for replies that need it */
 };
 
-struct chain_batch { /* down the chain */
+struct chain_batch { /* sent down the chain */
     uint64_t epoch;
     uint64_t previous, previous_head_term; /* index and head term of the update before the first */
     uint64_t began_with;                   /* the sender's last index when it entered the epoch */
@@ -69,7 +69,7 @@ struct chain_batch { /* down the chain */
     struct chain_update updates[];
 };
 
-struct chain_ack { /* back up the chain */
+struct chain_ack { /* sent back up the chain */
     uint64_t epoch;
     uint64_t have; /* the sender has all updates up to this index on disk; after a mismatch: at most these */
     uint64_t committed;
@@ -118,8 +118,8 @@ struct chain_link {         /* the link to the successor */
 
 struct chain_master {
     struct chain_members members;
-    disk_ticket ticket;               /* of the record on disk */
-    sim_time heard[CHAIN_MOST_NODES]; /* when each node was last heard, on this node's clock */
+    disk_ticket ticket;               /* ticket of the record on disk */
+    sim_time heard[CHAIN_MOST_NODES]; /* when each node was last heard from, on this node's clock */
 };
 
 struct chain {
@@ -137,7 +137,7 @@ struct chain {
     uint64_t matched;       /* the two logs are equal up to this index */
     uint64_t to_sync;       /* the predecessor's last index when it entered the epoch */
     uint64_t synced_epoch;  /* the newest epoch in which this node had everything on disk; known after a crash, too */
-    disk_ticket synced_ticket;  /* of the record with `synced_epoch` */
+    disk_ticket synced_ticket;  /* ticket of the record with `synced_epoch` */
     uint64_t silent_to;         /* updates up to this index are from before a crash: their clients no longer wait */
     struct chain_batch **stash; /* batches that arrived too early */
     uint32_t stash_count;
@@ -182,7 +182,7 @@ void chain_push(struct node *node, struct chain *chain);
 void chain_ask(struct node *node, struct chain *chain);
 void chain_on_ack(struct node *node, struct chain *chain, const struct message *message);
 void chain_begin_link(struct chain *chain, uint8_t to);
-void chain_greet(struct node *node, struct chain *chain); /* asks the successor how far it is */
+void chain_greet(struct node *node, struct chain *chain); /* asks the successor for its position */
 
 /* ---- update.c: along the chain and back ---- */
 void chain_take(struct node *node, struct chain *chain, const struct request *request); /* at the head */

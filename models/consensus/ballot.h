@@ -1,5 +1,5 @@
-/* What models with elections like Raft's share: a node's term and vote, which survive a crash, the votes of a
- * candidate, and what counts as a majority. Sets of nodes are bits of a word, in the order of node_peer.
+/* Shared by models with Raft-style elections: a node's term and vote, which survive a crash, the votes of a candidate,
+ * and what counts as a majority. Sets of nodes are bits of a word, in the order of node_peer.
  *
  * Sections are those of Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014). */
 #ifndef MODELS_CONSENSUS_BALLOT_H
@@ -10,7 +10,7 @@
 struct ballot {
     uint64_t term;
     node_id voted_for;  /* vote in this term, or NODE_NONE */
-    disk_ticket ticket; /* of the newest write of term and vote */
+    disk_ticket ticket; /* ticket of the newest write of term and vote */
     uint32_t record;    /* name of the disk record with term and vote */
     uint64_t granted;   /* nodes that granted a vote, or a pre-vote */
 };
@@ -28,7 +28,7 @@ bool ballot_grant(struct node *node, struct ballot *ballot, node_id candidate, u
 bool ballot_is_up_to_date(uint64_t last_term, uint64_t last_index, uint64_t own_last_term, uint64_t own_last_index);
 
 /* This node's next ballot after `ballot`. Node i of n has the ballots i + 1, i + 1 + n, i + 1 + 2n and so on, so that
- * no two nodes have the same. */
+ * no two nodes share a ballot. */
 uint64_t ballot_after(const struct node *node, uint64_t ballot);
 
 /* How long a leader may rely on a reply. The voter promises to vote for no other node for `timeout`, measured on its

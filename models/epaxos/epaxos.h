@@ -28,7 +28,7 @@ struct ep_instance {
     bool has_command;
     bool is_noop;             /* the no-op is accepted or committed; `command` is still the leader's */
     bool has_written_command; /* whether its value is already on disk, so that it is not counted twice */
-    uint32_t checksum;        /* of all fields above */
+    uint32_t checksum;        /* checksum of all fields above */
 
     bool is_being_committed; /* this node commits it on the fast path, which is not durable yet */
     bool is_executed;
@@ -44,7 +44,7 @@ struct ep_instance {
 struct ep_space {                  /* the instances of one node */
     struct ep_instance *instances; /* number i is at i - 1 */
     uint32_t count, capacity;
-    uint32_t committed, executed; /* all instances up to these numbers */
+    uint32_t committed, executed; /* all instances up to these numbers are executed */
 };
 
 struct ep_key { /* the newest commands on a key */
@@ -54,7 +54,7 @@ struct ep_key { /* the newest commands on a key */
 
 enum ep_phase { EP_PRE_ACCEPTING, EP_COMMITTING, EP_ACCEPTING, EP_PREPARING, EP_TRYING, EP_HOLDING };
 
-/* What this node does to get an instance committed. Sets of nodes are bits, in the order of node_peer. */
+/* This node's attempt to get an instance committed. Sets of nodes are bits, in the order of node_peer. */
 struct ep_attempt {
     uint64_t slot, ballot;
     enum ep_phase phase;
@@ -152,7 +152,7 @@ void ep_on_accept(struct node *node, struct epaxos *ep, const struct message *me
 
 /* ---- commit.c ---- */
 void ep_commit(struct node *node, struct epaxos *ep, uint64_t slot, const struct ep_value *value);
-/* This node is the first to commit the instance, and tells the others. */
+/* This node is the first to commit the instance, and notifies the others. */
 void ep_decide(struct node *node, struct epaxos *ep, uint64_t slot, const struct ep_value *value);
 void ep_on_commit(struct node *node, struct epaxos *ep, const struct message *message);
 void ep_tell_commit(struct node *node, const struct epaxos *ep, node_id to, const struct ep_instance *instance);
@@ -167,7 +167,7 @@ void ep_recover_late(struct node *node, struct epaxos *ep); /* instances that ar
 void ep_on_prepare(struct node *node, struct epaxos *ep, const struct message *message);
 void ep_on_prepare_ok(struct node *node, struct epaxos *ep, const struct message *message);
 
-/* ---- try.c: may a command have been committed on the fast path? ---- */
+/* ---- try.c: whether a command may have been committed on the fast path ---- */
 void ep_try(struct node *node, struct epaxos *ep, struct ep_attempt *attempt);
 void ep_on_try_pre_accept(struct node *node, struct epaxos *ep, const struct message *message);
 void ep_on_try_pre_accept_ok(struct node *node, struct epaxos *ep, const struct message *message);
@@ -175,7 +175,7 @@ void ep_on_waiting(struct node *node, struct epaxos *ep, const struct message *m
 void ep_resolve_holding(struct node *node, struct epaxos *ep); /* called after a commit */
 
 /* ---- catch_up.c ---- */
-/* Whether this node has heard from it lately. */
+/* Whether this node has heard from that node recently. */
 bool ep_is_live(const struct node *node, const struct epaxos *ep, uint32_t place);
 void ep_send_status(struct node *node, struct epaxos *ep);
 void ep_on_status(struct node *node, struct epaxos *ep, const struct message *message);

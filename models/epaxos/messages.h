@@ -76,7 +76,7 @@ struct ep_objections { /* try-pre-accept-ok */
     uint64_t slot, ballot;
     uint64_t is_refuted; /* 0 or 1: an interfering command is committed, and neither depends on the other */
     uint64_t count;
-    uint64_t slots[]; /* commands that may still turn out like that */
+    uint64_t slots[]; /* commands for which that may still become true */
 };
 
 struct ep_waiting { /* a recovery of `slot` has to wait; how many nodes have its original attributes */

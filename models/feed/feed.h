@@ -1,6 +1,6 @@
 /* The news feed of a social network, and what its parts share.
  *
- * All lasting data is in the systems that the feed uses, as lists and values by key:
+ * All durable data is in the systems that the feed uses, as lists and values by key:
  *
  *     use        key                         value
  *     timelines  feed_key(TIMELINE, user)    numbers of the posts that were pushed to the user, and the user's own
@@ -49,7 +49,7 @@ void feed_numbers_init(struct feed_numbers *numbers, uint32_t users);
 int64_t feed_number(const struct feed_numbers *numbers, sim_time at, uint64_t user, uint64_t low);
 uint64_t feed_number_user(const struct feed_numbers *numbers, int64_t number);
 bool feed_number_is_odd(int64_t number); /* the lowest of those bits */
-/* unbiased: the middle of the possible range. */
+/* Unbiased: returns the middle of the possible range. */
 sim_time feed_number_time(const struct feed_numbers *numbers, int64_t number);
 uint64_t feed_key(enum feed_list list, uint64_t user);
 
@@ -58,12 +58,12 @@ uint64_t feed_key(enum feed_list list, uint64_t user);
 struct feed_read { /* a read of one key, at a system that the feed uses */
     uint32_t use, place;
     uint64_t key;
-    int64_t value; /* what was found */
+    int64_t value; /* the value that was read */
 };
 
 struct feed_change {
     uint64_t other;
-    int64_t number; /* of the last change; odd: a follow, even: an unfollow */
+    int64_t number; /* number of the last change; odd: a follow, even: an unfollow */
 };
 
 /* A client's request, or a post that is pushed to its author's followers. It continues when all replies have
@@ -76,9 +76,9 @@ struct feed_task {
     bool has_failed;
     struct feed_read *reads;
     uint32_t read_count, read_capacity, asked; /* asked: number of reads already sent; feed_ask_reads sends the rest */
-    uint32_t answer_bytes;                     /* of the posts in a page load */
-    int64_t result;                            /* of the last write */
-    struct feed_change *changes;               /* by `other` */
+    uint32_t answer_bytes;                     /* size of the posts in a page load */
+    int64_t result;                            /* result of the last write */
+    struct feed_change *changes;               /* ordered by `other` */
     uint32_t change_count;
     uint32_t lists;       /* in a page load: the first `lists` reads are lists, the rest are posts */
     int64_t below;        /* in a page load: posts from this number on have been examined */
@@ -111,10 +111,10 @@ const struct feed_params *feed_params(const struct node *node);
 void feed_measure(struct node *node, uint32_t metric, int64_t value);
 void feed_measure_work(struct node *node, uint32_t metric, int64_t value); /* writes and reads */
 
-/* Everything that the task waited for has arrived. */
+/* Called when everything that the task waited for has arrived. */
 void feed_go_on(struct node *node, struct feed *feed, struct feed_task *task);
 
-/* ---- Asking (ask.c) ---- */
+/* ---- Requests to other systems (ask.c) ---- */
 
 struct feed_task *feed_task_add(struct node *node, struct feed *feed, const struct request *request);
 /* Ends the task; `status` and `value` are the reply to the client, if there is one. */
@@ -136,7 +136,7 @@ bool feed_take_answer(struct node *node, struct feed_task *task, const struct re
 
 /* ---- The follower graph (graph.c) ---- */
 
-/* As of the beginning of the run. */
+/* The followers at the start of the run. */
 const uint32_t *feed_followers(const struct feed *feed, uint64_t user, size_t *count);
 const uint32_t *feed_followees(const struct feed *feed, uint64_t user, size_t *count);
 bool feed_followed_at_first(const struct feed *feed, uint64_t user, uint64_t other);

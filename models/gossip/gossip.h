@@ -9,7 +9,7 @@
 
 enum gossip_mode { GOSSIP_PUSH, GOSSIP_PULL, GOSSIP_PUSH_PULL };
 enum gossip_spreading {
-    GOSSIP_FOREVER, /* simple epidemics: a node keeps telling everything that it knows (anti-entropy) */
+    GOSSIP_FOREVER, /* simple epidemics: a node keeps sending everything that it knows (anti-entropy) */
     GOSSIP_RUMOR    /* complex epidemics: a node loses interest in updates that others already know */
 };
 enum gossip_feedback { GOSSIP_FEEDBACK, GOSSIP_BLIND };
@@ -18,7 +18,7 @@ enum gossip_bug { GOSSIP_BUG_NONE, GOSSIP_BUG_G01 }; /* the update that arrives 
 
 struct gossip_params {
     int32_t mode, spreading, feedback, loss; /* the enums above */
-    int64_t k;                               /* reasons to stop */
+    int64_t k;                               /* number of reasons needed to stop */
     int64_t fanout;                          /* partners per round */
     sim_time period;                         /* length of a round */
     bool aligned;                            /* all nodes begin their rounds at the same time */
@@ -44,7 +44,7 @@ struct gossip_update {
 struct gossip_entry {
     struct gossip_update update;
     bool is_used, is_hot;
-    bool was_needed, was_known; /* by the nodes that pulled it in this round */
+    bool was_needed, was_known; /* the nodes that pulled it in this round already knew it */
     uint32_t counter;           /* partners in a row that already knew it */
     uint64_t heard_round;       /* round of this node */
 };
@@ -72,7 +72,7 @@ struct gossip {
     bool is_halted;               /* a disk write failed: silent until the restart */
     struct gossip_entry *entries; /* open addressing by key */
     uint64_t count, capacity;
-    disk_ticket ticket; /* of the newest write */
+    disk_ticket ticket; /* ticket of the newest write */
 };
 
 static inline const struct gossip_params *gossip_params(const struct node *node) {

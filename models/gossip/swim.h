@@ -10,7 +10,7 @@
 enum swim_target { SWIM_RANDOM, SWIM_ROUND_ROBIN };
 enum swim_bug {
     SWIM_BUG_NONE,
-    SWIM_BUG_W01, /* a suspected member does not deny the suspicion */
+    SWIM_BUG_W01, /* a suspected member does not refute the suspicion */
     SWIM_BUG_W02, /* no indirect pings */
     SWIM_BUG_OLD_ANSWER
 };
@@ -50,7 +50,7 @@ enum {
     SWIM_MOST_PIGGYBACK = 64,
     SWIM_MOST_SAID =
         SWIM_MOST_PIGGYBACK +
-        2, /* the two extra items: what the sender believes of the receiver, and that the sender has left */
+        2, /* the two extra items: what the sender believes about the receiver, and that the sender has left */
     SWIM_MOST_HELPERS = 16,
     SWIM_MOST_CONFIRMATIONS = 16
 };
@@ -61,7 +61,7 @@ enum swim_status {
     SWIM_ALIVE = SUSPECT_ALIVE,
     SWIM_SUSPECTED = SUSPECT_SUSPECTED,
     SWIM_FAILED = SUSPECT_FAILED,
-    SWIM_LEFT /* or never joined */
+    SWIM_LEFT /* it left, or never joined */
 };
 
 /* A statement about a member. */
@@ -109,19 +109,19 @@ struct swim_errand {
 struct swim {
     bool is_halted;       /* a disk write failed: silent until the restart */
     uint32_t self, count; /* self: index among all nodes */
-    uint32_t size;        /* of the group, including failed members */
+    uint32_t size;        /* size of the group, including failed members */
     struct swim_member *members;
     struct swim_doubt *doubts; /* by member; NULL: suspicions are not confirmed */
     uint32_t *news;            /* members with statements that still have to be spread, in any order */
     uint32_t news_count;
     uint32_t *order; /* for round-robin: a shuffled list */
     uint32_t order_at;
-    uint64_t period; /* of this member's own probes */
-    uint32_t target; /* of this period's probe; SWIM_NOBODY: none */
+    uint64_t period; /* number of this member's own probe period */
+    uint32_t target; /* target of this period's probe; SWIM_NOBODY: none */
     bool is_answered;
-    disk_ticket ticket; /* of this member's incarnation */
+    disk_ticket ticket; /* ticket of the write of this member's incarnation */
     bool is_joining;
-    uint32_t health;         /* 0: well; times are multiplied by one more than this */
+    uint32_t health;         /* 0: healthy; times are multiplied by this plus 1 */
     uint32_t helpers, nacks; /* helpers asked in this period, and those that reported no reply */
     struct node_table errands;
     sim_time admin_until; /* until then, an operator's change may still take effect */
@@ -145,17 +145,17 @@ void swim_shuffle(struct node *node, struct swim *swim);
 uint32_t swim_random_member(struct node *node, const struct swim *swim, uint32_t stream);
 
 /* swim_members.c */
-/* Handles the news in a message. Returns true if some of it was wrong about this member, which has then denied it. */
+/* Handles the news in a message. Returns true if some of it was wrong about this member, which has then refuted it. */
 bool swim_hear(struct node *node, struct swim *swim, const struct swim_news *news, uint32_t count);
 void swim_believe(struct node *node, struct swim *swim, const struct swim_news *news); /* about another member */
 struct swim_news swim_news_of(const struct swim *swim, uint32_t member);
 /* Adds the most urgent news for member `to` to a message. */
 void swim_say(struct node *node, struct swim *swim, uint32_t to, struct swim_message *message);
-uint32_t swim_news_bytes(const struct node *node, uint32_t count); /* on the wire */
-/* The member did not reply to a probe. */
+uint32_t swim_news_bytes(const struct node *node, uint32_t count); /* size on the wire */
+/* Called when the member did not reply to a probe. */
 void swim_notice_silence(struct node *node, struct swim *swim, uint32_t member);
 void swim_end_suspicions(struct node *node, struct swim *swim);
-/* Stores a new status or incarnation of this member, and tells the others. */
+/* Stores a new status or incarnation of this member, and notifies the others. */
 void swim_announce_self(struct node *node, struct swim *swim, uint32_t incarnation, enum swim_status status);
 uint32_t swim_alive(const struct swim *swim);
 
@@ -168,7 +168,7 @@ void swim_end_errand(struct node *node, struct swim *swim, const struct swim_mes
 void swim_on_errands(struct node *node, struct swim *swim);
 void swim_on_nack(struct node *node, struct swim *swim, const struct message *message);
 uint32_t swim_log(const struct swim *swim); /* log2 of the group's size, rounded up */
-/* How long a suspicion lasts that this many members have confirmed. */
+/* How long a suspicion lasts once this many members have confirmed it. */
 sim_time swim_patience(const struct node *node, const struct swim *swim, uint32_t confirmations);
 
 /* swim_join.c */

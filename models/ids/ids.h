@@ -1,4 +1,4 @@
-/* Nodes that give out ids, and what the schemes share. */
+/* Nodes that issue ids, and the code that the schemes share. */
 #ifndef MODELS_IDS_IDS_H
 #define MODELS_IDS_IDS_H
 
@@ -28,10 +28,10 @@ enum { IDS_STREAM_RANDOM, IDS_STREAM_WORKER };
 enum { IDS_TAG_COUNTER, IDS_TAG_WORKER };
 
 /* Keys in the store. */
-#define IDS_KEY_COUNTER (UINT64_C(1) << 40) /* of the tickets; those of single nodes follow */
-#define IDS_KEY_WORKER (UINT64_C(1) << 41)  /* of worker 0; the others follow */
+#define IDS_KEY_COUNTER (UINT64_C(1) << 40) /* key of the tickets; the keys of single nodes follow */
+#define IDS_KEY_WORKER (UINT64_C(1) << 41)  /* key of worker 0; the others follow */
 
-/* A worker number belongs to a node up to a certain time in ids, whatever any clock shows. */
+/* A worker number belongs to a node up to a certain id timestamp, whatever any clock shows. */
 struct ids_worker {
     uint64_t number;
     uint64_t until; /* ids of this worker with times up to this tick are this node's */
@@ -45,8 +45,8 @@ struct ids_worker {
 /* A range of numbers that belongs to this node. */
 struct ids_counter {
     uint64_t next, end;
-    uint64_t wanted; /* the end of the range that is on its way; 0: none is */
-    uint64_t count;  /* numbers in it */
+    uint64_t wanted; /* end of the range that has been requested; 0: none */
+    uint64_t count;  /* how many numbers it has */
     disk_ticket ticket;
 };
 
@@ -56,13 +56,13 @@ struct ids {
     struct ids_worker worker;
     struct ids_counter counter;
     uint64_t last;                /* tick of the last id; with hlc, the tick and the number within it as one number */
-    uint64_t sequence;            /* within that tick */
-    struct operation_part newest; /* of ulid */
+    uint64_t sequence;            /* sequence number within that tick */
+    struct operation_part newest; /* the newest ulid */
 };
 
 enum ids_answer {
     IDS_MADE,
-    IDS_LATER, /* ids_go_on is called when it is worth another try */
+    IDS_LATER, /* ids_go_on is called when it is time to retry */
     IDS_REFUSED
 };
 
@@ -74,7 +74,7 @@ enum ids_answer ids_make_counted(struct node *node, struct ids *ids, struct oper
 
 /* What the node's wall clock shows, in ticks since the epoch. */
 uint64_t ids_clock(const struct node *node);
-/* Ids with times up to this tick are there already. */
+/* Ids with times up to this tick have already been issued. */
 void ids_begin_after(const struct node *node, struct ids *ids, uint64_t tick);
 
 /* ---- Worker numbers (worker.c) ---- */

@@ -1,4 +1,4 @@
-/* The state of a node of a single-leader store, its messages, and what the files of this folder offer one another.
+/* The state of a node of a single-leader store, its messages, and the functions that the files of this folder share.
  *
  * One node, the leader, takes all writes, puts them into a log and ships it to the others, the followers. When the
  * leader is gone, a failure detector makes a follower the next one. README.md says what is modelled and what is not. */
@@ -35,7 +35,7 @@ struct leader_params {
                                    them; 0: no limit */
     int32_t planned_switch;     /* enum leader_switch */
     double failover_failure;    /* probability that a failover fails */
-    sim_time failover_repair;   /* until it is repaired */
+    sim_time failover_repair;   /* time until it is repaired */
 };
 
 enum { LEADER_TIMER_FAILOVER, LEADER_TIMER_HEARTBEAT, LEADER_TIMER_COPIES, LEADER_TIMER_SWITCH, LEADER_TIMER_EXPIRY };
@@ -95,10 +95,12 @@ struct leader_ship_reply {
     sim_time asked_at;    /* on the sender's clock */
 };
 
-struct leader_vote { /* LEADER_SUSPECT asks whether others miss the leader, too; LEADER_VOTE, for a vote in `epoch` */
+/* LEADER_SUSPECT asks whether others have also lost the leader; LEADER_VOTE asks for a vote in `epoch`. */
+struct leader_vote {
     uint64_t epoch;
     uint64_t last_index, last_epoch;
-    uint64_t is_handed_over; /* the leader itself requested this, so voters need not miss it; one bit of the header */
+    /* The leader itself requested this, so voters need not have lost contact; one bit of the header. */
+    uint64_t is_handed_over;
 };
 
 struct leader_hand_over { /* from a leader to its successor, in a planned switch */
@@ -114,7 +116,7 @@ struct leader_vote_reply {
 
 enum leader_role {
     LEADER_FOLLOWER,
-    LEADER_SUSPECTING, /* asks whether others miss the leader, too; appears as a follower to others */
+    LEADER_SUSPECTING, /* asks whether others have also lost the leader; appears to them as a follower */
     LEADER_CANDIDATE,
     LEADER_LEADER,
     LEADER_HALTED /* a disk write failed: silent until the restart */
@@ -124,10 +126,10 @@ struct leader_peer {      /* in the order of node_peer, this node included */
     uint64_t next_index;  /* next entry to send */
     uint64_t match_index; /* on its disk up to here */
     uint64_t base_index;  /* the logs match up to here, or may: messages without entries refer to this index */
-    uint64_t received;    /* it reported that it has this much, on disk or not */
+    uint64_t received;    /* it has reported receiving up to here, on disk or not */
     uint64_t told_commit;
-    bool is_probing;       /* it refused a message: no entries until it is known where the logs match */
-    uint32_t tries;        /* attempts to send lost entries again since it last received more */
+    bool is_probing;       /* it rejected a message: no entries are sent until the matching index is known */
+    uint32_t tries;        /* retransmissions since it last received new entries */
     sim_time reshipped_at; /* on the leader's clock: refusals of messages sent before this are ignored */
     sim_time resent_at;    /* on the leader's clock: the newest of these attempts */
     uint64_t sent_before;  /* the last index that had been sent by then */
@@ -149,16 +151,16 @@ struct leader_waiter {
 struct leader_node {
     /* Mirrors of the disk. */
     uint64_t epoch;
-    node_id voted_for; /* in this epoch, or NODE_NONE */
+    node_id voted_for; /* vote in this epoch, or NODE_NONE */
     disk_ticket epoch_ticket;
     struct durable_log log; /* struct leader_entry; never trimmed, so its count is the last index */
 
     enum leader_role role;
-    node_id leader; /* of this epoch, or NODE_NONE if unknown */
+    node_id leader; /* leader of this epoch, or NODE_NONE if unknown */
     enum node_role published_role;
     uint64_t published_epoch;
     bool has_heard;
-    sim_time heard_at;       /* when a leader was last heard, on this node's clock */
+    sim_time heard_at;       /* when it last heard from a leader, on this node's clock */
     uint64_t last_led_epoch; /* the newest epoch whose leader it knew; 0: none */
     uint64_t repaired_epoch; /* the failover from that epoch's leader failed, and this node waited for its repair */
 
@@ -179,8 +181,8 @@ struct leader_node {
     struct leader_ship *outbox;    /* room for a full batch */
     sim_time led_since;            /* on this node's clock */
     sim_time backed_since;         /* on this node's clock: when a majority had replied in this epoch; -1: not yet */
-    bool has_fallen_back;          /* to asynchronous replication, because copies took too long */
-    bool is_switching;             /* to `successor`: no new writes until it leads */
+    bool has_fallen_back;          /* it fell back to asynchronous replication, because copies took too long */
+    bool is_switching;             /* handing over to `successor`: no new writes until that node leads */
     uint32_t successor;            /* index into the peers */
     sim_time handed_over_at;       /* on this node's clock: others may lead from then on; SIM_NEVER: not handed over */
     uint64_t epoch_start;          /* index of the entry that begins this leader's epoch */
@@ -212,8 +214,8 @@ void leader_become_candidate(struct node *node, struct leader_node *ld);
 void leader_become_leader(struct node *node, struct leader_node *ld);
 void leader_become_halted(struct node *node, struct leader_node *ld);
 void leader_save_epoch(struct node *node, struct leader_node *ld);
-/* Until when, on this node's clock, no other node can serve: enough others have recently acknowledged a message. In
- * the past if that time is over; SIM_NEVER if no other node is ever promoted. */
+/* The time, on this node's clock, until which no other node can serve, because enough others have recently acknowledged
+ * a message. It may be in the past; SIM_NEVER if no other node is ever promoted. */
 sim_time leader_is_alone_until(const struct node *node, const struct leader_node *ld);
 /* Fencing: whether the leader may serve. */
 bool leader_has_lease(const struct node *node, const struct leader_node *ld);
@@ -264,7 +266,8 @@ void leader_on_request(struct node *node, struct leader_node *ld, const struct r
 void leader_answer(struct node *node, struct leader_node *ld, uint64_t index, struct reply reply);
 void leader_release_watches(struct node *node, struct leader_node *ld); /* their clients must go elsewhere */
 void leader_drop_waiters(struct node *node, struct leader_node *ld);    /* their outcome is unknown */
-sim_time leader_oldest_wait(const struct node *node, const struct leader_node *ld); /* since when, on the own clock */
+/* Since when, on this node's clock. */
+sim_time leader_oldest_wait(const struct node *node, const struct leader_node *ld);
 
 /* ---- log.c ---- */
 const struct leader_entry *leader_entry_at(const struct leader_node *ld, uint64_t index);

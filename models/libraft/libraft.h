@@ -54,15 +54,15 @@ struct libraft {
     enum lr_phase phase;
     raft_io_tick_cb tick;
     raft_io_recv_cb receive;
-    bool is_answering_late; /* term or role have changed since the entries were written that the library now reports */
+    bool is_answering_late; /* term or role changed after the entries that the library now reports were written */
     /* While entries are accepted: the message has compared the logs up to this index; otherwise 0. */
     uint64_t checked_index;
 
     /* disk.c */
     struct lr_metadata metadata;
     disk_ticket metadata_ticket;
-    struct raft_entry first_entry;      /* on a server that has just got its first configuration */
-    uint64_t first_index, next_index;   /* of the disk's log */
+    struct raft_entry first_entry;      /* on a server that has just received its first configuration */
+    uint64_t first_index, next_index;   /* next index of the disk's log */
     uint64_t record_shift;              /* entry number i is record number i - record_shift */
     struct lr_snapshot *saved_snapshot; /* the newest durable one, or NULL */
     struct lr_queue writes;             /* these complete when they are durable */
@@ -139,9 +139,9 @@ void lr_on_message(struct libraft *lr, const struct message *message);
 size_t lr_entry_bytes(const struct lr_entry *entry); /* including its payload */
 void lr_flatten(const struct raft_entry *from, uint64_t index, struct lr_entry *to);
 size_t lr_flat_bytes(const struct raft_entry *entry);
-uint32_t lr_value_bytes(const struct raft_entry *entry); /* size of the value that its payload stands for */
+uint32_t lr_value_bytes(const struct raft_entry *entry); /* nominal size of the value in its payload */
 uint64_t lr_entry_hash(const struct raft_entry *entry);
-/* In the library's log; NULL: not there. */
+/* The entry in the library's log; NULL: it is not there. */
 const struct raft_entry *lr_entry_at(const struct raft *raft, uint64_t index);
 
 /* ---- machine.c: the replicated store, as raft_fsm ---- */
@@ -151,7 +151,7 @@ int lr_restore_state(struct raft_fsm *fsm, struct raft_buffer *saved);
 
 /* ---- observe.c: probes, from the library's state ---- */
 void lr_publish_role(struct libraft *lr);
-void lr_publish_log(struct libraft *lr); /* at the boot */
+void lr_publish_log(struct libraft *lr); /* call it at boot */
 void lr_publish_progress(struct libraft *lr);
 
 /* ---- request.c ---- */

@@ -30,7 +30,7 @@ struct lr_numbers {
 struct lr_entry {
     uint64_t index, term;
     uint32_t type;
-    uint32_t bytes; /* of the payload */
+    uint32_t bytes; /* size of the payload */
     uint64_t payload[];
 };
 
@@ -53,7 +53,7 @@ struct lr_snapshot {
     uint64_t last_index, last_term;
     uint64_t members_index;
     struct lr_members members; /* the configuration at members_index */
-    uint64_t value_bytes;      /* size of the values that it stands for */
+    uint64_t value_bytes;      /* nominal size of its values */
     uint64_t bytes;
     uint64_t state[]; /* struct lr_state */
 };

@@ -8,11 +8,11 @@ enum { LR_MOST_NODES = 64 };
 
 enum lr_reads { LR_READS_LOG, LR_READS_BARRIER };
 
-/* Bugs of the library that the model normally works around: each of these leaves one in. */
+/* Bugs of the library that the model normally works around: each value disables one workaround. */
 enum lr_bug { LR_BUG_NONE, LR_BUG_LATE_ANSWER, LR_BUG_STALE_TAIL, LR_BUG_LONE_VOTER, LR_BUG_AS_RELEASED };
 
 struct lr_params {
-    sim_time election_timeout; /* a random time between this and twice as much */
+    sim_time election_timeout; /* a random time between this and twice this */
     sim_time heartbeat;
     bool pre_vote;
     int32_t reads;                             /* enum lr_reads */

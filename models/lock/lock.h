@@ -42,7 +42,7 @@ enum lock_step {
 
 struct lock_task {
     uint64_t id;
-    struct request request; /* the client's */
+    struct request request; /* the client's request */
     enum lock_state state;
     int64_t owner;           /* its own unique name, drawn at random */
     uint64_t token;          /* fencing token of the lock, which the resource checks; 0: none */
@@ -52,14 +52,14 @@ struct lock_task {
     sim_time kept_at;        /* when the last unanswered renewal was sent */
     sim_time valid_until;    /* after this time another task may have the lock */
     uint64_t ask, keep_ask;  /* numbers of the requests in flight */
-    bool is_claiming;        /* it may have got the lock without knowing it */
+    bool is_claiming;        /* it may have acquired the lock without knowing it */
     bool is_over;            /* the client no longer waits */
-    int64_t value;           /* found at the resource */
+    int64_t value;           /* the value read at the resource */
 
-    sim_time claimed_at; /* since when it has been claiming */
+    sim_time claimed_at; /* when it began to claim the lock */
     int64_t mark;        /* value of the lock's key while the lock may be this task's; 0: it is not */
     uint64_t place;      /* sequential: its key in the queue; 0: none */
-    uint64_t before;     /* and the key that it watches */
+    uint64_t before;     /* sequential: the key that it watches */
     uint64_t places;     /* number of places that it has had */
     uint32_t open, won;  /* redlock: nodes that have not replied, and those that granted the lock */
 };
@@ -105,7 +105,7 @@ uint64_t lock_tag(const struct lock_task *task, enum lock_step step);
 void lock_work(struct node *node, struct lock_task *task);
 void lock_write(struct node *node, struct lock_task *task); /* when the work is done */
 void lock_on_work(struct node *node, struct lock *lock, struct lock_task *task, const struct reply *reply);
-/* The task stops, because the lock may be another's. */
+/* The task stops, because the lock may belong to another task. */
 void lock_lose(struct node *node, struct lock *lock, struct lock_task *task);
 
 /* ---- parameters.c ---- */

@@ -28,7 +28,7 @@ enum lg_waits_for { LG_FOR_MESSAGES, LG_FOR_OFFSETS, LG_FOR_TRANSACTION, LG_FOR_
 struct lg_waiter {
     uint64_t end, call, offset;
     uint64_t member, transaction; /* as in the request */
-    uint32_t epoch, state;        /* of the transaction */
+    uint32_t epoch, state;        /* state of the transaction */
     sim_time since;
     node_id from;
     enum lg_waits_for what;
@@ -84,9 +84,9 @@ struct lg_write { /* a disk write in progress */
 /* A group of consumers, at its coordinator: the leader of its internal partition. */
 struct lg_group {
     uint64_t id;
-    uint32_t epoch;      /* of the partition's leader; a new leader knows no members */
+    uint32_t epoch;      /* epoch of the partition's leader; a new leader knows no members */
     uint32_t generation; /* grows with each rebalance */
-    bool is_joining;     /* until all members have joined again */
+    bool is_joining;     /* true until all members have rejoined */
     sim_time since;      /* when the rebalance began */
     struct lg_member {
         uint64_t id;
@@ -105,7 +105,7 @@ struct lg_transaction {
     uint64_t id, producer;
     int64_t partitions;
     uint32_t epoch, state, sequence;
-    uint64_t end;    /* of that record */
+    uint64_t end;    /* end offset of that record */
     uint32_t home;   /* partition that holds that record */
     uint32_t led_in; /* epoch of the coordinator that set `since` and `marked` */
     sim_time since;
@@ -115,8 +115,8 @@ struct lg_transaction {
 struct lg_broker {
     struct lg_partition *partitions; /* all partitions; those without a replica on this broker have no log */
     uint32_t partition_count;
-    bool is_registered;               /* the controllers know this run of the process: only then may it lead */
-    uint64_t first_place, next_place; /* of the disk's log */
+    bool is_registered;               /* the controllers know this incarnation of the process: only then may it lead */
+    uint64_t first_place, next_place; /* next position in the disk's log */
     disk_ticket last_write;
     struct lg_write *writes; /* a ring */
     uint32_t write_head, write_count, write_capacity;
@@ -138,7 +138,7 @@ struct lg_broker {
 };
 
 struct lg_kept {
-    uint64_t key; /* of a group and a partition */
+    uint64_t key; /* identifies a group and a partition */
     uint64_t offset;
     uint64_t said_at; /* offset of the record in the internal partition */
 };
@@ -169,7 +169,7 @@ void lg_trim_disk(struct node *node, struct lg_node *lg); /* drops records that 
 void lg_drop_before(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint64_t start);
 void lg_broker_recover(struct node *node, struct lg_node *lg);
 
-/* ---- partition_state.c: what follows from a partition's records, on every replica ---- */
+/* ---- partition_state.c: state derived from a partition's records, on every replica ---- */
 void lg_learn(struct node *node, struct lg_node *lg, struct lg_partition *partition, const struct lg_record *record);
 /* Called before the records from `end` on are truncated. */
 void lg_unlearn(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint64_t end);

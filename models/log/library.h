@@ -32,19 +32,19 @@ struct lg_lane {
         uint32_t count, sequence;
         sim_time next_at; /* when to send it, or to send it again */
         bool was_sent, is_repeated, is_done;
-        bool is_early;    /* refused, because an earlier batch was missing */
+        bool is_early;    /* rejected, because an earlier batch was missing */
         bool was_next;    /* when it was sent, all earlier batches were acknowledged */
         uint32_t sent_to; /* broker */
     } * batches;
     uint32_t batch_count;
-    uint32_t epoch, next_sequence; /* of the producer, in this partition */
-    bool is_broken;                /* a batch was given up: a new epoch begins when no other batch is in flight */
+    uint32_t epoch, next_sequence; /* the producer's next sequence in this partition */
+    bool is_broken;                /* a batch was abandoned: a new epoch begins when no other batch is in flight */
 };
 
 /* A partition that a consumer has. */
 struct lg_owned {
     uint32_t partition;
-    uint32_t last_epoch; /* of the record before `position`; 0: unknown */
+    uint32_t last_epoch; /* epoch of the record before `position`; 0: unknown */
     uint64_t position;   /* the next offset to fetch */
     uint64_t delivered;  /* the next offset to hand out */
     uint64_t seen;       /* the client has received everything before this offset */
@@ -74,7 +74,7 @@ struct lg_consumer {
     bool is_repeated;      /* it had to repeat that request, or a commit */
     uint64_t lead_changes; /* number of known leader changes when it last asked */
     sim_time beat_at;      /* when its next heartbeat is due */
-    sim_time heard_at;     /* when the coordinator, as one that knows this member, last replied */
+    sim_time heard_at;     /* when the coordinator last replied and recognised this member */
     sim_time polled_at;    /* when its client last asked for messages, or got some */
     bool has_poll;         /* a request for messages waits */
     sim_time poll_until;   /* when to reply that there are no messages */
@@ -100,12 +100,12 @@ struct lg_work {
     uint64_t id;
     struct request request;
     uint32_t stage, epoch;
-    sim_time next_at, until; /* when to ask again, and when to give up */
-    bool is_repeated;        /* it had to ask again */
+    sim_time next_at, until; /* when to retry, and when to give up */
+    bool is_repeated;        /* it had to retry */
     uint64_t lead_changes;   /* number of known leader changes when it last asked */
     int64_t partitions;      /* as parts */
     uint64_t consumer;       /* consumer whose messages it acknowledges; 0: none */
-    uint64_t group;          /* of that consumer, and its generation */
+    uint64_t group;          /* that consumer's group and generation */
     uint32_t generation;
     uint32_t partition_of[PARTS_MOST]; /* by part */
     struct {
@@ -122,7 +122,7 @@ struct lg_guest {
 };
 
 struct lg_library {
-    uint64_t producer; /* id */
+    uint64_t producer; /* the producer's id */
     uint64_t calls, turn;
     sim_time producer_due, consumers_due; /* when their timers expire; SIM_NEVER: not armed */
     struct lg_lane *lanes;
@@ -140,11 +140,11 @@ struct lg_library {
     struct node_table works;     /* struct lg_work */
 };
 
-/* ---- library.c: requests of clients, and who leads ---- */
+/* ---- library.c: requests of clients, and partition leaders ---- */
 void lg_library_boot(struct node *node, struct lg_node *lg);
 void lg_on_request(struct node *node, struct lg_node *lg, const struct request *request);
 void lg_ask_metadata(struct node *node, struct lg_node *lg);
-/* Other than this broker, if there are any. */
+/* Asks brokers other than this one, if there are any. */
 void lg_ask_others(struct node *node, struct lg_node *lg, uint32_t silent);
 void lg_on_metadata(struct node *node, struct lg_node *lg, const struct message *message); /* a broker's */
 void lg_on_metadata_reply(struct node *node, struct lg_node *lg, const struct message *message);
@@ -156,7 +156,7 @@ node_id lg_lead_of(struct node *node, struct lg_node *lg, uint32_t partition);
 void lg_produce(struct node *node, struct lg_node *lg, const struct request *request);
 void lg_on_produced(struct node *node, struct lg_node *lg, const struct message *message);
 void lg_producer_timeout(struct node *node, struct lg_node *lg);
-void lg_producer_go_on(struct node *node, struct lg_node *lg); /* known leaders may have changed */
+void lg_producer_go_on(struct node *node, struct lg_node *lg); /* called when known leaders may have changed */
 
 /* ---- consumer.c: clients that receive and acknowledge ---- */
 void lg_receive(struct node *node, struct lg_node *lg, const struct request *request);

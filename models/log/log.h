@@ -12,7 +12,7 @@ enum lg_timer {
     LG_TIMER_CONTROLLER, /* for the quorum: the controller is silent, or its next heartbeat is due */
     LG_TIMER_REPLICAS,   /* a leader checks its in-sync replicas */
     LG_TIMER_FOLLOW,     /* a follower fetches again */
-    LG_TIMER_ANSWER,     /* a request for messages is answered, though there are none */
+    LG_TIMER_ANSWER,     /* a request for messages gets an empty reply */
     LG_TIMER_GROUPS,     /* a coordinator checks for missing members */
     LG_TIMER_CLEAN,      /* retention and compaction */
     LG_TIMER_PRODUCER,
@@ -38,9 +38,9 @@ enum lg_metric {
 
 struct lg_node {
     uint32_t self, brokers; /* index of this node, number of brokers */
-    uint32_t partitions;    /* of a topic */
+    uint32_t partitions;    /* partitions per topic */
     bool is_broker, is_application, is_halted;
-    uint64_t boot;            /* identifies this run of the process */
+    uint64_t boot;            /* identifies this incarnation of the process */
     struct node_table guests; /* struct lg_guest */
     struct lg_quorum quorum;
     struct lg_broker broker;

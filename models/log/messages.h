@@ -37,12 +37,12 @@ enum lg_message {
 /* Sizes on the wire: a header with the fields of every message, a number, a record without its value. */
 enum { LG_HEADER_BYTES = 40, LG_NUMBER_BYTES = 8, LG_RECORD_BYTES = 24 };
 
-enum { LG_NOBODY = UINT8_MAX }; /* stands for a broker: none */
+enum { LG_NOBODY = UINT8_MAX }; /* in place of a broker: none */
 
 /* ---- Records ---- */
 
 enum lg_record_kind {
-    LG_MESSAGE, /* of a producer */
+    LG_MESSAGE, /* a producer's message */
     LG_OFFSET,  /* in an internal partition: group `key` has processed partition `sequence` before the offset `value` */
     /* In an internal partition: transaction `key` has this `state`. `value`: its partitions, as parts; `sequence`:
      * of the client's request; `producer`: the one that runs it. */
@@ -61,7 +61,7 @@ struct lg_record {
     uint64_t producer; /* 0: not idempotent */
     sim_time at;       /* when the leader appended it, by its wall clock */
     uint64_t place;    /* of the log record on this broker's disk that contains it */
-    uint32_t epoch;    /* of the leader that appended it */
+    uint32_t epoch;    /* epoch of the leader that appended it */
     uint32_t sequence; /* among the producer's messages to this partition, from 0 in each of its epochs */
     uint32_t producer_epoch;
     uint16_t kind;           /* enum lg_record_kind */
@@ -94,7 +94,7 @@ struct lg_lead {
 /* All decisions of the controller. */
 struct lg_image {
     uint64_t term, version;
-    uint64_t boots[LG_MOST_BROKERS]; /* the registered run of each broker's process */
+    uint64_t boots[LG_MOST_BROKERS]; /* the registered incarnation of each broker's process */
     uint32_t alive;                  /* brokers, as bits */
     uint32_t count;
     struct lg_lead leads[]; /* by partition */
@@ -125,7 +125,7 @@ struct lg_image_reply {
 /* A partition's leader proposes these in-sync replicas. */
 struct lg_alter {
     uint32_t partition, epoch, version, insync;
-    uint64_t boots[LG_MOST_BROKERS]; /* of the joining brokers, as the leader knows them (KIP-903) */
+    uint64_t boots[LG_MOST_BROKERS]; /* incarnations of the joining brokers, as the leader knows them (KIP-903) */
 };
 
 /* ---- Between applications and brokers ---- */
@@ -159,22 +159,22 @@ struct lg_produce {
 };
 
 struct lg_produce_reply {
-    uint64_t call, transaction, offset; /* of the first message */
+    uint64_t call, transaction, offset; /* offset of the first message */
     uint32_t partition, error, epoch, leader;
 };
 
-/* Followers and consumers use the same fetch. The reply comes when there is news, or after fetch_wait. */
+/* Followers and consumers use the same fetch. The reply comes when there are new records, or after fetch_wait. */
 struct lg_fetch_item {
     uint64_t offset; /* offset to read from */
     uint32_t partition;
     uint32_t epoch;      /* epoch in which the sender believes that the broker leads; 0: a consumer does not say */
-    uint32_t last_epoch; /* of the record before `offset`; 0: unknown */
+    uint32_t last_epoch; /* epoch of the record before `offset`; 0: unknown */
 };
 
 struct lg_fetch {
     uint64_t call;
-    uint64_t member; /* of a group; 0: the sender is a follower */
-    uint64_t boot;   /* the follower's run of its process; 0: a consumer */
+    uint64_t member; /* id of a group member; 0: the sender is a follower */
+    uint64_t boot;   /* incarnation of the follower's process; 0: a consumer */
     uint32_t count;
     struct lg_fetch_item items[];
 };

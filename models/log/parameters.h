@@ -6,7 +6,7 @@
 
 enum {
     LG_MOST_BROKERS = 16,     /* sets of brokers are bit masks of one word */
-    LG_MOST_PARTITIONS = 2048 /* of all topics together */
+    LG_MOST_PARTITIONS = 2048 /* total over all topics */
 };
 
 enum lg_acks { LG_ACKS_NONE, LG_ACKS_LEADER, LG_ACKS_ALL };

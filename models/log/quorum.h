@@ -16,12 +16,12 @@ struct lg_quorum {
     uint32_t votes;     /* brokers, as bits */
     disk_ticket term_ticket, image_ticket;
     uint32_t controller; /* as last heard; LG_NOBODY: unknown */
-    sim_time heard_at;   /* when the controller was last heard, on this node's clock */
+    sim_time heard_at;   /* when the controller was last heard from, on this node's clock */
     bool has_heard;
 
     struct lg_image *image;   /* the newest, which may be uncommitted */
     struct lg_image *applied; /* the newest that is known to be committed */
-    bool is_committed;        /* whether `image` is */
+    bool is_committed;        /* whether `image` is committed */
 
     /* The controller's own state: its decisions since `image`, and what it knows about the brokers. */
     struct lg_image *draft;

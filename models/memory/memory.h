@@ -71,7 +71,7 @@ enum { MEMORY_HEADER_BYTES = 40, MEMORY_LINE_BYTES = 32, MEMORY_CHANGE_BYTES = 4
 
 struct memory_heartbeat {
     uint64_t epoch;
-    uint64_t hears[MEMORY_MOST_NODES / 64]; /* nodes that the sender hears */
+    uint64_t hears[MEMORY_MOST_NODES / 64]; /* nodes that the sender hears from */
     uint64_t count;
     struct memory_line { /* a shard that the sender has */
         uint64_t epoch;  /* epoch of its primary */
@@ -126,7 +126,7 @@ struct memory_shard {
     /* A history is a sequence of changes, named by a random number. A replica that takes over begins a new one,
      * which continues the old one up to its end. 0: unknown. */
     uint64_t history, offset, former_history, former_end;
-    bool is_fit;               /* on a replica: it has followed a primary since the boot, so it may take over */
+    bool is_fit;               /* on a replica: it has followed a primary since it booted, so it may take over */
     struct stored_state state; /* sessions are only used with `remember` */
     uint32_t floor;            /* highest version of any key that was removed */
     sim_time *used_at;         /* last use of each value, for evicting the least recently used ones */
@@ -161,13 +161,13 @@ struct memory_node {
     } * config;
     disk_ticket config_ticket;
     struct memory_peer {
-        bool is_heard, hears; /* is_heard: this node has heard from it lately; hears: and it from this node */
+        bool is_heard, hears; /* is_heard: this node has heard from it recently; hears: it has heard from this node */
         bool has_granted;
         sim_time heard_at; /* on this node's clock; -1: never */
     } * peers;
     bool is_with_majority;
     uint32_t wanted;    /* the shard for which this node is a candidate */
-    uint64_t stands_in; /* epoch of its candidacy; 0: it is no candidate */
+    uint64_t stands_in; /* epoch of its candidacy; 0: it is not a candidate */
     sim_time stood_at;
     struct memory_changes *outbox; /* room for MEMORY_BATCH */
 
@@ -216,7 +216,7 @@ bool memory_make_room(struct node *node, struct memory_node *mem, struct memory_
                       const struct request *operation);
 
 /* ---- fence.c: fencing tokens ---- */
-/* Returns false if there was a higher token before. */
+/* Returns false if a higher token has been seen before. */
 bool memory_lets_pass(struct node *node, struct memory_node *mem, struct memory_shard *shard,
                       const struct request *request);
 

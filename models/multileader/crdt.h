@@ -11,7 +11,7 @@ enum { MULTILEADER_MOST_REPLICAS = 8, MULTILEADER_MOST_ELEMENTS = 16 };
 
 /* ---- register.c: the last write wins ---- */
 
-/* Of two writes, the one with the later timestamp is kept; if they are equal, the one of the higher replica. The
+/* Of two writes, the one with the later timestamp is kept; if they are equal, the one from the higher replica. The
  * other is lost, although it was acknowledged. */
 struct multileader_register {
     int64_t value;
@@ -48,7 +48,7 @@ multileader_siblings_shown(const struct multileader_siblings *siblings); /* NULL
 /* ---- counter.c ---- */
 
 struct multileader_counter {
-    /* By the replica that counted; they only grow. */
+    /* Indexed by the replica that counted; they only grow. */
     uint64_t more[MULTILEADER_MOST_REPLICAS], less[MULTILEADER_MOST_REPLICAS];
 };
 

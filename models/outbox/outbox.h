@@ -1,4 +1,4 @@
-/* A service that writes orders to its database and announces them by events, and the consumers of the events.
+/* A service that writes orders to its database and announces them with events, and the consumers of the events.
  *
  *   system      key                            what is there
  *   orders      the order's number             its amount
@@ -66,7 +66,7 @@ struct outbox_rows {
 
 struct outbox_order {
     uint64_t id;
-    struct request request; /* the client's */
+    struct request request; /* the client's request */
     uint32_t step;
 };
 
@@ -77,14 +77,14 @@ struct outbox {
     /* The relay. */
     struct outbox_batch sending;
     int64_t sent; /* last event that was sent, or is being sent */
-    /* If it has its own rows. */
+    /* Used if the relay has its own rows. */
     bool knows_sent;
     int64_t list;     /* the outbox, as last read */
-    uint32_t version; /* of the outbox */
+    uint32_t version; /* version of the outbox */
     int64_t greatest; /* O02: greatest id that was sent */
-    /* If relays share all rows. `sent` is then 0 once that is recorded in the database. */
+    /* Used if relays share all rows. `sent` is then 0 once that is recorded in the database. */
     uint32_t writer;       /* index of the node whose rows the relay looks at */
-    uint32_t writers_left; /* until it pauses, this one included */
+    uint32_t writers_left; /* writers left before it pauses, including this one */
     bool is_drained;       /* the last batch had all new rows of this writer */
     int64_t taking;        /* last event of the batch that the relay tries to take */
     uint32_t taken_over;   /* events in that batch that another relay had locked */
@@ -99,7 +99,7 @@ void outbox_measure(struct node *node, uint32_t metric, int64_t value);
 sim_time outbox_deadline(const struct node *node);
 
 /* ---- order.c ---- */
-/* The event of an order, of which `key`, `value` and `clock` count. Equal orders have equal events. */
+/* The event of an order, which depends on its `key`, `value` and `clock`. Equal orders have equal events. */
 int64_t outbox_event(struct node *node, const struct request *order, int64_t id);
 /* The order in an event, with the event's id as `expected`; `*at`: when the client ordered, by the client's clock. */
 struct operation_part outbox_content(const struct node *node, int64_t event, sim_time *at);

@@ -7,7 +7,7 @@
 enum { PX_PREPARE, PX_PROMISE, PX_ACCEPT, PX_ACCEPTED, PX_REFUSAL, PX_FETCH, PX_LEARN, PX_SNAPSHOT, PX_ASK, PX_TELL };
 
 /* Sizes on the wire: a header (length, type, both ends, ballot), 8 bytes for each further number, and for a command its
- * kind, session numbers and key before the bytes that its value stands for. */
+ * kind, session numbers and key before its value's nominal bytes. */
 enum { PX_HEADER_BYTES = 24, PX_NUMBER_BYTES = 8, PX_COMMAND_BYTES = 40 };
 
 enum { PX_NOOP = 255 }; /* besides enum operation_kind: a command that does nothing */
@@ -34,7 +34,7 @@ struct px_promise { /* phase 1b */
     uint64_t ballot;
     uint64_t decided; /* the acceptor knows that all slots up to this one are decided, and has their commands */
     uint64_t count;
-    struct px_report reports[]; /* of the slots after `decided` */
+    struct px_report reports[]; /* reports for the slots after `decided` */
 };
 
 struct px_accept { /* phase 2a for consecutive slots; without any, a heartbeat */

@@ -1,8 +1,8 @@
-/* The state of a node that runs Paxos, and what the files of this folder offer one another.
+/* The state of a node that runs Paxos, and the functions that the files of this folder share.
  *
  * Multi-Paxos as in van Renesse and Altinbuken, "Paxos Made Moderately Complex" (ACM Computing Surveys 47(3), 2015):
  * each node is a replica, an acceptor and, at times, a leader. Quorums as in Howard, Malkhi and Spiegelman, "Flexible
- * Paxos" (OPODIS 2016). README.md tells more. */
+ * Paxos" (OPODIS 2016). README.md has the details. */
 #ifndef MODELS_PAXOS_PAXOS_H
 #define MODELS_PAXOS_PAXOS_H
 
@@ -14,13 +14,13 @@ enum { PX_RECORD_PROMISE, PX_RECORD_SNAPSHOT };
 enum { PX_STREAM_LEADER, PX_STREAM_RETRY };
 enum { PX_METRIC_COMMIT };
 
-enum { PX_MOST_WAITING = 1 << 16 }; /* operations at one node; more are refused */
+enum { PX_MOST_WAITING = 1 << 16 }; /* operations waiting at one node; more are rejected */
 
 struct px_slot {
     uint64_t ballot; /* ballot in which this node accepted the slot's command; 0: none accepted */
     struct px_command command;
     uint64_t hash;        /* px_command_hash of the command */
-    sim_time proposed_at; /* by this node */
+    sim_time proposed_at; /* when this node proposed it */
     uint64_t acceptors;   /* at a leader: the nodes known to have accepted it in this leader's ballot */
     bool is_decided;
 };
@@ -71,7 +71,7 @@ struct paxos {
     node_id leader;   /* NODE_NONE if unknown */
     sim_time leader_heard_at;
     bool has_heard_leader;
-    uint32_t defeats; /* lost ballots since a leader was heard */
+    uint32_t defeats; /* ballots lost since it last heard from a leader */
 
     uint64_t known_decided; /* decided according to `known_by`, but not here yet */
     node_id known_by;
@@ -91,16 +91,16 @@ struct paxos {
     sim_time led_since;
     sim_time went_on_at;       /* when a slot was last decided, or undecided slots were last sent again */
     sim_time patience;         /* time without progress after which undecided slots are sent again */
-    uint64_t told;             /* the last decided slot that the others have been told of */
+    uint64_t told;             /* the last decided slot announced to the others */
     struct node_table waiters; /* struct px_waiter, by slot */
     struct request *queue;     /* ring: operations without a slot */
     uint32_t queue_head, queue_count, queue_capacity;
     void *outbox; /* room for one message of a full batch */
 
-    struct px_read *reads; /* ring, in the order of their questions */
+    struct px_read *reads; /* ring, in the order of their queries */
     uint32_t read_head, read_count, read_capacity;
-    uint64_t question;    /* number of the newest question */
-    bool is_asking;       /* that question is not answered yet */
+    uint64_t question;    /* number of the newest query */
+    bool is_asking;       /* that query is not answered yet */
     uint64_t answers;     /* nodes that have replied to it */
     uint64_t newest_slot; /* the highest slot in their replies */
 
@@ -124,7 +124,7 @@ void px_become_follower(struct node *node, struct paxos *px, node_id leader);
 void px_become_candidate(struct node *node, struct paxos *px);
 void px_become_leader(struct node *node, struct paxos *px);
 void px_become_halted(struct node *node, struct paxos *px);
-void px_begin_to_serve(struct node *node, struct paxos *px); /* once the slots from before its time are applied */
+void px_begin_to_serve(struct node *node, struct paxos *px); /* once the slots of earlier leaders are applied */
 void px_hear_leader(struct node *node, struct paxos *px, node_id leader, uint64_t ballot);
 bool px_hears_leader(const struct node *node, const struct paxos *px);
 void px_leader_timeout(struct node *node, struct paxos *px);
@@ -150,7 +150,7 @@ void px_heartbeat(struct node *node, struct paxos *px);
 void px_go_on(struct node *node, struct paxos *px);
 bool px_holds_lease(const struct node *node, struct paxos *px);
 
-/* ---- learn.c: what is decided, and who lacks it ---- */
+/* ---- learn.c: what is decided, and which nodes lack it ---- */
 void px_note_decided(struct node *node, struct paxos *px, uint64_t slot);
 void px_hear_decided(struct node *node, struct paxos *px, node_id from, uint64_t ballot, uint64_t decided);
 void px_go_on_learning(struct node *node, struct paxos *px); /* skips slots that are already decided here */
@@ -190,7 +190,7 @@ void px_recover_snapshot(struct node *node, struct paxos *px);
 void px_send_snapshot(struct node *node, const struct paxos *px, node_id to);
 void px_on_snapshot(struct node *node, struct paxos *px, const struct message *message);
 
-/* ---- single.c: a decision a key, without a leader ---- */
+/* ---- single.c: one decision per key, without a leader ---- */
 void px_single_recover(struct node *node, struct paxos *px);
 void px_single_message(struct node *node, struct paxos *px, const struct message *message);
 void px_single_request(struct node *node, struct paxos *px, const struct request *request);

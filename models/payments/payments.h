@@ -1,10 +1,10 @@
-/* A service that processes orders: it charges each one through a payment provider, and records it in a store. What
- * its parts share.
+/* A service that processes orders: it charges each one through a payment provider, and records it in a store. This
+ * header has what its parts share.
  *
- * All lasting data is in the store, under these keys:
+ * All durable data is in the store, under these keys:
  *
  *     the order's number                    its amount, when it is done
- *     PAYMENTS_KEYS + the order's number    its idempotency key: who works on it, or how it ended
+ *     PAYMENTS_KEYS + the order's number    its idempotency key: its worker, or its outcome
  *     PAYMENTS_WORK + node and slot         an order that this node has begun, but not finished */
 #ifndef MODELS_PAYMENTS_PAYMENTS_H
 #define MODELS_PAYMENTS_PAYMENTS_H
@@ -42,7 +42,7 @@ struct payments_task {
     struct request request; /* the client's; for an order found after a crash, only the order itself */
     int64_t name;           /* random and unique, even after a crash of this node */
     enum payments_step step;
-    bool is_refused;        /* by the provider */
+    bool is_refused;        /* the provider rejected it */
     uint32_t slot;          /* from 1; 0: it has none */
     bool is_repeated;       /* the current step is a retry */
     sim_time pending_since; /* when another server was first seen working on it; 0: none */

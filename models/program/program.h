@@ -1,8 +1,8 @@
-/* Nodes that are real programs, which speak the JSON protocol of Maelstrom: a message is a line, an object with "src",
- * "dest" and "body", on standard input and output.
+/* Nodes that are real programs, which speak the JSON protocol of Maelstrom: each message is one line with an object
+ * that has "src", "dest" and "body", on standard input and output.
  *
  * program.c carries lines between the process and the simulated network. clients.c translates operations of clients
- * into messages, and replies into results. services.c passes messages to the systems that stand for Maelstrom's
+ * into messages, and replies into results. services.c passes messages to the systems that represent Maelstrom's
  * services. */
 #ifndef MODELS_PROGRAM_PROGRAM_H
 #define MODELS_PROGRAM_PROGRAM_H
@@ -32,9 +32,9 @@ enum { SERVICE_LIN_KV, SERVICE_SEQ_KV, SERVICE_LWW_KV, SERVICE_LIN_TSO, SERVICE_
 
 /* A client's request that the program has not answered. */
 struct open_request {
-    uint64_t id; /* "msg_id", different on all nodes */
+    uint64_t id; /* "msg_id", unique across all nodes */
     struct request request;
-    uint32_t step; /* for a consumer: 1 if the program was asked where to go on */
+    uint32_t step; /* for a consumer: 1 if the program was asked where to continue */
 };
 
 /* The program's request to a service. */
@@ -47,13 +47,13 @@ struct service_call {
     uint32_t step;   /* enum cas_step */
 };
 
-/* Where a consumer goes on to read a topic. */
+/* The position from which a consumer continues to read a topic. */
 struct consumer_place {
     uint64_t session;
     int64_t next;
 };
 
-/* A consumer that found no messages, and asks again soon. */
+/* A consumer that found no messages, and polls again soon. */
 struct waiting_consumer {
     uint64_t tag;
     struct request request;
@@ -68,22 +68,23 @@ struct program_state {
     struct node_table waiting;  /* struct waiting_consumer */
     sim_time started;           /* on the node's monotonic clock */
     sim_time count_began;       /* start of the second for which `sent` counts messages */
-    int64_t sent;               /* to nodes and services */
+    int64_t sent;               /* messages sent to nodes and services */
     bool has_written, has_ended;
-    char name[80];       /* the node's, such as "mine/3" */
+    char name[80];       /* the node's name, such as "mine/3" */
     char last_said[120]; /* the beginning of its last line */
 };
 
 /* program.c */
 void program_give(struct program_state *state, const char *line, size_t length);
-/* Tells the user of a mistake in the line that the program wrote last; `mistake` is a sentence without its subject. */
+/* Warns the user about an error in the line that the program wrote last; `mistake` is a sentence without its
+ * subject. */
 void program_warn(const struct program_state *state, const char *mistake);
 /* The index of a node named "n3"; node_count if there is none. */
 size_t program_node(const struct program_state *state, const char *name);
 
 /* clients.c */
 void clients_request(struct program_state *state, const struct request *request);
-/* The program has written a message to a client. */
+/* Called when the program has written a message to a client. */
 void clients_reply(struct program_state *state, const cJSON *body);
 void clients_poll(struct program_state *state);         /* for all consumers that wait */
 bool client_number(const char *name, uint32_t *number); /* "c5" */
@@ -94,7 +95,7 @@ void services_request(struct program_state *state, uint32_t service, const cJSON
 void services_reply(struct program_state *state, const struct reply *reply);
 
 /* values.c: JSON as numbers, which stores can hold. */
-/* NULL if the line is no JSON. Integers that a double would round are raw items, with all their digits. */
+/* NULL if the line is not JSON. Integers that a double would round are raw items, with all their digits. */
 cJSON *json_of_line(const char *line, size_t length);
 int64_t value_of_json(const cJSON *json); /* 0: null */
 void add_json_of_value(struct text *line, int64_t value);

@@ -8,7 +8,7 @@
 
 #include "models/queue/messages.h"
 
-/* A place in a list of entries of one table. The key of an entry is its age: the lower, the older. */
+/* A place in a list of entries of one table. The key of an entry is its age: lower keys are older. */
 struct mq_link {
     uint64_t id;
     uint64_t before, after; /* 0: none */
@@ -23,7 +23,7 @@ enum mq_place {
     MQ_READY,     /* available to consumers */
     MQ_DELAYED,   /* not yet due */
     MQ_UNDER_WAY, /* delivered, but not acknowledged */
-    MQ_BEHIND     /* an earlier message of its order is not finished */
+    MQ_BEHIND     /* an earlier message with its order key is not finished */
 };
 
 struct mq_message {
@@ -48,8 +48,8 @@ struct mq_queue {
     uint64_t next;           /* in a topic: its next group; 0: none */
     struct mq_list ready[2]; /* by is_urgent */
     struct mq_list delayed, under_way, polls;
-    uint64_t behind;  /* messages that wait behind an earlier one of their order */
-    sim_time seen_at; /* when a consumer of the group last asked */
+    uint64_t behind;  /* messages that wait behind an earlier one with their order key */
+    sim_time seen_at; /* when a consumer of the group last polled */
 };
 
 /* A consumer that waits. */
@@ -78,7 +78,7 @@ struct mq_broker {
                                             a message, by the queue that it was sent to */
     struct stored_state clients;         /* the state of their sessions */
     sim_time time;
-    uint64_t last_id; /* of messages */
+    uint64_t last_id; /* the last message id */
 };
 
 /* ---- list.c ---- */

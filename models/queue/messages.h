@@ -69,9 +69,9 @@ struct mq_letter { /* a dead letter, sent to the node that has the dead-letter q
 /* A node's whole state after an entry, in one piece: for its own disk, and for followers that need entries which the
  * log no longer has. */
 struct mq_image {
-    uint64_t term;         /* of the leader that sends it */
+    uint64_t term;         /* term of the leader that sends it */
     uint64_t first_record; /* on a node's own disk: the first log record after the image */
-    uint64_t checksum;     /* of everything after this field */
+    uint64_t checksum;     /* checksum of everything after this field */
     uint64_t index, index_term, chain;
     uint64_t value_bytes;
     uint64_t word_count;

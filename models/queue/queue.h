@@ -1,7 +1,7 @@
-/* The state of a node of a message broker, and what the files of this folder offer one another.
+/* The state of a node of a message broker, and the functions that the files of this folder share.
  *
- * A node keeps a log of all changes to its queues, and applies it. With mirrors, the nodes agree on one log, by
- * Raft; without, each node has its own log, for its own queues. README.md tells more. */
+ * A node keeps a log of all changes to its queues, and applies it. With mirrors, the nodes agree on one log, by Raft;
+ * without, each node has its own log, for its own queues. README.md has the details. */
 #ifndef MODELS_QUEUE_QUEUE_H
 #define MODELS_QUEUE_QUEUE_H
 
@@ -26,7 +26,7 @@ enum {
     MQ_METRIC_LATE_ACKS
 };
 
-enum { MQ_MOST_WAITING = 1 << 16 }; /* requests at one node; more are refused */
+enum { MQ_MOST_WAITING = 1 << 16 }; /* requests waiting at one node; more are rejected */
 enum { MQ_BATCH = 256 };            /* maximum number of entries in one message */
 
 struct mq_peer {        /* in the order of node_peer */
@@ -116,7 +116,7 @@ void mq_send(struct node *node, const struct mq_node *mq, node_id to, uint32_t t
 void mq_on_append(struct node *node, struct mq_node *mq, const struct message *message);
 void mq_on_snapshot(struct node *node, struct mq_node *mq, const struct message *message);
 
-/* ---- snapshot.c: the log is compacted to what is left of it ---- */
+/* ---- snapshot.c: log compaction ---- */
 void mq_take_snapshot(struct node *node, struct mq_node *mq);
 void mq_snapshot_synced(struct node *node, struct mq_node *mq);
 void mq_install_snapshot(struct node *node, struct mq_node *mq, const struct mq_image *image, size_t bytes);
@@ -128,7 +128,7 @@ node_id mq_home(const struct node *node, uint64_t key); /* the node that has the
 /* Appends the request to the log. */
 void mq_take_in(struct node *node, struct mq_node *mq, const struct request *request);
 void mq_answer(struct node *node, struct mq_node *mq, uint64_t index, struct reply reply);
-void mq_forget_client(struct node *node, struct mq_node *mq, uint64_t index); /* because it has asked again */
+void mq_forget_client(struct node *node, struct mq_node *mq, uint64_t index); /* because it has polled again */
 void mq_release_clients(struct node *node, struct mq_node *mq);               /* after this node has stepped down */
 
 /* ---- backpressure.c: senders wait for room ---- */
@@ -168,7 +168,7 @@ uint64_t mq_first_target(struct node *node, struct mq_node *mq, uint64_t key);
 uint64_t mq_waiting(const struct mq_queue *queue); /* messages that are not in flight */
 /* Length of the longest queue that a message for `key` goes to. */
 uint64_t mq_longest(const struct mq_node *mq, uint64_t key);
-/* Keeps messages for groups that have yet to come. */
+/* Whether it keeps messages for groups that have not subscribed yet. */
 bool mq_is_retaining(const struct mq_node *mq, const struct mq_queue *queue);
 void mq_retain(struct node *node, struct mq_node *mq, const struct mq_message *message, uint64_t key);
 void mq_drop_absent(struct node *node, struct mq_node *mq, uint64_t key); /* volatile groups without consumers */
@@ -182,9 +182,9 @@ void mq_make_ready(struct node *node, struct mq_node *mq, struct mq_message *mes
 void mq_take_out(struct mq_node *mq, struct mq_message *message);                      /* removes it from its list */
 void mq_forget(struct node *node, struct mq_node *mq, uint64_t id);
 
-/* ---- dead_letters.c: dead letters, and messages that are too many ---- */
+/* ---- dead_letters.c: dead letters, and messages beyond the length limit ---- */
 void mq_bury(struct node *node, struct mq_node *mq, uint64_t id); /* turns it into a dead letter */
-/* For one more message; false: there is none. */
+/* Makes room for one more message; false: there is no room. */
 bool mq_make_room(struct node *node, struct mq_node *mq, uint64_t queue);
 void mq_on_letter(struct node *node, struct mq_node *mq, const struct message *message);
 

@@ -10,11 +10,11 @@
 #include "models/quorum/parameters.h"
 #include "models/quorum/ring.h"
 
-enum { QUORUM_MOST_REPLICAS = 16 };                      /* n */
+enum { QUORUM_MOST_REPLICAS = 16 };                      /* the largest n */
 enum { QUORUM_MOST_TARGETS = 2 * QUORUM_MOST_REPLICAS }; /* home replicas, and as many possible stand-ins */
 enum { QUORUM_MOST_SIBLINGS = 16 };
 enum { QUORUM_DOT_BITS = 48 };             /* bits of a dot's number: enough for some years in microseconds */
-enum { QUORUM_MOST_OPERATIONS = 1 << 16 }; /* in progress at one coordinator; more are rejected */
+enum { QUORUM_MOST_OPERATIONS = 1 << 16 }; /* operations in progress at one coordinator; more are rejected */
 enum { QUORUM_HINT_BATCH = 64 };           /* hints in flight to one node */
 enum { QUORUM_NO_HOME = UINT16_MAX };      /* the write is for the receiving node itself */
 
@@ -86,8 +86,9 @@ enum { QUORUM_HEADER_BYTES = 24, QUORUM_NUMBER_BYTES = 8, QUORUM_VERSION_BYTES =
 
 /* Identifies an operation at its coordinator; replies return it. */
 struct quorum_name {
-    uint64_t sequence;    /* grows with every operation, also across restarts */
-    sim_time asked_at;    /* on the coordinator's monotonic clock; a real one would keep it, so it adds no bytes */
+    uint64_t sequence; /* grows with every operation, also across restarts */
+    /* On the coordinator's monotonic clock; a real coordinator would store it, so it adds no bytes. */
+    sim_time asked_at;
     uint32_t coordinator; /* index of the node that waits for the reply */
     uint32_t is_streamed; /* in a handoff: the message goes to the new owner of a key */
     uint32_t slot;
@@ -110,7 +111,7 @@ struct quorum_read {
 
 struct quorum_ack {
     struct quorum_name name;
-    uint64_t key, digest; /* of the data that was handed off; otherwise 0 */
+    uint64_t key, digest; /* digest of the data that was handed off; otherwise 0 */
 };
 
 /* ---- The data of a node ---- */
@@ -118,7 +119,7 @@ struct quorum_ack {
 struct quorum_cell {
     uint64_t key;
     uint64_t homes;     /* bits: the key's home replicas, by index modulo 64 */
-    disk_ticket ticket; /* of the newest write to this cell */
+    disk_ticket ticket; /* ticket of the newest write to this cell */
     struct quorum_data *data;
 };
 
@@ -180,7 +181,7 @@ struct quorum {
     bool is_halted; /* a disk write failed: silent until the restart */
     uint32_t self, nodes, replicas;
     enum quorum_placement placement;
-    const uint32_t *regions;     /* of each node */
+    const uint32_t *regions;     /* region of each node */
     struct quorum_ring rings[2]; /* the current ring, and the next one */
     struct quorum_view view;
     disk_ticket view_ticket;
@@ -218,9 +219,9 @@ struct quorum {
 size_t quorum_data_bytes(const struct quorum_data *data);
 size_t quorum_most_data_bytes(const struct quorum_params *params, uint32_t nodes); /* largest size of a key's data */
 uint32_t quorum_wire_bytes(const struct quorum_data *data);                        /* data may be NULL: 0 */
-uint32_t quorum_value_bytes(const struct quorum_data *data); /* size of the values that it stands for */
-uint64_t quorum_digest(const struct quorum_data *data);      /* data may be NULL: 0 */
-uint64_t *quorum_clock(struct quorum_data *data);            /* it is stored after the versions */
+uint32_t quorum_value_bytes(const struct quorum_data *data);                       /* nominal size of its values */
+uint64_t quorum_digest(const struct quorum_data *data);                            /* data may be NULL: 0 */
+uint64_t *quorum_clock(struct quorum_data *data);                                  /* it is stored after the versions */
 bool quorum_is_newer(const struct quorum_version *a, const struct quorum_version *b);
 const struct quorum_version *
 quorum_newest(const struct quorum_data *data);            /* by timestamp, then writer; NULL if there is none */
@@ -288,7 +289,7 @@ static inline uint32_t quorum_homes(const struct quorum_operation *operation) { 
 void quorum_ask_stand_ins(struct node *node, struct quorum *quorum, struct quorum_operation *operation, uint32_t homes);
 uint32_t
 quorum_missing(const struct quorum_operation *operation); /* home replicas that were asked and have not replied */
-/* Every home replica or its stand-in has replied. */
+/* Whether every home replica, or its stand-in, has replied. */
 bool quorum_is_everywhere(const struct quorum_operation *operation);
 /* Learns the distance to the sender of a reply, whose body begins with the name of the operation. */
 void quorum_learn_distance(const struct node *node, struct quorum *quorum, const struct message *answer);

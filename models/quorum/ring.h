@@ -20,7 +20,7 @@ struct quorum_ring {
     struct quorum_point *points; /* sorted by position */
     uint32_t point_count, node_count;
     uint32_t holder_count;   /* nodes that own points */
-    const uint32_t *regions; /* of each node */
+    const uint32_t *regions; /* region of each node */
 };
 
 enum { QUORUM_RING_ALWAYS = 1 }; /* salt of the ring that is the same in every run */
@@ -36,7 +36,7 @@ void quorum_ring_keep(struct quorum_ring *ring, const struct node_set *members);
 /* For each node: the share of the ring whose keys have it as their first replica. */
 void quorum_ring_shares(const struct quorum_ring *ring, double *shares);
 
-/* The share of the ring whose keys get another first replica when `after` replaces `before`, whose points it
+/* The share of the ring whose keys get a different first replica when `after` replaces `before`, whose points it
  * includes. */
 double quorum_ring_moved(const struct quorum_ring *before, const struct quorum_ring *after);
 

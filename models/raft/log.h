@@ -40,7 +40,7 @@ void rf_log_recover(struct node *node, struct raft *raft);
 void rf_log_append(struct node *node, struct raft *raft, const struct rf_entry *entry);
 void rf_log_truncate(struct node *node, struct raft *raft, uint64_t index); /* removes the entries from index on */
 void rf_log_trim(struct node *node, struct raft *raft, uint64_t index);     /* removes the entries up to index */
-void rf_log_restart(struct raft *raft, uint64_t index, uint64_t term);      /* the log continues behind a snapshot */
+void rf_log_restart(struct raft *raft, uint64_t index, uint64_t term);      /* the log continues after a snapshot */
 /* Index of the first entry of that term or a later one; last + 1: none. */
 uint64_t rf_first_of_term(const struct raft *raft, uint64_t term);
 

@@ -13,7 +13,7 @@ struct rf_members {
 };
 
 struct rf_config {
-    uint64_t index; /* of its entry; 0: the initial configuration */
+    uint64_t index; /* index of its entry; 0: the initial configuration */
     struct rf_members members;
 };
 

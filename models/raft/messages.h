@@ -19,11 +19,11 @@ enum {
 };
 
 /* Sizes on the wire: a header (length, type, both ends, term), 8 bytes for each further number, and for an entry its
- * term, type, session numbers and key before the bytes that its value stands for. */
+ * term, type, session numbers and key before its value's nominal bytes. */
 enum { RF_HEADER_BYTES = 24, RF_NUMBER_BYTES = 8, RF_ENTRY_BYTES = 48 };
 
 struct rf_vote {
-    uint64_t term; /* of the election; in a pre-vote, the term that the sender would begin */
+    uint64_t term; /* term of the election; in a pre-vote, the term that the sender would begin */
     uint64_t last_index, last_term;
     uint64_t is_transfer; /* the leader itself asked for this election; one bit of the header */
 };
@@ -36,8 +36,8 @@ struct rf_vote_reply {
 struct rf_append {
     uint64_t term;
     uint64_t prev_index, prev_term;
-    uint64_t commit_index; /* the leader's */
-    uint64_t round;        /* of the leader's heartbeats; the reply returns it (ReadIndex) */
+    uint64_t commit_index; /* the leader's commit index */
+    uint64_t round;        /* the leader's heartbeat round; the reply returns it (ReadIndex) */
     sim_time sent_at;      /* on the leader's monotonic clock; the reply returns it (lease) */
     uint64_t count;
     struct rf_entry entries[]; /* from prev_index + 1 on */

@@ -7,7 +7,7 @@
 struct byte_sink {
     uint8_t *bytes;
     size_t room;
-    size_t size; /* of everything written, whether it fitted or not */
+    size_t size; /* size of everything written, whether or not it fitted */
 };
 
 void put_byte(struct byte_sink *sink, uint32_t byte);

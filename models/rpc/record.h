@@ -70,7 +70,7 @@ struct reader {
     size_t room;
 };
 
-/* Reads bytes of record_write as the formats' libraries would. Each file says what it does with fields that are
+/* Reads bytes from record_write as the formats' libraries would. Each file says what it does with fields that are
  * unknown, missing, or of another type. `values` get the fields in the order of the reader's schema; after an error,
  * they are undefined. The bytes may be arbitrary. */
 enum read_problem record_read(const struct reader *reader, enum format format, const uint8_t *bytes, size_t size,

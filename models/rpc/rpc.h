@@ -77,8 +77,8 @@ struct rpc_content {
     uint32_t unused;       /* bytes of them that no page shows */
     uint32_t queries;
     uint32_t write_ns, read_ns; /* processor time to write and read it */
-    int64_t value;              /* of the reply */
-    uint64_t token;             /* of the client's session */
+    int64_t value;              /* value of the reply */
+    uint64_t token;             /* token of the client's session */
     int64_t theirs;             /* the orders of other users that a query asked for: a list of lists */
     int64_t known;              /* in a request: the reply that the device has stored; 0: none */
     /* The client's request, without fields that only its own machine knows. */
@@ -123,8 +123,8 @@ struct rpc_sender {
     uint32_t acknowledged, next;       /* segments from `acknowledged` on, and before `next`, are in flight */
     uint32_t turn, newest;             /* the last one given out, and the last one acknowledged */
     uint32_t recovery;                 /* losses before this number have already reduced the window */
-    uint32_t lost, timeouts;           /* lost: segments to send again; timeouts: in a row */
-    int64_t window, threshold, flight; /* in bytes */
+    uint32_t lost, timeouts;           /* lost: segments to send again; timeouts: consecutive ones */
+    int64_t window, threshold, flight; /* bytes in flight */
     bool is_halved; /* the window was halved, and is not halved again until `recovery` is acknowledged */
     sim_time round_trip, deviation; /* 0: not measured yet */
     sim_time sent;                  /* when something was last sent */
@@ -165,13 +165,13 @@ struct rpc {
     struct node_table connections;   /* struct rpc_entry */
     struct rpc_job *jobs, *last_job; /* jobs that wait for the processor; last_job is valid if there are any */
     sim_time wakes;                  /* when the timer fires */
-    /* On a device. */
+    /* Only on a device. */
     struct node_table pages, calls;
     struct node_table kept;           /* struct rpc_kept: replies by address */
     struct node_table watched;        /* struct rpc_watched: keys whose values the page shows */
     uint64_t begun, called, *waiting; /* waiting: calls without a connection, in order */
     uint32_t waiting_count, waiting_capacity;
-    /* On a server. */
+    /* Only on a server. */
     struct node_table tasks;
     uint64_t tasks_begun, measured; /* measured: number of tasks at the last measurement */
 };

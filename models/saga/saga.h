@@ -49,8 +49,8 @@ struct saga_task {
     struct saga_order order;
     enum saga_act act;
     uint32_t step;
-    int64_t fate;     /* enum fate, as the store last reported it */
-    bool is_looking;  /* reads the fate, and changes nothing */
+    int64_t fate;     /* enum fate: the outcome, as the store last reported it */
+    bool is_looking;  /* reads the outcome, and changes nothing */
     sim_time until;   /* when it is abandoned, and its outcome unknown; SIM_NEVER: never */
     sim_time wake_at; /* time of its next attempt; SIM_NEVER: a reply will come */
     bool is_waiting;  /* in the queue `again` of its place */
@@ -73,11 +73,11 @@ struct saga_run {
     enum saga_state state;
     uint32_t reached; /* number of steps that may have been done */
     uint32_t open;    /* two-phase: systems that have not replied */
-    bool is_refused;  /* by one of them */
+    bool is_refused;  /* one of the systems rejected it */
     bool is_given_up; /* no system has rejected it, but it took too long */
     bool has_client;
     struct request client;
-    sim_time began;     /* monotonic */
+    sim_time began;     /* on the monotonic clock */
     disk_ticket ticket; /* its state has to be durable before it continues; 0: it is */
     sim_time wake_at;   /* when to write its state again; SIM_NEVER: not needed */
 };

@@ -2,7 +2,7 @@
  * other nodes, in order, and repeats them until they are confirmed.
  *
  * This is anti-entropy with acknowledged positions, as in Almeida and others, Delta State Replicated Data Types, 2018,
- * algorithm 2. Left out: removing what everybody has. */
+ * algorithm 2. Left out: removing changes that all nodes have. */
 #ifndef MODELS_SERVICE_JOURNAL_H
 #define MODELS_SERVICE_JOURNAL_H
 
@@ -20,11 +20,12 @@ struct change {
 
 struct journal {
     struct change *changes;
-    disk_ticket *tickets; /* of the changes */
+    disk_ticket *tickets; /* tickets of the changes */
     uint32_t count, capacity;
     uint32_t durable; /* changes before this position are durable */
     disk_ticket cut;  /* the write that removes damaged records from the log's end; 0: there were none */
-    bool is_cut_due;  /* it failed: repeat it before the next change is written, or that would lie behind the damage */
+    /* It failed: repeat it before the next change is written, or that change would come after the damage. */
+    bool is_cut_due;
     uint32_t *confirmed; /* by node: it has the changes before this position */
 };
 
@@ -43,7 +44,7 @@ disk_ticket journal_ticket(const struct journal *journal); /* of the last change
 /* For disk_done. True if changes failed: they are gone from the journal, and the state has to be built again. */
 bool journal_written(const struct node *node, struct journal *journal, disk_ticket ticket, bool failed);
 
-/* Sends each of the others what it lacks. `waits` is false for a bug: the node takes it for confirmed. */
+/* Sends each of the others what it lacks. `waits` is false for a bug: the node then treats it as confirmed. */
 void journal_spread(struct node *node, struct journal *journal, bool waits);
 /* Confirms that this node has the sender's changes up to `position`, once everything in its journal is durable. */
 void journal_confirm(struct node *node, const struct journal *journal, node_id to, uint32_t position);

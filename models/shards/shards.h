@@ -1,4 +1,4 @@
-/* Data that is split over several systems, and what the parts of their router share. README.md tells how it works.
+/* Data that is split over several systems, and what the parts of their router share. README.md explains how it works.
  *
  * Keys belong to slots, and a scheme assigns each slot to a shard: a system of its own. Beside the keys of a slot,
  * its shard keeps the slot's fence, which says whether the slot may be used there. Every operation checks it, in one
@@ -35,7 +35,7 @@ struct shards_params {
 };
 
 enum { SHARDS_USE_MAP, SHARDS_USE_FIRST };
-enum { SHARDS_MOST = 1024 }; /* shards */
+enum { SHARDS_MOST = 1024 }; /* maximum number of shards */
 enum { SHARDS_MESSAGE_ASK, SHARDS_MESSAGE_TELL };
 enum { SHARDS_TIMER_WAKE, SHARDS_TIMER_RESHARD, SHARDS_TIMER_LOAD, SHARDS_TIMER_BALANCE };
 enum { SHARDS_STREAM_RETRY, SHARDS_STREAM_NAMES };
@@ -75,7 +75,7 @@ uint64_t shards_salt(const struct node *node); /* for the hash functions */
 
 /* ---- map.c: the current and former owners of each slot ---- */
 
-/* An ownership: a slot has come to a shard. Ownerships are numbered from 1 in the order in which the moves ended, as
+/* An ownership: a shard has acquired a slot. Ownerships are numbered from 1 in the order in which the moves ended, as
  * in the map's store. Number 0 stands for the beginning. */
 struct shards_owner {
     uint32_t slot, number, epoch; /* epoch: how often the slot has moved */
@@ -143,7 +143,7 @@ struct shards_block {
     uint64_t slot;
     int64_t fence;
     sim_time first; /* when this fence was first found */
-    sim_time since; /* since when nothing has been done about it */
+    sim_time since; /* time of the last action to resolve it */
 };
 
 /* A client's operation on one key. */
@@ -198,7 +198,7 @@ struct shards_move {
 };
 
 /* A transaction with keys on several shards. */
-enum { SHARDS_MOST_PARTS = 20 }; /* maximum number of parts in one */
+enum { SHARDS_MOST_PARTS = 20 }; /* maximum number of parts in a transaction */
 enum shards_phase {
     SHARDS_LOCKING,  /* locks its slots, and reads what is known about it */
     SHARDS_DECIDING, /* stores its outcome */
@@ -223,7 +223,7 @@ struct shards_transaction {
         struct shards_owner owner;
         bool is_held; /* the slot is locked, or may be */
     } slots[SHARDS_MOST_PARTS];
-    int64_t values[SHARDS_MOST_PARTS]; /* of the parts' keys, before the transaction */
+    int64_t values[SHARDS_MOST_PARTS]; /* values of the parts' keys before the transaction */
 };
 
 /* A locked slot that is being unlocked. */
@@ -234,7 +234,7 @@ struct shards_lock_recovery {
     enum { SHARDS_RECOVERY_READ, SHARDS_RECOVERY_MARK, SHARDS_RECOVERY_ASK, SHARDS_RECOVERY_SETTLE } step;
     int64_t record;
     int64_t outcome; /* 0: no writes took effect */
-    sim_time since;  /* since when others have waited for it; 0: the router that locked it also unlocks it */
+    sim_time since;  /* when others began to wait for it; 0: the router that locked it also unlocks it */
     uint32_t failures;
     sim_time wake_at;
 };
@@ -258,7 +258,7 @@ struct shards {
     struct node_table outcomes;        /* outcomes that this router coordinates: struct shards_outcome */
     struct node_table blocks;          /* struct shards_block */
     struct node_table indexed;         /* keys that are in their slot's list */
-    struct node_table parked;          /* ids of operations that may still wait for news in the map */
+    struct node_table parked;          /* ids of operations that may still wait for new map entries */
     struct wake_queue operation_wakes, operation_deadlines, transaction_wakes, recovery_wakes;
     uint16_t *plan;    /* owner of each slot after resharding */
     uint32_t planned;  /* slots of the plan that were checked */
@@ -271,7 +271,7 @@ struct shards {
     uint32_t *slot_load; /* operations since the last balancing, by slot */
     uint32_t shards;     /* number of shards */
     uint64_t last_id;
-    bool has_parked; /* operations wait for news in the map */
+    bool has_parked; /* operations wait for new map entries */
     sim_time ask_map_at;
     sim_time wake_at; /* when the timer fires */
 };
@@ -305,7 +305,7 @@ void shards_balance(struct node *node, struct shards *shards);
 /* ---- live_migration.c: moving a slot whose source stays open ---- */
 enum { SHARDS_LIVE_BATCH = 31 };
 bool shards_is_live(const struct node *node);
-/* Adds parts to a write that show a mover that there is something new. */
+/* Adds parts to a write so that a mover can detect the change. */
 uint32_t shards_note_write(struct operation_part *parts, uint32_t count, uint32_t slot, uint64_t key);
 /* A mover's requests: read keys and their versions at the source, read versions and the fence at the target, and
  * write newer values there, which may also open the target. */
@@ -340,7 +340,7 @@ void shards_move_answered(struct node *node, struct shards *shards, uint64_t slo
 void shards_moves_entered(struct node *node, struct shards *shards); /* called when the map has new entries */
 void shards_moves_wake(struct node *node, struct shards *shards);
 
-/* Called when the slot is unavailable for this owner, with its `fence`: begins whatever can help. */
+/* Called when the slot is unavailable for this owner, with its `fence`: starts whatever action can unblock it. */
 void shards_blocked(struct node *node, struct shards *shards, const struct shards_owner *owner, int64_t fence);
 
 /* ---- transaction.c ---- */

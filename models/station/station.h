@@ -22,7 +22,7 @@ struct station_params {
     double affected;            /* share of operations that `fails` and `ignores` apply to */
     sim_time affected_for;      /* time after which an operation is drawn again; 0: never */
     sim_time connects;          /* additional wait of each caller's first request */
-    int64_t workers;            /* most requests that wait or call at a time; 0: no limit */
+    int64_t workers;            /* maximum requests that wait or call at a time; 0: no limit */
 };
 
 extern const struct parameter station_parameters[];

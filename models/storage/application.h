@@ -1,4 +1,4 @@
-/* The application in front of a database: it answers users' questions with as many requests as the data model needs. */
+/* The application in front of a database: it answers users' queries with as many requests as the data model needs. */
 #ifndef MODELS_STORAGE_APPLICATION_H
 #define MODELS_STORAGE_APPLICATION_H
 

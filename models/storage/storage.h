@@ -19,7 +19,7 @@ struct storage_params {
     int32_t bug;        /* enum storage_bug */
     bool purchases;
     int64_t page, cache_pages, buffer_pages, fanout, bloom_bits;
-    int64_t rows, row_size;    /* at the beginning of the run */
+    int64_t rows, row_size;    /* row size at the start of the run */
     int64_t piece, merge_rate; /* in bytes; in bytes per second, 0: unlimited */
     sim_time new_field_at;
 };
@@ -53,13 +53,13 @@ struct storage_row {
 struct storage_page {
     struct storage_row *rows; /* by key */
     uint32_t count, capacity;
-    uint64_t bytes;        /* of its rows on disk; one row may be larger than a page */
+    uint64_t bytes;        /* size of its rows on disk; one row may be larger than a page */
     uint32_t slot;         /* its place on the disk; 0: none */
     uint32_t cached;       /* cache space that it takes, in pages; 0: not cached */
-    uint32_t newer, older; /* in the cache, by last use; of a free page `older` is the next free one */
+    uint32_t newer, older; /* in the cache, by last use; for a free page, `older` is the next free one */
     uint64_t read;         /* number of the disk read that loads it, or loaded it */
-    bool is_changed;       /* since the last write to disk */
-    disk_ticket ticket;    /* of its write when it was evicted; 0: none, or a later write replaces it */
+    bool is_changed;       /* changed since the last write to disk */
+    disk_ticket ticket;    /* ticket of its write when it was evicted; 0: none, or a later write replaces it */
 };
 
 /* Rows in order, in pages: a B-tree, one run of an LSM tree, or rows that are not on disk yet. Only the number of
@@ -67,15 +67,15 @@ struct storage_page {
 struct storage_tree {
     uint32_t *pages; /* page numbers, in the order of their rows */
     uint32_t count, capacity;
-    uint32_t level;    /* of a run */
-    uint64_t name;     /* of a run; unique */
-    uint64_t bytes;    /* of its rows on disk */
+    uint32_t level;    /* level of a run */
+    uint64_t name;     /* unique name of a run */
+    uint64_t bytes;    /* size of its rows on disk */
     bool is_in_memory; /* reading it never needs the disk */
 };
 
 /* The cost of an operation so far. */
 struct storage_cost {
-    uint32_t pages, misses; /* pages looked at; pages that were not cached */
+    uint32_t pages, misses; /* pages accessed; pages that were not cached */
     uint64_t wait;          /* the disk read that it has to wait for; 0: none */
 };
 
@@ -116,7 +116,7 @@ struct storage_job {
     void *root;
     size_t root_bytes;
     uint64_t position;              /* once the root is durable, the log before this position can be removed */
-    struct storage_numbers garbage; /* and these places on the disk become free */
+    struct storage_numbers garbage; /* these places on the disk then become free too */
 };
 
 /* ---- The node ---- */
@@ -154,7 +154,7 @@ struct storage {
     uint64_t names;
     uint32_t changed;      /* pages of a B-tree that must be written */
     uint64_t written_back; /* changed pages that were evicted since the last checkpoint */
-    uint64_t live_bytes;   /* of the current rows */
+    uint64_t live_bytes;   /* size of the current rows */
 
     struct stored_state clients; /* their sessions; their values are in pages */
     uint64_t position;           /* log records whose effects are in the trees */
@@ -255,7 +255,7 @@ bool storage_field_waits(struct node *node, struct storage *st, const struct req
 /* data.c, questions.c: data models. */
 enum { DATA_POST = 300 }; /* bytes of a post, wherever one is kept */
 void storage_fill(struct node *node, struct storage *st, struct storage_tree *tree); /* with the shop's data */
-/* The answer to a question, or to a read of a key from data_key: a list in `value`. */
+/* The answer to a query, or to a read of a key from data_key: a list in `value`. */
 struct reply storage_answer(struct node *node, struct storage *st, const struct request *request);
 
 /* storage.c */

@@ -1,4 +1,4 @@
-/* A database server that runs transactions of several steps concurrently. */
+/* A database server that runs multi-step transactions concurrently. */
 #ifndef MODELS_TRANSACTIONS_TRANSACTIONS_H
 #define MODELS_TRANSACTIONS_TRANSACTIONS_H
 
@@ -14,7 +14,7 @@ struct tx_params {
     int32_t level;           /* enum tx_level */
     int32_t deadlocks;       /* enum tx_deadlocks */
     int32_t bug;             /* enum tx_bug */
-    const struct dist *step; /* from one statement to the next */
+    const struct dist *step; /* time from one statement to the next */
     int64_t connections;
     bool commit_with_last; /* the commit is sent with the last statement */
 };
@@ -34,7 +34,7 @@ struct tx_access {
 
 enum tx_state {
     TX_RUNNING,    /* its next step is due at `due` */
-    TX_WAITING,    /* until another one ends */
+    TX_WAITING,    /* waits until another one ends */
     TX_COMMITTING, /* its record is being written to the disk, and only a disk failure can stop it */
     TX_PAST        /* committed; kept while transactions run that began before it ended */
 };
@@ -51,13 +51,13 @@ struct tx {
     struct operation_part *parts; /* with the results so far */
     uint32_t part_count, next;
     bool has_changed;    /* it has something to log */
-    bool is_rolled_back; /* because its own condition did not hold */
+    bool is_rolled_back; /* rolled back because its own condition did not hold */
     int64_t result;
     struct tx_access *accesses;
     uint32_t access_count, access_capacity;
 
     struct tx_access wanted; /* needed by its next step */
-    uint64_t place;          /* in the order of waiting transactions; 0: it does not wait */
+    uint64_t place;          /* position among the waiting transactions; 0: it does not wait */
     uint64_t waits_for;      /* the transaction that has to end before it tries again */
     sim_time waits_since;
     bool may_try;
@@ -76,7 +76,7 @@ struct tx_replaced {
 
 struct tx_database {
     struct stored_state state; /* the committed state */
-    struct tx **all;           /* in the order of their beginnings */
+    struct tx **all;           /* ordered by start */
     uint32_t count, capacity;
     uint32_t open;                /* number of transactions that have not ended */
     uint64_t clock;               /* the last number in the sequence */
@@ -85,8 +85,8 @@ struct tx_database {
     uint64_t log_length;     /* number of records since the last base */
     disk_ticket base_ticket; /* when it is durable, the log up to base_end can be trimmed; 0: none */
     uint64_t base_end;
-    disk_ticket cut_ticket; /* for truncating, at the boot, the incomplete records after log record `cut_at` that a
-                               crash left */
+    disk_ticket
+        cut_ticket; /* ticket of the truncation at boot that removes the incomplete records after log record `cut_at` */
     uint64_t cut_at;
     bool is_torn; /* the truncation failed, and must be repeated before anything is written */
 };

@@ -22,7 +22,7 @@ enum {
 };
 
 /* Sizes on the wire: a header (length, type, both ends, view), 8 bytes for each further number, and for an operation
- * its kind, session numbers and key before the bytes that its value stands for. */
+ * its kind, session numbers and key before its value's nominal bytes. */
 enum { VR_HEADER_BYTES = 24, VR_NUMBER_BYTES = 8, VR_OPERATION_BYTES = 48 };
 
 enum { VR_RECONFIGURATION = 255 }; /* an addition to enum operation_kind: the last operation of an epoch */

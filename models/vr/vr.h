@@ -44,7 +44,7 @@ struct vr { /* all of it is lost in a crash */
     struct vr_checkpoint *checkpoint; /* the newest, or NULL */
 
     uint32_t peer_count, self;
-    struct vr_config config; /* of this replica's epoch */
+    struct vr_config config; /* configuration of this replica's epoch */
     struct vr_config
         next;       /* the newest configuration whose operation is executed; it differs only while an epoch ends */
     uint64_t begun; /* the latest epoch that has begun, as far as known */
@@ -53,7 +53,7 @@ struct vr { /* all of it is lost in a crash */
     enum node_role published_role;
     uint64_t published_view;
     sim_time booted_at;
-    sim_time lease_until; /* until then, it votes for no new view */
+    sim_time lease_until; /* until then, it does not vote for a new view */
 
     /* State transfer: which replica has the missing operations. */
     uint64_t known; /* op-number */
@@ -67,7 +67,7 @@ struct vr { /* all of it is lost in a crash */
 
     /* On the primary. */
     uint64_t *acked;     /* op-number up to which each replica has prepared */
-    sim_time *heard_of;  /* when the newest message was sent to which each replica has replied; 0: none */
+    sim_time *heard_of;  /* by replica: send time of the newest message that it has replied to; 0: none */
     uint64_t prepared;   /* op-number up to which PREPARE was sent */
     uint64_t *in_flight; /* a ring: last op-number of each PREPARE */
     uint32_t in_flight_head, in_flight_count;
@@ -82,7 +82,7 @@ bool vr_is_member(const struct vr *vr);
 void vr_wait_for_primary(struct node *node); /* if the primary stays silent, a view change starts */
 void vr_become_normal(struct node *node, struct vr *vr);
 void vr_become_changing(struct node *node, struct vr *vr, uint64_t view);
-/* Leaves the group of replicas, for good or for a while. */
+/* Leaves the group of replicas, permanently or temporarily. */
 void vr_leave(struct node *node, struct vr *vr, enum vr_status status);
 
 /* ---- request.c: clients ---- */
@@ -107,7 +107,7 @@ void vr_send_prepare_ok(struct node *node, const struct vr *vr, uint64_t op, sim
 /* Commits up to `commit`, or up to the end of the log if that is lower. */
 void vr_commit_to(struct node *node, struct vr *vr, uint64_t commit);
 uint64_t vr_operation_hash(const struct vr_operation *operation);
-uint32_t vr_operation_bytes(const struct vr_operation *operation); /* on the wire */
+uint32_t vr_operation_bytes(const struct vr_operation *operation); /* size on the wire */
 
 /* ---- view_change.c (4.2) ---- */
 void vr_view_timeout(struct node *node, struct vr *vr);
@@ -142,7 +142,7 @@ void vr_on_new_state(struct node *node, struct vr *vr, const struct message *mes
 /* The views of epoch e begin with number e * VR_EPOCH_VIEWS + 1, so later epochs have later views. */
 enum { VR_EPOCH_VIEWS = 1000000 };
 uint64_t vr_epoch_of(uint64_t view);
-/* false: the message is not handled. */
+/* If false, the message is not handled. */
 bool vr_is_of_epoch(struct node *node, struct vr *vr, const struct message *message);
 void vr_execute_reconfiguration(struct vr *vr, uint64_t op, const struct vr_operation *operation);
 void vr_move_on(struct node *node, struct vr *vr); /* moves towards the next epoch; called after every handler */

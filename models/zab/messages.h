@@ -27,7 +27,7 @@ enum {
 };
 
 /* Sizes on the wire: a header (length, type, zxid, and the place in the stream), 8 bytes for each further number, and
- * for a transaction its kind, session numbers and key before the bytes that its value stands for. */
+ * for a transaction its kind, session numbers and key before its value's nominal bytes. */
 enum { ZB_HEADER_BYTES = 32, ZB_NUMBER_BYTES = 8, ZB_TXN_BYTES = 48 };
 
 /* ---- Single messages ---- */
@@ -57,7 +57,7 @@ struct zb_end { /* the sender no longer knows this stream */
 
 struct zb_head {
     uint64_t stream;   /* grows with each stream that a server opens, also across restarts */
-    uint64_t number;   /* of the message, counted from 1 in each direction */
+    uint64_t number;   /* message number, counted from 1 in each direction */
     uint64_t received; /* the sender has received everything up to this number */
 };
 
@@ -117,9 +117,9 @@ struct zb_ping { /* the reply names the sessions that the learner has heard from
 
 struct zb_snapshot { /* in SNAP, and on disk */
     struct zb_head head;
-    uint64_t index, zxid; /* of the last transaction that it includes */
+    uint64_t index, zxid; /* zxid of the last transaction that it includes */
     uint64_t chain;       /* hash of the log up to `index` */
-    uint64_t value_bytes; /* size of the values that it stands for */
+    uint64_t value_bytes; /* nominal size of its values */
     uint64_t state_bytes; /* size of the values and the sessions' results */
     uint64_t counters;    /* number of counters for sequential keys, which follow; then come the ephemeral keys */
     uint64_t image_bytes; /* total size */

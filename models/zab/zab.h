@@ -22,7 +22,7 @@ enum zb_state {
     ZB_HALTED   /* a disk write failed: silent until the restart */
 };
 
-/* How far a server has got in joining a leader. A leader keeps this for every server, itself included. */
+/* A server's progress in joining a leader. A leader keeps this for every server, itself included. */
 enum zb_stage {
     ZB_ABSENT,
     ZB_CONNECTED,    /* FOLLOWERINFO has been sent */
@@ -135,14 +135,14 @@ struct zab {
     struct zb_peer *peers;
     uint32_t peer_count, voter_count, self;
 
-    uint64_t round; /* of the election */
+    uint64_t round; /* round of the election */
     struct zb_vote vote;
     uint64_t notification;
 
     uint32_t leader;         /* the leader that it follows, or itself */
-    uint64_t epoch;          /* of that leader; 0: none yet */
+    uint64_t epoch;          /* epoch of that leader; 0: none yet */
     disk_ticket join_ticket; /* what has to be durable before it acknowledges NEWLEADER */
-    bool is_unusable;        /* the log is, so the next leader has to send a snapshot */
+    bool is_unusable;        /* the log is unusable, so the next leader has to send a snapshot */
 
     /* For the leader. */
     sim_time led_since;
@@ -153,7 +153,7 @@ struct zab {
     uint32_t sync_head, sync_count, sync_capacity;
 
     struct node_table waiters; /* struct zb_waiter */
-    uint64_t tag;              /* of the newest request */
+    uint64_t tag;              /* tag of the newest request */
     struct node_table touched; /* sessions to report to the leader */
 };
 
@@ -247,7 +247,7 @@ void zb_snapshot_progress(struct node *node, struct zab *zab); /* called after a
 /* ---- apply.c ---- */
 void zb_change(struct node *node, struct zab *zab, uint64_t key); /* the key has a new value, or was deleted */
 uint64_t zb_txn_hash(const struct zb_txn *txn);
-uint32_t zb_txn_bytes(const struct zb_txn *txn);                   /* on the wire */
+uint32_t zb_txn_bytes(const struct zb_txn *txn);                   /* size on the wire */
 void zb_apply(struct node *node, struct zab *zab, uint64_t index); /* applies the transactions up to this index */
 
 /* ---- request.c: clients ---- */

@@ -13,7 +13,7 @@
 /* Lives in the world's state arena, and is restored with it. */
 struct retry_storm_watch {
     uint32_t faults;       /* active faults */
-    sim_time began, ended; /* start of the first cause, and end of the last; SIM_NEVER: none */
+    sim_time began, ended; /* start of the first cause, end of the last; SIM_NEVER: none */
     double *busy_before;   /* by node: core utilisation from the end of the warm-up until `began` */
     sim_time *core_times;  /* by node: busy time of all its cores, from the start until `ended` */
     struct node_call_counts **calls_before, **calls; /* by system and use: from the start until `began` and `ended` */
@@ -26,7 +26,7 @@ void retry_storm_note(struct retry_storm_watch *watch, const struct cluster *clu
 struct retry_storm {
     sim_time since;           /* end of the last cause */
     node_id node;             /* the busiest node of the system */
-    double busy_before, busy; /* core utilisation: of the busiest node before the cause, and of `node` now */
+    double busy_before, busy; /* core utilisation: of the busiest node before the cause, and of `node` */
     double repeats;           /* attempts that reach the system per request, as a multiple of the number before */
 };
 

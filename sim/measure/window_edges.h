@@ -1,5 +1,6 @@
-/* Observations between events: the counters where windows begin and end, and replicas that heal. Observing does not
- * change the run: it adds no event and no draw. */
+/* Observations between events: the counters where windows begin and end, and replicas that heal.
+ *
+ * Observing does not change the run: it adds no event and no draw. */
 #ifndef SIM_MEASURE_WINDOW_EDGES_H
 #define SIM_MEASURE_WINDOW_EDGES_H
 

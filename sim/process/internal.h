@@ -20,7 +20,7 @@ enum thread_state {
 };
 
 struct thread {
-    pid_t id, group; /* the process that it belongs to; a program may start others */
+    pid_t id, group; /* group: the process that it belongs to; a program may start others */
     enum thread_state state;
     int signal;        /* to deliver when it continues; 0: none */
     uint64_t turn;     /* among equal threads, the lowest one is next */

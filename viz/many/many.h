@@ -29,7 +29,7 @@ struct many_value { /* a metric at one point */
     double low, high;     /* 95% interval of the mean; infinite if there is only one run */
     const double *values; /* one per run, ascending; NULL: unknown */
     size_t pairs;         /* number of seeds shared with the first point; 0: the difference is unknown */
-    double difference, difference_low, difference_high; /* from the first point, seed by seed */
+    double difference, difference_low, difference_high; /* difference from the first point, seed by seed */
     bool is_different;                                  /* the interval of the difference excludes 0 */
 };
 
@@ -40,13 +40,13 @@ struct many_metric {
     struct many_value *values; /* by point */
 };
 
-struct many_check { /* at a point */
+struct many_check { /* a check's results at one point */
     const char *name;
     uint64_t held, judged;
     double share, low, high; /* Wilson's interval */
 };
 
-struct many_label { /* of PACELC */
+struct many_label { /* a PACELC label */
     const char *system, *label;
     uint64_t runs; /* number of runs with this label */
 };
@@ -71,7 +71,7 @@ struct many_point {
 
 struct many {
     const char *title;             /* the scenario's title; for designs, "N designs" */
-    const char *question, *answer; /* of the scenario; or NULL */
+    const char *question, *answer; /* the scenario's answer, or NULL */
     const char *source;            /* describes the runs: "20 runs at each of 6 points" */
     struct many_axis *axes;
     uint32_t axis_count;
@@ -80,16 +80,16 @@ struct many {
     struct many_metric *metrics;
     uint32_t metric_count;
     bool has_front;                /* is_dominated has been computed */
-    const char *const *objectives; /* by which */
+    const char *const *objectives; /* the metrics that decide the front */
     uint32_t objective_count;
     struct arena arena; /* owns all of this memory */
 };
 
-/* Reads a sweep's results; NULL with a message that ends with a line break. */
+/* Reads a sweep's results. On failure, returns NULL with a message that ends with a line break. */
 struct many *many_of_store(struct store *store, struct text *error);
 
-/* Reads the output of `spacelike compare --json`. NULL with messages, which call the text `name`, if it is something
- * else. */
+/* Reads the output of `spacelike compare --json`. If the text is something else, returns NULL with messages that call
+ * it `name`. */
 struct many *many_of_comparison(const char *name, const char *json, struct text *error);
 
 /* "store: disk sync" for "systems.store.disk.sync". */
@@ -109,7 +109,7 @@ size_t many_metric_runs(const struct many *many, const struct many_metric *metri
 
 /* ---- Selection ---- */
 
-/* What the user requested; zeroed, there is a default selection. */
+/* What the user requested. An all-zero struct gives the default selection. */
 struct many_choice {
     const char *const *metrics;
     uint32_t metric_count;

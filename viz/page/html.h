@@ -1,5 +1,5 @@
-/* The report of a run as one HTML page: self-contained, light and dark, opens offline in any browser. Its size is
- * limited, however long the run was, because all data is aggregated for its pictures. */
+/* The report of a run as one HTML page: it is self-contained, has light and dark themes, and opens offline in any
+ * browser. Its size is limited, however long the run was, because all data is aggregated for its pictures. */
 #ifndef VIZ_PAGE_HTML_H
 #define VIZ_PAGE_HTML_H
 

@@ -1,5 +1,5 @@
 /* The parts of a page that do not depend on its subject: styles, script, head, sections, tables, and figures. Every
- * page is self-contained, light and dark, and opens offline in any browser. */
+ * page is self-contained, has light and dark themes, and opens offline in any browser. */
 #ifndef VIZ_PAGE_HTML_PAGE_H
 #define VIZ_PAGE_HTML_PAGE_H
 
@@ -19,7 +19,7 @@ enum { PAGE_WIDTH = 1080, PAGE_HALF = 526, PAGE_NARROW = 352 }; /* widths of fig
 void page_begin(struct text *out, const char *title);
 void page_end(struct text *out);
 
-void page_text(struct text *out, const char *text); /* escaped */
+void page_text(struct text *out, const char *text); /* escapes the text */
 void page_paragraph(struct text *out, const char *class, const char *text);
 void page_pre(struct text *out, const char *text, size_t most); /* shows at most `most` bytes of it */
 
@@ -59,7 +59,7 @@ void page_table_end(struct text *out);
  * `narrow`: its height on a phone; 0: draws it only once, because it is large. */
 struct page_figure {
     double width, height, narrow;
-    const char *title; /* for readers who cannot see the picture */
+    const char *title; /* alternative text, for screen readers */
     void (*draw)(struct canvas *canvas, struct rect area, const void *context);
     const void *context;
 };

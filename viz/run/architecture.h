@@ -26,10 +26,10 @@ struct architecture_part { /* the clients of a workload, or a system */
 };
 
 struct architecture_call { /* all calls from one part to another */
-    uint32_t from, to;     /* parts */
+    uint32_t from, to;     /* indices of parts */
     double rate;           /* calls that ended, per second */
     double failed;         /* share of them that failed, or whose outcome is unknown */
-    double waiting;        /* calls that have not ended by the end */
+    double waiting;        /* calls that are still open at the end */
 };
 
 struct architecture {

@@ -72,7 +72,7 @@ struct fact_pacelc {
 
 enum { FACT_MOST_PACELC = 8 };
 
-struct fact_budget { /* of errors */
+struct fact_budget { /* an error budget */
     const struct budget *budget;
     const struct objective_config *objective;
     const char *whose; /* name of the workload; NULL: there is only one */
@@ -88,22 +88,22 @@ struct facts {
     const char *const *regions;
     uint32_t region_count;
     const char **systems;
-    bool *has_leader; /* beside systems */
+    bool *has_leader; /* parallel to `systems` */
     uint32_t system_count;
     struct fact_node *nodes;
     uint32_t node_count;
     uint32_t client_count;
     const uint32_t *client_regions; /* one per client; NULL: none has one */
-    struct fact_fault *faults;      /* by beginning */
+    struct fact_fault *faults;      /* ordered by start */
     uint32_t fault_count;
     struct fact_phase *phases; /* phases of the scenario; these and all times below count from the start of the run */
     uint32_t phase_count;
     sim_time load_ends;            /* time after which no client begins an operation; 0: there are no clients */
-    struct fact_absence *absences; /* by beginning */
+    struct fact_absence *absences; /* ordered by start */
     uint32_t absence_count;
-    struct leadership *leaderships; /* by beginning */
+    struct leadership *leaderships; /* ordered by start */
     uint32_t leadership_count;
-    const struct operation *operations; /* by invocation */
+    const struct operation *operations; /* ordered by invocation */
     uint32_t operation_count;
     uint32_t *stale; /* stale reads in stale_count equal buckets of the whole duration */
     uint32_t stale_count;
@@ -111,7 +111,7 @@ struct facts {
     uint32_t consistency_count;
     double stale_share;
     bool has_stale_share; /* there were reads to judge */
-    bool has_staleness;   /* and it is known how stale they were */
+    bool has_staleness;   /* their staleness is known too */
     double staleness_p99_s, staleness_most_s, versions_most;
     bool has_violation;    /* a check is violated, maybe as expected */
     const char *violation; /* explanation of the first violation, with its evidence; NULL: unknown */
@@ -119,7 +119,7 @@ struct facts {
     uint32_t pacelc_count;
     struct fact_message *messages; /* all types that can occur, always in the same order */
     uint32_t message_count;
-    const struct disseminations *disseminations; /* NULL: not known */
+    const struct disseminations *disseminations; /* NULL: unknown */
     struct fact_budget *budgets; /* for workloads with an objective; none: there are none, or it is unknown */
     uint32_t budget_count;
     struct story story;
@@ -173,6 +173,6 @@ const char *fact_verdict_note(const struct facts *facts);
 /* The same in each slice of the whole run. */
 struct fact_outcomes *fact_slice_outcomes(const struct facts *facts, struct slices slices);
 
-bool fact_is_moment(const struct fact_fault *fault); /* it has no length, such as a clock jump */
+bool fact_is_moment(const struct fact_fault *fault); /* whether it is instantaneous, such as a clock jump */
 
 #endif

@@ -1,4 +1,4 @@
-/* The causes of messages in a part of a run. To find them, the run is repeated up to there with a recorder. The
+/* The causes of messages in a part of a run. To find them, the run is repeated up to that point with a recorder. The
  * cause of a message is the one whose arrival made its sender act, perhaps after waiting for a core or a disk. Other
  * causes have a name. */
 #ifndef VIZ_RUN_MESSAGE_CAUSES_H

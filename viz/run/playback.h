@@ -1,7 +1,7 @@
-/* A run that can be viewed at any time. Seeking forwards continues the run, and saves a checkpoint now and then: a
- * snapshot of the run and of its notes. Seeking backwards restores the last checkpoint before that time and
- * continues from there, which gives the same run. At first, checkpoints are less than a sixtieth of the run apart.
- * If they would take more than 256 MiB, the distance grows. There are at most 64. */
+/* A run that can be viewed at any time. Seeking forwards continues the run, and saves a checkpoint periodically: a
+ * snapshot of the run and of its notes. Seeking backwards restores the last checkpoint before that time and continues
+ * from there, which gives the same run. At first, checkpoints are less than a sixtieth of the run apart. If they would
+ * take more than 256 MiB, the distance grows. There are at most 64. */
 #ifndef VIZ_RUN_PLAYBACK_H
 #define VIZ_RUN_PLAYBACK_H
 
@@ -13,7 +13,7 @@ struct playback;
 struct playback *playback_new(const struct scenario *scenario, uint64_t tie_salt);
 void playback_free(struct playback *playback);
 
-/* To `at`, or to the end of the run. */
+/* Seeks to `at`, or to the end of the run. */
 void playback_seek(struct playback *playback, sim_time at);
 /* Advances by one event; false at the end. */
 bool playback_step(struct playback *playback);

@@ -12,7 +12,7 @@ struct scene_wish {
     sim_time span;      /* length of the slice; 0: about as long as a hundred messages take */
     node_id chosen;     /* the node whose last event in the slice is chosen; NODE_NONE: selects one automatically */
     bool chosen_is_now; /* the chosen event is exactly at `at`, not the last arrival before it */
-    const char *label;  /* of the chosen event; or NULL */
+    const char *label;  /* label of the chosen event, or NULL */
     struct trace_slice_event others[TRACE_SLICE_MOST_EVENTS]; /* events that conflict with the chosen one */
     uint32_t other_count;
     sim_time fault;   /* start of the last fault before `at`, which the slice has to include; 0: none */
@@ -37,11 +37,11 @@ void scene_free(struct scene *scene);
  * impossible. NODE_NONE: none. */
 node_id scene_culprit(const struct facts *facts, sim_time at);
 
-/* Adds the context of a violation to a wish: the other participants that its check names, with their times, and the
- * last fault before it (causes.c). In `detail`, names of nodes and clients are followed by times. */
+/* Adds the context of a violation to a scene request: the other participants that its check names, with their times,
+ * and the last fault before it (causes.c). In `detail`, names of nodes and clients are followed by times. */
 void scene_add_violation_context(struct scene_wish *wish, const struct facts *facts, const char *detail);
 
-/* The wish for a diagram of a turning point, for failures that are only judged at the end of the run. It has the
+/* The request for a diagram of a turning point, for failures that are only judged at the end of the run. It has the
  * event at `node` (NODE_NONE: unknown) at that time, and the operations that the check names. */
 struct scene_wish scene_of_decision(const struct facts *facts, sim_time decided, node_id node);
 
@@ -59,9 +59,9 @@ sim_time scene_usual_moment(const struct facts *facts);
  * before. */
 bool scene_has_violation(const struct facts *facts);
 
-/* The default wish for a space-time diagram: the cause of the first violation, unless it is only judged at the end
- * of the run; otherwise the election of the first leader after the first fault, or of the first leader at all.
- * `label` of at least 96 bytes is filled and used. */
+/* The default request for a space-time diagram: the cause of the first violation, unless it is only judged at the end
+ * of the run; otherwise the election of the first leader after the first fault, or of the first leader at all. Fills
+ * and uses `label`, which must have at least 96 bytes. */
 struct scene_wish scene_usual_slice(const struct facts *facts, char *label, size_t size);
 
 #endif

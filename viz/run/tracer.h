@@ -82,7 +82,7 @@ struct moment {
 };
 
 struct trace_slice_event {
-    node_id node; /* or a client */
+    node_id node; /* a node or a client */
     sim_time at;
     char label[48]; /* empty: it conflicts with the chosen event */
 };
@@ -99,7 +99,7 @@ struct trace_slice {
     uint32_t part_count;
     const struct message_transit *transits; /* messages that overlap with the slice, by time of sending */
     uint32_t transit_count;
-    const struct mark *marks; /* by time */
+    const struct mark *marks; /* ordered by time */
     uint32_t mark_count;
     const struct pause *pauses; /* pauses that overlap with the slice, newest first */
     uint32_t pause_count;
@@ -131,7 +131,7 @@ void tracer_free(struct tracer *tracer);
  */
 struct tracer_notes;
 struct tracer_notes *tracer_save(const struct tracer *tracer);
-/* Notes of this tracer, from its own past. */
+/* Restores notes that this tracer saved earlier. */
 void tracer_restore(struct tracer *tracer, const struct tracer_notes *notes);
 size_t tracer_notes_bytes(const struct tracer_notes *notes);
 void tracer_notes_free(struct tracer_notes *notes);

@@ -5,8 +5,8 @@
 #include "sim/check/witness.h"
 #include "sim/study/run/run.h"
 
-/* Finds the witness of one workload; false, and an empty witness, if its operations are linearizable or of another
- * kind. This repeats the check, because a run only keeps the verdict. witness_free in either case. */
+/* Finds the counterexample for one workload; false, and an empty witness, if its operations are linearizable or of
+ * another kind. This repeats the check, because a run only keeps the verdict. Call witness_free in either case. */
 bool witness_of_workload(const struct run *run, uint16_t workload, struct witness *witness);
 
 /* The same for the first workload that is not linearizable. */

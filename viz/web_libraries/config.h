@@ -1,4 +1,4 @@
-/* What GSL's own configuration would find out. */
+/* Settings that GSL's own configure script would detect. */
 #define HAVE_DECL_EXPM1 1
 #define HAVE_DECL_FINITE 0
 #define HAVE_DECL_ISFINITE 1

@@ -1,4 +1,4 @@
-/* What the C library for WASI lacks: the build includes this into every source. */
+/* What the C library for WASI lacks: the build includes this header in every source. */
 #ifndef VIZ_WEB_LIBRARIES_MISSING_H
 #define VIZ_WEB_LIBRARIES_MISSING_H
 

@@ -1,4 +1,5 @@
-/* The part of zlib's interface that reading files takes, over stdio: files of a web page are not packed. */
+/* The part of zlib's interface that is needed to read files, implemented with stdio: a web page's files are not
+ * compressed. */
 #ifndef VIZ_WEB_LIBRARIES_ZLIB_H
 #define VIZ_WEB_LIBRARIES_ZLIB_H
 
@@ -13,7 +14,7 @@ int gzread(gzFile file, void *bytes, unsigned length);
 const char *gzerror(gzFile file, int *code);
 int gzclose_r(gzFile file);
 
-/* sim/command/wasi/inflate.c for the npm package; missing.c for the page, which cannot. */
+/* sim/command/wasi/inflate.c for the npm package; missing.c for the page, which cannot decompress. */
 int uncompress(unsigned char *out, uLongf *room, const unsigned char *packed, uLong length);
 
 #endif

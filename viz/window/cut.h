@@ -11,7 +11,7 @@ struct stroke {
 
 void stroke_add(struct stroke *stroke, double x, double y);
 void stroke_free(struct stroke *stroke);
-double stroke_length(const struct stroke *stroke); /* pixels */
+double stroke_length(const struct stroke *stroke); /* in pixels */
 
 /* A closed line cuts off the nodes inside. Any other line is extended straight at both ends, and cuts off the
  * smaller side. `is_cut` has an entry for each node; positions come from the canvas's targets. Returns how many

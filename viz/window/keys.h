@@ -6,10 +6,10 @@
 
 enum player_key {
     PLAYER_NOTHING,
-    PLAYER_PAUSE,  /* or resumes */
-    PLAYER_FASTER, /* to the next of 1, 2, 5, 10, ... */
+    PLAYER_PAUSE,  /* pauses or resumes */
+    PLAYER_FASTER, /* steps to the next speed: 1, 2, 5, 10, ... */
     PLAYER_SLOWER,
-    PLAYER_FORTH, /* by a fiftieth of the visible timeline */
+    PLAYER_FORTH, /* forwards by a fiftieth of the visible timeline */
     PLAYER_BACK,
     PLAYER_STEP, /* one event forwards */
     PLAYER_STEP_BACK,
@@ -20,7 +20,7 @@ enum player_key {
     PLAYER_FARTHER,
     PLAYER_EARLIER, /* moves the timeline to an earlier part */
     PLAYER_LATER,
-    PLAYER_ALL, /* the whole run */
+    PLAYER_ALL, /* shows the whole run */
     PLAYER_NEXT_STORY,
     PLAYER_LAST_STORY,
     PLAYER_NEXT_FAULT,
@@ -30,7 +30,7 @@ enum player_key {
     PLAYER_WHY,    /* looks for the moment that decided the failure, and goes there */
     PLAYER_NO_WHY, /* stops that search */
     PLAYER_BREAK,  /* opens the page with the faults that can be injected into the node */
-    PLAYER_CRASH,  /* the node on the page, like all keys below; restarts a node that is down */
+    PLAYER_CRASH,  /* acts on the node on the page, like all keys below; restarts a node that is down */
     PLAYER_HALT,
     PLAYER_CUT,
     PLAYER_SLOW,
@@ -43,13 +43,13 @@ enum player_key {
     PLAYER_NEXT_SEED, /* runs the same scenario with another seed */
     PLAYER_LAST_SEED,
     PLAYER_DROP,  /* closes the run with injected faults */
-    PLAYER_CAUSE, /* of the selected message */
+    PLAYER_CAUSE, /* shows the cause of the selected message */
     PLAYER_EFFECT,
-    PLAYER_WAY, /* the critical path of its operation */
+    PLAYER_WAY, /* shows the critical path of its operation */
     PLAYER_SEARCH,
     PLAYER_HELP,
     PLAYER_ENTER,  /* ends or repeats a search */
-    PLAYER_ERASE,  /* a letter of the search */
+    PLAYER_ERASE,  /* erases a letter of the search */
     PLAYER_ESCAPE, /* closes what is open */
 };
 

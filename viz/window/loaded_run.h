@@ -24,7 +24,7 @@ struct loaded_run {
     char title[96];  /* the user's action: "crash store/3"; "": none */
     sim_time parted; /* time of that action; -1: this is the first run */
     struct scenario *scenario;
-    struct run *run; /* concluded */
+    struct run *run; /* a concluded run */
     struct facts *facts;
     struct playback *playback; /* NULL: not shown yet, or freed for another one */
     struct notes *notes;

@@ -13,9 +13,9 @@ struct notes;
 struct notes *notes_new(struct run *run);
 void notes_free(struct notes *notes);
 
-uint32_t notes_count(const struct notes *notes); /* by time */
+uint32_t notes_count(const struct notes *notes); /* ordered by time */
 sim_time notes_at(const struct notes *notes, uint32_t index);
-node_id notes_node(const struct notes *notes, uint32_t index); /* NODE_NONE: of a fault */
+node_id notes_node(const struct notes *notes, uint32_t index); /* NODE_NONE: the note is about a fault */
 /* "store/3 becomes leader of term 5" */
 const char *notes_text(const struct notes *notes, uint32_t index, char text[static NOTE_BYTES]);
 

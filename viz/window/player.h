@@ -30,7 +30,7 @@ void player_click(struct player *player, const struct canvas *canvas, double x, 
 bool player_drag(struct player *player, const struct canvas *canvas, double x, double y);
 /* The button was released. */
 void player_release(struct player *player, const struct canvas *canvas);
-/* The pointer moved without a button; true if the picture changes. */
+/* The pointer moved with no button pressed; true if the picture changes. */
 bool player_point(struct player *player, const struct canvas *canvas, double x, double y);
 /* Over the timeline: zooms in by `steps` around the pointer; negative steps zoom out. */
 void player_wheel(struct player *player, const struct canvas *canvas, double x, double y, double steps);
@@ -48,7 +48,7 @@ uint32_t player_redraw(struct player *player, struct canvas *canvas, struct rect
 void player_title(const struct player *player, char *text, size_t size);
 const struct loaded_run *player_loaded_run(const struct player *player); /* the displayed run */
 sim_time player_now(const struct player *player);
-/* More has changed than the time, so player_draw is needed instead of player_redraw. */
+/* Whether more than the time has changed, so player_draw is needed instead of player_redraw. */
 bool player_has_news(const struct player *player);
 bool player_is_playing(const struct player *player);
 bool player_is_moving(const struct player *player); /* needs new frames, because it is playing or a state is fading */

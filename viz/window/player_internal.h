@@ -39,7 +39,7 @@ struct player {
     bool has_news;
     double asked_at;  /* position of the playhead when the search for the cause was requested */
     bool has_pointer; /* the pointer is over the timeline */
-    sim_time pointed; /* there */
+    sim_time pointed; /* the time under the pointer */
     enum page page;
     node_id node;    /* the node on the page */
     bool has_chosen; /* an event of the space-time diagram is chosen, and its past is shown */
@@ -55,7 +55,7 @@ struct player {
     bool is_linking;           /* the next click chooses the other end of a link */
     char notice[NOTICE_BYTES]; /* the result of the last action */
     bool is_searching;
-    char search[SEARCH_BYTES], found[192]; /* and its result */
+    char search[SEARCH_BYTES], found[192]; /* the result of the search */
 };
 
 /* Kinds of clickable items, stored in `at` of the target. */
@@ -107,7 +107,7 @@ void help_draw(struct canvas *canvas, struct rect area);
 void visible_range_zoom(struct player *player, double factor, double share);
 void visible_range_move(struct player *player, double share); /* by this share of its length */
 void visible_range_all(struct player *player);
-void visible_range_follow(struct player *player); /* to the playhead, if it has left the visible range */
+void visible_range_follow(struct player *player); /* moves it to the playhead, if the playhead has left it */
 
 /* ---- Following a message ---- */
 

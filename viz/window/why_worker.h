@@ -14,7 +14,7 @@ struct why_worker_news {
 
 struct why_worker;
 
-/* `run` is concluded and has a failure (turning_has_failure). NULL: no process could be started. */
+/* `run` must be concluded and have a failure (turning_has_failure). NULL: no process could be started. */
 struct why_worker *why_worker_new(const struct run *run);
 /* Stops the search if it is still running. */
 void why_worker_free(struct why_worker *worker);

@@ -16,7 +16,8 @@ struct window_options {
 
 struct screen;
 
-/* NULL with a message that ends with a line break if there is no display. `options` must outlive the window. */
+/* If there is no display, returns NULL with a message that ends with a line break. `options` must outlive the
+ * window. */
 struct screen *window_open(const struct window_options *options, struct text *error);
 void window_close(struct screen *screen);
 
