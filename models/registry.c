@@ -37,7 +37,7 @@
 #include "models/zab/zab.h"
 
 const struct model *const model_registry[] = {
-    /* A line a model. */
+    /* One line per model. */
     /* clang-format off */
     &application_model,
     &balancer_model,

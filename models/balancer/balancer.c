@@ -1,18 +1,18 @@
-/* A dispatcher: it passes each request on to one of the servers that it uses ("uses": {"servers": ...}), and returns
- * the reply; or to all of them (fork), and replies when all have replied (join).
+/* A dispatcher: it forwards each request to one of its servers ("uses": {"servers": ...}), and returns the reply. Or it
+ * forwards the request to all of them (fork), and replies when all have replied (join).
  *
- * It chooses the first server to ask. Redirects, retries and the deadline are handled by node_rpc, as the scenario
- * configures them for that use. */
+ * It chooses the first server to call. Redirects, retries and the deadline are handled by node_rpc, as the scenario
+ * configures them for that dependency. */
 #include "models/balancer/internal.h"
 
 /* A request that was sent to all servers. */
 struct fork {
     uint64_t number;
     uint32_t unanswered;
-    bool is_answered; /* already, because of the first failure */
+    bool is_answered; /* the client already has its reply, because of the first failure */
 };
 
-/* ---- Asking ---- */
+/* ---- Calling servers ---- */
 
 /* The tag that node_rpc returns with the reply: 24 bits for the server, 8 for the use, and the number of the fork,
  * if any. */
@@ -231,7 +231,8 @@ static const struct claim claims[] = {{"progress", "*",
                                        "to reply to a check"},
                                       {NULL, NULL, NULL}};
 
-/* Checks in quick succession overload the servers. Healthy ones that reply too late are all out of service. */
+/* Checks in quick succession overload the servers. Then even healthy servers reply too late, and all are taken out of
+ * service. */
 static bool has_time_for_checks(const struct balancer_params *params) {
     sim_time every = params->check_every, timeout = params->check_timeout;
     sim_time longest = timeout > 0 && timeout < every ? timeout : every;

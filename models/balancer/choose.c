@@ -2,7 +2,7 @@
  * random ones (Mitzenmacher 2001). A balancer sees only its own calls, not those of other balancers, as in practice. */
 #include "models/balancer/internal.h"
 
-/* The routing rules of layer 7, which reads requests: keys play the part of URL paths. */
+/* The routing rules of layer 7, which reads requests: keys act as URL paths. */
 struct pool *choose_pool(struct node *node, struct balancer *balancer, const struct request *request) {
     const struct balancer_params *params = node_params(node);
     struct pool *pools = balancer->pools;
@@ -59,7 +59,7 @@ static uint32_t any_server(struct node *node, const struct pool *pool) {
     return server;
 }
 
-/* A server gets its turn when it has saved up enough weight: with a weight of a half, every other time. */
+/* A server gets its turn when it has accumulated enough weight: with a weight of 0.5, every other round. */
 static uint32_t next_server(const struct node *node, struct pool *pool) {
     uint32_t most = weight_most(node_params(node));
     for (;;) {
@@ -87,7 +87,7 @@ static int compare_load(const struct node *node, const struct pool *pool, uint32
     return a < b ? -1 : a > b;
 }
 
-/* Chooses at random among equally loaded servers: always taking the first would load the low numbers. */
+/* Chooses at random among equally loaded servers: always taking the first would overload the low-numbered servers. */
 static uint32_t least_loaded(struct node *node, const struct pool *pool) {
     uint32_t best = 0, ties = 1;
     for (uint32_t i = 1; i < pool->serving_count; i++) {
@@ -106,7 +106,7 @@ static uint32_t least_loaded(struct node *node, const struct pool *pool) {
     return pool->serving[best];
 }
 
-/* With replacement, as in the paper: the same server may be picked twice. */
+/* Samples with replacement, as in the paper: the same server may be picked twice. */
 static uint32_t least_of(struct node *node, const struct pool *pool, int64_t choices) {
     uint32_t best = any_server(node, pool);
     for (int64_t i = 1; i < choices; i++) {

@@ -1,7 +1,7 @@
-/* Connections and sessions that tie a client to a server. Layer 4 sees only connections, and everything inside one
- * goes to the same server until it breaks or is closed. Layer 7 sees requests, and may send each to another server;
- * a cookie can bring a session back to its server. A balancer keeps these ties in its own memory, so other balancers
- * do not know them, and a crash loses them. */
+/* Connections and sessions that tie a client to a server. Layer 4 sees only connections, and everything inside one goes
+ * to the same server until it breaks or is closed. Layer 7 sees requests, and may send each to a different server; a
+ * cookie can bring a session back to its server. A balancer keeps these ties in its own memory, so other balancers do
+ * not know them, and a crash loses them. */
 #include "models/balancer/internal.h"
 
 struct tie {

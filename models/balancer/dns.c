@@ -1,15 +1,15 @@
-/* A name service with health checks (layer "dns"). A client's resolver keeps an answer until its time to live is
- * over, whatever happens to the server meanwhile. Then it asks again at once, because other clients use it, too: so
- * a client that rarely asks finds an answer as old as one that often asks.
+/* A name service with health checks (layer "dns"). A client's resolver caches a reply until its time to live expires,
+ * whatever happens to the server meanwhile. Then it renews the reply at once, because other clients use the same
+ * resolver. So the age of the reply does not depend on how often a client looks it up.
  *
- * These renewals are not events: all of them return the same until the named servers change. So a resolver is
+ * These renewals are not events: all of them return the same reply until the named servers change. So a resolver is
  * updated when its client asks, and before such a change. */
 #include "models/balancer/internal.h"
 
 struct resolver {
     uint64_t client;
     uint32_t server;     /* 1 + its number; 0: no server was in service */
-    sim_time ttl, phase; /* it renews its answer at phase, phase + ttl, ... */
+    sim_time ttl, phase; /* it renews its reply at phase, phase + ttl, ... */
     sim_time renewed;
 };
 
@@ -22,7 +22,7 @@ static void begin(struct node *node, struct resolver *resolver) {
     resolver->renewed = -1;
 }
 
-/* Takes the current answer if the resolver's own is older than its time to live. */
+/* Takes the current reply if the cached one is older than its time to live. */
 static void renew(struct node *node, struct pool *pool, struct resolver *resolver) {
     sim_time now = node_monotonic(node), last = now - (now + resolver->phase) % resolver->ttl;
     if (resolver->renewed >= 0 && last <= resolver->renewed) {

@@ -1,9 +1,9 @@
-/* Consistent hashing by Maglev's table (Eisenbud and others, Maglev, NSDI 2016, 3.4): every server has a permutation
+/* Consistent hashing with Maglev's table (Eisenbud and others, Maglev, NSDI 2016, 3.4): every server has a permutation
  * of the table's places, and the servers take turns to claim the next free place in theirs. So the servers' shares
  * differ by at most one place, and when a server leaves, few places of the others move.
  *
- * With bounded loads (Mirrokni, Thorup, Zadimoghaddam, Consistent Hashing with Bounded Loads, 2016) no server has
- * more than `bound` times the mean of open calls: a key whose server is full goes to the next place that has room.
+ * With bounded loads (Mirrokni, Thorup, Zadimoghaddam, Consistent Hashing with Bounded Loads, 2016) no server has more
+ * than `bound` times the mean number of open calls: a key whose server is full goes to the next place that has room.
  * The paper uses a ring of random points instead of this table. */
 #include "models/balancer/internal.h"
 

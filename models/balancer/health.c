@@ -32,7 +32,7 @@ void health_return(struct node *node, struct server *server) {
 
 /* ---- Active checks ---- */
 
-/* Returns whether the server's state has changed, which takes several contrary checks in a row. */
+/* Returns whether the server's state has changed, which takes several consecutive checks with the opposite result. */
 static bool judge(struct node *node, struct server *server) {
     const struct balancer_params *params = node_params(node);
     bool agrees = server->has_answered != server->is_down;
@@ -128,7 +128,7 @@ static uint32_t count_ejected(const struct pool *pool) {
     return count;
 }
 
-/* Each ejection in a row lasts longer. However many servers fail, only a limited share may be ejected, but always at
+/* Each consecutive ejection lasts longer. However many servers fail, only a limited share may be ejected, but always at
  * least one. */
 static void eject(struct node *node, struct balancer *balancer, struct pool *pool, struct server *server) {
     const struct balancer_params *params = node_params(node);
@@ -157,7 +157,7 @@ static struct server *server_at(const struct pool *pool, node_id node) {
     return node >= pool->first && node < pool->first + pool->count ? &pool->servers[node - pool->first] : NULL;
 }
 
-/* Layer 4 does not read replies: an error counts as success as long as the connection stands. */
+/* Layer 4 does not read replies: an error counts as success as long as the connection stays open. */
 void health_note(struct node *node, struct balancer *balancer, struct pool *pool, const struct reply *reply) {
     const struct balancer_params *params = node_params(node);
     struct server *served = reply->status == REPLY_OK ? server_at(pool, reply->from) : NULL;

@@ -1,5 +1,5 @@
 /* Liveness probes: a server that does not reply to several probes in a row is killed, and starts again. Kubernetes does
- * this by an agent on each machine; here the first balancer does it for all servers.
+ * this with an agent on each machine; here the first balancer does it for all servers.
  *
  * A probe waits for a core behind the requests. So an overloaded server fails it like one that hangs, and its load goes
  * to the others. */

@@ -1,6 +1,6 @@
-/* Autoscaling, like Kubernetes' horizontal pod autoscaler: it periodically measures how many calls were open, and
- * sets the number of servers so that each has its target load. A new server takes a while until it serves; one that
- * is stopped keeps its connections for a while. */
+/* Autoscaling, like Kubernetes' horizontal pod autoscaler: it periodically measures how many calls were open, and sets
+ * the number of servers so that each has its target load. A new server takes a while to start serving; one that is
+ * stopped keeps its connections for a while. */
 #include "models/balancer/internal.h"
 
 enum {

@@ -1,6 +1,6 @@
-/* Encryption that ends at the balancer. A new connection takes round trips before its first request (one for TCP,
- * and one for TLS 1.3 or two for 1.2: RFC 8446, section 2) and a core's time for the keys. Every 16 KiB in either
- * direction form a record, which takes a core's time as well. The scenario sets these times: "service" of
+/* TLS termination at the balancer. A new connection takes round trips before its first request (one for TCP, and one
+ * for TLS 1.3 or two for 1.2: RFC 8446, section 2) and processor time for the key exchange. Every 16 KiB in either
+ * direction forms a record, which also takes processor time. The scenario sets these times: "service" of
  * balancer.handshake and balancer.record.
  *
  * Left out: resumed sessions, and different distances to clients. */

@@ -82,7 +82,7 @@ void upgrade_go_on(struct node *node, struct balancer *balancer) {
 
 /* ---- Distributing requests ---- */
 
-/* In millionths. */
+/* The result is in millionths. */
 static uint32_t share_of_next(const struct node *node, const struct balancer *balancer) {
     const struct balancer_params *params = node_params(node);
     const struct upgrade *upgrade = &balancer->upgrade;
@@ -100,7 +100,7 @@ static uint32_t share_of_next(const struct node *node, const struct balancer *ba
     return (uint32_t)((uint64_t)MILLION * new / (old + new));
 }
 
-/* Connections and sessions stay with their version as long as they hold. */
+/* Connections and sessions stay with their version as long as they last. */
 struct pool *upgrade_choose(struct node *node, struct balancer *balancer, const struct request *request) {
     struct pool *old = &balancer->pools[USE_SERVERS], *next = &balancer->pools[USE_NEXT];
     if (!balancer->upgrade.has_begun || connection_stays(node, old, request)) {
@@ -118,7 +118,7 @@ struct pool *upgrade_choose(struct node *node, struct balancer *balancer, const 
     return next;
 }
 
-/* ---- Whether it is any good ---- */
+/* ---- Judging the new version ---- */
 
 void upgrade_note(struct node *node, struct balancer *balancer, const struct pool *pool, const struct reply *reply) {
     struct upgrade *upgrade = &balancer->upgrade;

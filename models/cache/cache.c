@@ -1,9 +1,9 @@
 /* A cache between clients (or applications) and a store, from which it loads missing values.
  *
- * A hash assigns each key to a node, which redirects requests for other keys, as Redis Cluster does. The node stands
- * for the memory and for the code that fills it: with cache-aside that code is the client's library, with
- * read-through the cache's own. All reads and writes of a key pass its owner. A write that goes directly to the
- * store becomes visible when the cached value expires.
+ * A hash assigns each key to a node, which redirects requests for other keys, as Redis Cluster does. The node
+ * represents the memory and for the code that fills it: with cache-aside that code is the client's library, and with
+ * read-through it is the cache's own. All reads and writes of a key pass through its owner. A write that goes directly
+ * to the store becomes visible when the cached value expires.
  *
  * Left out: replacements for failed nodes, keys that move when nodes join or leave, several copies of hot keys,
  * operations other than reads and writes. */
@@ -68,7 +68,7 @@ void cache_hold(struct node *node, struct cache *cache, uint64_t key, const stru
     }
 }
 
-/* Where stale values are allowed, the entry stays as one. */
+/* If stale values are allowed, the entry is kept as a stale value. */
 void cache_drop(struct node *node, struct cache *cache, uint64_t key) {
     const struct cache_params *params = node_params(node);
     struct cache_entry *entry = held_find(&cache->held, key);

@@ -87,7 +87,7 @@ void held_note(struct node *node, struct cache_held *held, uint64_t key) {
     }
 }
 
-/* ---- Holding ---- */
+/* ---- Storing entries ---- */
 
 /* The size of an entry: at least 1, even if it only says that a key has no value. */
 static uint32_t bytes_of(const struct cache_entry *entry) {

@@ -61,7 +61,7 @@ static bool may_load(const struct cache_params *params, const struct cache_key *
 
 /* ---- Loading ---- */
 
-/* For `reader`; NULL: in the background, for no reader. */
+/* Loads the value for `reader`; if that is NULL, loads it in the background. */
 static void load(struct node *node, struct cache *cache, struct cache_key *key, const struct request *reader) {
     const struct cache_params *params = node_params(node);
     struct cache_ask ask = {.job = CACHE_JOB_LOAD, .changes = key->changes, .is_answered = reader == NULL};

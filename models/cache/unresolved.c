@@ -1,7 +1,7 @@
 /* Writes with an unknown outcome at the store: the cache repeats each one until the store reports it. */
 #include "models/cache/cache.h"
 
-#define PAUSE (100 * SIM_MILLISECOND) /* after a failure */
+#define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */
 
 static void arm(struct node *node, const struct retry_queue *unresolved) {
     sim_time next = retry_next(unresolved), now = node_monotonic(node);

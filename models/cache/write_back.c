@@ -9,7 +9,7 @@
 struct dirty {
     uint64_t key;
     struct request newest, sent;
-    bool has_sent; /* the store may have `sent`, or get it yet: no newer value is sent before its reply */
+    bool has_sent; /* the store may have `sent`, or may still get it: no newer value is sent before its reply */
     bool is_repeated;
     bool is_from_copy; /* the store may have had a newer value before the node crashed */
 };

@@ -163,7 +163,7 @@ static void on_kept(struct node *node, struct cache *cache, const struct message
 
 /* ---- Messages and retries ---- */
 
-/* Messages may be lost. */
+/* Repeats the copies, because messages may be lost. */
 void cache_copy_again(struct node *node, struct cache *cache) {
     if (cache->unheard != 0 && node_monotonic(node) - cache->booted >= LONGEST_WAIT) {
         cache->unheard = 0;

@@ -2,9 +2,9 @@
  *
  * A long batch takes time in ports and links, so a late acknowledgement does not mean that the batch is lost. If it
  * were sent again too soon, copies would fill the link and delay each other. So the node measures how long batches
- * take, as TCP does (RFC 6298). It repeats a batch only if the successor still replies but has received nothing new
- * for twice that time, and then for four times. The reply shows what else is lost, because batches keep their order
- * in a port. */
+ * take, as TCP does (RFC 6298). It repeats a batch only if the successor still replies but has received nothing new for
+ * twice that time; the next time, it waits four times as long. The reply shows what else is lost, because batches keep
+ * their order in a port. */
 #include "models/chain/chain.h"
 
 #include <assert.h>
@@ -153,7 +153,7 @@ void chain_on_ack(struct node *node, struct chain *chain, const struct message *
     chain_push(node, chain);
 }
 
-/* Asks a silent successor how far it is; the reply shows what to send. */
+/* Asks a silent successor for its position; the reply shows what to send. */
 void chain_ask(struct node *node, struct chain *chain) {
     if (!chain->link.is_known || !chain->link.is_heard) {
         chain_greet(node, chain);

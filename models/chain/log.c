@@ -1,4 +1,4 @@
-/* The history of updates (CR 2, Hist), in memory and on disk. An update is sent on only once it is durable, so after
+/* The history of updates (CR 2, Hist), in memory and on disk. An update is forwarded only once it is durable, so after
  * a crash a node still has everything that its successor has. */
 #include "models/chain/chain.h"
 

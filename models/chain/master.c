@@ -1,7 +1,7 @@
 /* The master (CR 3): it detects silent nodes, removes them from the chain, and adds returning nodes at the end.
  *
- * As in the paper, it is assumed not to fail for good. It is a single node, and its decisions are durable before any
- * other node hears of them. While it is down or cut off, the chain works until a lease expires. */
+ * As in the paper, it is assumed never to fail permanently. It is a single node, and its decisions are durable before
+ * any other node hears of them. While it is down or cut off, the chain works until a lease expires. */
 #include "models/chain/chain.h"
 
 #include <assert.h>

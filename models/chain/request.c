@@ -1,5 +1,5 @@
-/* Clients: a node forwards requests that it cannot serve, writes to the head and reads to the tail, and the node
- * that has the answer replies to the client. CRAQ (section 2.3): any node answers a read if its newest version is
+/* Clients: a node forwards requests that it cannot serve. Writes go to the head and reads to the tail, and the node
+ * that has the result replies to the client. CRAQ (section 2.3): any node answers a read if its newest version is
  * committed; otherwise, it asks the tail which version is. */
 #include "models/chain/chain.h"
 

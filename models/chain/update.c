@@ -274,7 +274,7 @@ void chain_acknowledge(struct node *node, struct chain *chain) {
 /* ---- The disk ---- */
 
 /* A new member has all of the chain's log, and has dropped everything else. It serves once that is on disk, so that
- * it holds after a crash, too. Otherwise, the node could restart, follow an old message, and drop updates that it
+ * this is still true after a crash. Otherwise, the node could restart, follow an old message, and drop updates that it
  * had committed. */
 static void join_when_caught_up(struct node *node, struct chain *chain) {
     if (!chain->is_matched || chain->matched < chain->to_sync || chain->log.durable < chain->to_sync) {

@@ -12,7 +12,7 @@ void ballot_begin(struct ballot *ballot, uint32_t record) {
 }
 
 void ballot_enter(struct node *node, struct ballot *ballot, uint64_t term, node_id voted_for) {
-    /* Raft 5.1: terms only grow; 5.2: a vote stands as long as its term. */
+    /* Raft 5.1: terms only grow; 5.2: a vote lasts for its whole term. */
     assert(term > ballot->term || (term == ballot->term && ballot->voted_for == NODE_NONE));
     struct ballot_record record = {.term = term, .voted_for = voted_for};
     ballot->term = term;

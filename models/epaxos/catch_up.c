@@ -1,10 +1,10 @@
-/* Catching up: nodes tell each other how far they are, one at a time. A node that was down, or missed a commit that
- * no other command depends on yet, fetches what it lacks. */
+/* Catching up: each node reports its progress to the others, one at a time. A node that was down, or missed a commit
+ * that no other command depends on yet, fetches what it lacks. */
 #include "models/epaxos/epaxos.h"
 
 enum { COMMITS_A_MESSAGE = 128 };
 
-/* Each node is told in turn. */
+/* Nodes get the status in turn. */
 bool ep_is_live(const struct node *node, const struct epaxos *ep, uint32_t place) {
     sim_time silence = (sim_time)ep->nodes * ep_params(node)->heartbeat;
     return place == ep->self || node_monotonic(node) - ep->heard[place] <= silence;

@@ -1,4 +1,4 @@
-/* Commits: from then on, the value of an instance is final. */
+/* Commits: once an instance is committed, its value is final. */
 #include "models/epaxos/epaxos.h"
 
 void ep_advance_committed(struct epaxos *ep, uint32_t place) {

@@ -44,7 +44,7 @@ struct ep_instance {
 struct ep_space {                  /* the instances of one node */
     struct ep_instance *instances; /* number i is at i - 1 */
     uint32_t count, capacity;
-    uint32_t committed, executed; /* all instances up to these numbers are executed */
+    uint32_t committed, executed; /* all instances up to these numbers are committed, or executed */
 };
 
 struct ep_key { /* the newest commands on a key */

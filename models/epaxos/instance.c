@@ -1,6 +1,6 @@
-/* Instances: each node has its own sequence of them, in memory and on disk. The disk's log contains every change of
- * an instance as a whole, so its last record counts. A crash damages only records that no other node was told of,
- * and the log ends before them. */
+/* Instances: each node has its own sequence of them, in memory and on disk. The disk's log contains every change of an
+ * instance as a whole, so its last record counts. A crash damages only records that were never acknowledged, and the
+ * log ends before them. */
 #include "models/epaxos/epaxos.h"
 
 #include <assert.h>

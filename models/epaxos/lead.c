@@ -1,4 +1,4 @@
-/* The command's leader: the node that the client asked. It commits after one round trip if a fast quorum agrees with
+/* The command's leader: the node that the client called. It commits after one round trip if a fast quorum agrees with
  * its dependencies, and otherwise after a second one (Moraru 2013, figure 2). */
 #include "models/epaxos/epaxos.h"
 
@@ -67,8 +67,8 @@ static uint32_t replies_to_wait_for(const struct node *node, const struct epaxos
     return live >= fast ? fast : ep_majority(ep->nodes);
 }
 
-/* After a crash, this leader must not answer a recovery as if it had not committed the command. So it tells no other
- * node of the commit before that is durable on its own disk. */
+/* After a crash, this leader must not answer a recovery as if it had not committed the command. So it announces the
+ * commit only after it is durable on its own disk. */
 static void commit_fast(struct node *node, const struct epaxos *ep, struct ep_attempt *attempt) {
     struct ep_instance *instance = ep_find(ep, attempt->slot);
     struct ep_proposal commit = {.slot = attempt->slot, .value = ep_value_of(instance)};

@@ -6,7 +6,7 @@
 #include "models/consensus/ballot.h"
 
 enum { MOST_AT_ONCE = 128 }; /* maximum number of recoveries that begin at one heartbeat */
-enum { MOST_DOUBLINGS = 3 }; /* of the time between two recoveries of an instance */
+enum { MOST_DOUBLINGS = 3 }; /* maximum doublings of the time between two recoveries of an instance */
 
 /* Ballot 0 belongs to the command's leader. */
 static void recover(struct node *node, struct epaxos *ep, struct ep_instance *instance) {
@@ -31,7 +31,7 @@ static uint32_t rank(const struct node *node, const struct epaxos *ep, uint32_t 
     return before;
 }
 
-/* Each node waits for a different time, which doubles after each try: so one of them succeeds, and slow recoveries
+/* Each node waits for a different time, which doubles after each attempt: so one of them succeeds, and slow recoveries
  * do not pile up. */
 void ep_recover_late(struct node *node, struct epaxos *ep) {
     sim_time now = node_monotonic(node);
@@ -131,7 +131,7 @@ void ep_on_prepare_ok(struct node *node, struct epaxos *ep, const struct message
     }
     bool is_leader = from == ep_place(ep, report->slot);
     if (attempt->phase != EP_PREPARING) {
-        /* A late reply may also end a try, as if it had arrived in time. */
+        /* A late reply may also end a try-pre-accept, as if it had arrived in time. */
         if (report->status == EP_ACCEPTED) {
             ep_propose(node, ep, attempt, &report->value);
         } else if (is_leader) {

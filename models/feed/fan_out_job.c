@@ -1,11 +1,11 @@
-/* Fan-out jobs, from the queue and back to it: a job is acknowledged when all followers have the post. If this node
- * crashes before, the queue gives the job to another one, which starts from the beginning. */
+/* Fan-out jobs, from receipt to acknowledgement: a job is acknowledged when all followers have the post. If this node
+ * crashes before that, the queue gives the job to another node, which starts from the beginning. */
 #include "models/feed/feed.h"
 
 #include <string.h>
 
 #define PATIENCE (2 * SIM_SECOND)     /* longest wait at an empty queue, and for a lost reply */
-#define PAUSE (100 * SIM_MILLISECOND) /* after a failure */
+#define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */
 
 enum step { BEGIN, KNOWN };
 

@@ -20,7 +20,7 @@ void feed_measure_work(struct node *node, uint32_t metric, int64_t value) {
 
 /* ---- Boot ---- */
 
-/* Uses that the scenario assigns to the same system count as one, so that one request covers all of them. */
+/* Dependencies that the scenario assigns to the same system count as one, so that one request covers all of them. */
 static void find_uses(const struct node *node, struct feed *feed) {
     node_id first[FEED_USES];
     for (uint32_t use = 0; use < FEED_USES; use++) {

@@ -2,7 +2,7 @@
  * cached page.
  *
  * A cached page consists of its parts, and one more that says how many posts were requested, and when. It has a
- * lifetime (PARTS_LIFETIME), so that no wrong clock can keep it for long. */
+ * lifetime (PARTS_LIFETIME), so that clock skew cannot keep it alive for long. */
 #include "models/feed/feed.h"
 
 #include <string.h>

@@ -56,7 +56,7 @@ static void finish_post(struct node *node, struct feed *feed, struct feed_task *
     feed_task_end(node, feed, task, (struct reply){.status = status, .value = number_of(feed, &task->request)});
 }
 
-/* The number was taken: by this same post, in an earlier attempt, or by another one of the same author and moment. */
+/* The number was taken: by this same post, in an earlier attempt, or by another post with the same author and time. */
 static bool is_mine(const struct feed_task *task) {
     int64_t there = task->reads[0].value;
     return there == task->request.value || there == FEED_RETRACTED;

@@ -13,7 +13,7 @@ void feed_numbers_init(struct feed_numbers *numbers, uint32_t users) {
     }
 }
 
-/* How many of the highest bits of the time within a unit a number contains. */
+/* The number of high bits of the time within a unit that a post number contains. */
 static uint32_t fraction_bits(const struct feed_numbers *numbers) {
     uint32_t room = OWN_BITS - numbers->user_bits - LEAST_LOW_BITS;
     return room < UNIT_BITS ? room : UNIT_BITS;

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { PROBES = 50 }; /* per post, at most */
+enum { PROBES = 50 }; /* maximum per post */
 
 struct feed_batch {
     uint64_t id, task;
@@ -103,7 +103,7 @@ void feed_push_on(struct node *node, struct feed *feed, struct feed_task *task) 
     }
 }
 
-/* ---- Answers ---- */
+/* ---- Replies ---- */
 
 static void report_progress(struct node *node, const struct feed *feed, struct feed_job *job, uint32_t count) {
     job->reached += count;

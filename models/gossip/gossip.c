@@ -60,7 +60,7 @@ static void on_request(struct node *node, void *state, const struct request *req
     node_reply_after(node, gossip->ticket, request, (struct reply){.status = REPLY_OK, .value = request->value});
 }
 
-/* After a crash, a node would not know what is missing on its disk. So it tells other nodes nothing until it has
+/* After a crash, a node would not know what is missing on its disk. So it sends nothing to other nodes until it has
  * read its disk again. */
 static void on_disk_done(struct node *node, void *state, disk_ticket ticket, bool failed) {
     struct gossip *gossip = state;

@@ -44,7 +44,7 @@ struct gossip_update {
 struct gossip_entry {
     struct gossip_update update;
     bool is_used, is_hot;
-    bool was_needed, was_known; /* the nodes that pulled it in this round already knew it */
+    bool was_needed, was_known; /* whether the nodes that pulled it in this round needed it, or knew it */
     uint32_t counter;           /* partners in a row that already knew it */
     uint64_t heard_round;       /* round of this node */
 };

@@ -1,5 +1,5 @@
-/* Rounds (Demers 1.3, 1.4): each node calls random partners, tells them what it knows or asks what they know, and
- * after a while loses interest in updates that are known everywhere. */
+/* Rounds (Demers 1.3, 1.4): each node calls random partners, pushes its updates or pulls theirs, and after a while
+ * loses interest in updates that are known everywhere. */
 #include "models/gossip/gossip.h"
 
 uint64_t gossip_round(const struct node *node) {

@@ -1,7 +1,7 @@
 /* What Lifeguard adds to SWIM (Dadgar and others, DSN 2018, section IV). A slow member mistakes healthy members for
- * failed ones. So each member judges by its own probes how far it can trust itself, and takes more time if they
- * fail. And a suspicion that only one member has lasts longer than one that many confirm. The third part, telling
- * suspected members so, is in swim_say. All of it is off unless `awareness` and `confirmations` turn it on. */
+ * failed ones. So each member judges by its own probes how far it can trust itself, and takes more time if they fail.
+ * And a suspicion that only one member has lasts longer than one that many confirm. The third part, notifying suspected
+ * members, is in swim_say. All of it is off unless `awareness` and `confirmations` turn it on. */
 #include "models/gossip/swim.h"
 
 /* ---- Local health (IV.A) ---- */
@@ -16,7 +16,7 @@ void swim_feel(const struct node *node, struct swim *swim, int32_t change) {
     swim->health = (uint32_t)(health > 0 ? health : 0);
 }
 
-/* A helper that cannot reach the target either says so. If even the helpers are silent, the problem is this member's
+/* A helper that also cannot reach the target reports that. If even the helpers are silent, the problem is this member's
  * own connection. */
 void swim_judge_probe(const struct node *node, struct swim *swim) {
     if (swim->target == SWIM_NOBODY) {

@@ -17,8 +17,8 @@ static void tell_all(struct node *node, struct swim *swim, node_id to, uint32_t 
     node_free(node, all);
 }
 
-/* The other member may believe that somebody has failed. If that member is alive as far as this one knows, this one
- * only suspects it, so that it can deny the failure (memberlist, mergeState). Without a suspicion period, such
+/* The other member may believe that a third one has failed. If this member considers the third one alive, it only
+ * suspects it, so that the suspect can refute the claim (memberlist, mergeState). Without a suspicion period, such
  * statements are ignored. A new member believes everything, because it has no information of its own. */
 static void merge(struct node *node, struct swim *swim, const struct message *message) {
     const struct swim_welcome *all = message->body;

@@ -27,7 +27,7 @@ static void spread(struct swim *swim, uint32_t member) {
     swim->members[member].sent = 0;
 }
 
-/* If other members also get no reply from the suspect, it has less time left to deny the suspicion, and the news is
+/* If other members also get no reply from the suspect, it has less time left to refute the suspicion, and the news is
  * worth spreading again. */
 static void confirm(struct node *node, struct swim *swim, const struct swim_news *news) {
     struct swim_doubt *doubt = swim->doubts != NULL ? &swim->doubts[news->member] : NULL;
@@ -200,10 +200,10 @@ uint32_t swim_news_bytes(const struct node *node, uint32_t count) {
     return count * (swim_params(node)->confirmations > 0 ? 13 : 9);
 }
 
-/* Every member that calls a suspect tells it so, whatever other news there is. Otherwise, the news could stop
- * spreading before the suspect hears of it, and the suspicion would never be denied (Lifeguard IV.C, the buddy
- * system). This takes no room from other news: two members that suspect each other would have none left to deny it.
- * A member that has left says so to all that do not know it. */
+/* Every member that calls a suspect tells it so, whatever other news there is. Otherwise, the news could stop spreading
+ * before the suspect hears of it, and the suspicion would never be refuted (Lifeguard IV.C, the buddy system). This
+ * takes no room from other news: two members that suspect each other would have none left to refute it. A member that
+ * has left says so to all members that do not know yet. */
 void swim_say(struct node *node, struct swim *swim, uint32_t to, struct swim_message *message) {
     uint32_t most = (uint32_t)swim_params(node)->spread * swim_log(swim);
     if (swim_params(node)->buddy && swim->members[to].status != SWIM_ALIVE) {

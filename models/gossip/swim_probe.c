@@ -1,4 +1,4 @@
-/* Probes by period (SWIM 3.1): which member to ping, which helpers to ask for indirect pings, and what replies mean. */
+/* Periodic probes (SWIM 3.1): which member to ping, which helpers to ask for indirect pings, and what replies mean. */
 #include "models/gossip/swim.h"
 
 /* ---- Sending ---- */
@@ -121,8 +121,8 @@ void swim_on_ping_timeout(struct node *node, struct swim *swim) {
     swim->helpers = count;
 }
 
-/* A member that believes this one has failed is told at once that it is alive, before any other news. News spreads
- * at random, and a member that it misses never pings one that it believes to have failed. */
+/* If a member considers this one failed, this one tells it at once that it is alive, before any other news. News
+ * spreads at random, and a member that it misses never pings one that it considers failed. */
 static void object(struct node *node, struct swim *swim, uint32_t to) {
     struct swim_message objection = {
         .prober = to, .target = swim->self, .count = 1}; /* an ack that belongs to no probe */

@@ -87,8 +87,8 @@ const struct boundary swim_boundaries[] = {
 
 const char *const swim_promises[] = {"suspicion", "buddy", NULL};
 
-/* A live member is likely to be heard in time, but not certain: the shorter the suspicion, the less likely (SWIM
- * 4.2). */
+/* A live member is likely to be heard in time, but that is not certain: the shorter the suspicion, the less likely
+ * (SWIM 4.2). */
 bool swim_claim_stands(const struct claim *claim, const void *given, size_t nodes) {
     const struct swim_params *params = given;
     (void)nodes;

@@ -1,8 +1,7 @@
-/* Ids that are counted: by several masters, each with an offset of its own (auto_increment_offset and
- * auto_increment_increment of MySQL), or with ranges of numbers from a ticket server (Flickr, 2010; Leaf of Meituan,
- * 2017).
+/* Ids from counters: either on several masters, each with an offset of its own (MySQL's auto_increment_offset and
+ * auto_increment_increment), or with ranges of numbers from a ticket server (Flickr, 2010; Meituan's Leaf, 2017).
  *
- * A range is on the disk or in the store before a number of it is given out. What is left of it at a crash is lost. */
+ * A range is on the disk or in the store before any of its numbers is issued. A crash loses the rest of the range. */
 #include "models/ids/ids.h"
 
 static bool is_on_disk(const struct ids_params *params) {

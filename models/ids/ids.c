@@ -1,7 +1,7 @@
-/* A generator of ids. It replies to requests in the order of their arrival, at once or when the clock, the disk or the
+/* An id generator. It replies to requests in the order of their arrival, at once or when the clock, the disk or the
  * store allows it.
  *
- * Left out: ids made by clients themselves, keys of tables and how an index takes them (`ids.far.share` says it),
+ * Left out: ids made by clients themselves, table keys and their effect on an index (`ids.far.share` reports that),
  * leap seconds. */
 #include "models/ids/ids.h"
 

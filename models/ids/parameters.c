@@ -1,4 +1,4 @@
-/* Parameters and claims of the generator of ids. */
+/* Parameters and claims of the id generator. */
 #include "models/ids/ids.h"
 
 #include <string.h>
@@ -141,7 +141,7 @@ const struct boundary ids_boundaries[] = {
     {NULL, NULL, NULL, NULL},
 };
 
-/* That of the claims of one check with the most faults. */
+/* The faults of the claim that tolerates the most, among the claims for one check. */
 static const char *faults_borne(const struct ids_params *params, bool is_of_ids) {
     if (params->scheme == IDS_UUID4 || params->scheme == IDS_UUID7 || params->scheme == IDS_ULID) {
         return "*";

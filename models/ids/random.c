@@ -1,7 +1,8 @@
 /* Ids of 128 bits that need no coordination.
  *
- * UUID version 4 and 7 (RFC 9562, 5.4 and 5.7; of the methods in 6.2 for ids within a millisecond, none), and ULID in
- * its monotonic form (github.com/ulid/spec): within a millisecond, and when the clock goes back, the last id plus one.
+ * UUID version 4 and 7 (RFC 9562, 5.4 and 5.7; without the methods in 6.2 for ids within a millisecond), and ULID in
+ * its monotonic form (github.com/ulid/spec): within a millisecond, and when the clock goes back, the next id is the
+ * last one plus one.
  */
 #include "models/ids/ids.h"
 

@@ -16,7 +16,7 @@ void ids_begin_after(const struct node *node, struct ids *ids, uint64_t tick) {
     ids->last = ids->last > first ? ids->last : first;
 }
 
-/* No clock ever shows some of the ticks that a garbled disk remembers. */
+/* A corrupted disk may hold a tick that no clock will ever reach. */
 static void wait_for(struct node *node, uint64_t tick) {
     const struct ids_params *params = node_params(node);
     if (tick > (uint64_t)(SIM_NEVER / params->tick)) {
@@ -25,7 +25,7 @@ static void wait_for(struct node *node, uint64_t tick) {
     node_arm(node, IDS_TIMER_CLOCK, (sim_time)tick * params->tick - params->epoch - node_wall(node));
 }
 
-/* Whether the node makes an id although its clock shows less than the last one; `*now` is then the id's time. */
+/* Whether the node makes an id although its clock is behind the last id; `*now` is then the id's time. */
 static enum ids_answer meet_clock_back(struct node *node, const struct ids *ids, uint64_t *now) {
     const struct ids_params *params = node_params(node);
     switch (params->clock_back) {
@@ -85,7 +85,7 @@ enum ids_answer ids_make_snowflake(struct node *node, struct ids *ids, struct op
     return IDS_MADE;
 }
 
-/* The clock's tick, or one more than the greatest that this node has given or this client has got. */
+/* The clock's tick, or one more than the greatest that this node has issued or this client has received. */
 enum ids_answer ids_make_hybrid(struct node *node, struct ids *ids, uint64_t *seen, struct operation_part *id) {
     const struct ids_params *params = node_params(node);
     uint64_t now = ids_clock(node) << params->sequence_bits, before = ids->last > *seen ? ids->last : *seen;

@@ -3,7 +3,7 @@
  * A clock can go back while a node is down, and a node that keeps the last time only in memory does not notice. So a
  * node records in advance up to which time it makes ids: on its disk or, with leased numbers, in the store. There, the
  * key of the number holds that time, and the number is free once the time has passed. To take or renew it, a node
- * replaces that time by a later one with an OP_CAS. So ids of two holders differ in their times, whatever the clocks
+ * replaces that time with a later one, by an OP_CAS. So ids of two holders differ in their times, whatever the clocks
  * show and however late a node notices that it has lost the number. */
 #include "models/ids/ids.h"
 

@@ -27,7 +27,7 @@ static uint64_t copied_to(const struct leader_node *ld, uint32_t followers) {
     return followers == 0 || (uint64_t)sorted[followers - 1] > reached ? reached : (uint64_t)sorted[followers - 1];
 }
 
-/* Number of followers that a write has to wait for at present. */
+/* Number of followers that a write has to wait for now. */
 static uint32_t copies_wanted(const struct node *node, struct leader_node *ld) {
     if (leader_has_bug(node, LEADER_BUG_S01)) { /* acknowledged before any replica has it */
         return 0;

@@ -1,8 +1,8 @@
 /* The failure detector: a follower that hears no leader for a random time suspects that it has failed.
  *
- * With a quorum as its witness, it asks the others whether they miss the leader, too, and then for their votes. A
- * majority must agree that the leader is gone. Each node votes once per epoch, and only for a node whose log is not
- * behind its own. Without a quorum, the follower makes itself the leader, as a script or a simple monitor does. */
+ * With a quorum, it asks the others whether they have also lost the leader, and then for their votes. A majority must
+ * agree that the leader is gone. Each node votes once per epoch, and only for a node whose log is not behind its own.
+ * Without a quorum, the follower makes itself the leader, as a script or a simple monitor does. */
 #include "models/consensus/ballot.h"
 #include "models/leader/leader.h"
 
@@ -68,8 +68,8 @@ void leader_stand(struct node *node, struct leader_node *ld, bool is_handed_over
     leader_count_own_vote(node, ld);
 }
 
-/* A failover that fails does so for all followers of the lost leader, so they draw the same number: from the system and
- * the leader's epoch. A leader that comes back meanwhile goes on. */
+/* A failover fails for all followers of the lost leader alike, so they draw the same number, derived from the system
+ * and the leader's epoch. A leader that comes back meanwhile continues to lead. */
 static bool awaits_repair(struct node *node, struct leader_node *ld) {
     enum { BILLION = 1000000000 };
     const struct leader_params *params = leader_params(node);
@@ -119,8 +119,8 @@ static bool grant(struct node *node, struct leader_node *ld, node_id candidate, 
     return true;
 }
 
-/* A node that hears the leader gives no vote, and does not adopt the epoch of a node that does not: the lease relies
- * on that. A successor that the leader itself has chosen is an exception: the leader gave up its lease before. */
+/* A node that still hears from the leader neither votes nor adopts a candidate's epoch: the lease relies on that. A
+ * successor that the leader itself has chosen is an exception: the leader has already given up its lease. */
 void leader_on_ballot(struct node *node, struct leader_node *ld, const struct message *message) {
     const struct leader_vote *asked = message->body;
     bool is_vote = message->type == LEADER_VOTE;

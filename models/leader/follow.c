@@ -75,7 +75,7 @@ static void accept_entries(struct node *node, struct leader_node *ld, const stru
     follow_commit(node, ld, ship);
 }
 
-/* ---- Messages that come before those that they follow ---- */
+/* ---- Messages that arrive out of order ---- */
 
 static void keep_early(struct node *node, struct leader_node *ld, const struct leader_ship *ship) {
     if (ship->count == 0 || ld->early_count == LEADER_MOST_EARLY) {
@@ -114,7 +114,7 @@ void leader_forget_early(struct node *node, struct leader_node *ld) {
     }
 }
 
-/* ---- Messages of a leader ---- */
+/* ---- Messages from a leader ---- */
 
 /* False if the message comes from a former leader, or from a second one of this epoch. */
 static bool heed(struct node *node, struct leader_node *ld, const struct message *message) {

@@ -191,7 +191,7 @@ bool leader_claim_stands(const struct claim *claim, const void *given, size_t no
      * predecessor is one of them, and has stepped down. */
     bool is_fenced = params->fencing || params->failover == LEADER_NEVER || has_everyone(params, nodes);
     bool is_one = params->reads == LEADER_READS_LEADER && is_fenced;
-    if (is_one_of(claim->check, led)) { /* a failover that fails leaves nobody who copies or removes anything */
+    if (is_one_of(claim->check, led)) { /* after a failed failover, no leader copies or removes anything */
         return params->failover_failure <= 0;
     }
     if (is_one_of(claim->check, always)) {

@@ -111,11 +111,11 @@ void leader_become_halted(struct node *node, struct leader_node *ld) {
     }
 }
 
-/* A voter that acknowledged a message gives no vote for the shortest failover time, counted on its own clock from
- * the message's arrival. The leader counts from the sending, and allows for clocks that run at different speeds.
+/* A voter that acknowledged a message gives no vote for the shortest failover time, counted on its own clock from the
+ * message's arrival. The leader counts from the time of sending, and allows for clocks that run at different speeds.
  * Acknowledgements from a majority are enough, since a successor needs a majority too: of votes or, with a lone
- * detector and fencing, of replies. Without fencing, a lone successor waits for no other node, so all nodes must
- * have heard the leader. */
+ * detector and fencing, of replies. Without fencing, a lone successor waits for no other node, so all nodes must have
+ * heard the leader. */
 sim_time leader_is_alone_until(const struct node *node, const struct leader_node *ld) {
     const struct leader_params *params = leader_params(node);
     bool needs_all = params->failover == LEADER_DETECTOR && !params->fencing;

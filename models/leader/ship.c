@@ -82,7 +82,7 @@ void leader_tell_commit(struct node *node, struct leader_node *ld) {
     }
 }
 
-/* A fenced leader steps down if no majority hears it: others may have promoted a successor by now. */
+/* A fenced leader steps down if it cannot reach a majority: others may have promoted a successor by now. */
 void leader_heartbeat(struct node *node, struct leader_node *ld) {
     const struct leader_params *params = leader_params(node);
     sim_time now = node_monotonic(node);
@@ -95,13 +95,14 @@ void leader_heartbeat(struct node *node, struct leader_node *ld) {
     node_arm(node, LEADER_TIMER_HEARTBEAT, params->heartbeat);
 }
 
-/* ---- Answers ---- */
+/* ---- Replies ---- */
 
 static void measure(struct leader_peer *peer, sim_time took) {
     peer->round_trip = took > peer->round_trip ? took : peer->round_trip - (peer->round_trip - took) / 8;
 }
 
-/* It doubles with each try, up to a limit: after a long time of losses, a follower would otherwise lag as long again.
+/* It doubles with each attempt, up to a limit. Otherwise, after a long period of losses, a follower would lag for just
+ * as long again.
  */
 static sim_time retransmit_timeout(const struct leader_params *params, const struct leader_peer *peer) {
     sim_time usual = peer->round_trip > 0 ? peer->round_trip : params->heartbeat;

@@ -6,7 +6,7 @@
  * while its primary still runs: writes that an asynchronous leader has acknowledged but not shipped by then are
  * lost.
  *
- * Nodes that hear a leader vote for no other node, and its lease relies on that. A successor chosen by the leader
+ * Nodes that hear from a leader vote for no other node, and its lease relies on that. A successor chosen by the leader
  * itself is an exception, so a fenced leader steps down before it asks. */
 #include "models/leader/leader.h"
 

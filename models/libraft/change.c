@@ -1,5 +1,5 @@
-/* Operators' changes of members and leaders. The library makes one change at a time: it adds a server without data
- * and without a vote, and then assigns its role; it gives a vote only after the server has caught up. */
+/* Membership and leadership changes that operators request. The library makes one change at a time: it adds a server
+ * without data and without a vote, and then assigns its role; it gives a vote only after the server has caught up. */
 #include "models/libraft/libraft.h"
 
 static const struct raft_server *server_of(const struct libraft *lr, node_id node) {

@@ -1,4 +1,4 @@
-/* The library's life: its memory, its setup, and how it is called.
+/* The library's lifecycle: its memory, its setup, and how it is called.
  *
  * A request never completes while the library is still making it: lr_leave completes it after the library has
  * returned. */
@@ -168,7 +168,7 @@ void lr_start(struct libraft *lr) {
     }
 }
 
-/* ---- The end ---- */
+/* ---- Shutdown ---- */
 
 /* Tells the clients of a former leader that it no longer leads. */
 void lr_close(struct libraft *lr) {

@@ -1,7 +1,7 @@
 /* The log on disk: one record for each entry, in the order of their indices.
  *
- * A crash during a write leaves only damage that no other node was told of: an incomplete record, or a gap. The log
- * ends before it. */
+ * A crash during a write leaves only damage that was never acknowledged: an incomplete record, or a gap. The log ends
+ * before it. */
 #include "models/libraft/libraft.h"
 
 #include <string.h>

@@ -119,7 +119,7 @@ int lr_send(struct raft_io *io, struct raft_io_send *request, const struct raft_
     return 0;
 }
 
-/* ---- Receiving: the library takes over the memory that is allocated here ---- */
+/* ---- Receiving: the library takes ownership of the memory that is allocated here ---- */
 
 static struct raft_append_entries read_append(const struct lr_append *from, size_t body_bytes) {
     struct raft_append_entries to = {.term = from->term,

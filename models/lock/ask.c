@@ -3,7 +3,7 @@
 
 enum { KEY_BITS = 32 }; /* bits for the keys of one lock */
 
-/* Above all keys of clients, since the same system may store both. */
+/* Lock keys are above all clients' keys, since the same system may store both. */
 uint64_t lock_key(uint64_t key) {
     return (key % (UINT64_C(1) << (KEY_BITS - 2)) + 1) << KEY_BITS;
 }

@@ -50,7 +50,7 @@ const char *lock_check_params(const void *given, size_t nodes) {
     return expires && params->ttl == 0 ? "ttl must be above 0s, except for lock \"row\"" : NULL;
 }
 
-/* ---- The systems beside it ---- */
+/* ---- Dependencies ---- */
 
 static bool serves(const struct model *model, enum operation_kind kind) {
     return (model->operations & 1u << kind) != 0;

@@ -1,6 +1,6 @@
 /* Redlock (Redis documentation, "Distributed Locks with Redis"): the lock is a key on each of several independent
- * nodes. A task that gets it on a majority of them holds it for the time to live, minus the time that this took and
- * a margin for clock drift. There is no growing token (Kleppmann, How to do distributed locking, 2016). */
+ * nodes. A task that gets it on a majority of them holds it for the time to live, minus the time that this took and a
+ * margin for clock drift. There is no increasing token (Kleppmann, How to do distributed locking, 2016). */
 #include "models/lock/lock.h"
 
 enum { DRIFT_PERCENT = 1, DRIFT_MS = 2, TRIES_A_LIFE = 20 };

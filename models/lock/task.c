@@ -1,4 +1,4 @@
-/* The life of a client's operation, and its timers. */
+/* The lifecycle of a client's operation, and its timers. */
 #include "models/lock/lock.h"
 
 enum { KEEPS_A_LIFE = 3 }; /* renewals per time to live, as in etcd's clients */
@@ -16,7 +16,7 @@ const struct lock_kind *lock_kind_of(const struct node *node) {
     return kinds[lock_params(node)->lock];
 }
 
-/* ---- Steps of its life ---- */
+/* ---- Steps ---- */
 
 void lock_begin(struct node *node, struct lock *lock, const struct request *request) {
     const struct lock_kind *kind = lock_kind_of(node);

@@ -38,7 +38,7 @@ static uint32_t count_owned(const struct lg_params *params, const struct lg_grou
     return count;
 }
 
-enum { LEAVING = UINT32_MAX }; /* stands for an owner during an assignment */
+enum { LEAVING = UINT32_MAX }; /* in place of an owner during an assignment */
 
 /* Takes partitions from members that have more than their share. If the division leaves a remainder, some members
  * may keep one more. */

@@ -5,7 +5,8 @@
 
 #define NO_BUG "bug is not none"
 
-/* Not no-stuck-messages: a consumer that gets nothing may have no partition, while others wait behind a backlog. */
+/* The model does not claim no-stuck-messages: a consumer that gets nothing may have no partition, while others wait
+ * behind a backlog. */
 const struct claim lg_claims[] = {
     {"election-safety", SPACELIKE_BENIGN_FAULTS, NO_BUG},
     {"at-least-once", SPACELIKE_BENIGN_FAULTS,

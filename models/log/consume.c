@@ -1,5 +1,5 @@
-/* How a consumer fetches: it sends one request at a time to each broker that leads partitions of its own, for those
- * partitions whose fetched messages are all handed out. */
+/* How a consumer fetches: it sends one request at a time to each broker that leads some of its partitions. The request
+ * covers the partitions whose fetched messages have all been handed out. */
 #include "models/log/log.h"
 
 #include <string.h>
@@ -82,8 +82,8 @@ static void turn_back(struct lg_owned *owned, const struct lg_fetched *told) {
     owned->buffered = owned->taken = 0;
 }
 
-/* The consumer may have got another position since it asked, from its coordinator: records after a gap would be handed
- * out, and an offset after them would commit the gap. */
+/* The coordinator may have given the consumer a new position since the request. Then records after a gap would be
+ * handed out, and an offset after them would commit the gap. */
 static bool is_awaited(const struct lg_owned *owned, const struct lg_fetched *told) {
     return owned != NULL && owned->taken == owned->buffered && owned->position == told->asked;
 }

@@ -137,7 +137,7 @@ static sim_time find_due(const struct node *node, const struct lg_node *lg, cons
     return due;
 }
 
-/* A consumer that died with its client sends no heartbeats and no offsets: the group has to detect that. */
+/* A consumer that crashed with its client sends no heartbeats and no offsets: the group has to detect that. */
 void lg_consumer_go_on(struct node *node, struct lg_node *lg, struct lg_consumer *consumer) {
     if (node_has_client_crashed(node, consumer->client)) {
         remove(node, &lg->library, consumer);

@@ -125,8 +125,8 @@ static void remove_broker(struct node *node, struct lg_quorum *quorum, uint32_t 
     quorum->free_at = quorum->free_at > now ? quorum->free_at : now;
 }
 
-/* KIP-497 and KIP-903: only a leader that knows the partition's newest state may change it, and a broker joins only
- * if it is still in the run that the leader has seen catch up. The reply is the new version, even if no broker may
+/* KIP-497 and KIP-903: only a leader that knows the partition's newest state may change it, and a broker joins only if
+ * it is still in the incarnation that the leader has seen catch up. The reply is the new version, even if no broker may
  * join. */
 void lg_on_alter(struct node *node, struct lg_node *lg, const struct message *message) {
     struct lg_quorum *quorum = &lg->quorum;

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { MOST_RECORDS = 256 }; /* of one partition in a reply */
+enum { MOST_RECORDS = 256 }; /* maximum records of one partition in a reply */
 
 static uint64_t readable(const struct lg_partition *partition, bool is_follower) {
     return is_follower ? partition->end : lg_stable_end(partition);
@@ -67,7 +67,7 @@ static bool reply_to_fetch(struct node *node, struct lg_node *lg, const struct l
     for (uint32_t i = 0; i < asked->count; i++) {
         reply->items[i] = look_up(node, lg, &asked->items[i], is_follower);
         reply->record_count += reply->items[i].count;
-        if (is_news(&reply->items[i], &asked->items[i])) { /* KIP-227: partitions without news are left out */
+        if (is_news(&reply->items[i], &asked->items[i])) { /* KIP-227: partitions without changes are left out */
             has_news = true;
             encoded += 3 * LG_NUMBER_BYTES;
         }

@@ -206,7 +206,7 @@ void lg_on_leave(struct node *node, struct lg_node *lg, const struct message *me
     }
 }
 
-/* ---- Silence ---- */
+/* ---- Silent members ---- */
 
 static void look_after(struct node *node, const struct lg_node *lg, struct lg_group *group) {
     const struct lg_params *params = lg_params(node);

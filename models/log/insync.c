@@ -1,9 +1,9 @@
 /* In-sync replicas, and the commit rule: a record is committed when all in-sync replicas have it.
  *
- * The leader drops a replica that has not caught up for replica_lag, and takes it back when it has everything that
- * is committed and that existed when this epoch began. The controller has to agree to both. Until then the leader
- * assumes the stricter case: it already waits for a replica that is to join, and still waits for one that is to
- * leave (KIP-497). */
+ * The leader drops a replica that has not caught up for replica_lag, and adds it again when it has everything that is
+ * committed and that existed when this epoch began. The controller has to agree to both. Until then the leader assumes
+ * the stricter case: it already waits for a replica that is to join, and still waits for one that is to leave
+ * (KIP-497). */
 #include "models/log/log.h"
 
 static bool has(uint32_t brokers, uint32_t broker) {

@@ -86,7 +86,8 @@ static node_id application_for(struct node *node, struct lg_node *lg, node_id cl
     return node_peer(node, first + (client + guest->asked++) % (nodes - first));
 }
 
-/* Where applications run beside the brokers, each client is redirected once, and then served wherever it asks. */
+/* Where applications run beside the brokers, each client is redirected once, and then served by whichever node it
+ * calls. */
 static bool is_to_be_sent_on(const struct node *node, const struct lg_node *lg, node_id client) {
     return !lg->is_application || (lg->is_broker && client % node_count(node) != lg->self &&
                                    node_table_find(&lg->guests, (uint64_t)client + 1) == NULL);

@@ -29,7 +29,7 @@ static void note_asked(const struct node *node, const struct lg_node *lg, struct
     consumer->lead_changes = lg->library.lead_changes;
 }
 
-/* A request that timed out is not waited for again if the partition has another leader by now. */
+/* If the partition has a new leader, the consumer does not wait for a timed-out request again. */
 static bool is_overdue(const struct node *node, const struct lg_node *lg, const struct lg_consumer *consumer,
                        sim_time asked_at) {
     return node_monotonic(node) - asked_at >= lg_params(node)->request_timeout ||
@@ -221,8 +221,8 @@ void lg_on_joined(struct node *node, struct lg_node *lg, const struct message *m
     }
 }
 
-/* Adopts the assigned partitions. Those that it already had continue at their position, unless another member has
- * read on in the meantime. True if it lost some. */
+/* Adopts the assigned partitions. Those that it already had continue at their position, unless another member has read
+ * further in the meantime. True if it lost some. */
 static bool adopt_assignment(struct node *node, struct lg_consumer *consumer, const struct lg_sync_reply *reply) {
     struct lg_owned *owned = node_alloc(node, (reply->count + 1) * sizeof *owned);
     uint32_t at = 0, kept = 0;

@@ -1,10 +1,10 @@
 /* The producer of an application: it gathers messages for a partition into batches, sends them in order, a few at a
  * time, and repeats them until they are acknowledged.
  *
- * With idempotence each message has a number in its partition. If a batch is given up, the following messages can
- * never be appended under their numbers. So the producer waits for the batches in flight, and then begins a new
- * epoch (KIP-360). It begins one at once if the leader has lost acknowledged messages, and therefore refuses the
- * next ones. */
+ * With idempotence each message has a number in its partition. If a batch is abandoned, the following messages can
+ * never be appended under their numbers. So the producer waits for the batches in flight, and then begins a new epoch
+ * (KIP-360). It begins one at once if the leader has lost acknowledged messages, and therefore refuses the next
+ * ones. */
 #include "models/log/log.h"
 
 static struct lg_sending *sending_at(const struct lg_lane *lane, uint32_t index) {
@@ -23,7 +23,7 @@ static void arm(struct node *node, struct lg_library *library, sim_time due) {
     }
 }
 
-/* ---- Answers to clients ---- */
+/* ---- Replies to clients ---- */
 
 static void settle(struct node *node, struct lg_library *library, uint64_t key, struct reply reply) {
     struct lg_asked *asked = node_table_find(&library->asked, key);
@@ -100,7 +100,7 @@ static void finish(struct node *node, struct lg_library *library, struct lg_lane
 
 /* ---- Batches ---- */
 
-/* All earlier batches are acknowledged. */
+/* Whether all earlier batches are acknowledged. */
 static bool is_next(const struct lg_lane *lane, const struct lg_batch *batch) {
     const struct lg_batch *before = lane->batches;
     while (before < batch && before->is_done) {
@@ -262,7 +262,7 @@ void lg_producer_go_on(struct node *node, struct lg_node *lg) {
     }
 }
 
-/* ---- Requests and answers ---- */
+/* ---- Requests and replies ---- */
 
 static void enqueue(struct node *node, struct lg_lane *lane, struct lg_sending sending) {
     if (lane->count == lane->capacity) {

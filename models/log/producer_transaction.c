@@ -36,8 +36,8 @@ static void call_coordinator(struct node *node, struct lg_node *lg, const struct
     }
 }
 
-/* After a failed transaction, the consumer gets the acknowledged messages again. If the outcome is unknown, the
- * group's coordinator will tell where to continue reading. */
+/* After a failed transaction, the consumer gets the acknowledged messages again. If the outcome is unknown, the group's
+ * coordinator will say where to continue reading. */
 static void finish(struct node *node, struct lg_node *lg, struct lg_work *work, enum reply_status status) {
     struct lg_consumer *consumer = node_table_find(&lg->library.consumers, work->consumer);
     uint32_t count = 0;
@@ -137,7 +137,7 @@ static void abandon(struct node *node, struct lg_node *lg, struct lg_work *work)
     finish(node, lg, work, work->stage == ENDING ? REPLY_UNKNOWN : REPLY_FAIL);
 }
 
-/* A request that timed out is not waited for again if the partition has another leader by now. */
+/* If the partition has a new leader, the producer does not wait for a timed-out request again. */
 static bool is_due(const struct lg_library *library, const struct lg_work *work, sim_time now) {
     return now >= work->next_at || (work->is_repeated && work->lead_changes != library->lead_changes);
 }

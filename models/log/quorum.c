@@ -2,9 +2,9 @@
  * brokers.
  *
  * It is Raft with a log of one entry: each image holds all decisions, and supersedes the previous one, so that a
- * follower never has to catch up. The controller has one image in flight at a time, and collects later decisions in
- * its draft. Elections begin with a pre-vote (KIP-996), and a broker that hears a controller votes for no other
- * (Raft, section 6). */
+ * follower never has to catch up. The controller has one image in flight at a time, and collects later decisions in its
+ * draft. Elections begin with a pre-vote (KIP-996), and a broker that hears from a controller votes for no other (Raft,
+ * section 6). */
 #include "models/log/log.h"
 
 #include <string.h>
@@ -83,7 +83,7 @@ static void become_controller(struct node *node, struct lg_node *lg) {
     struct lg_quorum *quorum = &lg->quorum;
     quorum->role = LG_CONTROLLER;
     quorum->controller = lg->self;
-    quorum->is_committed = true; /* do not wait for the present image: wait for the draft, which includes it */
+    quorum->is_committed = true; /* do not wait for the current image: wait for the draft, which includes it */
     memcpy(quorum->draft, quorum->image, image_bytes(quorum->image));
     node_probe(node, PROBE_ROLE, ROLE_LEADER, quorum->term, 0);
     lg_take_control(node, lg);

@@ -1,5 +1,5 @@
-/* Failover (Redis Cluster specification, "Fault tolerance"): nodes exchange heartbeats. When a majority misses a
- * primary, a replica of its shard asks for votes, and takes over with a majority of them. A node votes once per
+/* Failover (Redis Cluster specification, "Fault tolerance"): nodes exchange heartbeats. When a majority loses contact
+ * with a primary, a replica of its shard asks for votes, and takes over with a majority of them. A node votes once per
  * epoch. A node that cannot reach a majority serves no requests. */
 #include "models/memory/memory.h"
 
@@ -21,8 +21,8 @@ static void count_majority(const struct node *node, struct memory_node *mem) {
 
 /* ---- Heartbeats ---- */
 
-/* To one node, or to all. It contains nothing that is not on disk yet: no epochs and, with `persist: always`, no
- * changes. */
+/* Sends a heartbeat to one node, or to all. It contains nothing that is not on disk yet: no epochs and, with
+ * `persist: always`, no changes. */
 static void send_heartbeat(struct node *node, const struct memory_node *mem, uint32_t first, uint32_t count) {
     size_t bytes = sizeof(struct memory_heartbeat) + mem->held * sizeof(struct memory_line);
     struct memory_heartbeat *heartbeat = node_alloc(node, bytes);
@@ -110,7 +110,7 @@ void memory_stand(struct node *node, struct memory_node *mem) {
 
 /* ---- Voting ---- */
 
-/* A node votes only if it misses the primary, too, and the primary has not been replaced yet. */
+/* A node votes only if it has also lost contact with the primary, and the primary has not been replaced yet. */
 void memory_on_vote(struct node *node, struct memory_node *mem, const struct message *message) {
     const struct memory_vote *asked = message->body;
     struct memory_config *config = mem->config;

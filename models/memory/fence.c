@@ -1,6 +1,6 @@
 /* Fencing (Kleppmann, How to do distributed locking, 2016): a client with a lower token than an earlier client's has
- * lost its lock, whether it knows that or not. The highest token is stored as a value of its own next to the key, as
- * a script of Redis would do, so replicas and the disk have it, too. For that, the upper half of all key numbers is
+ * lost its lock, whether it knows that or not. The highest token is stored as a value of its own next to the key, as a
+ * Redis script would do, so replicas and the disk have it, too. For that, the upper half of all key numbers is
  * reserved. */
 #include "models/memory/memory.h"
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { RESEND_AFTER_MS = 200 }; /* the shortest timeout of TCP in Linux */
+enum { RESEND_AFTER_MS = 200 }; /* the minimum TCP timeout in Linux */
 
 /* ---- Sending ---- */
 

@@ -62,7 +62,7 @@ struct reply memory_change_values(struct node *node, struct memory_shard *shard,
 
 /* ---- Bounded memory ---- */
 
-/* As in Redis: a few keys are picked at random, and the one that was not used for longest is evicted. */
+/* As in Redis: a few keys are picked at random, and the least recently used one is evicted. */
 enum { SAMPLES = 5 };
 
 static void note_use(struct node *node, struct memory_shard *shard, uint64_t key) {

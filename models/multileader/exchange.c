@@ -1,6 +1,6 @@
-/* What a leader sends to the others, and when. It sends each change at once, as the key's whole state, and repeats
- * it until it is acknowledged. So neither crashes nor lost messages lose a change for good, and changes may arrive
- * in any order.
+/* What a leader sends to the others, and when. It sends each change at once, as the key's whole state, and repeats it
+ * until it is acknowledged. So neither crashes nor lost messages lose a change permanently, and changes may arrive in
+ * any order.
  *
  * A change is sent only when it is on this leader's disk. Otherwise, a crash could undo a change that others know,
  * and its number would be used twice. */

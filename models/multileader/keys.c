@@ -25,7 +25,7 @@ static sim_time stamp_of(enum multileader_conflicts conflicts, const union multi
     return conflicts == MULTILEADER_LAST_WRITE || conflicts == MULTILEADER_REGISTER ? value->one.stamp : 0;
 }
 
-/* The log ends before a torn write: neither it nor later records were reported to anybody. */
+/* The log ends before a torn write: neither it nor later records were acknowledged. */
 void multileader_recover_keys(struct node *node, struct multileader_node *ml) {
     enum multileader_conflicts conflicts = (enum multileader_conflicts)multileader_params(node)->conflicts;
     size_t wanted = offsetof(struct multileader_update, value) + multileader_value_bytes(conflicts);

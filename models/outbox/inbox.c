@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#define PAUSE (100 * SIM_MILLISECOND) /* after a failure */
+#define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */
 
 static void ship(struct node *node, int64_t event, uint64_t tag) {
     sim_time at;
@@ -48,7 +48,7 @@ void outbox_receive(struct node *node, struct outbox *outbox) {
     node_rpc(node, OUTBOX_EVENTS, &question, OUTBOX_TAG_RECEIVED);
 }
 
-/* Messages that are no events of orders are skipped. */
+/* Messages that are not order events are skipped. */
 static void unpack_events(struct node *node, struct outbox *outbox, int64_t received) {
     uint32_t count;
     const struct operation_part *parts = node_parts(node, received, &count);
@@ -63,7 +63,7 @@ static void unpack_events(struct node *node, struct outbox *outbox, int64_t rece
     outbox_receive(node, outbox);
 }
 
-/* An event that the inbox had already changes nothing. */
+/* An event that is already in the inbox changes nothing. */
 static void measure(struct node *node, int64_t event, bool is_new) {
     sim_time at;
     outbox_content(node, event, &at);

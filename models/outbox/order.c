@@ -1,4 +1,4 @@
-/* The service writes an order to its database and announces it by an event: in two writes, one after the other, or in
+/* The service writes an order to its database and announces it with an event: in two writes, one after the other, or in
  * one transaction with the outbox. */
 #include "models/outbox/outbox.h"
 

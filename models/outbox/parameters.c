@@ -93,7 +93,7 @@ const char *const outbox_promises[] = {"publish", "inbox", NULL};
 const struct companion outbox_companions[] = {
     {OUTBOX_ORDERS, NULL, "raft", NULL},
     {OUTBOX_EVENTS, NULL, "queue", "visibility=5s prefetch=0 max_deliveries=0 length=100000"},
-    /* It keeps up with batches of events that several relays have sent: retries of receivers never ended otherwise. */
+    /* It keeps up with batches of events that several relays have sent: otherwise the receivers would retry forever. */
     {OUTBOX_SHIPPED, NULL, "raft", "batch=100"},
     {.model = NULL},
 };

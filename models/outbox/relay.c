@@ -68,7 +68,7 @@ static void go_on(struct node *node, struct outbox *outbox) {
 }
 
 static void on_database(struct node *node, struct outbox *outbox, const struct reply *reply) {
-    if (reply->call == OUTBOX_TAG_NOTED) { /* if not, some will be sent again after a crash */
+    if (reply->call == OUTBOX_TAG_NOTED) { /* if that failed, some will be sent again after a crash */
         publish_new_events(node, outbox);
     } else if (reply->status != REPLY_OK) {
         outbox_pause(node);

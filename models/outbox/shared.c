@@ -128,7 +128,7 @@ static void send_taken(struct node *node, struct outbox *outbox) {
     outbox_send(node, outbox);
 }
 
-/* False if the rows of this writer need nothing. */
+/* False if there is nothing to do for this writer's rows. */
 static bool take(struct node *node, struct outbox *outbox, int64_t recorded, int64_t list) {
     const struct progress before = read_progress(node, recorded);
     struct progress progress = before;

@@ -51,7 +51,7 @@ void px_hear_decided(struct node *node, struct paxos *px, node_id from, uint64_t
     }
 }
 
-/* ---- Asking, and telling ---- */
+/* ---- Requests and replies ---- */
 
 enum { SLOTS_A_MESSAGE = 256 };
 

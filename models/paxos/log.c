@@ -11,7 +11,7 @@ struct record {
     struct px_command command;
 };
 
-enum { MOST_AHEAD = 1 << 24 }; /* slots that are further ahead than this come from a disk that decays */
+enum { MOST_AHEAD = 1 << 24 }; /* slots further ahead than this come from a corrupted disk */
 
 struct px_slot *px_slot_find(const struct paxos *px, uint64_t slot) {
     struct px_slot *found = durable_log_at(&px->log, slot);

@@ -114,7 +114,7 @@ void px_on_promise(struct node *node, struct paxos *px, const struct message *me
     }
 }
 
-/* An overtaken leader tries again at once: nodes that hear it promise nothing to other candidates. */
+/* An overtaken leader tries again at once: nodes that hear from it promise nothing to other candidates. */
 void px_on_refusal(struct node *node, struct paxos *px, const struct message *message) {
     const struct px_refusal *refusal = message->body;
     px->highest = refusal->promised > px->highest ? refusal->promised : px->highest;

@@ -3,7 +3,7 @@
  * they have accepted: the highest of these is at least as new as the write. The reader replies when it has applied
  * that slot.
  *
- * Reads share questions: those that arrive while one is in flight wait for the next one. */
+ * Reads share queries: those that arrive while one is in flight wait for the next one. */
 #include "models/paxos/paxos.h"
 
 static struct px_read *read_at(const struct paxos *px, uint32_t number) {
@@ -101,8 +101,8 @@ void px_on_tell(struct node *node, struct paxos *px, const struct message *messa
     }
 }
 
-/* A question or its replies may be lost. And a slot that only a few nodes have accepted is not decided until the
- * leader hears of it. So reads that have waited too long go to the leader. */
+/* A query or its replies may be lost. And a slot that only a few nodes have accepted is not decided until the leader
+ * hears of it. So reads that have waited too long go to the leader. */
 void px_read_timeout(struct node *node, struct paxos *px) {
     sim_time now = node_monotonic(node), patience = px_params(node)->leader_timeout[1];
     while (px->read_count > 0 && now - read_at(px, 0)->since >= patience && px->role != PX_LEADER) {

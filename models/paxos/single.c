@@ -2,8 +2,8 @@
  * There is no leader: the node that gets a request proposes, with a ballot of its own, and two proposers of the same
  * key may overtake each other again and again.
  *
- * The reply to a write is `ok` if its value was chosen, and a refusal if another one was. A read has to make sure,
- * too: it runs phase 1, and completes any proposal that it finds accepted. */
+ * The reply to a write is `ok` if its value was chosen, and a refusal if another one was. A read must also confirm the
+ * value: it runs phase 1, and completes any proposal that it finds accepted. */
 #include "models/paxos/paxos.h"
 
 #include "models/consensus/ballot.h"
@@ -62,7 +62,7 @@ void px_single_recover(struct node *node, struct paxos *px) {
     }
 }
 
-/* ---- Answers ---- */
+/* ---- Replies ---- */
 
 static void reply_with_decree(struct node *node, const struct px_decree *decree, const struct request *request) {
     const struct px_command *command = &decree->command;

@@ -137,7 +137,7 @@ void payments_begin(struct node *node, struct payments *payments, const struct r
                                           : PAYMENTS_CLAIM);
 }
 
-/* Nobody knows whether the provider was called. If it recognises the order's number, calling it again does no harm. */
+/* It is unknown whether the provider was called. If it recognises the order's number, calling it again does no harm. */
 void payments_resume(struct node *node, struct payments *payments, int64_t note, uint32_t slot) {
     uint32_t count;
     const struct operation_part *parts = node_parts(node, note, &count);

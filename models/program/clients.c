@@ -1,4 +1,4 @@
-/* Operations of clients as messages of Maelstrom's workloads, and replies as results:
+/* Translates client operations into messages of Maelstrom's workloads, and replies as results:
  *
  *   echo          echo                  read, write, cas   lin-kv
  *   id            unique-ids            transactions       txn-list-append, txn-rw-register
@@ -15,7 +15,7 @@
 /* How long a consumer waits before it asks for messages again. */
 static const sim_time poll_interval = 50 * SIM_MILLISECOND;
 
-/* Errors of the protocol. All others below 1000 but 0 and 13 mean that the operation was not done. */
+/* Errors of the protocol. All other codes below 1000, except 0 and 13, mean that the operation was not done. */
 enum { ERROR_TIMEOUT = 0, ERROR_CRASH = 13, ERROR_NO_KEY = 20, ERROR_PRECONDITION = 22, ERROR_FIRST_OWN = 1000 };
 
 bool client_number(const char *name, uint32_t *number) {
@@ -115,7 +115,7 @@ static void add_body(struct text *line, const struct program_state *state, struc
     }
 }
 
-/* Asks the program. The request has a new number each time. */
+/* Sends the request to the program, with a new number each time. */
 static void ask(struct program_state *state, const struct request *request) {
     uint64_t id = ++state->last_id * node_count(state->node) + node_index(state->node);
     struct open_request *open = node_table_add(state->node, &state->requests, id, sizeof *open);
@@ -229,8 +229,8 @@ static int64_t result_of(const struct program_state *state, const struct request
 
 /* ---- Consumers ---- */
 
-/* Where to go on: after the last committed message, or at the beginning. Many programs say 0 if none was committed, so
- * the first message is read again rather than left out. */
+/* Where to continue: after the last committed message, or at the beginning. Many programs say 0 if none was committed,
+ * so the first message is read again rather than left out. */
 static void learn_place(struct program_state *state, const struct request *request, const cJSON *body) {
     const cJSON *offsets = cJSON_GetObjectItemCaseSensitive(body, "offsets");
     const cJSON *committed = offsets != NULL ? offsets->child : NULL;
@@ -259,7 +259,7 @@ static int64_t take_messages(struct program_state *state, const struct request *
     return count > 0 ? node_parts_add(state->node, parts, count) : 0;
 }
 
-/* False: the consumer goes on waiting. */
+/* False: the consumer keeps waiting. */
 static bool receive(struct program_state *state, const struct open_request *open, const cJSON *body, int64_t *result) {
     struct request request = open->request;
     if (open->step == 1) {
@@ -294,7 +294,7 @@ static struct reply reply_to_error(const struct request *request, const cJSON *b
     int64_t code;
     json_integer(cJSON_GetObjectItemCaseSensitive(body, "code"), &code);
     if (request->kind == OP_CAS && (code == ERROR_NO_KEY || code == ERROR_PRECONDITION)) {
-        return (struct reply){.status = REPLY_OK, .value = 0}; /* it found another value */
+        return (struct reply){.status = REPLY_OK, .value = 0}; /* it found a different value */
     }
     if (request->kind == OP_READ && code == ERROR_NO_KEY) {
         return (struct reply){.status = REPLY_OK, .value = 0, .is_unwritten = true};
@@ -314,7 +314,7 @@ void clients_reply(struct program_state *state, const cJSON *body) {
     }
     struct open_request *found = node_table_find(&state->requests, (uint64_t)id);
     if (found == NULL) {
-        return; /* to the greeting, or a second reply */
+        return; /* the reply to the greeting, or a second reply */
     }
     struct open_request open = *found;
     struct reply reply = {.status = REPLY_OK, .hint = NODE_NONE};

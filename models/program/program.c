@@ -12,7 +12,7 @@
 #include <string.h>
 
 /* A message between two nodes: the line as the program wrote it. If it concerns a client's request, as when a follower
- * forwards it to the leader, that goes along, so that the receiver can reply. */
+ * forwards it to the leader, the request travels with it, so that the receiver can reply. */
 struct program_message {
     struct open_request about; /* id 0: none */
     uint32_t length;
@@ -164,7 +164,7 @@ static void handle_line(struct program_state *state, const char *line, size_t le
     cJSON_Delete(message);
 }
 
-/* ---- What it is given ---- */
+/* ---- Input to the program ---- */
 
 static uint64_t hash_of(const char *line, size_t length) {
     uint64_t hash = length;
@@ -176,7 +176,7 @@ static uint64_t hash_of(const char *line, size_t length) {
     return hash;
 }
 
-/* Passes on what the program has written, and sets the time at which it wants to go on by itself. */
+/* Passes on what the program has written, and sets the time at which it next wakes without input. */
 static void follow(struct program_state *state) {
     struct process *process = life_process(life_of(state));
     const char *line;
@@ -211,10 +211,10 @@ void program_give(struct program_state *state, const char *line, size_t length) 
 
 /* ---- The beginning ---- */
 
-/* So requests have other numbers after a restart, and late replies to earlier ones are recognised. */
+/* Requests get different numbers after a restart, so that late replies to earlier ones are recognised. */
 enum { REQUESTS_IN_A_LIFE = 1000000 };
 
-/* Two numbers as close to a square as possible: the sides of a grid. */
+/* The sides of a grid that is as close to a square as possible. */
 static size_t grid_width(size_t count) {
     size_t width = 1;
     while (width * width < count) {
@@ -379,8 +379,8 @@ static const struct metric_story stories[] = {{PROGRAM_EXIT, "the program on {no
                                               {PROGRAM_UNREADABLE, "{node} writes {sum} line{s} that are no messages"},
                                               {0}};
 
-/* Maelstrom's nodes never crash, so many programs for it keep everything in memory. They claim something only with its
- * faults. Others claim nothing, and a hunt tries any faults on them. */
+/* Maelstrom's nodes never crash, so many programs for it keep everything in memory. Such programs make claims only
+ * under Maelstrom's faults. Other programs claim nothing, and a hunt tries any faults on them. */
 #define MAELSTROM_FAULTS "partition pause slow-node drop-messages"
 static const struct claim claims[] = {
     {"echoes", MAELSTROM_FAULTS, "survives is crashes"},

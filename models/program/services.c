@@ -1,4 +1,4 @@
-/* Maelstrom's services, which programs call like nodes: systems of the scenario stand for them. */
+/* Maelstrom's services, which programs call like nodes: systems of the scenario represent them. */
 #include "models/program/program.h"
 
 #include "sim/process/commands.h"

@@ -39,7 +39,7 @@ void mq_remember(struct node *node, struct mq_node *mq, uint64_t session, uint64
 
 /* ---- A new leader ---- */
 
-/* Consumers waited at the former leader, and ask again. */
+/* Consumers that waited at the former leader poll again. */
 static void begin(struct node *node, struct mq_node *mq) {
     const struct node_table *queues = &mq->broker.tables[MQ_QUEUES];
     for (uint32_t i = 0; i < queues->count; i++) {

@@ -1,8 +1,8 @@
 /* Consumers: they wait at a queue, get messages, and acknowledge them.
  *
- * A delivery is identified by the message and its delivery count. The newest delivery of a message may be
- * acknowledged even after its timeout, as long as no other consumer has got the message (Amazon SQS, DeleteMessage).
- * What happens to the acknowledgement of an older delivery depends on the parameter `late_ack`. */
+ * A delivery is identified by the message and its delivery count. The newest delivery of a message may be acknowledged
+ * even after its timeout, as long as no other consumer has received the message (Amazon SQS, DeleteMessage). What
+ * happens to the acknowledgement of an older delivery depends on the parameter `late_ack`. */
 #include "models/queue/queue.h"
 
 enum { DELIVERY_BITS = 16 };
@@ -103,7 +103,7 @@ void mq_serve(struct node *node, struct mq_node *mq, uint64_t id) {
     }
 }
 
-/* ---- Asking ---- */
+/* ---- Polling ---- */
 
 /* Ends the session's earlier polls, which it no longer waits for; a retry replaces the previous attempt. */
 static void end_former_polls(struct node *node, struct mq_node *mq, uint64_t queue, const struct mq_entry *entry) {

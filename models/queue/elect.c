@@ -108,8 +108,8 @@ static void count_vote(struct node *node, struct mq_node *mq, size_t voter) {
     }
 }
 
-/* A follower first asks whether it would be elected, and changes its term only if so (Ongaro's dissertation, 9.6).
- * So it cannot depose a leader that the others hear. */
+/* A follower first asks whether it would be elected, and changes its term only if so (Ongaro's dissertation, 9.6). So
+ * it cannot depose a leader that the others still hear from. */
 void mq_election_timeout(struct node *node, struct mq_node *mq) {
     mq->role = MQ_FOLLOWER;
     mq->leader = NODE_NONE;

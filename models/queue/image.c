@@ -60,7 +60,7 @@ struct mq_image *mq_save(struct node *node, const struct mq_broker *broker) {
     return image;
 }
 
-/* A disk that decays silently may have changed any word. */
+/* Undetected disk corruption may have changed any word. */
 static bool is_sound(const struct mq_image *image, size_t bytes) {
     return image != NULL && bytes >= sizeof *image + HEAD_WORDS * sizeof(uint64_t) &&
            image->word_count == (bytes - sizeof *image) / sizeof(uint64_t) && image->checksum == checksum_of(image);

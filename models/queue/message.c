@@ -1,4 +1,4 @@
-/* A message's place in its queue: ready, delayed, in flight, or behind an earlier one of its order. */
+/* A message's place in its queue: ready, delayed, in flight, or behind an earlier one with the same order key. */
 #include "models/queue/queue.h"
 
 struct mq_message *mq_message(const struct mq_node *mq, uint64_t id) {

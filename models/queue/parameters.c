@@ -37,8 +37,8 @@ const struct mq_params *mq_params(const struct node *node) {
     return node_params(node);
 }
 
-/* What products do: RabbitMQ 4, rabbitmq.com/docs/quorum-queues, /consumers, /confirms and /maxlength; Amazon SQS, API
- * Reference, ReceiveMessage, DeleteMessage and SetQueueAttributes; redis.io/commands/xack. */
+/* Behaviour of products: RabbitMQ 4, rabbitmq.com/docs/quorum-queues, /consumers, /confirms and /maxlength; Amazon SQS,
+ * API Reference, ReceiveMessage, DeleteMessage and SetQueueAttributes; redis.io/commands/xack. */
 #define SHARED_PARAMETERS                                                                                              \
     SPACELIKE_PARAM_CHOICE(struct mq_params, mirrors, "quorum", mirror_choices, mirror_meanings,                       \
                            "Copies of a queue."),                                                                      \
@@ -146,7 +146,7 @@ const struct boundary mq_boundaries[] = {
     {NULL, NULL, NULL, NULL},
 };
 
-/* Consumers of the first queue never get these; others may read them later, or nobody. */
+/* Consumers of the first queue never get these; other consumers may or may not read them later. */
 static bool keeps_dead_letters(const struct mq_params *params) {
     return params->dead_letters != 0 && (params->max_deliveries > 0 || params->full == MQ_FULL_DEAD_LETTER);
 }

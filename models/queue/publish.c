@@ -4,7 +4,7 @@
 
 enum { SHARES = 1000000 };
 
-/* Urgency is computed from the message itself, so that a retry is as urgent. */
+/* Urgency is computed from the message itself, so that a retry has the same urgency. */
 static bool is_urgent(const struct node *node, int64_t value) {
     return probe_hash(0, (uint64_t)value) % SHARES < (uint64_t)(mq_params(node)->urgent * SHARES);
 }

@@ -88,8 +88,8 @@ static bool hears_majority(const struct node *node, const struct mq_node *mq) {
     return heard > mq->peer_count / 2;
 }
 
-/* A leader that no majority hears steps down (Ongaro's dissertation, 6.2): the others may have a new leader, which
- * its clients should find. */
+/* A leader that cannot reach a majority steps down (Ongaro's dissertation, 6.2): the others may have a new leader,
+ * which its clients should find. */
 void mq_heartbeat(struct node *node, struct mq_node *mq) {
     sim_time heartbeat = mq_params(node)->heartbeat, now = node_monotonic(node);
     if (mq->is_alone) {
@@ -112,7 +112,7 @@ void mq_heartbeat(struct node *node, struct mq_node *mq) {
     node_arm(node, MQ_TIMER_HEARTBEAT, heartbeat);
 }
 
-/* ---- Answers ---- */
+/* ---- Replies ---- */
 
 /* A message to a node that has been silent for this long is lost. */
 static void hear(const struct node *node, struct mq_peer *peer) {

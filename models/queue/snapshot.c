@@ -1,6 +1,6 @@
 /* Compaction: from time to time a node saves the state of its queues, and drops the log that led to it (Raft 7).
  * Acknowledged messages then take no room. All copies do so at the same entries; the more there is to write, the
- * further these are apart. */
+ * further apart these are. */
 #include "models/queue/queue.h"
 
 #include <string.h>

@@ -58,7 +58,7 @@ uint64_t mq_longest(const struct mq_node *mq, uint64_t key) {
     return longest;
 }
 
-/* ---- Groups that come ---- */
+/* ---- New groups ---- */
 
 void mq_retain(struct node *node, struct mq_node *mq, const struct mq_message *message, uint64_t key) {
     const struct mq_params *params = mq_params(node);
@@ -93,7 +93,7 @@ uint64_t mq_subscribe(struct node *node, struct mq_node *mq, uint64_t key, uint6
     return id;
 }
 
-/* ---- Volatile groups that go ---- */
+/* ---- Removing volatile groups ---- */
 
 static void close_group(struct node *node, struct mq_node *mq, uint64_t id) {
     struct mq_queue *queue = mq_queue(mq, id);
@@ -101,7 +101,7 @@ static void close_group(struct node *node, struct mq_node *mq, uint64_t id) {
     for (uint32_t i = 0; i < sizeof lists / sizeof lists[0];) {
         if (lists[i]->first != 0) {
             mq_forget(node, mq, lists[i]->first);
-            i = 0; /* start again, since the next message of its order may be in any list */
+            i = 0; /* start again, since the next message with its order key may be in any list */
         } else {
             i++;
         }

@@ -40,8 +40,8 @@ static bool reads_meet_writes(const struct quorum_params *params) {
 }
 
 /* A replica that missed a deletion brings the value back once the others have forgotten the deletion. How long a
- * replica may be down is up to operators (Cassandra's are told to repair within gc_grace_seconds); here, a minute
- * counts as long enough. */
+ * replica may be down is up to operators (Cassandra advises a repair within gc_grace_seconds); here, a minute counts as
+ * long enough. */
 static bool remembers_deletions(const struct quorum_params *params) {
     return params->tombstone_grace >= 60 * SIM_SECOND;
 }
@@ -65,7 +65,7 @@ static bool loses_nothing(const struct quorum_params *params) {
            (params->versions == QUORUM_SIBLINGS || params->timestamps == QUORUM_STAMP_CLIENT);
 }
 
-/* Any two replicas of a key compare their trees only now and then, so the claim names a time with many comparisons. */
+/* Any two replicas of a key compare their trees only occasionally, so the claim names a time with many comparisons. */
 static bool converges(const struct quorum_params *params) {
     return params->anti_entropy > 0 && params->anti_entropy <= 50 * SIM_MILLISECOND;
 }

@@ -1,8 +1,8 @@
 /* Nodes that join and leave the ring while it serves.
  *
- * As in Cassandra, writes go to the old and the new owners of a key, and need a quorum of both. An owner that loses
- * a key streams it to the new one, which then knows as much as its predecessor (consistent range movement). Only
- * then do reads go there. A step begins when every node of both rings has taken the one before, and has finished the
+ * As in Cassandra, writes go to the old and the new owners of a key, and need a quorum of both. An owner that loses a
+ * key streams it to the new one, which then knows as much as its predecessor (consistent range movement). Only then do
+ * reads go there. A step begins when every node of both rings has taken the previous step, and has finished the
  * operations that it began earlier. So two nodes are never more than one step apart. A node that is down delays the
  * change, but the ring continues to serve.
  *
@@ -232,7 +232,7 @@ void quorum_recover_view(struct node *node, struct quorum *quorum) {
     install_view(node, quorum, is_sound(quorum, &kept) ? kept : first);
 }
 
-/* A node does not go back on a step: the step is on disk before any other node hears of it. */
+/* A node never reverts a step: the step is on disk before any other node hears of it. */
 static void enter(struct node *node, struct quorum *quorum, struct quorum_view view) {
     install_view(node, quorum, view);
     struct packed_view packed = pack(quorum, &view);

@@ -83,8 +83,8 @@ void quorum_on_repair(struct node *node, struct quorum *quorum, const struct mes
     acknowledge(node, message, QUORUM_REPAIR_ACK, ticket);
 }
 
-/* Only durable data is returned; otherwise, a crash could take back what a client has seen. With a sloppy quorum, a
- * node also returns the writes that it keeps for others. */
+/* Only durable data is returned; otherwise, a crash could undo what a client has seen. With a sloppy quorum, a node
+ * also returns the writes that it keeps for others. */
 void quorum_on_read(struct node *node, struct quorum *quorum, const struct message *message) {
     const struct quorum_read *read = message->body;
     const struct quorum_cell *cell = node_table_find(&quorum->table, read->key);

@@ -35,7 +35,7 @@ void quorum_send_read(struct node *node, struct quorum *quorum, struct quorum_op
 }
 
 /* Cassandra sends a write to one replica in each other data centre, which forwards it to the others there. So it
- * crosses the ocean only once, and each replica replies itself. Suspected replicas do not forward, and get the write
+ * crosses the ocean only once, and each replica replies directly. Suspected replicas do not forward, and get the write
  * directly. Returns the targets to which `target` has to forward it. */
 static uint32_t behind(const struct node *node, const struct quorum *quorum, const struct quorum_operation *operation,
                        uint32_t target, uint32_t targets) {
@@ -94,7 +94,7 @@ void quorum_send_data(struct node *node, struct quorum *quorum, struct quorum_op
     }
 }
 
-/* Immediately: forwarding does not wait for this node's disk. */
+/* Forwards at once, without waiting for this node's disk. */
 void quorum_forward(struct node *node, struct quorum *quorum, const struct message *message) {
     const struct quorum_write *given = message->body;
     if (given->forwards == 0) {

@@ -56,7 +56,8 @@ void quorum_stand_in_for_silent(struct node *node, struct quorum *quorum, struct
     uint32_t silent = quorum_suspect_silent(node, quorum, operation);
     quorum_ask_stand_ins(node, quorum, operation, silent);
     if ((quorum_missing(operation) & ~silent) != 0) {
-        sim_time delay = quorum_params(node)->handoff_after; /* needs some time, even if the parameter is 0 */
+        /* A suspicion needs some time, even if the parameter is 0. */
+        sim_time delay = quorum_params(node)->handoff_after;
         quorum_wait(node, quorum, operation, QUORUM_TIMER_HANDOFF, delay > SIM_MILLISECOND ? delay : SIM_MILLISECOND);
     }
 }

@@ -17,7 +17,7 @@ static void send_reply(struct node *node, struct raft *raft, const struct messag
                                     .body_bytes = sizeof reply});
 }
 
-/* What is compacted was committed, and is the same in the log of every later leader. */
+/* Compacted entries were committed, so they are the same in the log of every later leader. */
 static bool matches_at(const struct raft *raft, uint64_t index, uint64_t term) {
     if (index < raft->log.first) {
         return true;
@@ -35,8 +35,8 @@ static struct rf_append_reply refusal(const struct raft *raft, uint64_t prev_ind
     return (struct rf_append_reply){.conflict_term = term, .conflict_index = rf_first_of_term(raft, term)};
 }
 
-/* Figure 2, AppendEntries 3 and 4. A message may be late, so that the log already goes beyond it: only an entry of
- * another term is a conflict, and what it does not touch stays. */
+/* Figure 2, AppendEntries 3 and 4. A message may be late, so the log may already extend beyond it. Only an entry with a
+ * different term is a conflict, and entries that the message does not cover stay. */
 static void take_entries(struct node *node, struct raft *raft, const struct rf_append *append) {
     for (uint64_t i = 0; i < append->count; i++) {
         uint64_t index = append->prev_index + 1 + i;
@@ -49,7 +49,8 @@ static void take_entries(struct node *node, struct raft *raft, const struct rf_a
         }
         rf_log_append(node, raft, &append->entries[i]);
     }
-    /* R05: whatever follows the message's last entry is cut off, conflict or not; what is compacted is out of reach. */
+    /* R05: all entries after the message's last one are truncated, with or without a conflict; compacted entries are
+     * not affected. */
     uint64_t end = append->prev_index + append->count + 1;
     end = end < raft->log.first ? raft->log.first : end;
     if (rf_has_bug(node, RF_BUG_R05) && end <= rf_last_index(raft)) {
@@ -69,7 +70,7 @@ static void take_commit_index(struct node *node, struct raft *raft, const struct
            rf_has_bug(node, RF_BUG_R06));
 }
 
-/* R08: what is compacted has no term here, which is taken for a conflict. */
+/* R08: compacted entries have no term here, which is mistaken for a conflict. */
 static bool drops_log(struct node *node, struct raft *raft, uint64_t prev_index) {
     if (!rf_has_bug(node, RF_BUG_R08) || prev_index == 0 || prev_index + 1 >= raft->log.first) {
         return false;
@@ -92,9 +93,9 @@ void rf_hear_leader(struct node *node, struct raft *raft, uint64_t term, node_id
     rf_go_on_with_reads(node, raft);
 }
 
-/* Figure 2: what is acknowledged is durable. With entries, the reply waits for them; a heartbeat is answered at once,
+/* Figure 2: acknowledged entries are durable. With entries, the reply waits for them; a heartbeat is answered at once,
  * with what is durable by then, so that a slow disk delays neither reads nor the leader's check of its majority. R19
- * acknowledges what is only in memory. */
+ * acknowledges entries that are only in memory. */
 static void acknowledge(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_append *append = message->body;
     uint64_t covered = append->prev_index + append->count;
@@ -112,7 +113,7 @@ static void acknowledge(struct node *node, struct raft *raft, const struct messa
 
 void rf_on_append(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_append *append = message->body;
-    if (append->term < raft->ballot.term) { /* a deposed leader: the term in the reply tells it */
+    if (append->term < raft->ballot.term) { /* a deposed leader, which learns the new term from the reply */
         send_reply(node, raft, message, 0, (struct rf_append_reply){.is_success = false});
         return;
     }
@@ -121,7 +122,7 @@ void rf_on_append(struct node *node, struct raft *raft, const struct message *me
     }
     rf_hear_leader(node, raft, append->term, message->from);
     if (append->count > 0 && raft->is_installing) {
-        return; /* nothing is appended behind a snapshot that a crash may still lose */
+        return; /* nothing is appended after a snapshot that a crash may still lose */
     }
 
     if (drops_log(node, raft, append->prev_index) || !matches_at(raft, append->prev_index, append->prev_term)) {

@@ -65,6 +65,6 @@ void rf_apply_committed(struct node *node, struct raft *raft) {
             rf_take_snapshot(node, raft);
         }
     }
-    assert(raft->applied_index <= raft->commit_index); /* Raft 5.3: only what is committed is applied */
+    assert(raft->applied_index <= raft->commit_index); /* Raft 5.3: only committed entries are applied */
     rf_go_on_with_reads(node, raft);
 }

@@ -4,7 +4,7 @@
 #include <assert.h>
 
 /* Raft 5.4.2: only an entry of the leader's own term is committed by counting; those before it follow. An older term's
- * entry on a majority can still be overwritten (figure 8). R01 counts it all the same. */
+ * entry on a majority can still be overwritten (figure 8). R01 counts it anyway. */
 static bool may_count(const struct node *node, const struct raft *raft, uint64_t index) {
     return rf_term_at(raft, index) == raft->ballot.term || rf_has_bug(node, RF_BUG_R01);
 }
@@ -36,7 +36,7 @@ void rf_commit_to(struct node *node, struct raft *raft, uint64_t index) {
     }
     assert(index <= rf_last_index(raft)); /* Raft figure 2: min(leaderCommit, index of last new entry) */
     assert(raft->role != RF_LEADER || is_on_majority(raft, index));
-    /* Raft 5.4.2: a leader counts entries of its own term alone. */
+    /* Raft 5.4.2: a leader counts only entries of its own term. */
     assert(raft->role != RF_LEADER || rf_term_at(raft, index) == raft->ballot.term || rf_has_bug(node, RF_BUG_R01));
     raft->commit_index = index;
     node_probe(node, PROBE_COMMIT, index, raft->ballot.term, 0);

@@ -21,7 +21,7 @@ static void set_role(struct node *node, struct raft *raft, enum rf_role role) {
     node_probe(node, PROBE_ROLE, raft->published_role, raft->ballot.term, 0);
 }
 
-/* After a change of the membership. */
+/* Called after a membership change. */
 void rf_publish_role(struct node *node, struct raft *raft) {
     if (raft->published_role != ROLE_NONE) {
         set_role(node, raft, raft->role);
@@ -35,8 +35,8 @@ void rf_arm_election(struct node *node) {
     node_arm(node, RF_TIMER_ELECTION, delay);
 }
 
-/* This node heard a leader within the minimum election timeout, on its own clock. Withheld votes (dissertation
- * 4.2.3) and leases (6.4.1) rely on this. */
+/* Whether this node heard from a leader within the minimum election timeout, on its own clock. Withheld votes
+ * (dissertation 4.2.3) and leases (6.4.1) rely on this. */
 bool rf_hears_leader(const struct node *node, const struct raft *raft) {
     if (raft->role == RF_LEADER) {
         return true;

@@ -1,8 +1,8 @@
 /* Key expiry, and notifying clients that watch a key.
  *
- * As in etcd, the leader decides when a key expires and puts that into the log; its successor gives all keys their
- * full lifetime again. So no key expires early, and all nodes agree. A watch is a read that waits until its key has
- * another version than the one that the client knows. Any node that serves reads keeps watches. */
+ * As in etcd, the leader decides when a key expires and puts that into the log; its successor gives all keys their full
+ * lifetime again. So no key expires early, and all nodes agree. A watch is a read that waits until its key has a
+ * different version from the one that the client knows. Any node that serves reads keeps watches. */
 #include "models/raft/raft.h"
 
 static void arm(struct node *node, sim_time wait) {

@@ -8,7 +8,7 @@
  * waits at the leader's own port would keep that port busy forever. */
 #include "models/raft/raft.h"
 
-enum { PACKET_BYTES = 1500 }; /* of an Ethernet packet */
+enum { PACKET_BYTES = 1500 }; /* size of an Ethernet packet */
 
 static struct rf_sent *sent_at_place(const struct node *node, const struct rf_peer *peer, uint32_t place) {
     return &peer->in_flight[(peer->in_flight_head + place) % (uint32_t)rf_params(node)->pipeline];

@@ -1,5 +1,5 @@
-/* The log. Entries in memory may not be durable yet: each has a disk ticket that tells. Tickets grow with the index,
- * since the log grows only at its end. */
+/* The log. Entries in memory may not be durable yet: each has a disk ticket that says whether it is. Tickets grow with
+ * the index, since the log grows only at its end. */
 #include "models/raft/raft.h"
 
 #include <assert.h>
@@ -87,7 +87,7 @@ static void skip_gap(struct raft *raft, uint64_t entries) {
 }
 
 void rf_log_recover(struct node *node, struct raft *raft) {
-    /* With R30, or on a disk that decays, no snapshot covers the missing entries. */
+    /* With R30, or on a corrupted disk, no snapshot covers the missing entries. */
     if (node_log_first(node) > raft->log.next_record) {
         skip_gap(raft, node_log_first(node) - raft->log.next_record);
     }

@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-enum { MOST_ROUNDS = 10 };          /* of catching up (dissertation 4.2.1) */
+enum { MOST_ROUNDS = 10 };          /* maximum rounds of catching up (dissertation 4.2.1) */
 enum { MOST_SILENT_TIMEOUTS = 10 }; /* election timeouts without a reply before the leader gives up on a joining node */
 
 static uint64_t set_of(const struct node *node, const struct admin_request *request) {
@@ -114,7 +114,7 @@ void rf_give_up_change(struct node *node, struct raft *raft) {
     }
 }
 
-/* ---- Asked for ---- */
+/* ---- Requested changes ---- */
 
 /* Ongaro, raft-dev, 2015: a leader changes nothing before an entry of its own term is committed. Otherwise two
  * leaders could each make a change that the other does not know, and commit it with majorities that have no server
@@ -179,7 +179,7 @@ enum admin_answer rf_change_members(struct node *node, struct raft *raft, const 
     return ADMIN_ACCEPTED;
 }
 
-/* ---- Committed ---- */
+/* ---- Committed changes ---- */
 
 /* Dissertation 4.2.2: a leader that is no longer a member steps down when the entry that removes it is committed,
  * and no sooner. */

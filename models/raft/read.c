@@ -35,7 +35,7 @@ static bool holds_lease(const struct node *node, struct raft *raft) {
     uint64_t now = (uint64_t)rf_lease_clock(node);
     uint64_t acknowledged = rf_majority_mark(raft, RF_MARK_LEASE);
     if (acknowledged >= now) {
-        return true; /* a cluster of one */
+        return true; /* a single-node cluster */
     }
     return acknowledged > 0 && now - acknowledged < (uint64_t)length;
 }

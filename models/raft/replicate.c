@@ -1,10 +1,10 @@
 /* Replication, the leader's side (Raft 5.3): what it sends to each follower, and what the replies mean.
  *
  * A follower whose log is known to match up to next_index - 1 gets entries in batches, several in flight at a time
- * (dissertation 10.2.1): next_index advances at the send. A lost message shows at the next one, whose prev_index the
- * follower does not have. Its refusal makes the leader probe with empty messages until one succeeds, unless the
- * refusal only means that one message has overtaken another (in_flight.c). Heartbeats are empty messages at
- * next_index - 1, so they find losses as well. */
+ * (dissertation 10.2.1): next_index advances at the send. A lost message is detected at the next one, whose prev_index
+ * the follower does not have. Its refusal makes the leader probe with empty messages until one succeeds, unless the
+ * refusal only means that one message has overtaken another (in_flight.c). Heartbeats are empty messages at next_index
+ * - 1, so they find losses as well. */
 #include "models/raft/raft.h"
 
 #include <assert.h>

@@ -38,7 +38,7 @@ void rf_release_snapshot(struct node *node, struct rf_snapshot *snapshot) {
     }
 }
 
-/* ---- Taking one ---- */
+/* ---- Taking a snapshot ---- */
 
 /* R20 writes state and index separately, the state first. */
 static void save(struct node *node, struct raft *raft) {
@@ -127,7 +127,7 @@ void rf_snapshot_progress(struct node *node, struct raft *raft) {
     }
 }
 
-/* ---- Going on from one ---- */
+/* ---- Restoring from a snapshot ---- */
 
 /* The snapshot replaces the log. It is written only after all writes to the old log are durable, and nothing is
  * appended until the snapshot is durable too. Otherwise the records on disk might not continue where the snapshot

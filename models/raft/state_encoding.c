@@ -37,7 +37,7 @@ static uint64_t session_hash(const struct client_session *session) {
 }
 
 uint64_t rf_state_hash(const struct raft *raft) {
-    /* sums, since the order of sessions depends on which client called this node first. */
+    /* Uses sums, since the order of sessions depends on which client called this node first. */
     uint64_t slots = 0, sessions = 0;
     for (uint32_t i = 0; i < raft->store.count; i++) {
         slots += slot_hash(slot_at(raft, i));
@@ -111,7 +111,7 @@ struct rf_snapshot *rf_image_of_state(struct node *node, const struct raft *raft
 
 /* ---- Reading ---- */
 
-/* A disk that decays silently may have changed any word. */
+/* Undetected disk corruption may have changed any word. */
 bool rf_is_sound(const struct rf_snapshot *snapshot) {
     uint64_t left = snapshot->word_count;
     if (snapshot->slot_count > left / SLOT_WORDS || snapshot->session_count > left) {

@@ -2,8 +2,9 @@
  * date, and tells it to stand for election at once. If the successor has not taken over within an election timeout,
  * the leader resumes.
  *
- * In this election voters do not check whether they still hear a leader, so no lease is safe from it; and the
- * message may arrive late. So once a leader has sent it, it serves no more reads by lease in its term (R15 does). */
+ * In this election voters do not check whether they still hear from a leader, so no lease is safe from it; and the
+ * message may arrive late. So once a leader has sent it, it serves no more lease reads in its term (with R15, it
+ * does). */
 #include "models/raft/raft.h"
 
 /* The voter in the request that has the longest matching log. */

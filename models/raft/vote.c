@@ -73,7 +73,7 @@ void rf_on_vote(struct node *node, struct raft *raft, const struct message *mess
     if (raft->is_newcomer) {
         return;
     }
-    /* Dissertation 4.2.3: a node that hears a leader neither votes for a candidate nor adopts its term, unless the
+    /* Dissertation 4.2.3: a node that hears from a leader neither votes for a candidate nor adopts its term, unless the
      * leader itself requested the election (3.10). */
     if (asked->term >= raft->ballot.term && !asked->is_transfer && rf_checks_quorum(node) &&
         rf_hears_leader(node, raft)) {
@@ -84,7 +84,7 @@ void rf_on_vote(struct node *node, struct raft *raft, const struct message *mess
     }
 
     bool is_granted = grant_vote(node, raft, message->from, asked);
-    assert(!is_granted || raft->ballot.voted_for == message->from); /* Raft 5.2: one vote a term */
+    assert(!is_granted || raft->ballot.voted_for == message->from); /* Raft 5.2: one vote per term */
     assert(!is_granted || rf_has_bug(node, RF_BUG_R16) ||           /* Raft 5.4.1 */
            ballot_is_up_to_date(asked->last_term, asked->last_index, rf_last_term(raft), rf_last_index(raft)));
     struct rf_vote_reply reply = {.term = raft->ballot.term, .is_granted = is_granted};

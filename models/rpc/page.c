@@ -111,7 +111,7 @@ static void note_again(struct node *node, const struct page *page, int64_t row) 
     }
 }
 
-/* Loads a list to which others append, page by page, until a page is not full. The client has read what the device
+/* Loads a list page by page while others append to it, until a page is not full. The client has read what the device
  * has shown. */
 static void add_rows(struct node *node, struct rpc *rpc, struct page *page, const struct rpc_content *answer,
                      uint32_t rounds) {

@@ -1,8 +1,8 @@
-/* Protocol Buffers, proto3, as their official libraries read them: a field with an unknown tag or another wire type
- * than expected is skipped. A field that was not written is zero, false or empty, unless it is `optional`; proto3
- * has no other defaults. If a field has several values, the last one counts. Integers and flags have the same wire
- * type, and so have texts and records, so one can be mistaken for the other. (protobuf-c rejects a record with an
- * unexpected wire type.) */
+/* Protocol Buffers, proto3, as their official libraries read them: a field with an unknown tag or an unexpected wire
+ * type is skipped. A field that was not written is zero, false or empty, unless it is `optional`; proto3 has no other
+ * defaults. If a field has several values, the last one counts. Integers and flags have the same wire type, and so do
+ * texts and records, so one can be mistaken for the other. (protobuf-c rejects a record with an unexpected wire
+ * type.) */
 #include "models/rpc/source.h"
 
 enum wire { WIRE_VARINT = 0, WIRE_EIGHT_BYTES = 1, WIRE_LENGTH = 2 };

@@ -1,4 +1,4 @@
-/* The size of a call: headers, and records in the service's format. The texts have the length of a real shop's; only
+/* The size of a call: headers, and records in the service's format. The texts are as long as those in a real shop; only
  * their sizes matter.
  *
  * Users, orders and products have more fields than a page shows. REST and gRPC send whole records; a GraphQL query

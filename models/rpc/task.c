@@ -195,7 +195,7 @@ static void on_all(struct node *node, struct rpc *rpc, struct task *task, int64_
     }
 }
 
-/* The store's answer to the client's own operation. */
+/* The store's reply to the client's own operation. */
 static void pass_on(struct node *node, struct rpc *rpc, struct task *task, const struct reply *reply) {
     struct rpc_content content = {.value = reply->value, .value_bytes = reply->value_bytes};
     if (task->content.endpoint == RPC_ROWS) {

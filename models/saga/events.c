@@ -1,4 +1,4 @@
-/* Orders without a coordinator: each step follows from an event, and sends the next one.
+/* Orders without a coordinator: each step is triggered by an event, and sends the next one.
  *
  * All nodes take events from one queue. A step that is done sends an event for the next step; one that is rejected
  * sends an event that compensates the step before. An event is acknowledged when the next one is in the queue, so it
@@ -17,7 +17,7 @@ struct event {
     struct operation_part received; /* from the queue; value 0: from a client */
     struct saga_order order;
     uint64_t origin; /* the node where the client waits */
-    int64_t next;    /* next event, on its way to the queue; 0: the step is not over */
+    int64_t next;    /* next event, in flight to the queue; 0: the step is not over */
     bool is_repeated;
 };
 
@@ -33,7 +33,7 @@ static void send(struct node *node, struct event *event) {
     node_rpc(node, SAGA_USE_EVENTS, &request, event->id);
 }
 
-/* Each event is unique, also if a step is repeated. */
+/* Each event is unique, even if a step is repeated. */
 static void follow(struct node *node, struct event *event, enum saga_act act, uint32_t step) {
     const struct saga_order *order = &event->order;
     int64_t name = node_draw(node, SAGA_STREAM_NAMES, 0, INT64_MAX - 1);

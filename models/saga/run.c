@@ -5,7 +5,7 @@
  * two-phase: all systems prepare at once, and hold their locks until they hear the decision.
  * none: steps and compensation as in a saga, but each is tried once, and nothing is recorded.
  *
- * The state of an order is durable before anything follows from it, so a restart continues from there. */
+ * The state of an order is durable before the node acts on it, so a restart continues from there. */
 #include "models/saga/saga.h"
 
 /* A state of an order, as a record of the log. The last one counts. */

@@ -92,7 +92,7 @@ static void take_change(struct node *node, struct crdt *crdt, const struct reque
                             .value = request->value,
                             .value_bytes = request->value_bytes,
                             .origin = (uint16_t)node_index(node)};
-    if (change.session == 0) { /* nobody repeats it */
+    if (change.session == 0) { /* it is never repeated */
         change.session = UINT64_MAX - node_index(node);
         change.sequence = crdt->journal.count + (uint64_t)1;
     }

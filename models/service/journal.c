@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-enum { MOST_SENT = 64 }; /* changes in a message */
+enum { MOST_SENT = 64 }; /* maximum changes in a message */
 
 static void reserve(struct node *node, struct journal *journal) {
     if (journal->count == journal->capacity) {

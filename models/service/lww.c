@@ -48,7 +48,7 @@ static disk_ticket write(struct node *node, struct service *service, uint64_t ke
     return journal_add(node, &service->journal, &change);
 }
 
-/* Each node counts for itself, and its ids have the remainder that is its index. */
+/* Each node has its own counter, and its ids modulo the number of nodes equal its index. */
 static int64_t make_id(struct node *node, struct service *service) {
     uint64_t key = KEYS_RESERVED + node_index(node);
     const struct service_value *last = node_table_find(&service->newest, key);

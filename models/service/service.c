@@ -1,7 +1,8 @@
 /* Storage services with the guarantees of those that Maelstrom offers to the programs that it tests.
  *
  * lin-kv and lin-tso: the first node has the data. seq-kv: the first node takes all writes, and the others follow it. A
- * client tells how much it has seen (`token`), and a node that has less sends it to the first one. lww-kv: lww.c. */
+ * client says how much it has seen (`token`), and a node that has less redirects it to the first node. lww-kv:
+ * lww.c. */
 #include "models/service/service.h"
 
 #include <string.h>
@@ -56,7 +57,7 @@ static void send_to_first(struct node *node, const struct request *request) {
     node_reply(node, request, (struct reply){.status = REPLY_REDIRECT, .hint = node_peer(node, 0)});
 }
 
-/* The number of changes that the reply rests on. */
+/* The number of changes that the reply depends on. */
 static uint64_t position_of(const struct service *service) {
     return service->journal.count;
 }

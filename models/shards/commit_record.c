@@ -2,8 +2,8 @@
  * Dabek, OSDI 2010, 2.2), or on the disk of its coordinator, as in two-phase commit (Gray, Notes on Data Base
  * Operating Systems, 1978).
  *
- * All routers can reach a record. One that waits for a lock may end the attempt that holds it, if the record has no
- * outcome yet. A coordinator that is down cannot tell its outcomes. */
+ * All routers can reach a record. A router that waits for a lock may end the attempt that holds it, if the record has
+ * no outcome yet. A coordinator that is down cannot report its outcomes. */
 #include "models/shards/shards.h"
 
 static const uint64_t records = UINT64_C(15) << 60; /* keys above those of all clients */
@@ -112,7 +112,7 @@ void shards_outcomes_recover(struct node *node, struct shards *shards) {
     }
 }
 
-/* An attempt in progress gets no reply, and is asked about again. */
+/* A query about an attempt in progress gets no reply, and is repeated. */
 static bool is_under_way(const struct node *node, const struct shards *shards, int64_t attempt) {
     for (uint32_t i = 0; i < shards->transactions.count; i++) {
         const struct shards_transaction *transaction =

@@ -5,9 +5,9 @@
  * when little is left. The target accepts only newer versions than its own: late or repeated copies do no harm, and
  * neither does a second mover.
  *
- * With dual writes the source decides the order, too. The writing router sends the version that its write got there
- * to the target as well, and replies when both shards have it. If the router crashes in between, the list still
- * names the key. So both ways end alike, but with dual writes a mover has less left to copy. */
+ * With dual writes the source decides the order, too. The writing router sends the version that its write got there to
+ * the target as well, and replies when both shards have it. If the router crashes in between, the list still names the
+ * key. So both methods end alike, but with dual writes a mover has less left to copy. */
 #include "models/shards/shards.h"
 
 enum { EPOCH_AT = 32 };

@@ -2,7 +2,7 @@
  * close the source only for the last values (live_migration.c).
  *
  * Every step has a condition on a fence, so it takes effect once, whichever mover is first. A mover that pauses, or
- * whose messages are late, finds another fence, and does no harm. Movers need not know each other: if one crashes,
+ * whose messages are late, finds a different fence, and does no harm. Movers need not know each other: if one crashes,
  * any other can take the same steps. The closed source's fence decides where the slot goes. */
 #include "models/shards/shards.h"
 
@@ -199,7 +199,7 @@ static void copy_rest(struct node *node, struct shards *shards, struct shards_mo
     copy(node, shards, move);
 }
 
-/* The source is still open. It is closed when little is new there, or when that does not get less. */
+/* The source is still open. It is closed when little is left to copy, or when that amount stops shrinking. */
 static void follow(struct node *node, struct shards *shards, struct shards_move *move, int64_t list) {
     const uint32_t most_rounds = 8;
     note_keys(node, move, list);
@@ -240,7 +240,7 @@ static void on_listed(struct node *node, struct shards *shards, struct shards_mo
         move->known = move->rounds = 0;
         go_to(node, shards, move, SHARDS_STEP_LOOK);
     } else {
-        shards_refresh(node, shards); /* it has moved long ago */
+        shards_refresh(node, shards); /* it moved long ago */
         end(node, shards, move);
     }
 }

@@ -7,7 +7,7 @@
  * shard recognises it. */
 #include "models/shards/shards.h"
 
-enum { ATTEMPT_BITS = 12 }; /* of a step's number; the other bits are the epoch */
+enum { ATTEMPT_BITS = 12 }; /* bits of a step's number; the other bits are the epoch */
 
 static int64_t open_fence(const struct shards_operation *operation) {
     return shards_fence_value((struct shards_fence){.gate = SHARDS_OPEN, .epoch = operation->owner.epoch});

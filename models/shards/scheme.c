@@ -86,7 +86,8 @@ static uint32_t highest(uint64_t salt, uint32_t slot, uint32_t count) {
     return best;
 }
 
-/* Figure 1 of the paper, in integers: when the shards become j, a slot jumps to the new one with probability 1 / j. */
+/* Figure 1 of the paper, in integers: when the number of shards grows to j, a slot jumps to the new one with
+ * probability 1 / j. */
 static uint32_t jump(uint64_t salt, uint32_t slot, uint32_t count) {
     uint64_t key = probe_hash(salt + 4, slot), shard = 0, next = 0;
     while (next < count) {

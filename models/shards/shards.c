@@ -88,7 +88,7 @@ void shards_blocked(struct node *node, struct shards *shards, const struct shard
 
 /* ---- Handlers ---- */
 
-/* All lasting data is in the shards, the map, and the coordinators' logs. A restarted router learns it from there. */
+/* All durable data is in the shards, the map, and the coordinators' logs. A restarted router learns it from there. */
 static void start(struct node *node, void *state) {
     struct shards *shards = state;
     const struct shards_params *params = shards_params(node);

@@ -1,7 +1,7 @@
 /* A service station: its nodes do a unit of work for each request, and reply. Cores, service time and queue limit
  * come from the scenario, so the station can be M/M/1, M/D/1, M/M/c and so on (Kleinrock, Queueing Systems I, 1975).
  *
- * After its service time, a request may wait without using a core, as for a disk or a service elsewhere.
+ * After its service time, a request may wait without using a core, such as for a disk or a remote service.
  *
  * A station may call other systems before it replies, like an application without code of its own. It forwards the
  * request that it got. Without other systems, it has no data: a read returns 0, and a write changes nothing. */
@@ -18,7 +18,7 @@ struct step {
 /* A request that waits without a core; the earliest end comes first. */
 struct pause {
     sim_time until;
-    uint64_t number; /* of its work */
+    uint64_t number; /* number of its work */
 };
 
 /* A request that waits, or that calls other systems. */
@@ -61,12 +61,12 @@ static bool happens(struct node *node, uint32_t stream, double share) {
     return share >= 1 || node_draw(node, stream, 0, million - 1) < (int64_t)(share * (double)million);
 }
 
-/* Each use has a part of the range from 0 to 1, as long as its share. A request draws one number, and needs the uses
- * whose parts contain it. */
+/* Each dependency has a part of the range from 0 to 1, whose length is its share. A request draws one number, and needs
+ * the dependencies whose parts contain it. */
 struct parts {
     double chance;      /* the request's number */
     double from, until; /* the start of the last part, and the end of all parts so far */
-    const char *last;   /* name of the last use; NULL: none yet */
+    const char *last;   /* name of the last dependency; NULL: none yet */
 };
 
 static bool is_same_path(const char *one, const char *other) {
@@ -190,7 +190,8 @@ static bool is_understood(const struct station_params *params, const struct requ
            (request->value >= params->since && request->value <= params->understands);
 }
 
-/* The request is through with its own work and waits: it calls the other systems, if it needs any. */
+/* Called when the request has finished its own work and its waits. Calls the other systems, if the request needs
+ * any. */
 static void call_others(struct node *node, struct station *station, struct work *work) {
     const struct station_params *params = node_params(node);
     bool at_once = params->plan == STATION_ALL || params->plan == STATION_ANY;
@@ -241,7 +242,8 @@ static uint64_t mix(uint64_t bits) {
     return bits ^ bits >> 31;
 }
 
-/* Every node decides the same for every attempt of an operation. Each operation has its own `affected_for` periods. */
+/* Every node makes the same decision for every attempt of an operation. Each operation has its own `affected_for`
+ * periods. */
 static bool is_affected(const struct node *node, const struct request *request) {
     const struct station_params *params = node_params(node);
     uint64_t bits = mix(mix(request->session ^ node_system_id(node)) + request->sequence);

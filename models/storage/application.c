@@ -1,14 +1,14 @@
-/* Answers users' questions with one or two rounds of requests to the database: the first returns what the data model
+/* Answers users' queries with one or two rounds of requests to the database: the first returns what the data model
  * stores together, and the second everything that the first refers to, in parallel. All data models give the same
- * answer to the same question. Left out: caches, writes, and answers in pages. */
+ * answer to the same query. Left out: caches, writes, and answers in pages. */
 #include "models/storage/application.h"
 #include "models/storage/storage.h"
 
 #include <string.h>
 
-/* How to answer a question: the first request, and what to request for each number in its reply. */
+/* How to answer a query: the first request, and what to request for each number in its reply. */
 struct way {
-    enum data_table first, then; /* TABLE_PLAIN: the question itself */
+    enum data_table first, then; /* TABLE_PLAIN: the query itself */
     bool has_second; /* a second round is needed; with `then` TABLE_PLAIN, it is one request for all numbers */
 };
 
@@ -36,12 +36,12 @@ struct task {
 };
 
 struct application {
-    const struct way *ways; /* by question */
+    const struct way *ways; /* by query */
     struct node_table tasks;
     uint64_t begun;
 };
 
-enum { TAG_BITS = 24 }; /* of a request's index in its round */
+enum { TAG_BITS = 24 }; /* bits of a request's index in its round */
 
 /* ---- Asking ---- */
 
@@ -130,7 +130,7 @@ static void end(struct node *node, struct application *app, struct task *task, s
 static void on_reply(struct node *node, void *state, const struct reply *reply) {
     struct application *app = state;
     struct task *task = node_table_find(&app->tasks, reply->call >> TAG_BITS);
-    if (task == NULL) { /* another part of the question has failed */
+    if (task == NULL) { /* another part of the query has failed */
         return;
     }
     if (reply->status != REPLY_OK) {

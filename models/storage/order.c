@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum { MOST_UNMERGED = 20 }; /* from this number on, writes wait, as with RocksDB's level0_slowdown_writes_trigger */
+enum { MOST_UNMERGED = 20 }; /* at this many runs, writes wait, as with RocksDB's level0_slowdown_writes_trigger */
 
 static uint64_t buffer_bytes(const struct storage *st) {
     return (uint64_t)(st->params->buffer_pages * st->params->page);

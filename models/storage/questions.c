@@ -1,5 +1,5 @@
-/* Answers from a database: complete ones if its data model supports the question, otherwise parts that an
- * application combines. Each row that is needed is looked up in its page. */
+/* Answers from a database: complete ones if its data model supports the query, otherwise parts that an application
+ * combines. Each row that is needed is looked up in its page. */
 #include "models/storage/storage.h"
 
 struct answering {
@@ -61,7 +61,7 @@ static void read_followees(struct answering *to, uint64_t user, struct data_list
     }
 }
 
-/* ---- Questions ---- */
+/* ---- Queries ---- */
 
 /* Reads the customer, then each product, with its price if the database stores them together. */
 static void read_order(struct answering *to, uint64_t number, struct data_list *items) {
@@ -199,7 +199,7 @@ static int64_t answer_piece(struct answering *to, uint64_t key) {
     return digest;
 }
 
-/* Whether the database can answer the whole question. If not, the application requests the parts. */
+/* Whether the database can answer the whole query. If not, the application requests the parts. */
 static bool can_answer(enum data_model model, enum operation_kind kind) {
     return kind == OP_READ || (kind == OP_ASK_PURCHASES && model != DATA_KEY_VALUE) || model == DATA_RELATIONAL ||
            model == DATA_DOCUMENT || model == DATA_GRAPH || (model == DATA_WIDE_COLUMN && kind != OP_ASK_FRIENDS);

@@ -31,7 +31,7 @@ static struct storage_answer *answer_at(const struct storage *st, uint32_t numbe
     return (struct storage_answer *)st->answers.items + st->answers.first + number;
 }
 
-/* ---- Answers ---- */
+/* ---- Replies ---- */
 
 /* Replies when all pages that the request needed are in memory. */
 static void reply_after_reads(struct node *node, struct storage *st, const struct request *request,
@@ -262,7 +262,7 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
     }
 }
 
-/* ---- Looking ---- */
+/* ---- Views ---- */
 
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct storage *st = state;

@@ -57,7 +57,7 @@ static enum tx_answer keep_in_order(struct node *node, const struct tx_database 
     return TX_DONE;
 }
 
-/* ---- Optimists ---- */
+/* ---- Optimistic concurrency control ---- */
 
 /* Whether nothing that it read was replaced since it began (Kung and Robinson, 1981: serial validation).
  * Transactions whose commit is being written count as earlier. */

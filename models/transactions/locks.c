@@ -1,6 +1,6 @@
-/* Two-phase locking: a transaction that needs a lock of another one waits until that one has ended. Transactions that
- * wait for the same lock get it in order. But one that holds a read lock and now wants to write does not queue behind
- * those that wait for it.
+/* Two-phase locking: a transaction that needs a lock waits until its holder has ended. Transactions that wait for the
+ * same lock get it in order. But one that holds a read lock and now wants to write does not queue behind those that
+ * wait for it.
  *
  * Two transactions that wait for each other would never end. Either the one that would close the cycle is aborted,
  * or a transaction aborts younger ones instead of waiting for them (wound-wait; Rosenkrantz, Stearns and Lewis,

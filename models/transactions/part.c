@@ -22,7 +22,7 @@ static void add_access(struct node *node, struct tx *tx, struct tx_access access
 }
 
 /* The value on which a change is based: what the key holds when the statement gets its lock. But a single operation
- * stands for an application that reads the key, and writes the new value one step later. */
+ * represents an application that reads the key, and writes the new value one step later. */
 static int64_t before_change(const struct tx_database *db, const struct tx *tx, uint64_t key) {
     const struct tx_access *write = tx_find_write(tx, key);
     return tx->request.kind != OP_TRANSACTION ? tx->parts[0].value

@@ -1,5 +1,5 @@
-/* The life of a transaction: its steps, with time between them in which other transactions run; then the write to
- * the disk. Only when that is durable do other transactions see it, and the client gets its reply. */
+/* The life of a transaction: its steps, with time between them in which other transactions run; then the write to the
+ * disk. Only when that is durable do other transactions see it, and only then does the client get its reply. */
 #include "models/transactions/transactions.h"
 
 #include <string.h>

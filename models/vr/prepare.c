@@ -31,7 +31,7 @@ static void prepare_waiting(struct node *node, struct vr *vr) {
         vr->in_flight_head = (vr->in_flight_head + 1) % most;
         vr->in_flight_count--;
     }
-    /* Backups may have got unsent operations through state transfer. */
+    /* Backups may have received unsent operations through state transfer. */
     vr->prepared = vr->prepared > vr->commit ? vr->prepared : vr->commit;
     while (vr->in_flight_count < most && vr->prepared < vr->op) {
         uint64_t first = vr->prepared + 1;

@@ -67,7 +67,7 @@ bool vr_adopt(struct node *node, struct vr *vr, const struct vr_log *log, bool i
     if (checkpoint != NULL && checkpoint->op > vr->commit) {
         vr_install_checkpoint(node, vr, checkpoint);
     }
-    /* Within a view, all logs begin alike; otherwise, only committed operations are sure to be the same. */
+    /* Within a view, all logs share a prefix; otherwise, only committed operations are sure to be the same. */
     bool is_same_view = vr->status == VR_NORMAL && log->view == vr->view;
     uint64_t common = is_same_view ? vr->op : vr->commit, last = log->base + log->count;
     if (log->base > common) {

@@ -61,7 +61,7 @@ void vr_on_do_view_change(struct node *node, struct vr *vr, const struct message
     }
 }
 
-/* The log whose voter was last in normal status in the latest view; among equals, the longest. */
+/* The better log is the one whose voter has the later normal view; in a tie, the longer one. */
 static bool is_better(const struct vr_log *log, const struct vr_log *than) {
     if (log->normal_view != than->normal_view) {
         return log->normal_view > than->normal_view;

@@ -41,7 +41,7 @@ static void boot(struct node *node, struct vr *vr) {
     vr->next = vr->config;
     vr->known_by = NODE_NONE;
     vr->booted_at = node_monotonic(node);
-    /* This clock continues across restarts, so each boot has another value. */
+    /* This clock continues across restarts, so each boot has a different value. */
     vr->crashes[vr->self] = (uint64_t)vr->booted_at;
     vr->votes = node_alloc(node, vr->peer_count * sizeof *vr->votes);
     vr->acked = node_alloc(node, vr->peer_count * sizeof *vr->acked);

@@ -55,7 +55,7 @@ struct player {
     bool is_linking;           /* the next click chooses the other end of a link */
     char notice[NOTICE_BYTES]; /* the result of the last action */
     bool is_searching;
-    char search[SEARCH_BYTES], found[192]; /* the result of the search */
+    char search[SEARCH_BYTES], found[192]; /* the search text, and its result */
 };
 
 /* Kinds of clickable items, stored in `at` of the target. */
