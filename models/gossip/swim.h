@@ -26,7 +26,7 @@ struct swim_params {
     int64_t awareness;                  /* largest factor for its times; 0 or 1: they stay the same */
     int64_t confirmations, first_doubt; /* of shared suspicions; 0 confirmations: all suspicions last equally long */
     int64_t reconnect;                  /* periods; 0: never */
-    int64_t members;                    /* at the start; 0: all nodes */
+    int64_t members;                    /* members at the start; 0: all nodes */
     bool aligned;                       /* members that start together also probe together */
 };
 

@@ -266,7 +266,7 @@ void leader_on_request(struct node *node, struct leader_node *ld, const struct r
 void leader_answer(struct node *node, struct leader_node *ld, uint64_t index, struct reply reply);
 void leader_release_watches(struct node *node, struct leader_node *ld); /* their clients must go elsewhere */
 void leader_drop_waiters(struct node *node, struct leader_node *ld);    /* their outcome is unknown */
-/* Since when, on this node's clock. */
+/* When the oldest wait began, on this node's clock. */
 sim_time leader_oldest_wait(const struct node *node, const struct leader_node *ld);
 
 /* ---- log.c ---- */

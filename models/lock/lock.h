@@ -29,7 +29,7 @@ enum lock_state { LOCK_WAITING, LOCK_READING, LOCK_WORKING, LOCK_WRITING, LOCK_R
 
 /* The request that a reply belongs to. */
 enum lock_step {
-    LOCK_STEP_WORK,    /* at the resource */
+    LOCK_STEP_WORK,    /* works at the resource */
     LOCK_STEP_KEEP,    /* renews a lease */
     LOCK_STEP_RELEASE, /**/
     LOCK_STEP_CLAIM,   /* if it succeeded, the lock or a place in its queue is this task's */

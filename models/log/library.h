@@ -10,7 +10,7 @@ enum { LG_MOST_WAITING = 65536 }; /* messages of a producer that are unsent or u
 
 /* A request to send a message, until it is answered. */
 struct lg_asked {
-    uint64_t key; /* of session and sequence */
+    uint64_t key; /* identifies session and sequence */
     struct request request;
 };
 

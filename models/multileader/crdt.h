@@ -11,8 +11,8 @@ enum { MULTILEADER_MOST_REPLICAS = 8, MULTILEADER_MOST_ELEMENTS = 16 };
 
 /* ---- register.c: the last write wins ---- */
 
-/* Of two writes, the one with the later timestamp is kept; if they are equal, the one from the higher replica. The
- * other is lost, although it was acknowledged. */
+/* The write with the later timestamp is kept; in a tie, the one from the higher replica. The other is lost, although it
+ * was acknowledged. */
 struct multileader_register {
     int64_t value;
     sim_time stamp; /* 0: never written */

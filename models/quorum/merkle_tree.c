@@ -146,7 +146,7 @@ static void send_sync(struct node *node, node_id to, struct sync_message *messag
               (struct outgoing){QUORUM_SYNC, QUORUM_HEADER_BYTES + QUORUM_NUMBER_BYTES + encoded, message, bytes});
 }
 
-/* What the other node sent about the key; NULL: nothing. */
+/* What the other node sent about the key; NULL if it sent none. */
 static const struct quorum_data *said(const struct sync_message *message, uint64_t key) {
     const char *at = (const char *)(message + 1);
     for (uint64_t i = 0; i < message->count; i++) {

@@ -28,7 +28,7 @@ struct limiter_params {
 enum { LIMITER_USE_STORE, LIMITER_USE_SERVICE };
 enum { LIMITER_METRIC_ADMITTED, LIMITER_METRIC_REJECTED };
 enum { LIMITER_TIMER_TURN, LIMITER_TIMER_SYNC };
-enum { LIMITER_TAG_NOBODY, LIMITER_TAG_SERVICE, LIMITER_TAG_FIRST_JOB }; /* of node_rpc */
+enum { LIMITER_TAG_NOBODY, LIMITER_TAG_SERVICE, LIMITER_TAG_FIRST_JOB }; /* tags of node_rpc */
 
 /* How many requests of a user this node may admit: `most` within `per`, or its share of `most` if each node counts
  * alone. */

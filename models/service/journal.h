@@ -24,7 +24,7 @@ struct journal {
     uint32_t count, capacity;
     uint32_t durable; /* changes before this position are durable */
     disk_ticket cut;  /* the write that removes damaged records from the log's end; 0: there were none */
-    /* It failed: repeat it before the next change is written, or that change would come after the damage. */
+    /* The cut failed: repeat it before the next change is written, or that change would come after the damage. */
     bool is_cut_due;
     uint32_t *confirmed; /* by node: it has the changes before this position */
 };

@@ -108,11 +108,11 @@ struct storage_job {
     uint32_t image_count, image_capacity;
     uint32_t begun, next;       /* images from `begun` to `next` are being written */
     uint64_t to_read, reading;  /* bytes of input left to read; number of the current read, 0: none */
-    disk_ticket first, last;    /* of the current writes; 0: none */
-    struct storage_tree output; /* of an LSM tree */
+    disk_ticket first, last;    /* tickets of the current writes; 0: none */
+    struct storage_tree output; /* the output run, for an LSM tree */
     uint64_t input;             /* newest run that is merged */
     uint32_t input_count;       /* number of runs after it that are merged too */
-    struct storage_base base;   /* of a flush */
+    struct storage_base base;   /* the base of a flush */
     void *root;
     size_t root_bytes;
     uint64_t position;              /* once the root is durable, the log before this position can be removed */
@@ -158,7 +158,7 @@ struct storage {
 
     struct stored_state clients; /* their sessions; their values are in pages */
     uint64_t position;           /* log records whose effects are in the trees */
-    struct storage_base base;    /* of the last root */
+    struct storage_base base;    /* the base of the last root */
     uint64_t sound_end;          /* the log is torn from this record on */
     bool is_torn;                /* those records must be removed before new ones are appended */
     disk_ticket cut;             /* the write that removes them */

@@ -61,7 +61,7 @@ struct tx {
     uint64_t waits_for;      /* the transaction that has to end before it tries again */
     sim_time waits_since;
     bool may_try;
-    enum tx_search search; /* for a deadlock */
+    enum tx_search search; /* state of the deadlock search */
 
     bool is_overtaken;  /* with serializable snapshots: a transaction that committed earlier has replaced something it
                            had read */
@@ -85,8 +85,7 @@ struct tx_database {
     uint64_t log_length;     /* number of records since the last base */
     disk_ticket base_ticket; /* when it is durable, the log up to base_end can be trimmed; 0: none */
     uint64_t base_end;
-    disk_ticket
-        cut_ticket; /* ticket of the truncation at boot that removes the incomplete records after log record `cut_at` */
+    disk_ticket cut_ticket; /* truncation at boot of the incomplete records after `cut_at` */
     uint64_t cut_at;
     bool is_torn; /* the truncation failed, and must be repeated before anything is written */
 };
@@ -105,7 +104,7 @@ void tx_not_written(struct node *node, struct tx_database *db, disk_ticket ticke
 /* ---- part.c: one step ---- */
 enum tx_answer {
     TX_DONE,
-    TX_WAIT, /* until `waits_for` ends */
+    TX_WAIT, /* waits until `waits_for` ends */
     TX_ABORT,
     TX_ROLLBACK /* because its own condition does not hold */
 };

@@ -10,7 +10,7 @@ enum route_kind { ROUTE_LEADER, ROUTE_NEAREST, ROUTE_RANDOM, ROUTE_STICKY, ROUTE
 
 struct retries_config {
     uint32_t attempts;   /* in total; 1: no retry */
-    struct dist backoff; /* before the second attempt */
+    struct dist backoff; /* wait before the second attempt */
     double multiplier;   /* factor on the backoff for each further attempt */
     bool full_jitter;    /* the wait is uniform in 0..backoff, else the backoff itself */
     double budget;    /* retries are at most this share of first attempts, in the long run (token bucket of 10); 0: no

@@ -119,7 +119,7 @@ struct disk {
     disk_ticket last, done, durable; /* done: according to the model; ahead of `durable` only if a disk lied */
     disk_ticket syncing;             /* the current sync covers tickets up to it; 0: no sync */
     struct timer sync;
-    uint64_t unsynced_bytes;     /* of writes that no sync covers yet */
+    uint64_t unsynced_bytes;     /* size of writes that no sync covers yet */
     uint64_t syncs;              /* begun since the start of the run */
     struct timer flush;          /* disk with delayed syncs: when the next sync begins, then when it ends */
     disk_ticket flushing;        /* this sync covers tickets up to here; 0: it has not begun */
@@ -405,7 +405,7 @@ void node_refuse(const struct node *node, const char *call, const char *what, ui
     __attribute__((noreturn));
 void node_run(struct node *node, struct input *input); /* calls the model; takes over the input's packet */
 enum admin_answer node_admin(struct node *node, const struct admin_request *request); /* the node must be up */
-/* Waited: the input waited for a core. */
+/* `waited` is the time that the packet waited for a core. */
 void node_run_packet(struct node *node, struct packet *packet, sim_time waited);
 void node_timer_fired(struct node *node, uint32_t timer);
 

@@ -69,7 +69,7 @@ struct field {
 };
 
 struct object_type {
-    const char *name;               /* in the schema's $defs */
+    const char *name;               /* its name in the schema's $defs */
     const char *what;               /* for messages: "a fault" */
     const struct field *fields;     /* ends with a NULL name */
     const struct object_type *also; /* its fields are in the same object, at also_offset */

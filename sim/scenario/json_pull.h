@@ -22,7 +22,7 @@ struct json_pull {
     const char *at, *end;
     const char *problem;    /* "expected a comma"; NULL: none */
     const char *problem_at; /* position of the problem */
-    bool needs_comma;       /* before the next member or element */
+    bool needs_comma;       /* a comma must precede the next member or element */
 };
 
 struct json_pull json_pull_of(const char *text, size_t length);

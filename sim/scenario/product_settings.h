@@ -14,7 +14,7 @@ struct product_setting {
 struct product_settings {
     const char *products; /* names as in the table of products, separated by spaces */
     const char *model;
-    uint32_t nodes;                         /* in the system that users copy */
+    uint32_t nodes;                         /* nodes in the system that users copy */
     const char *source;                     /* document and address */
     const struct product_setting *settings; /* ends with a row without a name */
 };

@@ -33,7 +33,7 @@ bool reader_fail_expected(struct reader *reader, const cJSON *item, const char *
 /* "unknown WHAT "NAME"; expected one of ...; did you mean ...?". At the key of `at` if `at_key`, else at its value. */
 bool reader_fail_unknown(struct reader *reader, const cJSON *at, bool at_key, const char *what, const char *name,
                          const char *const *names, size_t count);
-/* Whether it comes from --set rather than from a file. */
+/* Whether the item comes from --set rather than from a file. */
 bool reader_is_set(const struct reader *reader, const cJSON *item);
 /* Whether a member of `map` exists only because of a wrong path in --set: it lacks the key that every member needs. If
  * so, adds a problem that names the other members. */
@@ -121,7 +121,7 @@ void read_phases(struct reader *reader, const cJSON *phases);
 void read_faults(struct reader *reader, const cJSON *faults);
 void read_objective(struct reader *reader, const cJSON *item, struct objective_config *objective); /* NULL: none */
 void read_expectations(struct reader *reader, const cJSON *expect);
-/* Comes last: its options are tried on the whole scenario. */
+/* Call it last: a challenge's options are tried on the whole scenario. */
 void read_challenge(struct reader *reader, const cJSON *item);
 void read_sometimes(struct reader *reader, const cJSON *item, struct expectation *expectation); /* one of them */
 void find_warnings(struct reader *reader); /* for a scenario without problems */
@@ -129,9 +129,10 @@ void find_warnings(struct reader *reader); /* for a scenario without problems */
 uint32_t workload_arrivals_outside(const struct workload_config *workload); /* arrivals of a trace before or after it */
 bool system_is_placed(const struct system_config *system); /* whether one of its nodes is in a region */
 
-/* The region called `name`; CONFIG_NO_REGION after a problem. */
+/* The region called `name`; CONFIG_NO_REGION if there was a problem. */
 uint32_t reader_region(struct reader *reader, const cJSON *at, bool at_key, const char *name);
-uint32_t reader_system(struct reader *reader, const cJSON *at, const char *name); /* UINT32_MAX after a problem */
+/* The system with this name; UINT32_MAX if there was a problem. */
+uint32_t reader_system(struct reader *reader, const cJSON *at, const char *name);
 bool reader_message(struct reader *reader, const cJSON *at, bool at_key, const char *name); /* true: known */
 
 /* The kinds of targets that are allowed in a given place: bits 1 << enum selector_kind. */

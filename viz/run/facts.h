@@ -46,7 +46,7 @@ struct fact_range {
     double value, low, high;
 };
 
-struct fact_side { /* of a partition */
+struct fact_side { /* one side of a partition */
     char nodes[64];
     struct fact_range served; /* share of the kind of operation that it served worst, with its 95% interval */
 };

@@ -109,7 +109,7 @@ struct text *judgement_find(struct judgement *judgement, const char *name, const
 /* Makes the verdict inconclusive, unless it is already worse, and says why. */
 void judgement_doubt(struct judgement *judgement, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* The number of a scalar written as EDN; false with an error. */
+/* The number of a scalar written as EDN. On failure, returns false and sets the error. */
 bool judge_read_scalar(struct recorded *recorded, const char *text, value_id *value, struct read_error *error);
 
 /* "this model has no :f \"frob\"; ..." */

@@ -35,7 +35,7 @@ struct micro_list {
     uint32_t count, capacity;
 };
 
-/* Adds the operation's steps, in order. False with an error. */
+/* Adds the operation's steps, in order. On failure, returns false and sets the error. */
 bool micro_read(struct recorded *recorded, uint32_t operation, enum micro_family family, struct micro_list *list,
                 struct read_error *error);
 

@@ -88,7 +88,7 @@ int options_parse(int argc, char **argv, const struct option_spec *specs);
 /* Prints a message on stderr ("spacelike run: ..."), and returns EXIT_INPUT. */
 enum exit_status usage_error(const char *command, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* Reads an unsigned 64-bit integer; false after a message. */
+/* Reads an unsigned 64-bit integer. On failure, prints a message and returns false. */
 bool options_read_u64(const char *command, const char *option, const char *text, uint64_t *value);
 
 /* Reads a range such as "3" or "1-100". */

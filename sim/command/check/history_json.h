@@ -4,7 +4,7 @@
 
 #include "sim/check/recorded/datum.h"
 
-/* False with an error if the name ends in ".json", and the bytes are not a sequence of JSON values. */
+/* Returns false and sets the error if the name ends in ".json", and the bytes are not a sequence of JSON values. */
 bool history_is_sound(const char *path, const char *bytes, size_t length, struct read_error *error);
 
 #endif

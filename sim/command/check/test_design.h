@@ -9,7 +9,7 @@ enum design_role { ROLE_START, ROLE_SOLUTION, ROLE_TRAP, ROLE_OTHER };
 
 struct design_test {
     enum design_role role;
-    uint32_t index;  /* of the solution or trap */
+    uint32_t index;  /* index of the solution or trap */
     uint64_t number; /* for ROLE_OTHER: the design's number (design_of_number) */
 };
 

@@ -7,7 +7,7 @@
 
 struct future_metric {
     char *name;
-    double value; /* from the branch to the end of the run */
+    double value; /* measured from the branch to the end of the run */
 };
 
 struct future_check {

@@ -16,7 +16,7 @@ struct operators {
     struct run_log lines;
 };
 
-bool operators_check(struct operators *operators); /* false after a message */
+bool operators_check(struct operators *operators); /* on failure, prints a message and returns false */
 /* Runs a prepared run to completion, and records the requested data. */
 void operators_watch(struct operators *operators, struct run *run);
 /* Call these two after run_conclude. */

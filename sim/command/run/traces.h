@@ -16,7 +16,7 @@ struct traces_order {
     uint32_t wish_count;
 };
 
-bool traces_check(const struct traces_order *order); /* false after a message */
+bool traces_check(const struct traces_order *order); /* on failure, prints a message and returns false */
 enum exit_status traces_write(const struct run *run, const struct traces_order *order, FILE *say_to);
 
 #endif

@@ -26,7 +26,7 @@ struct view_order {
     const char **metrics;  /* for pictures of many runs */
     uint32_t metric_count;
     const char *window;
-    const char *seed; /* of a scenario */
+    const char *seed; /* seed for a scenario */
     const char **sets;
     uint32_t set_count;
 };

@@ -31,8 +31,8 @@ struct swarm_options {
                           bound */
 };
 
-/* The scenario of a seed; its text is in `resolved`. NULL with messages if the options cannot make a good one. Free
- * with scenario_free. */
+/* The scenario of a seed; its text is in `resolved`. Returns NULL with messages if the options cannot produce a valid
+ * one. Free with scenario_free. */
 struct scenario *swarm_draw(const struct swarm_options *options, uint64_t seed, struct text *errors);
 
 /* Describes the drawn scenario in readable lines. */

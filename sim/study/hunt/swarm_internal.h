@@ -23,9 +23,8 @@ struct swarm {
     const struct swarm_options *behind;
     const char *behind_name; /* name of the hunted system, which is then a dependency */
     uint64_t seed, attempt;
-    const struct boundary
-        *edge; /* boundary that this seed approaches, with its faults and parameters but without crossing it; or NULL */
-    uint64_t no_edges; /* bits: boundaries whose claim is void with these parameters */
+    const struct boundary *edge; /* boundary that this seed approaches without crossing it; or NULL */
+    uint64_t no_edges;           /* bits: boundaries whose claim is void with these parameters */
     /* The claim to test: parameters are drawn until it applies. NULL: all claims that apply are judged. */
     const struct claim *wanted;
     cJSON *fitted;          /* parameters that replace drawn ones, so that the claim applies; NULL: none */

@@ -72,7 +72,7 @@ const char *reading_place(struct reading_state *state, const struct yaml_value *
 /* Replaces the text of this name, or adds it. */
 void reading_put(struct reading_state *state, const struct keyed *at, struct named_texts *texts, const char *name,
                  const char *text);
-/* The service of this name, which is added if it is new. NULL after a problem. `namespace`: NULL for Compose. */
+/* The service of this name, which is added if it is new. NULL if there was a problem. `namespace`: NULL for Compose. */
 struct deployed *reading_service(struct reading_state *state, const struct keyed *at, const char *namespace,
                                  const char *name);
 
@@ -82,14 +82,14 @@ struct deployed *reading_service(struct reading_state *state, const struct keyed
 void variables_read(struct reading_state *state, const char *path);
 /* Looks in the environment first; NULL: unset. */
 const char *variables_get(const struct reading_state *state, const char *name);
-/* The text with its variables replaced, in the arena; NULL after a problem. If `is_needed`, variables without a value
- * are noted, or are a problem if the text requires them. */
+/* The text with its variables replaced, in the arena; NULL if there was a problem. If `is_needed`, variables without a
+ * value are noted, or are a problem if the text requires them. */
 const char *variables_replace(struct reading_state *state, const struct keyed *at, const char *text, bool is_needed);
 
 /* ---- compose.c, kubernetes.c ---- */
 
 void compose_read(struct reading_state *state, const struct yaml_value *document);
-/* According to its profiles. */
+/* Whether its profiles let the service start. */
 bool compose_is_started(const struct reading_state *state, const struct deployed *service);
 void kubernetes_read(struct reading_state *state, const struct yaml_value *document);
 void kubernetes_connect(struct reading_state *state);

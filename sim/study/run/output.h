@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 struct output_file {
-    const char *name; /* in the folder */
+    const char *name; /* file name within the folder */
     struct text content;
 };
 

@@ -5,6 +5,6 @@
 
 #include "sim/base/text.h"
 
-bool store_has_files(struct text *error); /* false with a message */
+bool store_has_files(struct text *error); /* if not, returns false with a message */
 
 #endif

@@ -41,7 +41,7 @@ struct sweep_options {
 bool sweep_run(struct store *store, const struct sweep_options *options, struct sweep_progress *result,
                struct text *error);
 
-/* Reads the scenario at a point of the grid; NULL with messages. */
+/* Reads the scenario at a point of the grid. On failure, returns NULL with messages. */
 struct scenario *sweep_read(const struct sweep_options *options, uint64_t point, struct text *errors);
 
 /* Executes one run in this process, and returns its record; free with record_free. */
