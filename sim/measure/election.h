@@ -8,7 +8,7 @@
 struct succession {
     sim_time lost;       /* when the previous leader was lost */
     sim_time time;       /* until the next leader's first commit in its own term */
-    sim_time leaderless; /* until the next leader has its votes */
+    sim_time leaderless; /* time until the next leader has its votes */
     uint32_t system;
 };
 
@@ -16,9 +16,9 @@ struct succession {
  * is part of the search for the next.
  *
  * A leader is lost when it crashes or steps down. If a partition or pause hit it and lasts until then, or until another
- * node leads in a higher term while it still believes to be leader, it was lost when the fault began, or at its last
- * commit if that came later. A leader that was replaced for no such reason, while it still believed to be leader, was
- * not lost.
+ * node leads in a higher term while it still considers itself leader, it was lost when the fault began, or at its last
+ * commit if that came later. A leader that was replaced for no such reason, while it still considered itself leader,
+ * was not lost.
  *
  * Returns `*count` successions, in the order of the leaders; free() them. */
 struct succession *elections_measure(const struct evidence *evidence, const struct tenure *tenures,

@@ -7,13 +7,13 @@
 
 struct future_metric {
     char *name;
-    double value; /* from the branch to the end of the run */
+    double value; /* measured from the branch to the end of the run */
 };
 
 struct future_check {
     char *name; /* with its system, if there are several: "election-safety of store" */
     enum verdict verdict;
-    bool is_expected; /* a violation */
+    bool is_expected; /* the violation is expected */
     char *detail;
 };
 

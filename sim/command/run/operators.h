@@ -16,8 +16,8 @@ struct operators {
     struct run_log lines;
 };
 
-bool operators_check(struct operators *operators); /* false after a message */
-/* Runs a prepared run to its end, and records the requested data. */
+bool operators_check(struct operators *operators); /* on failure, prints a message and returns false */
+/* Runs a prepared run to completion, and records the requested data. */
 void operators_watch(struct operators *operators, struct run *run);
 /* Call these two after run_conclude. */
 struct telemetry_report operators_telemetry(const struct operators *operators, const struct run *run);

@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 struct traces_order {
-    const char *command, *path; /* path NULL: no traces */
+    const char *command, *path; /* NULL: no traces */
     const char *format;         /* "otlp", "otlp-lines" or "perfetto"; NULL: according to the file name */
     const char *calls;          /* "critical" or "all"; NULL: critical */
     const char *clocks;         /* "true" or "own"; NULL: true */
@@ -18,7 +18,7 @@ struct traces_order {
 };
 
 bool traces_have_all_calls(const struct traces_order *order);
-bool traces_check(const struct traces_order *order); /* false after a message */
+bool traces_check(const struct traces_order *order); /* on failure, prints a message and returns false */
 enum exit_status traces_write(const struct run *run, const struct traces_order *order, FILE *say_to);
 
 #endif
