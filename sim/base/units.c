@@ -378,7 +378,7 @@ char *units_print_bytes(char *text, size_t size, double bytes) {
 char *units_print_share(char *text, size_t size, double share) {
     double percent = share * 100, missing = (1 - share) * 100;
     if (!(missing > 0 && missing < 1)) {
-        static const struct scale scales[] = {{" %", 1}};
+        static const struct scale scales[] = {{"%", 1}};
         return print_scaled(text, size, percent, scales, 1);
     }
     /* Near 100%, the digits of the missing part matter: 99.95%, and never 100% unless nothing is missing. */
@@ -395,7 +395,7 @@ char *units_print_share(char *text, size_t size, double share) {
     if (digits[length - 1] == '.') {
         length--;
     }
-    snprintf(text, size, "%.*s %%", (int)length, digits);
+    snprintf(text, size, "%.*s%%", (int)length, digits);
     return text;
 }
 

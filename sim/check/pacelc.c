@@ -122,7 +122,7 @@ static void judge_partition(const struct pacelc_evidence *evidence, struct pacel
     } else if (verdict->worst_share >= evidence->available_at) {
         verdict->partition = PACELC_AVAILABLE;
         snprintf(why, size,
-                 "every side with clients serves at least %.4g %% of every kind of operation (at worst %" PRIu64
+                 "every side with clients serves at least %.4g%% of every kind of operation (at worst %" PRIu64
                  " of %" PRIu64 " %s)",
                  evidence->available_at * 100, evidence->sides[verdict->worst_side].served[verdict->worst_kind],
                  evidence->sides[verdict->worst_side].asked[verdict->worst_kind],
@@ -142,7 +142,7 @@ static void judge_else(const struct pacelc_evidence *evidence, struct pacelc_ver
         snprintf(why, size, "no read could be checked");
     } else if (evidence->stale_reads > 0 && evidence->stale_low > 0) {
         verdict->otherwise = PACELC_ELSE_LATENCY;
-        snprintf(why, size, "%" PRIu64 " of %" PRIu64 " reads were stale: %.3g %% (95 %%: %.3g to %.3g)",
+        snprintf(why, size, "%" PRIu64 " of %" PRIu64 " reads were stale: %.3g%% (95%%: %.3g to %.3g)",
                  evidence->stale_reads, evidence->reads, (double)evidence->stale_reads / (double)evidence->reads * 100,
                  evidence->stale_low * 100, evidence->stale_high * 100);
     } else if (evidence->stale_reads > 0) {
@@ -151,7 +151,7 @@ static void judge_else(const struct pacelc_evidence *evidence, struct pacelc_ver
     } else if (level->is_decided && level->level == LEVEL_LINEARIZABLE) {
         verdict->otherwise = PACELC_ELSE_CONSISTENT;
         snprintf(why, size,
-                 "linearizable, and none of %" PRIu64 " reads was stale (with 95 %% confidence, at most %.2g %% are)",
+                 "linearizable, and none of %" PRIu64 " reads was stale (with 95%% confidence, at most %.2g%% are)",
                  evidence->reads, evidence->stale_high * 100);
     } else {
         snprintf(why, size, "none of %" PRIu64 " reads was stale, but %s (%s)", evidence->reads,

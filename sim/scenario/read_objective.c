@@ -34,8 +34,8 @@ void read_objective(struct reader *reader, const cJSON *item, struct objective_c
     reader_object(reader, &objective_type, item, objective);
     if (reader->source->problems.count == before && (objective->share <= 0 || objective->share >= 1)) {
         reader_fail(reader, json_get(item, "share"),
-                    objective->share > 0 ? "at 100 %%, the error budget is zero; expected less than 100 %%"
-                                         : "at 0 %%, every operation may fail; expected more than 0 %%");
+                    objective->share > 0 ? "at 100%%, the error budget is zero; expected less than 100%%"
+                                         : "at 0%%, every operation may fail; expected more than 0%%");
     }
     reader_leave(reader, mark);
 }

@@ -47,8 +47,8 @@ static const struct field workload_fields[] = {
      .type = FIELD_CUSTOM,
      .object = &mix_type,
      .meaning = "Share of each operation; the sum is 1. Default: kv, register and rows half reads and half writes; "
-                "requests only requests; append half reads and half appends; feed 95 % loads and 5 % posts; questions "
-                "half orders, 40 % timelines and 10 % friends; counter and set half reads"},
+                "requests only requests; append half reads and half appends; feed 95% loads and 5% posts; questions "
+                "half orders, 40% timelines and 10% friends; counter and set half reads"},
     {.name = "keys",
      .type = FIELD_CUSTOM,
      .object = &keys_type,
@@ -211,7 +211,7 @@ static const struct field workload_fields[] = {
      .type = FIELD_SHARE,
      .offset = offsetof(struct workload_config, feed.judged),
      .preset = "1",
-     .meaning = "Share of the loads that are recorded, measured and checked, at least 0.01 %; a long run cannot keep "
+     .meaning = "Share of the loads that are recorded, measured and checked, at least 0.01%; a long run cannot keep "
                 "them all"},
     {.name = "audited",
      .type = FIELD_COUNT,

@@ -348,12 +348,12 @@ static void expect_words(const struct pacelc_evidence *evidence, const char *par
 
 START_TEST(each_label_has_its_reason) {
     static const char fresh[] =
-        "linearizable, and none of 1000 reads was stale (with 95 % confidence, at most 0.3 % are)";
+        "linearizable, and none of 1000 reads was stale (with 95% confidence, at most 0.3% are)";
     struct pacelc_evidence evidence = healthy();
     sides[1] = side(1000, 995);
     expect_words(
         &evidence,
-        "every side with clients serves at least 99 % of every kind of operation (at worst 995 of 1000 writes)", fresh);
+        "every side with clients serves at least 99% of every kind of operation (at worst 995 of 1000 writes)", fresh);
     evidence.side_count = 1;
     expect_words(&evidence, "all clients were on the side that served them. Place some on the other side too.", fresh);
     sides[0].lives = false;
@@ -380,7 +380,7 @@ START_TEST(each_label_has_its_reason) {
     evidence.has_partition = false;
     evidence.stale_low = 0.01;
     evidence.stale_high = 0.03;
-    expect_words(&evidence, "there was no partition", "20 of 1000 reads were stale: 2 % (95 %: 1 to 3)");
+    expect_words(&evidence, "there was no partition", "20 of 1000 reads were stale: 2% (95%: 1 to 3)");
 }
 END_TEST
 

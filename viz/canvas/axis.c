@@ -85,7 +85,7 @@ static struct scale scale_of(const struct chart_axis *axis) {
         scales = seconds, from = seconds_from, count = 7;
         break;
     case UNIT_SHARE:
-        return (struct scale){0.01, " %"};
+        return (struct scale){0.01, "%"};
     case UNIT_RATE:
         scales = rates;
         break;
@@ -151,7 +151,7 @@ static uint32_t linear_ticks(const struct chart_axis *axis, double pixels, doubl
 
 static void label_log(struct tick *tick, enum unit unit) {
     if (unit == UNIT_SHARE) { /* a share of 0.9999 has many digits, a power of ten has few */
-        snprintf(tick->label, sizeof tick->label, "%.10g %%", tick->value * 100);
+        snprintf(tick->label, sizeof tick->label, "%.10g%%", tick->value * 100);
     } else {
         format_value(tick->label, sizeof tick->label, unit, tick->value);
     }

@@ -149,7 +149,7 @@ static void label_line(const struct architecture_chart *chart, uint32_t index) {
         return;
     }
     uint32_t line_count = describe_call(call, lines, inks);
-    const char *longest = lines[line_count - 1]; /* "31 % fail" is longer than a rate */
+    const char *longest = lines[line_count - 1]; /* "31% fail" is longer than a rate */
     enum type_style style = fitting_style(canvas, styles, longest, chart->layout->gap - 8);
     double width = canvas_measure(canvas, style, longest) + 6, leading = canvas_type_size(style) + 4;
     double height = line_count * leading;

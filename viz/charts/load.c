@@ -170,7 +170,7 @@ void load_draw(struct canvas *canvas, struct rect area, const struct facts *fact
                 is_by_system ? "Load of each system" : "Load of each node");
     char note[200];
     int used = snprintf(note, sizeof note, "operations completed after the warm-up%s",
-                        has_queues ? " (left); cores busy, up to 100 % (right)" : "; bars start at 0");
+                        has_queues ? " (left); cores busy, up to 100% (right)" : "; bars start at 0");
     if (count < in_all) {
         snprintf(note + used, sizeof note - (size_t)used, "; the busiest %u of %u%s", count - 1, in_all,
                  is_by_system ? "" : " nodes");

@@ -108,7 +108,7 @@ void reproduced_draw(struct canvas *canvas, struct rect area, const char *title,
     /* There must also be room for the title of the axis. */
     names = fmin(names, fmin(NAMES_MOST, fmax(area.width - TEXTS - PLOT_LEAST, area.width * 0.3)));
     struct chart_frame frame = {.title = title,
-                                .note = "bars: 99.9 % intervals; figures that are 0 are not drawn",
+                                .note = "bars: 99.9% intervals; figures that are 0 are not drawn",
                                 .x = axis_for(rows, count),
                                 .has_no_y = true,
                                 .row_room = names,

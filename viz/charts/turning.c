@@ -58,7 +58,7 @@ void turning_draw(struct canvas *canvas, struct rect area, const struct facts *f
             title, sizeof title, "Decided gradually, during %llu events",
             (unsigned long long)(turning->moments[turning->after].events - turning->moments[turning->before].events));
     }
-    snprintf(note, sizeof note, "%u branches from each moment, with new randomness; vertical lines: 95 %% intervals",
+    snprintf(note, sizeof note, "%u branches from each moment, with new randomness; vertical lines: 95%% intervals",
              turning->futures);
     snprintf(same_way, sizeof same_way, "fail in the same way: %s",
              fingerprint_check_name(&turning->trial.fingerprint, failure, sizeof failure));

@@ -76,7 +76,7 @@ void many_value_text(const struct many_metric *metric, const struct many_value *
     }
     format_measured_value(mean, sizeof mean, metric->unit, value->mean);
     if (isfinite(value->low) && isfinite(value->high)) {
-        snprintf(text, size, "%s, 95 %%: %s to %s, %zu runs", mean,
+        snprintf(text, size, "%s, 95%%: %s to %s, %zu runs", mean,
                  format_measured_value(low, sizeof low, metric->unit, value->low),
                  format_measured_value(high, sizeof high, metric->unit, value->high), value->runs);
     } else {

@@ -118,7 +118,7 @@ void over_seeds_draw(struct canvas *canvas, struct rect area, const struct many 
         return;
     }
     int used = snprintf(note, sizeof note, "share of the runs with at most this value%s",
-                        count <= MOST_BANDS ? "; light: 95 % band" : "");
+                        count <= MOST_BANDS ? "; light: 95% band" : "");
     if (count < in_all) {
         snprintf(note + used, sizeof note - (size_t)used, "; the first %u of %u points", count, in_all);
     }

@@ -63,7 +63,7 @@ void pacelc_many_draw(struct canvas *canvas, struct rect area, const struct many
     char(*names)[NAME] = memory_new(many->point_count + 1, sizeof *names);
     char kind[40];
     bool has_labels = false;
-    struct pacelc_plot plot = {.note = "PACELC: the label of most runs; means over the seeds with 95 % intervals",
+    struct pacelc_plot plot = {.note = "PACELC: the label of most runs; means over the seeds with 95% intervals",
                                .latency = kind,
                                .served = marks,
                                .without = without,

@@ -288,7 +288,7 @@ void pareto_draw(struct canvas *canvas, struct rect area, const struct many *man
             .title = title,
             .note = count < many->point_count
                         ? some
-                        : "means over the seeds with 95 % intervals; filled and dashed: the Pareto front",
+                        : "means over the seeds with 95% intervals; filled and dashed: the Pareto front",
             .x = axis_of(many, x, x_title, sizeof x_title),
             .y = axis_of(many, y, y_title, sizeof y_title),
         };

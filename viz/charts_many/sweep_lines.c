@@ -200,7 +200,7 @@ static void draw_panel(struct canvas *canvas, struct rect area, const struct lin
         name_line(lines, l, labels[l].text, sizeof labels[l].text);
     }
     struct chart_axis y = many_axis_for(metric, NULL, low, high, &starts_elsewhere);
-    int used = snprintf(note, sizeof note, "mean over the seeds%s, 95 %% band",
+    int used = snprintf(note, sizeof note, "mean over the seeds%s, 95%% band",
                         y.is_log           ? ", logarithmic"
                         : starts_elsewhere ? " (axis does not start at 0)"
                                            : "");

@@ -184,7 +184,7 @@ static void add_points(const struct report *report) {
     page_table_end(report->out);
     say_cut(report->out, MOST_POINTS, many->point_count);
     char window[80];
-    text_add(report->out, "<p class=\"faint\">Means over the seeds, ± half of their 95 %% interval; ");
+    text_add(report->out, "<p class=\"faint\">Means over the seeds, ± half of their 95%% interval; ");
     page_text(report->out, measures_window_words(report->choice->window != NULL ? report->choice->window : "all",
                                                  window, sizeof window));
     text_add(report->out, ".</p>\n");
@@ -257,14 +257,14 @@ static void add_metrics(const struct report *report) {
     say_cut(report->out, shown, many->point_count);
     if (has_pairs) {
         page_paragraph(report->out, "faint",
-                       "Differences from the first design, seed by seed, ± half of their 95 % interval; * the interval "
+                       "Differences from the first design, seed by seed, ± half of their 95% interval; * the interval "
                        "excludes 0.");
     }
     page_section_end(report->out);
 }
 
 static void add_checks(const struct report *report) {
-    static const char *const columns[] = {"check or expectation", "point", "held", "share", "95 % from", "to"};
+    static const char *const columns[] = {"check or expectation", "point", "held", "share", "95% from", "to"};
     const struct many *many = report->many;
     uint64_t rows = 0, in_all = 0;
     for (uint32_t p = 0; p < many->point_count; p++) {

@@ -6,7 +6,7 @@
 enum { MARGIN = 24, FOOT = 20 };
 
 const struct many_picture many_pictures[] = {
-    {"sweep", "means over a varied parameter, with 95 % bands", sweep_draw},
+    {"sweep", "means over a varied parameter, with 95% bands", sweep_draw},
     {"heat-map", "the mean of a metric over two varied parameters", heat_map_draw},
     {"pareto", "latency against staleness or availability, with the Pareto front", pareto_draw},
     {"pacelc", "PACELC: operations served under partition; latency and staleness without one", pacelc_many_draw},

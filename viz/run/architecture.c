@@ -200,11 +200,11 @@ bool architecture_is_cause(const struct architecture *architecture, uint32_t par
 
 const char *architecture_print_share(char *text, size_t size, double share) {
     if (share >= 0.001 && share <= 0.985) {
-        snprintf(text, size, "%.2g %%", share * 100);
+        snprintf(text, size, "%.2g%%", share * 100);
         return text;
     }
     if (share > 0 && share < 0.001) {
-        snprintf(text, size, "< 0.1 %%");
+        snprintf(text, size, "< 0.1%%");
         return text;
     }
     return format_value(text, size, UNIT_SHARE, share);

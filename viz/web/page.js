@@ -154,7 +154,7 @@ function fail(why) {
 function hear(from, news) {
     if (from !== laboratory) return;
     if (news.progress !== undefined) {
-        wait(news.progress < 1 ? `${Math.round(news.progress * 100)} % simulated` : 'Judging what happened', news.progress);
+        wait(news.progress < 1 ? `${Math.round(news.progress * 100)}% simulated` : 'Judging what happened', news.progress);
     }
     if (news.opened !== undefined) {
         from.isBusy = false;
@@ -299,7 +299,7 @@ function showMoved(change) {
     if (!change || state.sets.size === 0) return;
     const { subject, moved, total } = change, answer = $('answer');
     const first = subject ?? moved[0], name = first ? capital(first.label) : '';
-    const news = !first ? ['Nothing that is measured moved by 1 % or more.']
+    const news = !first ? ['Nothing that is measured moved by 1% or more.']
         : first.before === first.after ? [`${name}: ${first.after}, as before.`]
             : [`${name}: `, element('b', first.after, first.direction), ' instead of ', element('b', first.before), '.'];
     if ($('program').hidden) answer.replaceChildren(...news); /* else it says what was checked */

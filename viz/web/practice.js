@@ -81,7 +81,7 @@ function keepProgress(path, progress) {
 
 /** Begins with a capital, except for a name such as "read.latency", and keeps a number and its unit on one line.
  * @param {string} words */
-const whole = words => (/^\S+[./]\S/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1)).replace(/(\d) (?=%|(?:[nuµm]?s|min|h|[KMG]?i?B)\b)/g, '$1\u00a0');
+const whole = words => (/^\S+[./]\S/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1)).replace(/(\d) (?=(?:[nuµm]?s|min|h|[KMG]?i?B)\b)/g, '$1\u00a0');
 
 /** @param {boolean} isReached @param {string} words @param {string} [small] @param {string | null} [value] */
 function goalRow(isReached, words, small, value) {

@@ -42,8 +42,8 @@ void timeline_panel_branches_draw(struct canvas *canvas, const struct player *pl
     }
     canvas_line(canvas, row.x, snap(bottom), right, snap(bottom), pen_line(INK_GRID, 1));
     canvas_line(canvas, row.x, snap(row.y), right, snap(row.y), pen_line(INK_GRID, 1));
-    canvas_text(canvas, right + 6, row.y + 5, ANCHOR_START, TYPE_AXIS, INK_FAINT, "100 %");
-    canvas_text(canvas, right + 6, bottom - 5, ANCHOR_START, TYPE_AXIS, INK_FAINT, "0 %");
+    canvas_text(canvas, right + 6, row.y + 5, ANCHOR_START, TYPE_AXIS, INK_FAINT, "100%");
+    canvas_text(canvas, right + 6, bottom - 5, ANCHOR_START, TYPE_AXIS, INK_FAINT, "0%");
     struct chart chart = {.canvas = canvas,
                           .plot = row,
                           .x = axis_exact(UNIT_SECONDS, NULL, fact_seconds(axis->at), fact_seconds(axis->until)),

@@ -135,7 +135,7 @@ enum exit_status proof_plan(const struct proof_order *order, uint64_t *clean) {
     }
     *clean = (uint64_t)ceil((double)seed * log(0.05) / log(0.95));
     if (order->tells) {
-        printf("The bug was first found with seed %" PRIu64 ". It is gone, with 95 %% confidence, if %" PRIu64
+        printf("The bug was first found with seed %" PRIu64 ". It is gone, with 95%% confidence, if %" PRIu64
                " seeds do not fail\n",
                seed, *clean);
         fflush(stdout);
@@ -150,7 +150,7 @@ bool proof_is_complete(const struct hunt_options *options, const struct hunt_res
 void proof_tell(const struct hunt_options *options, const struct hunt_result *result) {
     uint64_t clean = hunt_clean(result);
     if (proof_is_complete(options, result)) {
-        printf("The bug is gone, with 95 %% confidence: %" PRIu64 " seeds did not fail\n", clean);
+        printf("The bug is gone, with 95%% confidence: %" PRIu64 " seeds did not fail\n", clean);
     } else {
         printf("The bug may not be gone: %" PRIu64 " of the %" PRIu64 " seeds needed did not fail%s\n", clean,
                options->clean, options->seconds > 0 ? "; use --for to allow more time" : "");

@@ -28,7 +28,7 @@ static void print_moment(const struct turning_point *turning, uint32_t index) {
     const struct turning_moment *moment = &turning->moments[index];
     double share = (double)moment->failed / turning->futures;
     int length = (int)(share * WIDTH + 0.5);
-    printf("  %12.9g s  %3.0f %%  ", (double)moment->at / 1e9, 100 * share);
+    printf("  %12.9g s  %3.0f%%  ", (double)moment->at / 1e9, 100 * share);
     for (int i = 0; i < length; i++) {
         fputs("\u2588", stdout);
     }

@@ -372,7 +372,7 @@ const struct command command_reproduce = {
     .summary = "compare simulated results with published figures and theory",
     .help = "Runs all reproductions in results/, or the named ones, and writes their tables:\n"
             "the figure that a paper published or that theory gives in closed form, what\n"
-            "Spacelike measures with a 99.9 % interval, and whether the two agree. The same\n"
+            "Spacelike measures with a 99.9% interval, and whether the two agree. The same\n"
             "version always writes the same bytes, except in host-times.tsv, which says how\n"
             "long it took. Finished runs are kept in NAME/runs/, so the same command\n"
             "continues after an interruption.\n"

@@ -216,7 +216,7 @@ static enum exit_status print_answer(const struct course_question *question) {
     for (const struct course_table *table = more; table->title != NULL && stop_signal() == 0; table++) {
         printf("\n%s", table->title);
         if (table->seeds > 0) {
-            printf(" (means of %u seeds, with 95 %% intervals)", table->seeds);
+            printf(" (means of %u seeds, with 95%% intervals)", table->seeds);
         }
         printf("\n");
         status = exit_worse(status, answer_table(table->rows, table->columns, table->seeds, &none_guessed, &left));

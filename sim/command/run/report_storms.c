@@ -15,7 +15,7 @@ void report_storms(const struct run *run, FILE *to) {
         char since[32], what[512];
         snprintf(what, sizeof what,
                  "Retries keep %s overloaded: the last fault or peak ended at %s, but each request still reaches it "
-                 "%.1f times as often as before, and %s is %.0f %% busy (before: %.0f %%).",
+                 "%.1f times as often as before, and %s is %.0f%% busy (before: %.0f%%).",
                  run->scenario->systems[s].name, units_print_moment(since, sizeof since, storm.since), storm.repeats,
                  cluster_name(run->cluster, storm.node), 100 * storm.busy, 100 * storm.busy_before);
         if (run->verdict == VERDICT_VIOLATED) {

@@ -44,7 +44,7 @@ static void print_finding(const struct baseline_finding *finding) {
            metric_print(is, sizeof is, finding->metric, finding->is),
            metric_print(was, sizeof was, finding->metric, finding->was));
     if (finding->was != 0 && isfinite(finding->is)) {
-        printf(" (%+.1f %%)", 100 * (finding->is - finding->was) / fabs(finding->was));
+        printf(" (%+.1f%%)", 100 * (finding->is - finding->was) / fabs(finding->was));
     }
     printf("\n");
 }
@@ -338,7 +338,7 @@ const struct command command_baseline = {
             "the same, all values have to be identical to the last bit. Otherwise, check\n"
             "compares what clients notice. A metric counts as changed if its mean moved by\n"
             "more than the band, and by more than random variation explains; in doubt, check\n"
-            "runs more seeds. The band is 10 % of the value, and one percentage point for\n"
+            "runs more seeds. The band is 10% of the value, and one percentage point for\n"
             "shares.\n"
             "\n"
             "  --file FILE    the baseline\n"

@@ -11,7 +11,7 @@ enum { NUMBER_BYTES = 32 };
 static void show_estimate(const struct estimate *estimate, FILE *to) {
     char value[NUMBER_BYTES], low[NUMBER_BYTES], high[NUMBER_BYTES];
     double from = estimate->low > 0 ? estimate->low : 0, until = estimate->high < 1 ? estimate->high : 1;
-    fprintf(to, "%s (95 %%: %s to %s)", units_print_share(value, sizeof value, estimate->value),
+    fprintf(to, "%s (95%%: %s to %s)", units_print_share(value, sizeof value, estimate->value),
             units_print_share(low, sizeof low, from), units_print_share(high, sizeof high, until));
 }
 
@@ -46,7 +46,7 @@ static void show_staleness(const struct point_summary *summary, const char *inde
             sum += judged->values[i];
         }
         struct estimate none = statistics_share_exact(0, (uint64_t)sum, POINTS_LEVEL);
-        fprintf(to, "without a partition, none of %s reads was stale (with 95 %% confidence, at most %s are)\n",
+        fprintf(to, "without a partition, none of %s reads was stale (with 95%% confidence, at most %s are)\n",
                 units_print_count(reads, sizeof reads, sum), units_print_share(bound, sizeof bound, none.high));
     }
 }
@@ -57,7 +57,7 @@ void points_show_pacelc(const struct point_summary *summary, const char *indent,
         const struct point_check *check = &summary->checks[i];
         if (strcmp(check->kind, "pacelc") == 0) {
             char low[NUMBER_BYTES], high[NUMBER_BYTES];
-            fprintf(to, "%sPACELC of %s in %" PRIu64 " of %" PRIu64 " runs (95 %%: %s to %s)\n", indent, check->name,
+            fprintf(to, "%sPACELC of %s in %" PRIu64 " of %" PRIu64 " runs (95%%: %s to %s)\n", indent, check->name,
                     check->held, check->judged, units_print_share(low, sizeof low, check->share.low),
                     units_print_share(high, sizeof high, check->share.high));
             is_any = true;

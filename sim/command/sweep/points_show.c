@@ -30,7 +30,7 @@ static void show_metrics(const struct point_summary *summary, const char *window
     char words[80];
     const char *const headings[] = {measures_window_words(window, words, sizeof words),
                                     "mean",
-                                    "95 % from",
+                                    "95% from",
                                     "to",
                                     "p50",
                                     "p90",
@@ -83,7 +83,7 @@ static void show_checks(const struct point_summary *summary, FILE *to) {
         table_cell(&table, "%s%s", is_expectation ? "expected: " : "", check->name);
         table_cell(&table, "%" PRIu64 " of %" PRIu64, check->held, check->judged);
         table_cell(&table, "%s", units_print_share(share, sizeof share, check->share.value));
-        table_cell(&table, "(95 %%: %s to %s)", units_print_share(low, sizeof low, check->share.low),
+        table_cell(&table, "(95%%: %s to %s)", units_print_share(low, sizeof low, check->share.low),
                    units_print_share(high, sizeof high, check->share.high));
         table_end_row(&table);
     }
@@ -169,7 +169,7 @@ static void show_line(const struct grid *grid, const struct point_summary *summa
             joint = ", ";
         }
     }
-    fprintf(to, "; mean %s (95 %%: %s to %s); %zu runs", metric_print(text, sizeof text, name, metric->mean.value),
+    fprintf(to, "; mean %s (95%%: %s to %s); %zu runs", metric_print(text, sizeof text, name, metric->mean.value),
             metric_print(low, sizeof low, name, metric->mean.low),
             metric_print(high, sizeof high, name, metric->mean.high), metric->count);
     if (metric->without > 0) {

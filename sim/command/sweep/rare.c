@@ -132,7 +132,7 @@ static void print(const struct study *study) {
     printf("%s   seeds %" PRIu64 " to %" PRIu64 "\n\n", study->scenario->title, study->first,
            study->first + study->count - 1);
     if (share->value > 0) {
-        printf("  failed operations      %.3g   (%.3g to %.3g, with 95 %% confidence)\n", share->value, share->low,
+        printf("  failed operations      %.3g   (%.3g to %.3g, with 95%% confidence)\n", share->value, share->low,
                share->high);
         printf("  availability           %.2f nines\n", measures_nines(share->value));
         printf("  minutes per year       %.3g   (%.3g to %.3g)\n", minutes_a_year(share->value),
@@ -146,7 +146,7 @@ static void print(const struct study *study) {
     print_levels(study);
     printf("\n  %.3g events, %.3g s of processor time", (double)events, study->seconds);
     if (share->value > 0) {
-        printf("; an interval of ± 10 %% would take %.3g s", seconds_for_a_tenth(study));
+        printf("; an interval of ± 10%% would take %.3g s", seconds_for_a_tenth(study));
     }
     printf("\n");
     bool is_random = study->plan.queue_step > 0;
@@ -180,8 +180,8 @@ static void print_json(const struct study *study) {
 
 static void print_table(const struct study *studies, uint32_t count) {
     struct table table = {0};
-    static const char *const titles[] = {"",          "minutes per year", "95 % interval", "nines", "cost per hour",
-                                         "computing", "for ± 10 %"};
+    static const char *const titles[] = {"",          "minutes per year", "95% interval", "nines", "cost per hour",
+                                         "computing", "for ± 10%"};
     for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++) {
         table_cell(&table, "%s", titles[i]);
     }

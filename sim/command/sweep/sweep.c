@@ -206,7 +206,7 @@ const struct command command_sweep = {
     .arguments = "SCENARIO [options]",
     .summary = "run a scenario over many seeds and parameter values, on all cores",
     .help = "Runs the scenario with every seed at every point of a parameter grid, in worker\n"
-            "processes. For each point, it prints the means over the seeds with 95 %\n"
+            "processes. For each point, it prints the means over the seeds with 95%\n"
             "intervals (Student's t), the quantiles over the seeds, the share of the runs in\n"
             "which each check held (Wilson's interval), and the commands that repeat failed\n"
             "runs.\n"

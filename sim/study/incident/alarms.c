@@ -106,7 +106,7 @@ void alarms_of_clients(const struct run *run, const struct scrapes *scrapes, sim
     struct telemetry_hint *failures = telemetry_add_hint(report, "metrics"),
                           *p99 = telemetry_add_hint(report, "metrics"), *worst = telemetry_add_hint(report, "metrics"),
                           *mean = telemetry_add_hint(report, "metrics");
-    snprintf(failures->watched, sizeof failures->watched, "failures over 1 %%");
+    snprintf(failures->watched, sizeof failures->watched, "failures over 1%%");
     snprintf(p99->watched, sizeof p99->watched, "p99 over %s", bound);
     snprintf(worst->watched, sizeof worst->watched, "one server's p99 over %s", bound);
     snprintf(mean->watched, sizeof mean->watched, "mean of the servers' p99 over %s", bound);
@@ -140,7 +140,7 @@ static double busy_share(const struct scrapes *scrapes, uint32_t scrape, node_id
 void alarms_of_nodes(const struct run *run, const struct scrapes *scrapes, struct telemetry_report *report) {
     struct telemetry_hint *down = telemetry_add_hint(report, "metrics"), *busy = telemetry_add_hint(report, "metrics");
     snprintf(down->watched, sizeof down->watched, "a machine does not reply");
-    snprintf(busy->watched, sizeof busy->watched, "a machine is over 80 %% busy");
+    snprintf(busy->watched, sizeof busy->watched, "a machine is over 80%% busy");
     for (uint32_t i = 1; i < scrapes->count; i++) {
         for (node_id node = 0; scrapes->times[i] > report->begun && node < scrapes->nodes; node++) {
             const char *name = cluster_name(run->cluster, node);

@@ -115,7 +115,7 @@ static void look_at_traces(const struct run *run, const struct fault_occurrence 
     char bound[32];
     looking.head = telemetry_add_hint(report, "traces");
     looking.tail = telemetry_add_hint(report, "traces");
-    snprintf(looking.head->watched, sizeof looking.head->watched, "1 %% of all requests");
+    snprintf(looking.head->watched, sizeof looking.head->watched, "1%% of all requests");
     snprintf(looking.tail->watched, sizeof looking.tail->watched, "requests that failed or took %s",
              units_print_duration(bound, sizeof bound, (double)slow / 1e9));
     for (uint32_t i = 0; i < history->count; i++) {

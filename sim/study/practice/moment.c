@@ -117,7 +117,7 @@ static int compare_indices(const void *a, const void *b) {
     return (*left > *right) - (*left < *right);
 }
 
-/* "The slowest operations then took 2.1 s, 86 % of it waiting for a core of database/1." */
+/* "The slowest operations then took 2.1 s, 86% of it waiting for a core of database/1." */
 static void tell_waits(const struct run *run, struct deciding_moment *moment) {
     const double worth_telling = 0.5; /* of their time; less explains nothing */
     uint32_t chosen[FOLLOWED + 1];

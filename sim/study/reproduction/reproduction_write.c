@@ -40,7 +40,7 @@ static void add_number(const struct figure *figure, double value, const struct e
 void figure_show(const struct figure *figure, double value, const struct estimate *interval, struct text *out) {
     add_number(figure, value, interval, out);
     if (isfinite(value) && figure->unit[0] != '\0') {
-        text_add(out, " %s", figure->unit);
+        text_add(out, "%s%s", strcmp(figure->unit, "%") == 0 ? "" : " ", figure->unit);
     }
 }
 
@@ -81,9 +81,9 @@ static void add_finding(const struct figure *figure, const struct measured *meas
     bool is_told = figure->has_given && figure->given != 0 && isfinite(ours->value);
     double off = (ours->value - figure->given) / fabs(figure->given) * 100;
     if (measured->finding == FINDING_BESIDE && is_told) {
-        text_add(out, "%+.*f %%", fabs(off) < 10 ? 1 : 0, off);
+        text_add(out, "%+.*f%%", fabs(off) < 10 ? 1 : 0, off);
     } else if (measured->finding == FINDING_AGREES && figure->comparison == COMPARISON_DIFFERS) {
-        text_add(out, "differs, as explained: %+.*f %%", fabs(off) < 10 ? 1 : 0, off);
+        text_add(out, "differs, as explained: %+.*f%%", fabs(off) < 10 ? 1 : 0, off);
     } else if (measured->finding != FINDING_BESIDE) {
         text_add(out, "%s", finding_word(measured->finding));
     }
@@ -101,7 +101,7 @@ static void add_table(const struct reproduction *reproduction, const struct meas
         }
         text_add(out, "%s",
                  has_head ? ""
-                          : "| figure | published, or closed form | ours (99.9 % interval) | runs | |\n"
+                          : "| figure | published, or closed form | ours (99.9% interval) | runs | |\n"
                             "|---|---|---|---|---|\n");
         has_head = true;
         text_add(out, "| %s | ", figure->name);

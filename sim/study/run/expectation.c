@@ -16,7 +16,7 @@ static void print_whole(char *text, size_t size, enum unit unit, double value) {
     if (unit == UNIT_SECONDS) {
         units_write_duration(text, size, (int64_t)(value * 1e9 + (value < 0 ? -0.5 : 0.5)));
     } else {
-        snprintf(text, size, unit == UNIT_SHARE ? "%.12g %%" : "%.15g", unit == UNIT_SHARE ? 100 * value : value);
+        snprintf(text, size, unit == UNIT_SHARE ? "%.12g%%" : "%.15g", unit == UNIT_SHARE ? 100 * value : value);
     }
 }
 

@@ -33,9 +33,9 @@ static void read_again(const char *words, char *again, size_t size) {
 }
 
 START_TEST(goals_are_read_in_the_words_in_which_they_are_told) {
-    static const char *const words[] = {"write.availability in healing at least 90 %",
+    static const char *const words[] = {"write.availability in healing at least 90%",
                                         "read.latency.p99 at most 5 ms",
-                                        "write.availability at least 90 % and at most 95 %",
+                                        "write.availability at least 90% and at most 95%",
                                         "write.latency.p50 from 2 s to 5 s at most 10 ms",
                                         "election.count exactly 1",
                                         "linearizable holds",
@@ -54,9 +54,9 @@ START_TEST(a_goal_may_be_short_or_as_in_a_scenario) {
     read_again("PA/EL", again, sizeof again);
     ck_assert_str_eq(again, "PA/EL is the label");
     read_again("write.availability at least 0.9", again, sizeof again);
-    ck_assert_str_eq(again, "write.availability at least 90 %");
+    ck_assert_str_eq(again, "write.availability at least 90%");
     read_again("{\"metric\": \"write.availability\", \"at_least\": \"90%\"}", again, sizeof again);
-    ck_assert_str_eq(again, "write.availability at least 90 %");
+    ck_assert_str_eq(again, "write.availability at least 90%");
 }
 END_TEST
 
@@ -85,7 +85,7 @@ START_TEST(words_become_the_json_of_a_scenario) {
 END_TEST
 
 START_TEST(words_that_say_nothing_are_refused) {
-    static const char *const words[] = {"",    "write.availability", "write.availability 90 %", "{",
+    static const char *const words[] = {"",    "write.availability", "write.availability 90%", "{",
                                         "[1]", "a b at least 1"};
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         struct text error = {0};

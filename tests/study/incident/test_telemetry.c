@@ -45,7 +45,7 @@ START_TEST(a_pause_is_told_by_all_each_at_its_time) {
     struct telemetry_report report = look(DESK("'5s', '21s', '50s'", "{'at': '20s', 'for': '20s', 'pause': 'desk/1'}"));
     ck_assert_int_eq(report.begun, 20 * SIM_SECOND);
     ck_assert_int_eq(told(&report, "a machine does not reply", "desk/1"), 10 * SIM_SECOND);
-    ck_assert_int_eq(told(&report, "failures over 1 %", ""), 10 * SIM_SECOND);
+    ck_assert_int_eq(told(&report, "failures over 1%", ""), 10 * SIM_SECOND);
     ck_assert_int_eq(told(&report, "p99 over 100 ms", ""), SIM_NEVER); /* failed requests have no latency */
     ck_assert_int_eq(told(&report, "first line", "request failed, deadline exceeded, desk/1"), 2 * SIM_SECOND);
     ck_assert_int_eq(told(&report, "requests that failed or took 100 ms", "desk/1"), 2 * SIM_SECOND);
@@ -57,8 +57,8 @@ START_TEST(what_is_only_slow_is_told_by_latency_and_traces) {
     struct telemetry_report report =
         look(DESK("'5s', '21s', '22s'", "{'at': '20s', 'for': '5s', 'slow-node': {'of': 'desk/1', 'times': 20}}"));
     ck_assert_int_eq(told(&report, "a machine does not reply", ""), SIM_NEVER);
-    ck_assert_int_eq(told(&report, "a machine is over 80 % busy", ""), SIM_NEVER);
-    ck_assert_int_eq(told(&report, "failures over 1 %", ""), SIM_NEVER);
+    ck_assert_int_eq(told(&report, "a machine is over 80% busy", ""), SIM_NEVER);
+    ck_assert_int_eq(told(&report, "failures over 1%", ""), SIM_NEVER);
     ck_assert_int_eq(told(&report, "p99 over 100 ms", ""), 10 * SIM_SECOND);
     ck_assert_int_eq(told(&report, "first line", ""), SIM_NEVER);
     ck_assert_int_eq(told(&report, "requests that failed or took 100 ms", "desk/1: request in service, 200 ms"),

@@ -38,7 +38,7 @@ struct plant {
 };
 
 static const struct plant plants[] = {{"nothing changed", "none", 1, 0},
-                                      {"latencies 20 % longer", "latency", 1.2, 0},
+                                      {"latencies 20% longer", "latency", 1.2, 0},
                                       {"one more lost write", "write.lost", 1, 1}};
 enum { PLANTS = sizeof plants / sizeof *plants };
 
@@ -180,7 +180,7 @@ int main(int argc, char **argv) {
                 sums[plant] += share;
                 counts[plant]++;
                 runs += plant == 0 ? taken : 0;
-                printf(" %s %g %%;", plants[plant].name, 100 * share);
+                printf(" %s %g%%;", plants[plant].name, 100 * share);
             }
         }
         printf("\n");
@@ -191,11 +191,11 @@ int main(int argc, char **argv) {
     }
     double alarms = IN_ALL * sums[0] / counts[0], found = sums[1] / counts[1], lost = sums[2] / counts[2];
     printf("# %u scenarios, %d checks of each; %.3g seeds a scenario\n", counts[0], TRIALS, runs / counts[0]);
-    printf("%s 1 - a check of %d unchanged scenarios fails in %.2g %% of all cases\n", alarms < 0.01 ? "ok" : "not ok",
+    printf("%s 1 - a check of %d unchanged scenarios fails in %.2g%% of all cases\n", alarms < 0.01 ? "ok" : "not ok",
            IN_ALL, 100 * alarms);
-    printf("%s 2 - latencies that are 20 %% longer are found in %.0f %% of the scenarios\n",
+    printf("%s 2 - latencies that are 20%% longer are found in %.0f%% of the scenarios\n",
            found > 0.8 ? "ok" : "not ok", 100 * found);
-    printf("%s 3 - one more lost write in each run is found in %.0f %%\n", lost > 0.9 ? "ok" : "not ok", 100 * lost);
+    printf("%s 3 - one more lost write in each run is found in %.0f%%\n", lost > 0.9 ? "ok" : "not ok", 100 * lost);
     printf("1..3\n");
     return 0;
 }

@@ -85,7 +85,7 @@ START_TEST(logarithmic_axes_mark_decades) {
     ck_assert_str_eq(ticks[0].label, "1 ms");
     struct chart_axis shares = axis_log(UNIT_SHARE, NULL, 0.0001, 1);
     axis_ticks(&shares, 300, 60, ticks);
-    ck_assert_str_eq(ticks[0].label, "0.01 %");
+    ck_assert_str_eq(ticks[0].label, "0.01%");
 }
 END_TEST
 
@@ -93,7 +93,7 @@ START_TEST(values_read_with_units) {
     char text[AXIS_LABEL_BYTES];
     ck_assert_str_eq(format_value(text, sizeof text, UNIT_SECONDS, 0.0032), "3.2 ms");
     ck_assert_str_eq(format_value(text, sizeof text, UNIT_SECONDS, 0.00015), "150 µs");
-    ck_assert_str_eq(format_value(text, sizeof text, UNIT_SHARE, 0.9995), "99.95 %");
+    ck_assert_str_eq(format_value(text, sizeof text, UNIT_SHARE, 0.9995), "99.95%");
     ck_assert_str_eq(format_value(text, sizeof text, UNIT_RATE, 500), "500/s");
     ck_assert_str_eq(format_value(text, sizeof text, UNIT_COUNT, 1234567), "1.23 M");
     ck_assert_str_eq(format_value(text, sizeof text, UNIT_SECONDS, NAN), "-");

@@ -45,7 +45,7 @@ START_TEST(calls_are_counted_between_clients_and_systems) {
         ck_assert_str_eq(architecture->parts[0].name, "clients");
         ck_assert_str_eq(architecture->parts[2].name, "back");
         ck_assert_uint_eq(architecture->parts[2].count, 2);
-        ck_assert_str_eq(architecture->parts[2].notes[0].text, "10 % busy"); /* 0.2 s of work for two cores */
+        ck_assert_str_eq(architecture->parts[2].notes[0].text, "10% busy"); /* 0.2 s of work for two cores */
         ck_assert_uint_eq(architecture->call_count, 2);
         ck_assert_uint_eq(architecture->parts[0].note_count, 0);
         ck_assert_double_eq(architecture->parts[1].served, 100);
@@ -92,7 +92,7 @@ START_TEST(a_saturated_caller_is_the_cause_and_not_whom_it_asks) {
     struct run_options options = {0};
     struct run *run = run_execute(scenario, &options);
     struct architecture *architecture = architecture_of_run(run, 4 * SIM_SECOND);
-    ck_assert_str_eq(architecture->parts[1].notes[0].text, "100 % busy");
+    ck_assert_str_eq(architecture->parts[1].notes[0].text, "100% busy");
     ck_assert(architecture_waits(&architecture->calls[1]) && architecture->parts[2].served > 10);
     ck_assert(architecture_is_cause(architecture, 1) && !architecture_is_cause(architecture, 2));
     architecture_free(architecture);
@@ -149,7 +149,7 @@ START_TEST(boxes_say_what_is_answered_and_lines_what_fails) {
     parts[STORE].served = 40;
     struct canvas *canvas = canvas_new(CANVAS_PNG, 1600, 900, THEME_LIGHT, "test");
     architecture_draw(canvas, (struct rect){20, 20, 1560, 860}, &architecture);
-    static const char *const labels[] = {"75 % succeed", "75/s", "40/s", "50 % fail", "not called", "<cache> & co"};
+    static const char *const labels[] = {"75% succeed", "75/s", "40/s", "50% fail", "not called", "<cache> & co"};
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
         ck_assert_msg(has_label(canvas, labels[i]), "%s", labels[i]);
     }

@@ -179,14 +179,14 @@ START_TEST(pacelc_has_a_place_for_each_design_and_the_label_that_most_runs_bear)
     struct canvas *canvas = draw("pacelc", many, &no_choice);
     const struct label *served = NULL, *without = NULL;
     for (uint32_t i = 0; i < canvas_label_count(canvas); i++) {
-        if (strcmp(canvas_label(canvas, i)->text, "design 0, store PC/EC in 80 %") == 0) {
+        if (strcmp(canvas_label(canvas, i)->text, "design 0, store PC/EC in 80%") == 0) {
             without = served != NULL ? canvas_label(canvas, i) : without;
             served = served == NULL ? canvas_label(canvas, i) : served;
         }
     }
     ck_assert(served != NULL && without != NULL);
     /* It serves 99.9%, and has no stale reads: top left, and bottom right. */
-    const struct label *all = find_label(canvas, "100 %"), *never = find_label(canvas, "never");
+    const struct label *all = find_label(canvas, "100%"), *never = find_label(canvas, "never");
     ck_assert(all != NULL && never != NULL);
     ck_assert_double_lt(served->rect.y, all->rect.y + 40);
     ck_assert_double_eq_tol(without->rect.y, never->rect.y, 4);
@@ -214,8 +214,8 @@ static const struct reproduced figures[] = {
     {"mean stay at a load of 0.8", 0.05, 0.0502, 0.0492, 0.0511, "given 50.00 ms", "50.19 ms", REPRODUCED_AGREES},
     {"a figure that is not what was published, whose name is longer than it should be", 100, 320, 300, 340, "given 100",
      "320", REPRODUCED_CONTRADICTS},
-    {"what cannot be decided", 10, 11.4, 7.5, INFINITY, "given 10.00 %", "11.4 %", REPRODUCED_OPEN},
-    {"nothing was given", NAN, 0.43, 0.35, 0.5, "", "43 %", REPRODUCED_BESIDE},
+    {"what cannot be decided", 10, 11.4, 7.5, INFINITY, "given 10.00%", "11.4%", REPRODUCED_OPEN},
+    {"nothing was given", NAN, 0.43, 0.35, 0.5, "", "43%", REPRODUCED_BESIDE},
     {"zero", 0, 0, 0, 0.1, "given 0", "0", REPRODUCED_BESIDE},
 };
 

@@ -164,7 +164,7 @@ END_TEST
 START_TEST(pacelc_shows_both_sides_of_a_partition_and_says_why) {
     struct made *made = made_new(&usual);
     struct canvas *canvas = draw("pacelc", made, 1600, 900, THEME_LIGHT);
-    const struct label *worst = find_label(canvas, "1.23 %"), *best = find_label(canvas, "store/4, 5"),
+    const struct label *worst = find_label(canvas, "1.23%"), *best = find_label(canvas, "store/4, 5"),
                        *system = find_label(canvas, "a-store-with-a-long-name-1 PC/EC"),
                        *never = find_label(canvas, "never");
     ck_assert(worst != NULL && best != NULL && system != NULL && never != NULL);
@@ -180,7 +180,7 @@ START_TEST(load_tells_rates_and_how_busy_cores_were) {
     struct made *made = made_new(&usual);
     struct canvas *canvas = draw("load", made, 1600, 900, THEME_LIGHT);
     ck_assert(has_label(canvas, "store/3"));
-    ck_assert(has_label(canvas, "24.6 %")); /* for the third node */
+    ck_assert(has_label(canvas, "24.6%")); /* for the third node */
     ck_assert(has_label(canvas, "no service time"));
     canvas_free(canvas);
     made_free(made);
@@ -191,8 +191,8 @@ START_TEST(axes_carry_units) {
     struct made *made = made_new(&usual);
     struct canvas *canvas = draw("latency", made, 1600, 900, THEME_LIGHT);
     ck_assert(has_label(canvas, "1 ms"));
-    ck_assert(has_label(canvas, "100 %"));
-    ck_assert(has_label(canvas, "0 %"));
+    ck_assert(has_label(canvas, "100%"));
+    ck_assert(has_label(canvas, "0%"));
     ck_assert(has_label(canvas, "latency, logarithmic"));
     canvas_free(canvas);
     made_free(made);
