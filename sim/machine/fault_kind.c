@@ -55,7 +55,7 @@ static const struct fault_argument drift_arguments[] = {
      AT(ppm),
      .low = -999999,
      .high = 1e9,
-     .meaning = "How much too fast the clocks run, in parts per million"},
+     .meaning = "How much faster than true time the clocks run, in parts per million"},
     {.name = NULL}};
 static const struct fault_argument degrade_arguments[] = {
     {.name = "from",
@@ -156,7 +156,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .end = effect_end_crash},
     [FAULT_TORN_WRITE] =
         {.name = "torn-write",
-         .meaning = "Crashes nodes during a write and restarts them, without \"for\" immediately. Of the records that "
+         .meaning = "Crashes nodes during a write and restarts them, immediately unless \"for\" is given. Of the records that "
                     "were not synced, the oldest is incomplete, and some of the others are missing",
          .acts_on = FAULT_ON_DISKS,
          .span = FAULT_BLINKS,
@@ -191,7 +191,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                          .begin = effect_slow_disk,
                          .end = effect_end_slow_disk},
     [FAULT_STALL_DISK] = {.name = "stall-disk",
-                          .meaning = "Stops disk syncs from finishing; without \"for\" forever",
+                          .meaning = "Stops disk syncs from finishing, forever unless \"for\" is given",
                           .acts_on = FAULT_ON_DISKS,
                           .story = "stalls the disk of {}",
                           .write = "disk operation delayed",
@@ -264,19 +264,19 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                              .touches = drop_touches,
                              .stops = drop_stops},
     [FAULT_MEMBER_ADD] = {.name = "member-add",
-                          .meaning = "Asks the leader to give these nodes a vote, until they have it or the fault ends",
+                          .meaning = "Asks the leader to give these nodes a vote, and repeats that until they have it or the fault ends",
                           .acts_on = FAULT_ON_MEMBERS,
                           .story = "asks to add {} as a member",
                           .request = ADMIN_MEMBER_ADD},
     [FAULT_MEMBER_REMOVE] = {.name = "member-remove",
                              .meaning =
-                                 "Asks the leader to remove these members, until they are removed or the fault ends",
+                                 "Asks the leader to remove these members, and repeats that until they are removed or the fault ends",
                              .acts_on = FAULT_ON_MEMBERS,
                              .story = "asks to remove the member {}",
                              .request = ADMIN_MEMBER_REMOVE},
     [FAULT_TRANSFER_LEADER] = {.name = "transfer-leader",
                                .meaning =
-                                   "Asks the leader to hand over to one of these nodes, until it starts to do so",
+                                   "Asks the leader to hand over to one of these nodes, and repeats that until it starts to do so",
                                .acts_on = FAULT_ON_LEADERS,
                                .story = "asks the leader to hand over to {}",
                                .request = ADMIN_TRANSFER_LEADER},

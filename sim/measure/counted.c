@@ -4,7 +4,7 @@
 #include <string.h>
 
 const struct counted_row counted_rows[] = {
-    {"network.messages", "messages sent over the network, each duplicate and retransmission by itself"},
+    {"network.messages", "messages sent over the network, including duplicates and retransmissions"},
     {"network.bytes", "bytes of these messages"},
     {"requests.served", "requests that nodes answered with success"},
     {"TYPE.messages", "messages of one type, such as raft.append, request or reply"},

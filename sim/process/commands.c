@@ -130,7 +130,7 @@ const struct command_line *commands_of(const char *system) {
     return found;
 }
 
-#define LACK "its nodes are your own program"
+#define LACK "its nodes run your own program"
 const char command_lack[] = LACK;
 
 void commands_are_needed(bool are_needed) {

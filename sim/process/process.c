@@ -246,7 +246,7 @@ static void check_memory(struct process *process) {
             fclose(file);
         }
         if (is_read && resident * (uint64_t)sysconf(_SC_PAGESIZE) > process->memory_bytes) {
-            process_stop(process, "was ended, because it used more than %llu MiB of memory",
+            process_stop(process, "was killed because it used more than %llu MiB of memory",
                          (unsigned long long)(process->memory_bytes >> 20));
         }
     }

@@ -172,7 +172,7 @@ static bool await(struct process *process, struct thread *thread, int *status) {
         last = report;
         uint64_t used = report.milliseconds - first.milliseconds;
         if (used > process->seconds * UINT64_C(1000)) {
-            process_stop(process, "was ended, because it computed for more than %u s without waiting",
+            process_stop(process, "was killed because it computed for more than %u s without waiting",
                          process->seconds);
             return false;
         }
@@ -243,7 +243,7 @@ static void take_signal(struct process *process, struct thread *thread, int sign
         return; /* ours */
     }
     if (thread->group == process->first && signal_is_deadly(thread->group, signal)) {
-        process_stop(process, "was ended by signal %d (%s)", signal, strsignal(signal));
+        process_stop(process, "was killed by signal %d (%s)", signal, strsignal(signal));
         return;
     }
     thread->signal = signal;
@@ -261,7 +261,7 @@ static bool handle_stop(struct process *process, pid_t id, int status) {
             signal_notice(process, space_of(process, group)->parent, 0, SIGCHLD);
         }
         if (id == process->first) {
-            process_stop(process, WIFSIGNALED(status) ? "was ended by signal %d" : "exited with status %d",
+            process_stop(process, WIFSIGNALED(status) ? "was killed by signal %d" : "exited with status %d",
                          WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
         }
         return false;

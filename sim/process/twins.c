@@ -50,7 +50,7 @@ static void keep(struct twin *twin, const char *line, size_t length) {
 
 static const char *cause_of(unsigned doubts) {
     return (doubts & PROCESS_WAS_INTERRUPTED) != 0
-               ? "one of its threads computed for so long that another one took its turn: their order depends on the "
+               ? "one of its threads used up its time slice, and another thread took over: their order depends on the "
                  "machine's speed"
            : (doubts & PROCESS_WAITED_OUTSIDE) != 0
                ? "it waited for something that is not simulated, such as a lock on a file or another program"
@@ -63,7 +63,7 @@ static void note(const char *node, const char *first, const char *second, size_t
     struct text text = {0};
     text_add(
         &text,
-        "the program on %s does not repeat: in two runs of the same seed, it wrote\n  first:  %.*s\n  second: %.*s\n%s",
+        "the program on %s is not deterministic: in two runs of the same seed, it wrote\n  first:  %.*s\n  second: %.*s\n%s",
         node, SHOWN, first, length < SHOWN ? (int)length : SHOWN, second, cause_of(doubts));
     program_note(text.bytes);
     text_free(&text);

@@ -207,7 +207,7 @@ static void describe_checks(const struct description *to) {
 static void describe_states(const struct description *to) {
     describe_heading(
         to, "sometimes",
-        "states that \"expect\" wants to see with at least one seed, as in {\"sometimes\": \"two-leaders\"}, or in "
+        "states that \"expect\" can require of at least one seed, as in {\"sometimes\": \"two-leaders\"}, or in "
         "{\"sometimes\": \"crash while partition\"}: the first started while the second lasted. A single run that does "
         "not reach the state is inconclusive; test --seeds 1-20 and sweeps judge all their seeds together. These "
         "states last for a while, so they can follow \"while\":");

@@ -162,7 +162,7 @@ bool json_pull_member(struct json_pull *pull, char *key, size_t size) {
         return false;
     }
     if (json_pull_peek(pull) != ':') {
-        return fail(pull, "expected : behind the key");
+        return fail(pull, "expected : after the key");
     }
     pull->at++;
     return true;

@@ -180,13 +180,13 @@ static void take_bounds(struct json_reading *json) {
                        json->is_native
                            ? "found series without the label \"le\" or \"quantile\"; expected a query such as "
                              "http_request_duration_seconds_bucket"
-                           : "the answer has no series; expected the buckets of a histogram");
+                           : "the response has no series; expected the buckets of a histogram");
         return;
     }
     qsort(json->bounds, json->bound_count, sizeof *json->bounds, compare_bounds);
     const struct bound *last = &json->bounds[json->bound_count - 1];
     if (!json->is_quantile && last->value <= 0) {
-        latencies_fail(reading, 1, "no bucket's count grows; expected a time in which there were requests");
+        latencies_fail(reading, 1, "no bucket's count grows; expected a period with requests");
         return;
     }
     if (!json->is_quantile) {
@@ -258,8 +258,7 @@ bool latencies_read_json(struct latencies_reading *reading) {
     } else if (reading->to->value_count == 0) {
         latencies_fail(reading, 1,
                        json.is_k6 ? "found no measurement of \"%s\"; expected another \"metric\" in the scenario"
-                                  : "found JSON without \"%s\"; expected the output of k6 run --out json=FILE, or an "
-                                    "answer of Prometheus",
+                                  : "found JSON without \"%s\"; expected the output of k6 run --out json=FILE, or a Prometheus response",
                        json.metric);
     }
     if (json.is_k6) {

@@ -117,7 +117,7 @@ bool latencies_read_percentiles(struct latencies_reading *reading) {
         double share = count >= 3 ? strtod(fields[1], NULL) : -1;
         if (unit == 0) {
             latencies_fail(reading, number,
-                           "the file does not say its unit; expected \"unit\": \"ms\" in the scenario");
+                           "the file does not state its unit; expected \"unit\": \"ms\" in the scenario");
         } else if (!(share >= 0 && share <= 1) || !latencies_time(fields[0], unit, &value)) {
             latencies_fail(reading, number, "expected a value, a percentile from 0 to 1, and a count");
         } else {

@@ -46,7 +46,7 @@ static const struct field choice_fields[] = {
      .schema = ARRAY_OF("challenge-option"),
      .expected = "an array of at least two options",
      .meaning =
-         "The options, of which a design has one. The first is the starting one, unless \"start\" names another"},
+         "The options; a design picks one. The starting design has the first, unless \"start\" names another"},
     {.name = NULL}};
 
 const struct object_type challenge_choice_type = {.name = "challenge-choice",
@@ -109,7 +109,7 @@ static const struct field challenge_fields[] = {
      .type = FIELD_CUSTOM,
      .schema = TEXT_MAP,
      .expected = "an object of choices and options, such as {\"Web servers\": \"4\"}",
-     .meaning = "The starting design, where it differs from the first options"},
+     .meaning = "The options of the starting design, if they are not the first ones"},
     {.name = "hint",
      .type = FIELD_TEXT,
      .offset = offsetof(struct challenge, hint),
@@ -368,7 +368,7 @@ static void check_design(struct reader *reader, const cJSON *item, const struct 
         is_taken = is_taken || is_same_design(challenge, design, before);
     }
     if (is_taken) {
-        reader_fail(reader, item, "this design is already there, or is the starting one; expected another one");
+        reader_fail(reader, item, "this design is already listed, or is the starting design; expected another one");
     }
 }
 
@@ -455,7 +455,7 @@ static void check_goals(struct reader *reader, const cJSON *item) {
             const cJSON *found = json_get(goal, foreign[i]);
             if (found != NULL && !cJSON_IsFalse(found)) {
                 reader_fail(reader, found,
-                            "found \"%s\" in a goal; expected goals that every run of every design can be judged by",
+                            "found \"%s\" in a goal; expected goals that apply to every run of every design",
                             foreign[i]);
             }
         }

@@ -200,7 +200,7 @@ static const struct field dist_fields[] = {
      .is_alternative = true,
      .object = &measured_type,
      .expected = "an object such as {\"file\": \"latencies.csv\"}",
-     .meaning = "Durations from a file: of k6, wrk --latency, HdrHistogram or Prometheus, or a table"},
+     .meaning = "Durations from a file: a table, or the output of k6, wrk --latency, HdrHistogram or Prometheus"},
     {.name = NULL}};
 
 const struct object_type dist_type = {

@@ -176,7 +176,7 @@ static const char *problem_of(const char *const fields[TABLE_MOST_COLUMNS], uint
     return NULL;
 }
 
-#define NAMELESS "does not say who follows whom; expected columns named \"follower\" and \"followee\""
+#define NAMELESS "does not say which user is the follower; expected columns named \"follower\" and \"followee\""
 
 static void read_edge_lines(struct edges *edges, char *text, uint32_t file) {
     struct problems *problems = &edges->reader->source->problems;

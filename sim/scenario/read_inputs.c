@@ -99,7 +99,7 @@ const struct object_type graph_type = {
     .name = "graph", .what = "an object such as {\"users\": 1000}", .fields = graph_fields};
 
 static const struct field inputs_fields[] = {
-    {.name = "graph", .type = FIELD_CUSTOM, .object = &graph_type, .meaning = "Who follows whom at the start"},
+    {.name = "graph", .type = FIELD_CUSTOM, .object = &graph_type, .meaning = "The follower graph at the start"},
     {.name = NULL}};
 
 const struct object_type inputs_type = {

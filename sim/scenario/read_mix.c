@@ -69,7 +69,7 @@ static bool read_ycsb(struct reader *reader, const cJSON *item, struct workload_
     size_t mark = reader_enter(reader, "ycsb");
     if (which == 4) {
         reader_fail(reader, ycsb,
-                    "workload E needs scans, which are not supported yet by this version; expected A, B, C, D or F");
+                    "workload E needs scans, which this version does not support; expected A, B, C, D or F");
     } else if (workload->kind != WORKLOAD_KV) {
         reader_fail(reader, ycsb, "this is for kind kv only; expected another kind or no \"ycsb\"");
     } else if (json_get(item, "mix") != NULL) {

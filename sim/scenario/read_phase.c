@@ -27,7 +27,7 @@ static const struct field phase_fields[] = {
      .low = 0,
      .high = 1e9,
      .preset = "1",
-     .meaning = "Factor for the rate of all arrivals during the phase; 1 only names the time"},
+     .meaning = "Factor for the rate of all arrivals during the phase; 1 only gives the period a name"},
     {.name = NULL}};
 
 const struct object_type phase_type = {

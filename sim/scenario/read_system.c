@@ -88,7 +88,7 @@ static const struct field clock_fields[] = {
      .expected = "a number, or an array of them",
      .schema = "{\"anyOf\": [{\"type\": \"number\"}, {\"type\": \"array\", \"minItems\": 1, \"items\": {\"type\": "
                "\"number\"}}]}",
-     .meaning = "How much too fast both clocks run, in parts per million, or an array with one value per node, "
+     .meaning = "How much faster than true time both clocks run, in parts per million, or an array with one value per node, "
                 "repeated if shorter. Default 0"},
     {.name = NULL}};
 
@@ -181,7 +181,7 @@ static const struct field system_fields[] = {
     {.name = "bandwidth",
      .type = FIELD_BANDWIDTH,
      .offset = offsetof(struct system_config, port_bits_per_second),
-     .meaning = "Bandwidth of each node's network port, per direction. Default that of \"network\""},
+     .meaning = "Bandwidth of each node's network port, per direction. Default as in \"network\""},
     {.name = NULL}};
 
 const struct object_type system_type = {

@@ -85,7 +85,7 @@ static const struct {
     {"[{\"a\": \\b}]", "1:8: a backslash outside a string"},
     {"[{\"a\": #b}]", "1:8: JSON has no #"},
     {"[{\"a\": ^b}]", "1:8: JSON has no ^"},
-    {"[{\"a\": ;b}]", "1:8: this character cannot stand here"},
+    {"[{\"a\": ;b}]", "1:8: this character is not allowed here"},
     {"; a comment\n" EDN("1") " ; another", "line 2: process 0 read 1 [?-1]\n"},
     {EDN("1") "\n;last\n;", VALUE("1")},
     {EDN("1,\t\r\f\v"), VALUE("1")},

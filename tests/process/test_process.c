@@ -187,7 +187,7 @@ START_TEST(an_end_says_why) {
     ck_assert(process_wakes_at(process) == SIM_NEVER);
     process_end(process);
     process = start_own("crashes", 1);
-    ck_assert_str_eq(process_end_reason(process), "was ended by signal 11 (Segmentation fault)");
+    ck_assert_str_eq(process_end_reason(process), "was killed by signal 11 (Segmentation fault)");
     process_end(process);
 }
 END_TEST

@@ -288,7 +288,7 @@ static const struct {
     {"keys", WORK("'keys': {'zipf': {'count': 0}}"),
      "bad.json:4:28: workload.keys.zipf.count: found 0; expected a whole number from 1 to 1000000000000\n"},
     {"ycsb E", WORK("'ycsb': 'E'"),
-     "bad.json:4:9: workload.ycsb: workload E needs scans, which are not supported yet by this version; expected A, B, "
+     "bad.json:4:9: workload.ycsb: workload E needs scans, which this version does not support; expected A, B, "
      "C, D or F\n"},
     {"ycsb and mix", WORK("'ycsb': 'A', 'mix': {'read': 1}"),
      "bad.json:4:9: workload.ycsb: found both 'ycsb' and 'mix'; expected one of them\n"},

@@ -61,11 +61,11 @@ static const struct {
      "bad.json:4:27: challenge.solutions.0.choose: unknown choice 'Node'; expected Nodes; did you mean 'Nodes'?\n"},
     {"the start as a solution",
      CHALLENGE("'choices': [" NODES "],\n'solutions': [{'choose': {'Nodes': '5'}, 'why': 'w'}]"),
-     "bad.json:4:26: challenge.solutions.0.choose: this design is already there, or is the starting one; expected "
+     "bad.json:4:26: challenge.solutions.0.choose: this design is already listed, or is the starting design; expected "
      "another one\n"},
     {"a solution as a trap",
      CHALLENGE("'choices': [" NODES "], " SOLUTION ",\n'traps': [{'choose': {'Nodes': '7'}, 'why': 'w'}]"),
-     "bad.json:4:22: challenge.traps.0.choose: this design is already there, or is the starting one; expected another "
+     "bad.json:4:22: challenge.traps.0.choose: this design is already listed, or is the starting design; expected another "
      "one\n"},
     {"a budget without prices",
      CHALLENGE("'choices': [{'name': 'Nodes', 'options': [{'name': '5'}, {'name': '7'}]}],\n'budget': 5, " SOLUTION),
@@ -76,7 +76,7 @@ static const struct {
      "{'title': 't', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n"
      "'expect': [{'metric': 'read.availability', 'at_least': 0.9, 'effect': true}],\n"
      "'challenge': {'choices': [" NODES "], " SOLUTION "}}",
-     "bad.json:2:71: found 'effect' in a goal; expected goals that every run of every design can be judged by\n"},
+     "bad.json:2:71: found 'effect' in a goal; expected goals that apply to every run of every design\n"},
     {"no goals",
      "{'title': 't', 'duration': '60s', 'systems': {'store': {'model': 'fake', 'nodes': 5}},\n"
      "'challenge': {'choices': [" NODES "], " SOLUTION "}}",

@@ -304,12 +304,12 @@ static void draw_box(const struct architecture_chart *chart, uint32_t index) {
 
 void architecture_draw(struct canvas *canvas, struct rect area, const struct architecture *architecture) {
     if (architecture == NULL || architecture->part_count == 0) {
-        chart_empty(canvas, area, "Who calls whom", "this run has no system");
+        chart_empty(canvas, area, "Calls between systems", "this run has no system");
         return;
     }
     char title[64], at[48], span[48] = "second", note[200];
     units_print_moment(at, sizeof at, architecture->until);
-    snprintf(title, sizeof title, architecture->is_moment ? "Who calls whom at %s" : "Who calls whom", at);
+    snprintf(title, sizeof title, architecture->is_moment ? "Calls between systems at %s" : "Calls between systems", at);
     if (architecture->until - architecture->from != SIM_SECOND) {
         units_write_duration(span, sizeof span, architecture->until - architecture->from);
     }

@@ -86,7 +86,7 @@ void budget_draw(struct canvas *canvas, struct rect area, const struct facts *fa
     if (count < facts->budget_count) {
         char more[96];
         area.height -= PANEL_GAP;
-        snprintf(more, sizeof more, "no room for %u more objectives; make the picture higher",
+        snprintf(more, sizeof more, "no room for %u more objectives; make the picture taller",
                  facts->budget_count - count);
         canvas_text_within(canvas, area.x, area.y + area.height + PANEL_GAP / 2.0, area.width, ANCHOR_START, TYPE_AXIS,
                            INK_FAINT, more);

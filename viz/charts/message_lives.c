@@ -81,7 +81,7 @@ static void draw_life(const struct chart *chart, const struct facts *facts, cons
 }
 
 void message_lives_draw(struct canvas *canvas, struct rect area, const struct facts *facts) {
-    static const char title[] = "Lives of the slowest messages";
+    static const char title[] = "History of the slowest messages";
     struct messages messages = messages_of_facts(facts);
     struct life lives[MOST_LIVES];
     uint32_t count = messages.count > 0 ? choose(facts, &messages, lives) : 0;

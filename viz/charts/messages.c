@@ -135,7 +135,7 @@ static void draw_deliveries(struct canvas *canvas, struct rect area, const struc
     size_t count;
     struct sample *samples = take_deliveries(facts, messages, &count);
     if (count == 0) {
-        chart_empty(canvas, area, "Time from sending to processed", "no message was handled");
+        chart_empty(canvas, area, "Time from sending to processing", "no message was handled");
         free(samples);
         return;
     }
@@ -147,7 +147,7 @@ static void draw_deliveries(struct canvas *canvas, struct rect area, const struc
     char note[160];
     describe(facts, messages, note, sizeof note);
     struct chart_frame frame = {
-        .title = "Time from sending to processed",
+        .title = "Time from sending to processing",
         .note = note,
         .x = axis_exact(UNIT_SECONDS, "time when the message was sent", 0, fact_seconds(facts->duration)),
         .y = axis_log(UNIT_SECONDS, "median, and range from fastest to slowest", least, most),

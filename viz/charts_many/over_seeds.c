@@ -114,7 +114,7 @@ void over_seeds_draw(struct canvas *canvas, struct rect area, const struct many 
         }
     }
     if (count == 0) {
-        chart_empty(canvas, area, title, "this file has no values of single runs; save them with --db of a sweep");
+        chart_empty(canvas, area, title, "this file has no values of single runs; save them with sweep --db");
         return;
     }
     int used = snprintf(note, sizeof note, "share of the runs with at most this value%s",

@@ -121,7 +121,7 @@ static void add_plots(const struct report *report) {
         figure_of_run(report->out, report->facts, messages_draw, PAGE_WIDTH, 520,
                       "waiting messages, and how long they took");
         figure_of_run(report->out, report->facts, message_places_draw, PAGE_WIDTH, 300, "where messages wait");
-        figure_of_run(report->out, report->facts, message_lives_draw, PAGE_WIDTH, 360, "lives of the slowest messages");
+        figure_of_run(report->out, report->facts, message_lives_draw, PAGE_WIDTH, 360, "history of the slowest messages");
     }
     if (report->facts->pacelc_count > 0) {
         figure_tall(report->out, report->facts, pacelc_draw, 420, 620, "PACELC");
@@ -157,7 +157,7 @@ static void add_usual_slice(const struct report *report) {
     struct scene *scene = scene_new(report->run->scenario, report->run->options.tie_salt, &wish);
     if (scene->slice->transit_count > 0 || scene->slice->mark_count > 0) {
         char heading[128];
-        snprintf(heading, sizeof heading, "%s%s", wish.label != NULL ? "How it came about: " : "",
+        snprintf(heading, sizeof heading, "%s%s", wish.label != NULL ? "What led to it: " : "",
                  wish.label != NULL ? label : "Messages in space and time");
         page_section(report->out, "space-time", heading);
         figure_space_time(report->out, report->facts, scene->slice);

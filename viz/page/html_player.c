@@ -19,7 +19,7 @@ void page_add_harmless(struct text *out, const char *json) {
 static const char section[] =
     "<section id=\"play\">\n<h2>Play it</h2>\n<p>The whole laboratory is in this page: play the run, break it by hand, "
     "or "
-    "change something and see what moves.</p>\n<p id=\"runs\"></p>\n<iframe id=\"player\" title=\"The run, played "
+    "change something and see the effect.</p>\n<p id=\"runs\"></p>\n<iframe id=\"player\" title=\"The run, played "
     "back\" "
     "hidden></iframe>\n</section>\n<style>#player{width:100%;height:max(85vh,640px);border:1px solid var(--line);"
     "border-radius:6px}#player[hidden]{display:none}#runs button{font:inherit;margin:0 8px 8px 0;padding:5px 12px;"

@@ -109,9 +109,9 @@ static void draw_space_time_page(struct canvas *canvas, struct rect area, const 
     char title[160];
     const struct trace_slice *slice = data->slice;
     if (slice != NULL && slice->failure != NULL) {
-        snprintf(title, sizeof title, "How it came about: %s", slice->failure);
+        snprintf(title, sizeof title, "What led to it: %s", slice->failure);
     } else if (slice != NULL && slice->chosen_label != NULL) {
-        snprintf(title, sizeof title, "How it came about: %s", slice->chosen_label);
+        snprintf(title, sizeof title, "What led to it: %s", slice->chosen_label);
     } else {
         snprintf(title, sizeof title, "Messages in space and time");
     }

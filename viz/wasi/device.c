@@ -55,7 +55,7 @@ static void add_styles(struct text *out, enum theme theme) {
 }
 
 const char *device_refusal(enum canvas_form form) {
-    return form == CANVAS_PNG || form == CANVAS_PDF ? "the npm package draws no PNG and no PDF; expected --svg FILE"
+    return form == CANVAS_PNG || form == CANVAS_PDF ? "the npm package cannot draw PNG or PDF; expected --svg FILE"
                                                     : NULL;
 }
 

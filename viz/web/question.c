@@ -242,7 +242,7 @@ PAGE_CALLS(draw_difference) const char *draw_difference(double width) {
     text_free(&original.answer);
     text_add(&original.answer, "%s", "");
     if (height > 0) {
-        struct canvas *canvas = page_canvas(width, height, "Successful operations before the change, and now");
+        struct canvas *canvas = page_canvas(width, height, "Successful operations before and after the change");
         before_after_draw(canvas, (struct rect){0, 0, width, height}, runs);
         page_picture(&original.answer, canvas);
     }

@@ -28,7 +28,7 @@ int gzread(gzFile file, void *bytes, unsigned length) {
 
 const char *gzerror(gzFile file, int *code) {
     *code = file->is_packed ? Z_DATA_ERROR : ferror(file->file) ? Z_ERRNO : Z_OK;
-    return file->is_packed ? "it is packed; here, only unpacked files can be read" : "";
+    return file->is_packed ? "it is compressed; this build reads only uncompressed files" : "";
 }
 
 int gzclose_r(gzFile file) {

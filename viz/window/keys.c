@@ -26,7 +26,7 @@ const struct key_help key_help[] = {
     {"K  Delete", "save this run as a scenario; discard it"},
     {NULL, "Look"},
     {"M  Shift+M", "next, previous seed; each has a word that is easier to remember"},
-    {"Tab", "switch the view: who calls whom (with several systems); nodes; messages in space and time"},
+    {"Tab", "switch the view: calls between systems (if there are several); nodes; messages in space and time"},
     {"I", "next page on the right"},
     {"N", "next node"},
     {"?", "this help"},

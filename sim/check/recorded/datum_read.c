@@ -283,7 +283,7 @@ static bool read_token(struct reader *reader) {
     }
     size_t length = (size_t)(reader->at - token);
     if (length == 0) {
-        return fail_at(reader, token, "this character cannot stand here");
+        return fail_at(reader, token, "this character is not allowed here");
     }
     bool is_json = reader->syntax == SYNTAX_JSON;
     if (is_token(token, length, is_json ? "null" : "nil")) {

@@ -139,7 +139,7 @@ static bool explain_counted(const struct description *to, const char *name) {
     for (const struct counted_row *row = counted_rows; row->name != NULL; row++) {
         if (strcmp(row->name, name) == 0) {
             struct text words = {0};
-            text_add(&words, "%s: %s. A metric that runs count if they are asked: spacelike explain metrics", name,
+            text_add(&words, "%s: %s. Runs count this metric only on request: spacelike explain metrics", name,
                      row->meaning);
             describe_words(to, 0, words.bytes);
             text_free(&words);

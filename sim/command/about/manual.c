@@ -67,7 +67,7 @@ const struct command command_manual = {
     .name = "manual",
     .arguments = "",
     .summary = "print the manual page: all help texts, for man",
-    .help = "An installed Spacelike has brought it along: man spacelike. From a checkout:\n"
+    .help = "If Spacelike is installed, use man spacelike. In a checkout:\n"
             "\n"
             "  spacelike manual | man -l -\n",
     .run = run_manual,

@@ -55,7 +55,7 @@ bool playable_page(const char *command, const struct playable *playable, struct 
     char *place = frame != NULL ? strstr(frame, mark) : NULL;
     if (place == NULL) {
         fprintf(stderr,
-                "spacelike %s: this program was built without its part for web pages; from a "
+                "spacelike %s: this program was built without its web module; from a "
                 "checkout, ./spacelike page builds it\n",
                 command);
         free(frame);

@@ -607,7 +607,7 @@ const struct command command_test = {
             "  --from FILE    start with this scenario\n"
             "  --jobs N       worker processes (default: one per core)\n"
             "  --large        also run the scenarios of \"size\": \"large\"\n"
-            "  --all-designs  of challenges, also run every design that no solution explains\n"
+            "  --all-designs  for challenges, also run the designs that are not explained\n"
             "  --junit FILE   also write the results as JUnit XML\n"
             "  --report FILE.html   also write a page that lists the scenarios with their\n"
             "                       verdicts\n"

@@ -19,7 +19,7 @@ void explore_print_stage(const struct explore_stage *stage, bool is_first) {
     printf("  %10u  %9u  %7u  %13u  %10s  %s\n", bounds->operations, bounds->timeouts, bounds->crashes, bounds->losses,
            states,
            stage->is_broken      ? "an invariant breaks"
-           : !stage->is_whole    ? "not all was tried"
+           : !stage->is_whole    ? "not everything was tried"
            : stage->has_come_far ? "no invariant breaks"
                                  : "nothing to judge");
     fflush(stdout);
@@ -111,7 +111,7 @@ static void print_bounds(const struct explore_bounds *bounds) {
 
 static void print_steps(const struct scenario *scenario, const struct explored *explored) {
     printf("%s breaks, in %u steps%s:\n\n", explored->check, explored->step_count,
-           explored->is_shortest ? " or fewer" : "; a larger --states may find a shorter way");
+           explored->is_shortest ? " or fewer" : "; a larger --states may find a shorter execution");
     for (uint32_t i = 0; i < explored->step_count; i++) {
         printf("  %3u  %s\n", i + 1, explored->steps[i]);
     }
@@ -159,7 +159,7 @@ static void print_verdict(const struct scenario *scenario, const struct explore_
     if (explored->step_count > 0) {
         print_steps(scenario, explored);
     } else if (explored->is_stopped && !explored->is_whole) {
-        printf("No invariant has broken so far, but not all was tried.\n\n");
+        printf("No invariant has broken so far, but not everything was tried.\n\n");
     } else if (has_stages && !explored->has_come_far) {
         printf("There was nothing to judge: no node led, decided or committed anything. Try other bounds.\n\n");
     } else if (has_stages && !explored->is_whole) {
@@ -182,9 +182,9 @@ static void print_verdict(const struct scenario *scenario, const struct explore_
         print_disks(scenario, options->bounds.crashes > 0);
         printf("\n");
     } else if (explored->was_cut) {
-        printf("No invariant broke, but not all was tried: some executions were longer than --steps.\n\n");
+        printf("No invariant broke, but not everything was tried: some executions were longer than --steps.\n\n");
     } else {
-        printf("No invariant broke, but not all was tried: there are more states than --states.\n");
+        printf("No invariant broke, but not everything was tried: there are more states than --states.\n");
         print_advice(scenario, &options->bounds, explored->has_elections, true);
     }
 }

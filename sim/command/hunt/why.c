@@ -58,9 +58,9 @@ static void print_chance(const struct turning_point *turning) {
     printf("Decided by the random outcome of one event:  %s\n  The event also happens in %s %u branches that do not "
            "fail. %s\n",
            turning->event, share, turning->holding,
-           turning->drawn_count == 0   ? "Its random draws decided."
-           : turning->drawn_count == 1 ? "This effect decided:"
-                                       : "One or more of these effects decided:");
+           turning->drawn_count == 0   ? "Its random draws decided it."
+           : turning->drawn_count == 1 ? "This effect decided it:"
+                                       : "One or more of these effects decided it:");
     for (uint32_t i = 0; i < turning->drawn_count; i++) {
         char text[400];
         turning_tell_drawn(turning, i, text, sizeof text);
@@ -299,8 +299,8 @@ const struct command command_why = {
             "single event. If branches that do not fail contain the same event, its random\n"
             "outcome decided: a message took longer, for example.\n"
             "\n"
-            "Branches run until one second after the failure, or longer: by a fifth of its\n"
-            "time. Checks at the end of a run are made at the end of each branch. If the\n"
+            "Branches run past the failure by one second, or by a fifth of the time until the\n"
+"failure if that is longer. Final checks run at the end of each branch. If the\n"
             "scenario expects a violation, that violation counts as the failure. In the\n"
             "window of spacelike view, press Y for the same search.\n"
             "\n"

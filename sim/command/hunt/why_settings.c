@@ -37,7 +37,7 @@ static void print_commands(const struct scenario *scenario, const struct failing
                            const struct setting *cause) {
     struct text line = {0}, file = {0};
     if (cause != NULL) {
-        text_add(&line, "To see it hold: ");
+        text_add(&line, "To see the run hold: ");
         add_command("run", scenario->path, order, &line);
         for (uint32_t i = 0; i < cause->path_count; i++) {
             struct text set = {0};
@@ -130,7 +130,7 @@ static void print_search(const struct scenario *scenario, const struct failing_o
     const struct setting *cause = setting_search_cause(search);
     struct text words = {0};
     printf("%s\nFails with seed %" PRIu64 ": %s\n", scenario->title, scenario->seed, search->failure);
-    printf("Of the next %d seeds, %u %s in the same way.\n", SETTING_SEEDS - 1, search->seed_count - 1,
+    printf("Among the next %d seeds, %u %s in the same way.\n", SETTING_SEEDS - 1, search->seed_count - 1,
            search->seed_count == 2 ? "fails" : "fail");
     if (search->count > 0) {
         print_table(search);

@@ -107,14 +107,14 @@ static enum exit_status learn(const struct learn_order *order, struct learn_file
     spans_skip(&files->spans, order->skip);
     if (has_manifests && files->manifests->count == 0) {
         usage_error(order->command,
-                    "%s: found no service that runs%s%s; expected a service of Compose, or a Deployment, StatefulSet, "
+                    "%s: found no service that runs%s%s; expected a Compose service, or a Deployment, StatefulSet, "
                     "DaemonSet or Pod",
                     order->names, files->namespace != NULL ? " in the namespace " : "",
                     files->namespace != NULL ? files->namespace : "");
         fputs(files->manifests->notes.length > 0 ? files->manifests->notes.bytes : "", stderr);
     } else if (has_traces && !learn_traces(&files->spans, order->share, order->names, &scenario)) {
         usage_error(order->command,
-                    "%s: no span shows a service that handles a request; expected spans of the kinds server and client",
+                    "%s: no span shows a service that handles a request; expected server and client spans",
                     order->names);
     } else {
         if (!has_traces) {
@@ -188,13 +188,13 @@ const struct command command_learn = {
     .name = "learn",
     .arguments = "FILES... [options]",
     .summary = "write a scenario of your system from its traces and manifests",
-    .help = "Reads traces of OpenTelemetry (OTLP as JSON: one object, or one on each line)\n"
-            "and of Jaeger (JSON), also packed with gzip. Writes a scenario with the\n"
+    .help = "Reads OpenTelemetry traces (OTLP as JSON: one object, or one on each line) and\n"
+"Jaeger traces (JSON), optionally gzipped. Writes a scenario with the\n"
             "services, their calls (how often, and whether in parallel), service times,\n"
             "errors and arrivals. Comments say how many spans each value comes from,\n"
             "and what traces cannot tell.\n"
             "\n"
-            "Files of Docker Compose and Kubernetes (YAML or JSON) add replicas, cores and\n"
+            "Docker Compose and Kubernetes files (YAML or JSON) add replicas, cores and\n"
             "probes to the services with the same names. Without traces, they give a\n"
             "scenario to start from, with assumed times and load. A folder stands for all\n"
             "traces and manifests in it and below it.\n"
@@ -202,9 +202,9 @@ const struct command command_learn = {
             "  --out FILE     write the scenario there; by default to standard output\n"
             "  --share SHARE  the traces cover this share of all requests, such as 10%; by\n"
             "                 default all\n"
-            "  --skip TIME    leave out requests from the first part, such as 30s in which\n"
+            "  --skip TIME    skip the requests at the start, such as the 30s in which\n"
             "                 caches filled\n"
-            "  --namespace NAME   read only this namespace of Kubernetes; objects without a\n"
+            "  --namespace NAME   read only this Kubernetes namespace; objects without a\n"
             "                 namespace are in it\n"
             "\n"
             "examples:\n"

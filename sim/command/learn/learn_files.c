@@ -44,7 +44,7 @@ static void leave_out(struct learn_files *files, const char *path, const char *r
     if (++files->left_out_count <= MOST_LEFT_OUT) {
         text_add(&files->left_out, "%s is left out: %s.\n", path, reason);
     } else if (files->left_out_count == MOST_LEFT_OUT + 1) {
-        text_add(&files->left_out, "More files are left out for such reasons.\n");
+        text_add(&files->left_out, "More files are left out for similar reasons.\n");
     }
 }
 
@@ -60,7 +60,7 @@ static bool read_manifest(struct learn_files *files, const char *path, const cha
     files->manifests = files->manifests != NULL ? files->manifests : manifests_new(files->namespace);
     bool is_good = manifests_read(files->manifests, path, text, length, error);
     if (!is_good && is_helm_template(text)) {
-        text_add(error, "This looks like a template of Helm; expected what `helm template` prints.\n");
+        text_add(error, "This looks like a Helm template; expected what `helm template` prints.\n");
     }
     return is_good;
 }
@@ -76,7 +76,7 @@ static bool read_named(struct learn_files *files, const char *path, const char *
         return false;
     }
     if (files->manifests->files == before) {
-        text_add(error, "%s:1:1: found neither \"services\" nor \"kind\"; expected a file of Compose or Kubernetes\n",
+        text_add(error, "%s:1:1: found neither \"services\" nor \"kind\"; expected a Compose or Kubernetes file\n",
                  path);
     }
     return files->manifests->files > before;

@@ -66,7 +66,7 @@ int child_run(const char *const *arguments, uint32_t seconds, struct text *out) 
     close(ends[0]);
     if (!is_done) {
         kill(process, SIGTERM);
-        text_add(out, "stopped after %u s; a shorter duration, or a smaller load, takes less\n", seconds);
+        text_add(out, "stopped after %u s; try a shorter duration or a smaller load\n", seconds);
     }
     while (waitpid(process, &status, 0) < 0 && errno == EINTR) {
     }

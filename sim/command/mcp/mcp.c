@@ -46,8 +46,7 @@ static void initialize(const cJSON *id, const cJSON *params) {
     cJSON_AddStringToObject(server, "version", SPACELIKE_VERSION);
     cJSON_AddStringToObject(
         result, "instructions",
-        "Spacelike simulates distributed systems and checks what they promise. To judge a design: begin with the tool "
-        "example, write a scenario with the design's numbers, validate it, run it, and hunt for failures. State which "
+        "Spacelike simulates distributed systems and checks their guarantees. To judge a design: begin with the example tool, write a scenario with the design's numbers, validate it, run it, and hunt for failures. State which "
         "values were assumed, and quote the command that repeats a result.");
     respond(id, "result", result);
 }

@@ -35,11 +35,11 @@ struct argument {
     { "scenario", "the path of a scenario file, or a scenario as a JSON object", ARGUMENT_SCENARIO, NULL, NULL, true }
 #define SETTINGS                                                                                                       \
     {                                                                                                                  \
-        "set", "changes before it runs, such as [\"systems.db.nodes=5\", \"workload.arrivals.poisson=200/s\"]",        \
+        "set", "values to change before the run, such as [\"systems.db.nodes=5\", \"workload.arrivals.poisson=200/s\"]",        \
             ARGUMENT_SETTINGS, "--set", NULL, false                                                                    \
     }
 #define SEED                                                                                                           \
-    { "seed", "another run of the same scenario (default: its own seed)", ARGUMENT_TEXT, "--seed", NULL, false }
+    { "seed", "the seed of the run (default: the scenario's own)", ARGUMENT_TEXT, "--seed", NULL, false }
 
 static const struct tool {
     const char *name, *meaning;
@@ -88,7 +88,7 @@ static const struct tool {
      240,
      false},
     {"hunt",
-     "Search for failures of a design under random faults: crashes, partitions, slow disks, wrong clocks.",
+     "Search for failures of a design under random faults: crashes, partitions, slow disks, clock skew.",
      "hunt",
      {SCENARIO,
       {"expect", "what has to hold in addition, such as \"write.availability at least 99%\"", ARGUMENT_TEXT, "--expect",

@@ -360,7 +360,7 @@ static enum exit_status run_practice(int argc, char **argv) {
 const struct command command_practice = {
     .name = "practice",
     .arguments = "[NAME|FILE [CHANGE ...]] [options]",
-    .summary = "mend a design until it reaches its goals",
+    .summary = "improve a design until it reaches its goals",
     .help = "Lists the challenges. With a NAME, or the path of a challenge of your own,\n"
             "explains the situation, the goals, what you can change and what it costs. With\n"
             "changes, runs that design several times, and says which goals it reaches, and\n"

@@ -7,33 +7,32 @@
 #include <string.h>
 
 static const struct course_guess guesses[] = {
-    {1, "Sixteen machines keep user sessions, and one of them crashes. Which share of the requests succeeds meanwhile?",
+    {1, "Sixteen machines keep user sessions, and one of them crashes. What share of the requests succeeds meanwhile?",
      4, 3},
     {2,
-     "A server is down once an hour for a minute, and its users retry for ten seconds. Which share of their requests "
+     "A server is down once an hour for a minute, and its users retry for ten seconds. What share of their requests "
      "succeeds?",
      1, 1},
     {3, "A server goes down for an upgrade. How long does the balancer take to notice?", 0, 1},
     {4,
-     "A partition separates three etcd nodes from the other two, with clients on both sides. Which share of the writes "
+     "A partition separates three etcd nodes from the other two, with clients on both sides. What share of the writes "
      "is served?",
      0, 1},
-    {5, "Cassandra replies from the nearest replica. Which share of the reads is stale, without any partition?", 4, 2},
+    {5, "Cassandra replies from the nearest replica. What share of the reads is stale, without any partition?", 4, 2},
     {6, "A partition cuts off the leader of a Raft cluster. How long does it take to elect another one?", 3, 2},
     {7, "A timeline shows the newest posts of followed users. How many requests does it take with a key-value store?",
      1, 2},
     {8,
-     "One key of a thousand gets half of all requests, and there are four shards. Which share of the reads succeeds?",
+     "One key in a thousand gets half of all requests, and there are four shards. What share of the reads succeeds?",
      6, 1},
     {9,
-     "Four shards become five, and a key belongs to shard \"hash modulo number of shards\". Which share of the keys "
+     "Four shards become five, and a key belongs to shard \"hash modulo number of shards\". What share of the keys "
      "moves?",
      0, 0},
-    {10, "A store without a leader serves both sides of a partition. Which share of the reads is stale meanwhile?", 2,
+    {10, "A store without a leader serves both sides of a partition. What share of the reads is stale meanwhile?", 2,
      4},
     {11,
-     "An app loads a shop's page over 3G, with a REST call for each user, order and list. How long does half of the "
-     "users wait at most?",
+     "An app loads a shop's page over 3G, with a REST call for each user, order and list. What is the median wait?",
      0, 4},
     {12,
      "Consumers commit messages before they process them, and one crashes every two seconds. Of 24,000 messages, how "
@@ -48,7 +47,7 @@ static const struct course_guess guesses[] = {
      "for 3 s. How many increments are lost?",
      0, 0},
     {15,
-     "One reply of the payment provider in a hundred is lost, and clients retry. Of a million orders, how many are "
+     "One in a hundred replies from the payment provider is lost, and clients retry. Of a million orders, how many are "
      "paid "
      "twice?",
      0, 0},
@@ -61,8 +60,7 @@ static const struct course_guess guesses[] = {
      "orders, how many lack their message?",
      0, 0},
     {18,
-     "A limit of 100 requests a minute is counted per calendar minute. How many times that can a user send within one "
-     "minute?",
+     "A limit of 100 requests a minute is counted per calendar minute. How many times the limit can a user send within one minute?",
      0, 0},
     {19,
      "A service issues 3,000 ids per second on several machines. One of them restarts, and its clock goes back by two "
@@ -70,13 +68,13 @@ static const struct course_guess guesses[] = {
      0, 0},
     {20, "Each post is copied to all followers of its author. How many writes does a post cause on average?", 0, 0},
     {21,
-     "A balancer forwards whole connections, which clients never close. A fifth server is added. Which share of the "
+     "A balancer forwards whole connections, which clients never close. A fifth server is added. What share of the "
      "requests does it get?",
      0, 0},
-    {22, "A page has 20.5 KiB as JSON. How large is it in Protocol Buffers?", 1, 0},
+    {22, "A page is 20.5 KiB as JSON. How large is it in Protocol Buffers?", 1, 0},
     {24,
      "A cache serves four reads in five, and the database can serve the rest. All cache nodes restart, and are empty. "
-     "Which share of the reads succeeds half a minute later?",
+     "What share of the reads succeeds half a minute later?",
      1, 1},
     {.number = 0}};
 

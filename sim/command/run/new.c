@@ -111,7 +111,7 @@ static enum exit_status write_ci(const char *command, const char *kind, const ch
                       output_check_unchanged(to, &content, "use --out FILE for another one", &error) &&
                       output_write_file(to, &content, &error);
     if (is_written) {
-        printf("Wrote %s. Say there which repository has Spacelike.\n", to);
+        printf("Wrote %s. Edit it to name the repository that has Spacelike.\n", to);
     } else if (content.bytes != NULL) {
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
     }
@@ -153,7 +153,7 @@ const struct command command_new = {
     .arguments = "[NAME | program LANGUAGE | --ci github|gitlab] [--out PATH]",
     .summary = "write a scenario or a program to start from",
     .help = "Without a name, lists architectures: a web shop, an event pipeline, ... With a\n"
-            "name, writes a commented scenario of that one to NAME.json.\n"
+            "name, writes a commented scenario for it to NAME.json.\n"
             "\n"
             "\"program\" writes a program of your own, which runs as a node of a cluster, and a\n"
             "scenario for it. LANGUAGE is python, javascript, go, rust or c.\n"

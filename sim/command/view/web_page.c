@@ -46,7 +46,7 @@ static enum exit_status write_page(const char *command, const struct playable *p
     struct text page = {0}, error = {0};
     bool is_written = playable_page(command, playable, &page) && output_write_file(out, &page, &error);
     if (is_written) {
-        printf("%s is written (%.1f MB): open it in a browser\n", out, (double)page.length / 1e6);
+        printf("Wrote %s (%.1f MB): open it in a browser\n", out, (double)page.length / 1e6);
     } else if (error.length > 0) {
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
     }
@@ -80,7 +80,7 @@ const struct command command_page = {
     .summary = "write a web page that runs scenarios in any browser",
     .help = "The page is one file with the whole laboratory in it. It needs no server and no\n"
             "network, and sends nothing anywhere. Anyone who opens it can change the\n"
-            "scenario, see what moves, and play the run.\n"
+            "scenario, see the effect, and play the run.\n"
             "\n"
             "  --out FILE   where to write it (default: lab.html)\n"
             "\n"

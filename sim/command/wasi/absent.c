@@ -22,7 +22,7 @@ const struct command command_mcp = {.name = "mcp",
 
 const struct command command_reproduce = {.name = "reproduce",
                                           .arguments = "",
-                                          .summary = "measure published figures again (only when built from source)",
+                                          .summary = "reproduce published figures (only when built from source)",
                                           .help = absent_help,
                                           .run = refuse};
 

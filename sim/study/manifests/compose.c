@@ -41,7 +41,7 @@ static struct keyed read_named_file(struct reading_state *state, const struct ke
         size_t length = 0;
         char *text = state->trees.count < MOST_FILES ? file_read(path, MANIFESTS_MOST_BYTES, &length, &problem) : NULL;
         if (text == NULL) {
-            reading_fail(state, at, "cannot read %.200s: %s; expected a file of Compose", path, problem);
+            reading_fail(state, at, "cannot read %.200s: %s; expected a Compose file", path, problem);
         } else if (reading_spend(state, at, length)) {
             documents = yaml_tree_read(&state->manifests->arena, path, text, length, &state->budget, state->error);
             state->has_failed = documents == NULL;
@@ -184,7 +184,7 @@ static void read_extended(struct reading_state *state, const struct keyed *root,
     if (index == count) {
         reading_fail_expected(state, named.value != NULL ? &named : extends, "the name of a service to extend");
     } else if (depth == MOST_DEPTH) {
-        reading_fail(state, extends, "services extend each other in a circle, or too often; expected at most %d steps",
+        reading_fail(state, extends, "services extend each other in a cycle, or too often; expected at most %d steps",
                      MOST_DEPTH);
     } else {
         struct keyed base = reading_member(&services, index);
@@ -218,7 +218,7 @@ static void read_includes(struct reading_state *state, const struct keyed *root,
     struct keyed includes = reading_get(state, root, "include");
     uint32_t count = reading_count(state, &includes, SHAPE_LIST);
     if (count > 0 && depth == MOST_DEPTH) {
-        reading_fail(state, &includes, "files include each other in a circle, or too often; expected at most %d steps",
+        reading_fail(state, &includes, "files include each other in a cycle, or too often; expected at most %d steps",
                      MOST_DEPTH);
     }
     for (uint32_t i = 0; i < count && !state->has_failed; i++) {

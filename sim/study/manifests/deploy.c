@@ -74,7 +74,7 @@ static uint32_t set_nodes(struct deploying *deploying, uint32_t index, struct te
     const struct deployed *service = deploying->matches[index].service;
     uint32_t nodes = service->replicas;
     if (deploying->matches[index].is_part || !service->has_replicas) {
-        text_add(comment, service->has_replicas ? " This is a part of it." : " It gives no number of replicas.");
+        text_add(comment, service->has_replicas ? " This is part of it." : " It gives no number of replicas.");
         return system->nodes;
     }
     if (service->most_replicas > 0) {
@@ -226,7 +226,7 @@ static void deploy_system(struct deploying *deploying, uint32_t index) {
     uint32_t nodes = set_nodes(deploying, index, &comment);
     set_cores(deploying, index, nodes, &comment);
     if (service->memory > 0) {
-        text_add(&comment, " Its limit of %s of memory is not simulated.",
+        text_add(&comment, " Its memory limit of %s is not simulated.",
                  units_print_bytes(size, sizeof size, service->memory));
     }
     if (service->route.place != NULL) {

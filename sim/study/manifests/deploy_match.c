@@ -169,6 +169,6 @@ void deploy_tell_matches(const struct deploy_order *order, const struct scenario
     }
     add_list(out, "In the traces and the manifests", &matched);
     add_list(out, "Only in the traces, so unchanged", &only_traced);
-    add_list(out, "Several services fit, so unchanged (--namespace or OTEL_SERVICE_NAME decides)", &unclear);
+    add_list(out, "Several services match, so unchanged (--namespace or OTEL_SERVICE_NAME decides)", &unclear);
     add_list(out, "Only in the manifests, so left out", &only_deployed);
 }

@@ -129,7 +129,7 @@ static void remove_idle(struct manifests *manifests) {
     }
     manifests->count = kept;
     if (has_kubernetes && has_compose) {
-        text_add(&manifests->notes, "The files of Compose are left out, because there are manifests of Kubernetes.\n");
+        text_add(&manifests->notes, "The Compose files are left out, because there are Kubernetes manifests.\n");
     }
     if (idle.length > 0) {
         text_add(&manifests->notes, "Left out, with 0 replicas: %s.\n", idle.bytes);

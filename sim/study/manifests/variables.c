@@ -31,7 +31,7 @@ const char *variables_get(const struct reading_state *state, const char *name) {
 static void add_bytes(struct replacing *replacing, const char *bytes, size_t length) {
     if (replacing->out.length + length > MOST_VALUE_BYTES) {
         reading_fail(replacing->state, replacing->place,
-                     "the value is too long with its variables; expected at most 1 MiB");
+                     "the value is too long once its variables are expanded; expected at most 1 MiB");
     }
     if (reading_spend(replacing->state, replacing->place, length)) {
         text_add_bytes(&replacing->out, bytes, length);

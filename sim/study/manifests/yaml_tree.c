@@ -69,7 +69,7 @@ static bool next_event(struct parsing *parsing) {
 static bool spend(struct parsing *parsing, uint32_t weight) {
     if (weight > parsing->budget) {
         return fail_at(parsing, parsing->event.start_mark,
-                       "too many values, with those that aliases repeat; expected at most %d in all files",
+                       "too many values, including those that aliases repeat; expected at most %d in all files",
                        YAML_TREE_MOST_VALUES);
     }
     parsing->budget -= weight;

@@ -28,8 +28,8 @@ static bool make_folder(const char *folder, struct text *error) {
     }
     struct stat status;
     if ((mkdir(path, 0777) != 0 && errno != EEXIST) || stat(path, &status) != 0 || !S_ISDIR(status.st_mode)) {
-        text_add(error, "%s: cannot make this folder: %s\n", folder,
-                 errno == EEXIST ? "a file has its name" : strerror(errno));
+        text_add(error, "%s: cannot create this folder: %s\n", folder,
+                 errno == EEXIST ? "a file with this name exists" : strerror(errno));
         return false;
     }
     return true;

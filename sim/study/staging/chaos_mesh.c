@@ -181,7 +181,7 @@ static void add_fault(struct templates *templates) {
 static const char *difference(const struct staged_fault *fault) {
     switch (fault->config->kind) {
     case FAULT_TORN_WRITE:
-        return "Chaos Mesh only ends the pod, and tears no write";
+        return "Chaos Mesh only kills the pod, and causes no torn write";
     case FAULT_SLOW_DISK:
     case FAULT_STALL_DISK:
     case FAULT_FULL_DISK:
@@ -190,7 +190,7 @@ static const char *difference(const struct staged_fault *fault) {
         return "it burns processor time, which slows the node down by about as much if the pod has as many CPUs as the "
                "node has cores";
     case FAULT_DROP_MESSAGES:
-        return fault->config->message != NULL ? "Chaos Mesh knows no types of messages, and loses any" : "";
+        return fault->config->message != NULL ? "Chaos Mesh cannot tell message types apart, so it drops all types" : "";
     case FAULT_CLOCK_JUMP:
         return "the clock jumps back when the fault ends";
     default:

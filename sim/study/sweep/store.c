@@ -291,7 +291,7 @@ static bool prepare_one(struct store *store, const char *sql, sqlite3_stmt **sta
     bool has_more = sqlite3_prepare_v2(store->database, rest, -1, &second, NULL) != SQLITE_OK || second != NULL;
     sqlite3_finalize(second);
     if (*statement == NULL || has_more) {
-        text_add(error, "expected one statement of SQL, found %s\n", has_more ? "more" : "none");
+        text_add(error, "expected one SQL statement, found %s\n", has_more ? "more" : "none");
         sqlite3_finalize(*statement);
         return false;
     }

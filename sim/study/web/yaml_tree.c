@@ -8,8 +8,7 @@ const struct yaml_value *yaml_tree_read(struct arena *arena, const char *file, c
     (void)length;
     *budget = 0;
     text_add(error,
-             "%s: the npm package reads only traces; the program built from source also reads the files of Compose and "
-             "Kubernetes\n",
+             "%s: the npm package reads only traces; the program built from source also reads Compose and Kubernetes files\n",
              file);
     return NULL;
 }

@@ -108,10 +108,10 @@ END_TEST
 START_TEST(a_file_in_the_way_is_told) {
     ck_assert(write_two(folder));
     ck_assert(!write_two(within("one")));
-    ck_assert_ptr_nonnull(strstr(error.bytes, "one: cannot make this folder: "));
+    ck_assert_ptr_nonnull(strstr(error.bytes, "one: cannot create this folder: "));
     text_free(&error);
     ck_assert(!write_two(within("one/below")));
-    ck_assert_ptr_nonnull(strstr(error.bytes, "one/below: cannot make this folder: "));
+    ck_assert_ptr_nonnull(strstr(error.bytes, "one/below: cannot create this folder: "));
     ck_assert_int_eq(count_entries(folder), 2);
 }
 END_TEST

@@ -233,7 +233,7 @@ START_TEST(each_objective_has_its_own_budget) {
         picture_draw(canvas, picture_find("budget"), &made->data);
         ck_assert(has_label(canvas, "Error budget left of buyers"));
         ck_assert(has_label(canvas, "Error budget left of browsers") == has_room);
-        ck_assert(has_label(canvas, "no room for 1 more objectives; make the picture higher") == !has_room);
+        ck_assert(has_label(canvas, "no room for 1 more objectives; make the picture taller") == !has_room);
         ck_assert_msg(label_faults(canvas, &report) == 0, "%s", report.bytes);
         canvas_free(canvas);
         text_free(&report);

@@ -100,7 +100,7 @@ START_TEST(what_is_missing_is_said) {
         {"pareto", "there is only one design, so nothing to compare", {.points = 1, .runs = 3}},
         {"designs", "there is only one design, so nothing to compare", {.points = 1, .runs = 3}},
         {"over-seeds",
-         "this file has no values of single runs; save them with --db of a sweep",
+         "this file has no values of single runs; save them with sweep --db",
          {.points = 2, .runs = 3, .has_no_values = true}},
     };
     for (size_t i = 0; i < sizeof expected / sizeof expected[0]; i++) {

@@ -385,7 +385,7 @@ START_TEST(a_picture_of_what_decided_a_failure_names_it) {
     struct made *made = made_new(&usual);
     made->slice.failure = "no-lost-writes is violated at the end";
     struct canvas *canvas = draw("space-time", made, 1600, 900, THEME_LIGHT);
-    ck_assert(has_label(canvas, "How it came about: no-lost-writes is violated at the end"));
+    ck_assert(has_label(canvas, "What led to it: no-lost-writes is violated at the end"));
     canvas_free(canvas);
     made_free(made);
 }

@@ -445,21 +445,21 @@ END_TEST
 
 START_TEST(of_several_systems_it_shows_who_calls_whom_and_behind_a_click_the_nodes) {
     static const char *const sets[] = {"duration=12s", "expect=[]", "faults=[]"};
-    ck_assert(!shows_start("Who calls whom"));
+    ck_assert(!shows_start("Calls between systems"));
     tear_down();
     open_player("saga/orchestrated.json", sets, 3);
     player_seek(player, 7 * SIM_SECOND + SIM_MILLISECOND);
-    ck_assert(shows("Who calls whom at 7.000 s"));
+    ck_assert(shows("Calls between systems at 7.000 s"));
     struct canvas *canvas = draw(1600, 900);
     struct rect bank = find_label(canvas, "bank")->rect;
     player_click(player, canvas, bank.x + 2, bank.y + 2);
     canvas_free(canvas);
-    ck_assert(!shows_start("Who calls whom"));
+    ck_assert(!shows_start("Calls between systems"));
     ck_assert(shows("bank/1"));
     player_press(player, PLAYER_SWITCH); /* to the space-time diagram */
-    ck_assert(!shows_start("Who calls whom"));
+    ck_assert(!shows_start("Calls between systems"));
     player_press(player, PLAYER_SWITCH);
-    ck_assert(shows("Who calls whom at 7.000 s"));
+    ck_assert(shows("Calls between systems at 7.000 s"));
 }
 END_TEST
 
