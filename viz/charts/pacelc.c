@@ -31,12 +31,12 @@ void pacelc_draw(struct canvas *canvas, struct rect area, const struct facts *fa
         }
     }
     if (is_one) {
-        snprintf(note, sizeof note, "%s is %s in this run; lines: 95%% intervals, or latency up to p99",
+        snprintf(note, sizeof note, "%s is %s in this run; lines: 95%% intervals (latency: up to p99)",
                  facts->pacelc[0].system, facts->pacelc[0].label);
         plot.partition_why = facts->pacelc[0].partition_why;
         plot.else_why = facts->pacelc[0].else_why;
     } else {
-        snprintf(note, sizeof note, "PACELC of this run; lines: 95%% intervals, or latency up to p99");
+        snprintf(note, sizeof note, "PACELC of this run; lines: 95%% intervals (latency: up to p99)");
     }
     pacelc_plot(canvas, area, &plot);
 }
