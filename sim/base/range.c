@@ -51,7 +51,7 @@ static uint8_t *take_place(size_t bytes) {
     return NULL;
 }
 
-/* Ranges that were given back, all zero. Clearing pages that exist is cheaper than getting new ones: in a hunt, whose
+/* Released ranges, all zero. Clearing pages that exist is cheaper than getting new ones: in a hunt, whose
  * runs are short, new pages took a third of the time. */
 enum { MOST_KEPT = 4 };
 static struct range kept[MOST_KEPT];
@@ -113,7 +113,7 @@ void range_prefer_large_pages(struct range range) {
 }
 
 size_t range_map(const char *name, struct range range, size_t end) {
-    for (size_t spare = end / 8;; spare = 0) { /* few calls, but the last bytes count, too */
+    for (size_t spare = end / 8;; spare = 0) { /* large steps need few calls, but the last bytes must be usable too */
         size_t wanted = (end + spare + RANGE_PAGE - 1) & ~(size_t)(RANGE_PAGE - 1);
         wanted = wanted < range.bytes ? wanted : range.bytes;
         if (map(range.base + range.mapped, wanted - range.mapped, MAP_FIXED) != MAP_FAILED) {

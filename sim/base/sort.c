@@ -1,4 +1,4 @@
-/* Radix sort from the least significant byte on; it skips bytes that are equal in all keys. Few entries are sorted by
+/* Radix sort from the least significant byte on; it skips bytes that are equal in all keys. Short arrays are sorted by
  * insertion. */
 #include "sim/base/sort.h"
 

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Longer words are not misspelt names. */
+/* Longer words cannot be misspelt names. */
 enum { SUGGEST_LONGEST = 96 };
 
 /* Makes room for `more` bytes and the terminating zero. */

@@ -5,7 +5,7 @@
 
 #include <assert.h>
 
-/* Numbers that events of clients have had since their traces were first kept. */
+/* Client events keep these numbers, because stored traces depend on them. */
 enum { EVENT_DEADLINE = 17, EVENT_ATTEMPT };
 enum { SLOT_BITS = 24, NUMBER_BITS = 8 };
 
@@ -32,7 +32,7 @@ void caller_init(struct caller *caller, const struct cluster *cluster, const str
     route_init(&caller->route, cluster, policy->route, system, endpoint, index);
 }
 
-/* A transaction goes where its first part's key lies. */
+/* A transaction is routed by the key of its first part. */
 static uint64_t routed_key(const struct calls *calls, const struct call *call) {
     bool has_parts = call->request.kind == OP_TRANSACTION && call->caller->route.kind == ROUTE_KEY;
     uint32_t count = 0;
@@ -196,7 +196,7 @@ static void leave_queue(struct calls *calls, const struct call *call) {
     }
 }
 
-/* Asks, if the breaker lets it, as soon as there is a connection. */
+/* Sends the request as soon as a connection is free, if the breaker allows it. */
 static void begin_try(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
     struct limits *limits = call->caller->limits;
@@ -218,7 +218,7 @@ static bool is_late(const struct calls *calls, const struct call *call) {
     return call->has_deadline && call->deadline.deadline <= world_now(calls->world);
 }
 
-/* An attempt is over: the breaker records the outcome, and the call that waits longest gets its connection. */
+/* An attempt is over: the breaker records the outcome, and the call that has waited longest gets its connection. */
 static void end_try(struct calls *calls, struct call *call, bool has_failed) {
     struct limits *limits = call->caller->limits;
     const struct call_policy *policy = call->caller->policy;
@@ -339,7 +339,7 @@ static sim_time draw_backoff(const struct calls *calls, struct caller *caller, u
     return retries->full_jitter ? draw_between(&draw, 0, wait) : wait;
 }
 
-/* This try failed without a result. */
+/* This attempt failed without a result. */
 static void try_again(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
     struct caller *caller = call->caller;

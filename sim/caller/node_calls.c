@@ -9,7 +9,7 @@
 struct call_index {
     struct indexed_call {
         uint32_t slot, serial;
-        uint32_t next; /* the next younger call in the bucket, plus 1; 0: none */
+        uint32_t next; /* the next newer call in the bucket, plus 1; 0: none */
     } * calls;
     struct bucket {
         uint32_t first, last; /* places in `calls`, plus 1; 0: none */

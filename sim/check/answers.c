@@ -89,7 +89,7 @@ struct check_result answers_check(const struct cluster *cluster, const struct hi
     struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
     const struct graph *graph = cluster_configuration(cluster)->inputs.graph;
     size_t users = graph != NULL ? graph_users(graph) + (size_t)1 : 1;
-    int64_t *known[OPERATION_COUNT] = {NULL}; /* 0: not computed yet, or there is nothing to tell */
+    int64_t *known[OPERATION_COUNT] = {NULL}; /* 0: not computed yet, or there is nothing to report */
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];
         uint8_t kind = operation->kind;

@@ -22,7 +22,7 @@ static void raise(const struct consistency *check, struct causal_order *order,
 }
 
 /* Judges what all causal levels require: no client's own order contradicts its reads, and no read returns a value that
- * was replaced by a write that precedes the read. Leaves the edges of convergence behind. */
+ * was replaced by a write that precedes the read. Leaves the convergence edges in the order. */
 static enum causal_answer judge_common(struct consistency *check, struct causal_order *order,
                                        struct objection *objection) {
     struct causal_order_conflict conflict = {0};

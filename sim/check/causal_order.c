@@ -124,8 +124,8 @@ uint32_t causal_order_candidates(const struct causal_order *order, const struct 
     return count;
 }
 
-/* Drops unanswered operations on which nothing depends: no client found what they made, and they cannot explain a
- * refused cas or the result of an unanswered increment. Unanswered reads say nothing. */
+/* Drops unanswered operations on which nothing depends: no client read the value that they produced, and they cannot
+ * explain a refused cas or the result of an unanswered increment. Unanswered reads say nothing. */
 static bool drop_idle(struct causal_order *order, const struct key_facts *facts) {
     bool *is_found = calloc((size_t)order->count + 1, sizeof *is_found);
     if (is_found == NULL) {

@@ -122,7 +122,7 @@ static void add(struct inference *inference, uint32_t from, uint32_t to, enum ca
     }
     if (inference->question->only_verdict && inference->question->one_order) {
         /* Updating the clock at once means that only one of hundreds of equivalent reads adds an edge. Elsewhere clocks
-         * tell what causes what, and an inferred edge is no cause. */
+         * represent causality, and an inferred edge is not causal. */
         order->clocks[(size_t)to * order->chain_count + order->nodes[from].chain] = order->nodes[from].place;
     }
     if (order->edge_count == order->edge_capacity) {

@@ -535,7 +535,8 @@ const struct check checks[] = {
      .family = CHECK_SETS,
      .needs = CHECK_NEEDS_SILENCE},
     {.name = "counter-converges",
-     .meaning = "The final reads of all nodes agree and include all acknowledged additions, and no read returns an impossible value",
+     .meaning = "The final reads of all nodes agree and include all acknowledged additions, and no read returns an "
+                "impossible value",
      .judge = judge_additions,
      .counts = "reads",
      .evidence = CHECK_END,

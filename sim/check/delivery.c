@@ -184,7 +184,8 @@ static void find_replaced(const struct cluster *cluster, const struct history *h
                 result->at = receipt->completed > sent->completed ? receipt->completed : sent->completed;
                 snprintf(result->detail, sizeof result->detail,
                          "message %" PRId64 ", which %s sent to topic %" PRIu64
-                         " at %s, was acknowledged, but no consumer received it: %s found message %" PRId64 " at its offset",
+                         " at %s, was acknowledged, but no consumer received it: %s found message %" PRId64
+                         " at its offset",
                          sent->value, verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked),
                          verdict_client(cluster, receipt), other->message);
             }

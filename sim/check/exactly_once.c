@@ -11,7 +11,7 @@ struct count {
     uint32_t operation;
     int64_t amount; /* amount of an increment that may have happened; 0 for one that did not, and for a read */
     int64_t sure;   /* acknowledged part of the amount */
-    bool is_other;  /* an operation because of which the key is no counter */
+    bool is_other;  /* an operation that shows that the key is not a counter */
 };
 
 static int by_key(const void *a, const void *b) {

@@ -1,4 +1,4 @@
-/* Shows each probe to the judges, then lets the mirrors follow it. */
+/* Passes each probe to the judges, then updates the mirrors. */
 #include "sim/check/invariant.h"
 
 #include "sim/check/invariant_state.h"

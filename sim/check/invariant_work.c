@@ -1,4 +1,4 @@
-/* Mutual exclusion: judged by the work itself, whatever a lock says about who holds it. */
+/* Mutual exclusion: judged by the work itself, whichever holder the lock reports. */
 #include "sim/check/invariant_state.h"
 
 #include <inttypes.h>

@@ -1,10 +1,10 @@
 /* The moves that can lead on from a configuration. Two claims about them, with C a configuration from which a
  * linearization goes on, after the steps that fit and keep the value were placed.
  *
- * Pending operations. Take the way on from C that uses fewest of them, and let X be its first step, with a chain of
- * pending operations before it. If X fits the value s of C, the chain is empty: X changes the value (else it were
- * placed), to a value that its result fixes, so nothing after X can tell whether the chain was there. If X does not
- * fit s, X needs a value v and the chain goes from s to v, without meeting a value twice (else a part could go),
+ * Pending operations. Take the continuation from C that uses the fewest of them, and let X be its first step, with a
+ * chain of pending operations before it. If X fits the value s of C, the chain is empty: X changes the value (else it
+ * were placed), to a value that its result fixes, so nothing after X can tell whether the chain was there. If X does
+ * not fit s, X needs a value v and the chain goes from s to v, without meeting a value twice (else a part could go),
  * with a write nowhere but at its start (what precedes a write could go), and every cas in it succeeds (else it could
  * go). Or X avoids s, and keeps what it finds: then the first operation of the chain is enough, since X can follow it
  * directly. So: steps that fit, alone; and for the others just these chains.
@@ -12,10 +12,10 @@
  * Settling. Suppose no step that is left needs s, nor does a pending cas expect it; no increments or appends are
  * pending; W is an open write of a; every step that is left and needs a is open and keeps a; no pending cas expects a;
  * and no step that avoids a value can come to depend on W (see is_safe_to_move). Then W and its readers can be placed
- * now: take them out of the way on, and put them in front. They are open, so nothing must precede them. What came
- * first in the way on did not need s, so it does not mind a. Where W was, only its readers needed it. If all steps that
- * need a are found so, it makes no difference that there may be other writes of a. The same holds for a pending write
- * of a that an open reader asks for. So that move is enough. */
+ * now: take them out of the continuation, and put them in front. They are open, so nothing must precede them. The first
+ * step of the continuation did not need s, so a does not affect it. Where W was, only its readers needed it. If all
+ * steps that need a are found so, it makes no difference that there may be other writes of a. The same holds for a
+ * pending write of a that an open reader asks for. So that move is enough. */
 #include "sim/check/linear_search.h"
 
 #include <stdlib.h>

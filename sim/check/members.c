@@ -13,7 +13,7 @@ static bool is_group(const struct cluster *cluster, const struct measures *measu
            check_claimed_by(cluster_system(cluster, system)->model, "membership") != NULL;
 }
 
-/* Nodes need not notice that a node is down if it is no member: if it has left, or was never admitted. */
+/* Nodes need not notice that a node is down if it is not a member: if it has left, or was never admitted. */
 static bool are_all_members(const struct cluster *cluster, uint32_t system) {
     const struct system_config *config = cluster_system(cluster, system);
     const struct claim *claim = check_claimed_by(config->model, "detection");

@@ -51,7 +51,7 @@ static uint32_t collect_waits(const struct history *history, const struct messag
     return count;
 }
 
-/* Until when the group waited that had begun to wait by then; -1: it did not. */
+/* The end of the group's wait, if it had begun to wait by then; -1: it had not. */
 static sim_time waited_until(const struct wait *waits, uint32_t count, sim_time by) {
     uint32_t low = 0, high = count;
     while (low < high) {

@@ -27,7 +27,7 @@ struct sight {
     sim_time first_good; /* first success after the faults; SIM_NEVER: none */
 };
 
-/* Operations invoked before the faults ended may have been lost because of them. They are no violation if they fail,
+/* Operations invoked before the faults ended may have been lost because of them. They are not a violation if they fail,
  * but count if they succeed. */
 static struct sight look(const struct progress_question *question, sim_time since, sim_time until) {
     struct sight sight = {.first_good = SIM_NEVER};

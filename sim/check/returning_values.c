@@ -65,7 +65,7 @@ static void accumulate(struct deeds *writes) {
     }
 }
 
-/* When the last write was invoked that this node acknowledged before the read; -1: none was. */
+/* Invocation time of the last write that this node acknowledged before the read; -1: none. */
 static sim_time last_write_before(const struct deeds *writes, const struct deed *read) {
     uint32_t low = 0, high = writes->count;
     struct deed wanted = {.key = read->key, .node = read->node, .completed = read->invoked, .operation = UINT32_MAX};

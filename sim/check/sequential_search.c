@@ -96,7 +96,7 @@ static enum seen see(struct sequential *search, size_t max_bytes) {
     return SEEN_FIRST;
 }
 
-/* ---- Placing and taking back ---------------------------------------------------------------------------------------
+/* ---- Placing and undoing ---------------------------------------------------------------------------------------
  */
 
 static void enter_ready(struct sequential *search, uint32_t node) {

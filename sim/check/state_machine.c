@@ -96,7 +96,7 @@ static bool see(struct state_machine_search *search) {
     return true;
 }
 
-/* ---- Applying and taking back ------------------------------------------------------------------------------------ */
+/* ---- Applying and undoing ------------------------------------------------------------------------------------ */
 
 static void flip(struct state_machine_search *search, uint32_t operation) {
     search->applied.a ^= hash_mix(operation * UINT64_C(2) + 1);

@@ -1,4 +1,4 @@
-/* Words of verdicts. */
+/* The texts of verdicts. */
 #include "sim/check/verdict.h"
 
 #include "sim/load/history.h"

@@ -5,16 +5,16 @@
 #include <string.h>
 
 enum {
-    CHUNK_BYTES = 1024, /* aligned to as much */
+    CHUNK_BYTES = 1024, /* also its alignment */
     CHUNK_ENTRIES = CHUNK_BYTES / sizeof(struct queue_entry) - 1,
     CHUNKS_AT_ONCE = 63,
     LEAST_BUCKETS = 64,  /* makes a rung at least this many times finer than the bucket that it comes from */
     MOST_BUCKETS = 1024, /* the ends of all buckets of a rung stay in the cache */
     FEW = 32,            /* with no more entries left than this, the ladder costs more than it saves */
     USUAL_ROW = 256,     /* entries in a bucket of a lower rung, if they are spread evenly */
-    FEW_SORTED = 24,     /* sorted by comparing each with each; fewer than in a chunk */
+    FEW_SORTED = 24,     /* sorted by comparing all pairs; fewer than in a chunk */
     LEAST_DEALT = 64,    /* a bucket with fewer entries is sorted directly */
-    MOST_SORTED = 2048   /* a bucket with more entries is dealt out */
+    MOST_SORTED = 2048   /* a bucket with more entries is distributed over a new rung */
 };
 
 struct chunk {

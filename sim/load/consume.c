@@ -89,8 +89,8 @@ void load_consumer_start(struct load *load, uint32_t client) {
     arrange(load, client, from);
 }
 
-/* Ends an unfinished batch. It is unknown whether work took effect that was in progress, or whose outcome was in
- * flight; the other messages were not handled. If outcomes are committed with the acknowledgement, all messages share
+/* Ends an unfinished batch. If work was in progress, or its outcome was in flight, it is unknown whether it took
+ * effect; the other messages were not handled. If outcomes are committed with the acknowledgement, all messages share
  * one result: unknown or not handled. */
 static void drop(struct load *load, uint32_t client) {
     struct consumer *consumer = load->clients[client].consumer;

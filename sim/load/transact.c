@@ -1,6 +1,6 @@
 /* Transactions. Some read lists and append to them: with this workload Elle finds most anomalies (Kingsbury and Alvaro,
  * VLDB 2020), because a list shows the order of all appends before the read. Others read and write rows, and scan
- * ranges of them, so that rows may appear during a scan. Others again send messages. */
+ * ranges of them, so that rows may appear during a scan. Still others send messages. */
 #include "sim/load/internal.h"
 
 /* After MOST_APPENDS appends to a list, a new key replaces it, because each read returns the whole list. Rows are
@@ -52,7 +52,7 @@ static uint64_t key_at(const struct workload_config *workload, struct workload_s
     return key;
 }
 
-/* Finds the last row between two, from the lower one to the higher one. */
+/* Finds the last row in the range between two keys. */
 static struct operation_part look_up(uint64_t one, uint64_t other) {
     return (struct operation_part){
         .kind = OP_LOWER, .key = (one > other ? one : other) + 1, .expected = (int64_t)(one < other ? one : other) - 1};

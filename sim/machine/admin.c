@@ -4,10 +4,10 @@
  * network: an operator sits at the machine. If the leader is down or paused, if there is none, or if it refuses, the
  * request is repeated a little later. A request about members is repeated even if the leader has accepted it, since the
  * leader may crash before it is done, and since some systems change one member at a time. The requests end when the
- * system says that all is as wanted, or with the fault.
+ * system reports the requested state, or with the fault.
  *
- * Only results count: a node that the leader takes for a member and did not before, or no longer; a requested node that
- * leads. */
+ * Only results count: a node that the leader now counts as a member, or no longer does; or a requested node that
+ * becomes leader. */
 #include "sim/machine/internal.h"
 
 #include <string.h>

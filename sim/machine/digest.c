@@ -34,7 +34,7 @@ static uint64_t digest_value(const struct cluster *cluster, const struct request
     return hash;
 }
 
-/* A hash of what the node will do with a reply to this call; 0: nothing. */
+/* A hash of what the node will do with a reply to this call; 0: it ignores the reply. */
 static uint64_t digest_call(const struct cluster *cluster, node_id node, uint64_t call) {
     const struct call_hooks *call_hooks = &cluster->call_hooks;
     return call_hooks->digest_call != NULL ? call_hooks->digest_call(call_hooks->context, node, call) : call;

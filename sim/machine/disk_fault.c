@@ -79,7 +79,7 @@ struct tear {
     struct draw *draw; /* of the current write */
 };
 
-/* Leaves a beginning of the record, or nothing. */
+/* Leaves a prefix of the record, or nothing. */
 static void tear_append(struct node *node, const struct disk_write *write, uint64_t number, struct draw *draw) {
     size_t size = write->block.size > 0 ? (size_t)draw_below(draw, write->block.size) : 0;
     if (size > 0) {

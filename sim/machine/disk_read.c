@@ -1,7 +1,7 @@
 /* Reads while a node runs: each takes its turn among the syncs, because a disk does one thing at a time.
  *
  * A read begins when all earlier work of the disk is done, so its end is known when it is requested; only faults move
- * it. The content is the model's business: the disk only adds the time that the read takes. */
+ * it. The model handles the content: the disk only adds the time that the read takes. */
 #include "sim/machine/internal.h"
 
 void disk_read_init(struct node *node, struct disk *disk) {

@@ -156,8 +156,9 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .end = effect_end_crash},
     [FAULT_TORN_WRITE] =
         {.name = "torn-write",
-         .meaning = "Crashes nodes during a write and restarts them, immediately unless \"for\" is given. Of the records that "
-                    "were not synced, the oldest is incomplete, and some of the others are missing",
+         .meaning =
+             "Crashes nodes during a write and restarts them, immediately unless \"for\" is given. Of the records that "
+             "were not synced, the oldest is incomplete, and some of the others are missing",
          .acts_on = FAULT_ON_DISKS,
          .span = FAULT_BLINKS,
          .story = "crashes during a write: {}",
@@ -263,23 +264,25 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                              .harm = HARM_CHANCE,
                              .touches = drop_touches,
                              .stops = drop_stops},
-    [FAULT_MEMBER_ADD] = {.name = "member-add",
-                          .meaning = "Asks the leader to give these nodes a vote, and repeats that until they have it or the fault ends",
-                          .acts_on = FAULT_ON_MEMBERS,
-                          .story = "asks to add {} as a member",
-                          .request = ADMIN_MEMBER_ADD},
-    [FAULT_MEMBER_REMOVE] = {.name = "member-remove",
-                             .meaning =
-                                 "Asks the leader to remove these members, and repeats that until they are removed or the fault ends",
-                             .acts_on = FAULT_ON_MEMBERS,
-                             .story = "asks to remove the member {}",
-                             .request = ADMIN_MEMBER_REMOVE},
-    [FAULT_TRANSFER_LEADER] = {.name = "transfer-leader",
-                               .meaning =
-                                   "Asks the leader to hand over to one of these nodes, and repeats that until it starts to do so",
-                               .acts_on = FAULT_ON_LEADERS,
-                               .story = "asks the leader to hand over to {}",
-                               .request = ADMIN_TRANSFER_LEADER},
+    [FAULT_MEMBER_ADD] =
+        {.name = "member-add",
+         .meaning = "Asks the leader to give these nodes a vote, and repeats that until they have it or the fault ends",
+         .acts_on = FAULT_ON_MEMBERS,
+         .story = "asks to add {} as a member",
+         .request = ADMIN_MEMBER_ADD},
+    [FAULT_MEMBER_REMOVE] =
+        {.name = "member-remove",
+         .meaning =
+             "Asks the leader to remove these members, and repeats that until they are removed or the fault ends",
+         .acts_on = FAULT_ON_MEMBERS,
+         .story = "asks to remove the member {}",
+         .request = ADMIN_MEMBER_REMOVE},
+    [FAULT_TRANSFER_LEADER] =
+        {.name = "transfer-leader",
+         .meaning = "Asks the leader to hand over to one of these nodes, and repeats that until it starts to do so",
+         .acts_on = FAULT_ON_LEADERS,
+         .story = "asks the leader to hand over to {}",
+         .request = ADMIN_TRANSFER_LEADER},
     [FAULT_KILL_PROCESS] = {.name = "kill-process",
                             .meaning =
                                 "Kills processes, but not their machines: current requests are reset (outcome "

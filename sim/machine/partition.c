@@ -125,7 +125,8 @@ void partition_begin(struct cluster *cluster, struct active_fault *fault, uint64
     }
     group_clients_with_regions(cluster, fault);
     for (node_id id = 0; id < cluster->endpoint_count; id++) {
-        fault->from[id] = fault->groups[id] == 0; /* the hit: the isolated, the first group, the smaller half */
+        fault->from[id] =
+            fault->groups[id] == 0; /* the affected nodes: the isolated ones, the first group, or the smaller half */
     }
 }
 

@@ -55,7 +55,7 @@ static uint32_t *make_places(struct cluster *cluster, uint32_t *places, uint32_t
     return grown;
 }
 
-/* ---- Lent parts: a ring, in which each span has a head, and none wraps around the end ---- */
+/* ---- Lent parts: a ring, in which each span has a header, and none wraps around the end ---- */
 
 /* The first number of a lent part. */
 #define LENT ((int64_t)1 << 48)

@@ -1,4 +1,4 @@
-/* Processes that another node has restarted, as an agent on their machine does for it: the process is killed, and
+/* Restarts that another node requests, as if through an agent on the machine: the process is killed, and
  * starts again after a pause. */
 #include "sim/machine/fault_effect.h"
 

@@ -1,4 +1,4 @@
-/* Queues of work that a node repeats. How much of it is in flight follows the window of TCP (Jacobson, Congestion
+/* Queues of work that a node retries. How much of it is in flight follows the window of TCP (Jacobson, Congestion
  * Avoidance and Control, SIGCOMM 1988). */
 #include "sim/spacelike.h"
 

@@ -71,8 +71,8 @@ static bool is_change(const struct operation_part *part) {
     return !is_read(part) && (part->kind != OP_CAS || part->value != part->expected) && part->key < KEYS_RESERVED;
 }
 
-/* Every change of a client's value has its share of the bytes, and a condition that leaves its value has none. Where
- * nothing is read, what was done is what was asked. The result of parts that are lent is lent, too. */
+/* Each part that changes a value gets its share of the bytes; a condition that leaves the value unchanged gets none. If
+ * nothing is read, the result equals the request. If the parts are lent, so is the result. */
 static int64_t apply_parts(struct node *node, struct node_table *store, const struct request *operation) {
     struct operation_part done[PARTS_MOST];
     uint32_t count, changes = 0, writes = 0;

@@ -16,7 +16,7 @@ static int compare_turns(const void *a, const void *b) {
                                     : (one->operation > other->operation) - (one->operation < other->operation);
 }
 
-/* Only the limiter knows when it admitted a request. Others only know that it was between invocation and reply. So
+/* Only the limiter knows when it admitted a request. Observers only know that it was between invocation and reply. So
  * requests count towards the same window of the limit only if they certainly fell into it. */
 struct admission {
     sim_time invoked, completed;

@@ -137,7 +137,7 @@ struct sliding {
     uint32_t first, bad;
 };
 
-/* The time before the run counts as if it had as many requests, all good. Otherwise every alarm would ring in the first
+/* The time before the run counts as if it had as many requests, all good. Otherwise every alarm would fire in the first
  * minutes. */
 static bool burns(struct sliding *sliding, const struct answers *answers, uint32_t last, double factor) {
     const struct answer *items = answers->items;

@@ -49,7 +49,7 @@ static void note_wrong(struct remains *remains, uint64_t count, const struct key
     remains->wrong += count;
 }
 
-/* Whether clients that the filter takes used the key, at any time. */
+/* Whether clients that match the filter used the key, at any time. */
 static bool is_asked(const struct filter *filter, const struct key_history *key_history) {
     for (uint32_t i = 0; i < key_history->count; i++) {
         const struct operation *it = &filter->evidence->history->operations[key_history->operations[i]];

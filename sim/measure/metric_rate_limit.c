@@ -2,7 +2,7 @@
 #include "sim/measure/admitted_requests.h"
 #include "sim/measure/value.h"
 
-/* If several workloads have limits, the first one that the filter takes counts. */
+/* If several workloads have limits, the first one that matches the filter counts. */
 bool value_limit(const struct query *query, double *value) {
     const struct measures_config *config = query->filter.evidence->config;
     struct filter filter = query->filter;

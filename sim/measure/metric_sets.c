@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-/* An element counts if a read began after it was acknowledged. It is visible from the last read on that lacked it. */
+/* An element counts if a read began after it was acknowledged. It is visible after the last read that lacked it. */
 static bool time_until_visible(const struct set_reads *seen, uint32_t permille, double *value) {
     int64_t *times = checked_alloc(seen->count, sizeof *times);
     uint32_t count = 0;

@@ -210,7 +210,7 @@ static bool is_buried(const struct detections *detections, node_id about) {
     return place < detections->failure_belief_count;
 }
 
-/* Since when a node has been up that could notice a failure; SIM_NEVER: none is. */
+/* The time since which some node that could notice a failure has been up; SIM_NEVER: none is up. */
 static sim_time witnessed_since(const struct detections *detections, const struct system_config *config) {
     sim_time since = SIM_NEVER;
     for (node_id node = config->first_node; node < config->first_node + config->nodes; node++) {

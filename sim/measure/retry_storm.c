@@ -112,8 +112,8 @@ static struct sent sent_by(const struct part *part, uint32_t system, uint32_t us
     return (struct sent){(double)(until.calls - from->calls), (double)(until.attempts - from->attempts)};
 }
 
-/* How many attempts reach a system for one request: what each caller on the way repeats multiplies. A round brings the
- * attempts one caller further, and no way has more callers than there are systems. */
+/* How many attempts reach a system for one request: the retries of the callers on the path multiply. Each round
+ * advances the attempts by one caller, and no path has more callers than there are systems. */
 static double attempts_at(const struct part *part, uint32_t system) {
     const struct cluster *cluster = part->measures->cluster;
     uint32_t systems = cluster_configuration(cluster)->system_count;

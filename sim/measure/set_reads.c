@@ -102,7 +102,7 @@ static void compare_read(const struct cluster *cluster, const struct history *hi
         last = value;
         has_last = true;
     }
-    if (list != 0) { /* the result is no list */
+    if (list != 0) { /* the result is not a list */
         accuse(seen, SET_MADE_UP, look->read, UINT32_MAX, list);
     }
     for (; at > begin; at--) {

@@ -5,7 +5,7 @@
 
 #include <stdlib.h>
 
-/* What reads of one key are judged with; places are those of story->acked. */
+/* The data for judging the reads of one key; places are those of story->acked. */
 struct judge {
     const struct operation *operations;
     const struct key_history *key_history;
@@ -75,7 +75,7 @@ static sim_time completion(const struct judge *judge, uint32_t rank) {
     return judge->operations[judge->key_history->acked[judge->by_completion[rank]]].completed;
 }
 
-/* Counts the writes acknowledged up to `now` in; `now` never goes back. */
+/* Adds the writes acknowledged up to `now`; `now` never goes back. */
 static void advance(struct judge *judge, sim_time now) {
     while (judge->acked_so_far < judge->key_history->acked_count && completion(judge, judge->acked_so_far) <= now) {
         uint32_t place = judge->by_completion[judge->acked_so_far++];

@@ -126,7 +126,7 @@ struct states {
     struct node_state *nodes;
     struct system_state *systems;
     uint32_t leaderless, led_twice, candidates, down; /* systems, systems, nodes, nodes */
-    uint32_t faults[FAULT_KIND_COUNT], fault_count;   /* under way */
+    uint32_t faults[FAULT_KIND_COUNT], fault_count;   /* in progress */
     uint64_t queue_drops;                             /* known of */
     uint64_t recovered_during; /* states, without faults, that lasted during recoveries since the last fault change */
     bool has_recovered;

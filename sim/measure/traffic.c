@@ -5,7 +5,7 @@
 void traffic_note(struct traffic_notes *notes, const struct cluster *cluster) {
     sim_time now = world_now(cluster_world(cluster));
     if (notes->count > 0 && notes->items[notes->count - 1].at == now) {
-        return; /* one look at an instant serves the window that ends there and the one that begins */
+        return; /* one reading at an instant serves the window that ends there and the one that begins */
     }
     notes->items =
         arena_array_reserve(notes->arena, notes->items, notes->count, &notes->capacity, sizeof *notes->items);

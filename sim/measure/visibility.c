@@ -156,8 +156,8 @@ bool staleness_consistent_at(const struct samples *trials, const struct filter *
     return tally.count > 0;
 }
 
-/* Shares grow with the offset; where chance has them fall, neighbours are pooled (Ayer and others, An empirical
- * distribution function for sampling with incomplete information, 1955). */
+/* Shares grow with the offset; where random variation makes them fall, neighbours are pooled (Ayer and others, An
+ * empirical distribution function for sampling with incomplete information, 1955). */
 static void pool(struct tally *tallies, uint32_t count) {
     struct tally *blocks = checked_alloc(count, sizeof *blocks);
     uint32_t *ends = checked_alloc(count, sizeof *ends); /* by block: the index after its last tally */

@@ -53,8 +53,8 @@ static struct intervals partition_intervals(const struct evidence *evidence) {
     return set;
 }
 
-/* When the group had converged after the partition that ended at `at`. Where nobody can see that, healing takes as long
- * as it may. */
+/* When the group had converged after the partition that ended at `at`. If convergence cannot be observed, healing takes
+ * its maximum time. */
 static sim_time group_converged_at(sim_time at, const struct convergences *convergences, const bool *group) {
     sim_time converged = at;
     bool is_seen = false;

@@ -1,4 +1,4 @@
-/* Where no program can run in simulated time: process_start says so. */
+/* Stubs for platforms on which programs cannot run in simulated time: process_start reports that. */
 #include "sim/process/process.h"
 #include "sim/process/wrapper.h"
 

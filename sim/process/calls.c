@@ -19,8 +19,8 @@
 #include <time.h>
 #include <unistd.h>
 
-/* A program that asks again and again whether there is something to do would stop the simulated time. After so many
- * such calls in a row, it sleeps a little; once it is known to do that, after fewer. */
+/* A program that polls in a loop would stop simulated time. After this number of polls in a row, it sleeps briefly; a
+ * program that is known to poll sleeps sooner. */
 enum { IDLE_CALLS = 400, IDLE_CALLS_POLLING = 8 };
 /* While it does nothing else, the sleeps double. Input still wakes it at once. */
 static const sim_time idle_sleep = SIM_MILLISECOND, longest_idle_sleep = 8 * SIM_MILLISECOND;
@@ -154,7 +154,7 @@ static sim_time sleep_end(struct process *process, const struct thread *thread) 
     return (words[1] & TIMER_ABSTIME) == 0 ? clocks_after(process, time) : clocks_from(process, words[0], time);
 }
 
-/* How long the call waits for one of its files at most; SIM_NEVER: as long as it takes. */
+/* The longest time that the call waits for one of its files; SIM_NEVER: no limit. */
 static sim_time patience_of(const struct process *process, const struct thread *thread) {
     const uint64_t *words = thread->words;
     struct timeval time = {0};
@@ -189,7 +189,7 @@ int file_borrow(pid_t group, int file) {
     return borrowed;
 }
 
-/* Asks as the thread, because whether a file of signals is ready depends on who asks. */
+/* Polls as the thread, because whether a signalfd is ready depends on the polling thread. */
 static bool is_ready_for(const struct process *process, const struct thread *thread, int file, short events) {
     struct pollfd asked = {.fd = file, .events = events};
     struct user_regs_struct registers = thread->registers;
@@ -264,7 +264,7 @@ static bool is_any_file_ready(const struct process *process, const struct thread
     case SYS_select:
     case SYS_pselect6:
         return is_selected_ready(process, thread);
-    default: /* a file, or a set of files, which is a file, too */
+    default: /* a file, or an epoll set, which is also a file */
         return is_file_ready(process, thread, (int)thread->words[0], POLLIN);
     }
 }
@@ -283,7 +283,7 @@ static enum call_result wait_for_files(struct process *process, struct thread *t
     return CALL_WAITS;
 }
 
-/* Reading waits if there is nothing to read, unless the file says that it never waits. */
+/* A read blocks if there is nothing to read, unless the file is non-blocking. */
 static enum call_result read_file(struct process *process, struct thread *thread) {
     if (is_any_file_ready(process, thread)) {
         return CALL_GOES_ON;
@@ -413,7 +413,7 @@ static enum call_result use_futex(struct process *process, struct thread *thread
     }
     case FUTEX_WAKE_OP:
         return syscall_answer(thread, change_and_wake(process, thread));
-    default: /* locks with priorities: the kernel does them, and threads.c notices if it holds the thread */
+    default: /* priority-inheritance locks: the kernel handles them, and threads.c notices if the thread blocks */
         return CALL_GOES_ON;
     }
 }
@@ -467,8 +467,8 @@ static bool make_random_file(struct process *process, char *path, size_t size) {
     return file != NULL && fclose(file) == 0;
 }
 
-/* Many programs write a log to /tmp, where ours may not write. Their file is then in their own folder, whose name
- * stands for theirs from then on. False: they get the file that they asked for. */
+/* Many programs write a log to /tmp, which the sandbox forbids. Such a file is redirected to the program's own folder.
+ * False: they get the file that they asked for. */
 static bool find_own_file(const struct process *process, const char *name, int flags, char *path, size_t size) {
     static const char shared[] = "/tmp/";
     size_t length = strlen(process->folder);
@@ -535,7 +535,7 @@ static enum call_result wait_for_process(struct process *process, struct thread 
     return CALL_GOES_ON;
 }
 
-/* A blocked signal may be there already. */
+/* A blocked signal may already be pending. */
 static enum call_result await_signal(struct process *process, struct thread *thread) {
     const struct timespec none = {0};
     uint64_t place = place_for_argument(process, thread);
@@ -678,7 +678,7 @@ static bool time_out(const struct process *process, const struct thread *thread)
     return true;
 }
 
-/* A set of files may seem ready and have nothing to report. Then the call must not wait for real, nor return without an
+/* An epoll set may seem ready and have nothing to report. Then the call must not wait for real, nor return without an
  * event: the thread makes it again. */
 static bool collect_events(const struct thread *thread) {
     if (make_changed(thread, 3, 0) != 0) {
@@ -700,7 +700,7 @@ static void tell_time_left(struct process *process, const struct thread *thread)
     }
 }
 
-/* After a signal, the program's handler says whether these calls go on; the kernel knows. All others end. */
+/* After a signal, the kernel restarts these calls if the program's handler asks for that. All other calls end. */
 static void interrupt(struct process *process, const struct thread *thread) {
     if (thread->call == SYS_rt_sigsuspend) {
         return; /* the real call takes the signal, and ends */
@@ -714,7 +714,7 @@ static void interrupt(struct process *process, const struct thread *thread) {
         return;
     }
     struct user_regs_struct registers = thread->registers;
-    registers.orig_rax = UINT64_MAX; /* no call, but the end of one */
+    registers.orig_rax = UINT64_MAX; /* the return from a call, not a new call */
     syscall_make(thread, &registers);
     registers.rax = (uint64_t)-RESTART;
     registers.orig_rax = (uint64_t)thread->call;

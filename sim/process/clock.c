@@ -1,8 +1,8 @@
 /* Clocks that programs read without a system call. Linux maps a small library, the vDSO, into every process, whose
- * functions tell the time. This writes other code over them, which tells the simulated time, and moves the clock a
- * little each time: a program that waits for a time in a loop gets there, and two looks in a row differ.
+ * functions tell the time. This file overwrites them with code that returns the simulated time and advances the clock
+ * slightly on each read. So a busy wait ends, and two reads in a row differ.
  *
- * The time lies beside that code, in the process's own copy of the library. */
+ * The time is stored beside that code, in the process's own copy of the library. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -19,10 +19,10 @@
 #include <unistd.h>
 
 struct clock_page {
-    int64_t monotonic; /* the clock, without what looks at it have moved */
+    int64_t monotonic; /* the clock, without the advance caused by reads */
     int64_t wall;      /* the wall clock minus the monotonic one */
-    int64_t moved;     /* by looks at the clock */
-    int64_t most;      /* beyond this, a look needs the system call, which may wait */
+    int64_t moved;     /* advance caused by reads of the clock */
+    int64_t most;      /* beyond this, a read needs the system call, which may wait */
 };
 
 /* The new functions, which begin with a struct clock_page. They are called as C functions. Clocks that are not listed
@@ -129,8 +129,8 @@ extern const uint8_t clock_code[], clock_code_gettime[], clock_code_gettimeofday
 /* All processes of a machine have the same one. */
 struct vdso {
     const uint8_t *bytes;
-    uint64_t size; /* of its pages */
-    uint64_t end;  /* of its own content */
+    uint64_t size; /* size of its pages */
+    uint64_t end;  /* size of its own content */
     const Elf64_Sym *symbols;
     const char *names;
     uint32_t symbol_count;
@@ -228,7 +228,7 @@ static void find_places(const struct thread *thread, uint64_t *library, uint64_t
 }
 
 static const struct replaced {
-    const char *name; /* of the library's function, without "__vdso_" */
+    const char *name; /* name of the library's function, without "__vdso_" */
     const uint8_t *code;
 } replaced[] = {{"clock_gettime", clock_code_gettime},
                 {"gettimeofday", clock_code_gettimeofday},
@@ -280,7 +280,7 @@ bool clock_install(struct process *process, struct thread *thread, struct addres
     if (library == 0 || vdso.symbol_count == 0) {
         return true;
     }
-    /* The code goes to the end of the last page: behind the library's content, or over its list of sections, which only
+    /* The code goes to the end of the last page: after the library's content, or over its list of sections, which only
      * debuggers read. */
     uint64_t place = library + (vdso.size - size) / 8 * 8;
     return make_call(process, thread, SYS_mprotect,

@@ -16,7 +16,7 @@
 
 enum { MOST_COMMANDS = 64, MOST_WORDS = 256 };
 
-/* As long as the process lives. */
+/* Lives as long as the process. */
 static struct {
     const char *systems[MOST_COMMANDS];
     struct command_line commands[MOST_COMMANDS];
@@ -53,7 +53,7 @@ static char *next_word(const char **line) {
     return word.bytes;
 }
 
-/* If the name of a program has no slash, the program lies on the path. */
+/* If the name of a program has no slash, the program is looked up on the path. */
 static char *absolute(char *word, bool is_program) {
     char *found = is_program && strchr(word, '/') == NULL ? NULL : realpath(word, NULL);
     if (found != NULL) {

@@ -45,13 +45,13 @@ static const char random_library[] = "/libstdc++.so";
 
 enum { MOST_PLACES = 64 };
 
-/* Where the last program has it, because many nodes run the same one. */
+/* The instruction's positions in the last program; cached because many nodes run the same one. */
 struct places {
     const struct form *forms;
     dev_t device;
     ino_t file;
     struct timespec changed;
-    uint64_t from; /* of its code, in the file */
+    uint64_t from; /* offset of its code in the file */
     uint64_t offsets[MOST_PLACES];
     uint32_t count;
 };

@@ -23,7 +23,7 @@ struct life {
     struct process_plan plan;
     struct process *process;
     const struct moment *at; /* what the process has been given */
-    pid_t owner;             /* a copy of the simulator has no processes of its own at first */
+    pid_t owner;             /* a forked simulator has no processes of its own at first */
     struct moment **moments; /* all of them, to free */
     size_t count, capacity;
     char *name, *folder, *errors; /* of this owner */
@@ -40,7 +40,7 @@ struct life *life_new(const struct process_plan *plan, const char *name) {
 
 /* ---- Folders ---- */
 
-/* One folder for all programs of this process. Its path is equally long in each, because programs see it. */
+/* One folder for all programs of this process. Its path always has the same length, because programs see it. */
 static void make_folder(struct life *life) {
     const char *temporary = getenv("TMPDIR");
     struct text path = {0}, errors = {0};
@@ -88,7 +88,7 @@ static void start_process(struct life *life, const struct moment *moment) {
     plan.errors = life->errors;
     plan.monotonic = moment->monotonic;
     plan.wall = moment->wall;
-    plan.seed += moment->starts; /* each start has other random numbers */
+    plan.seed += moment->starts; /* each start has different random numbers */
     process_end(life->process);
     life->process = process_start(&plan, life->error, sizeof life->error);
 }
@@ -116,7 +116,7 @@ static void skip_output(const struct life *life) {
 /* Brings the process to this moment of its life, if it is at another one. */
 static void return_to(struct life *life, const struct moment *moment) {
     if (life->owner != getpid()) {
-        life->process = NULL; /* it belongs to the process that this one is a copy of */
+        life->process = NULL; /* it belongs to the process from which this one was forked */
         life->at = NULL;
         life->owner = getpid();
         make_folder(life);

@@ -17,7 +17,7 @@
 
 /* ---- Start ---- */
 
-/* What programs find in their environment: what they need to find their parts, and nothing that differs between two
+/* What programs find in their environment: what they need to find their files, and nothing that differs between two
  * runs. A command that begins with "env" may set more. */
 static bool is_passed_on(const char *variable) {
     static const char *const beginnings[] = {
@@ -105,7 +105,7 @@ static bool begin(struct process *process, pid_t id, int errors) {
 /* The caller and its programs never run at the same time. If they share a processor, they take turns much faster, above
  * all on a busy machine. */
 static struct {
-    pid_t owner; /* a copy of this process chooses again */
+    pid_t owner; /* a forked process chooses again */
     uint32_t programs;
     cpu_set_t before; /* the processors that the caller may use otherwise */
 } shared;

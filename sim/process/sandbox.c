@@ -1,8 +1,8 @@
 /* What a program may do. It sees all files that the user may read, and writes only in its own folder. It has no
  * network: no sockets, except pairs between its own processes. Processes outside of its own do not exist for it.
  *
- * This keeps programs apart from each other and from the network. It is no protection from a program that wants to do
- * harm: it may read the user's files, and use any fault of the kernel. */
+ * This keeps programs apart from each other and from the network. It does not protect against a malicious program,
+ * which can read the user's files and exploit kernel bugs. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 

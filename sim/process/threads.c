@@ -1,8 +1,8 @@
-/* The threads of a program take turns: one runs until it waits, then the next one that can go on. So their order does
- * not depend on the kernel, or on how busy the machine is.
+/* The threads of a program take turns: one runs until it blocks, then the next runnable one takes over. So their order
+ * does not depend on the kernel, or on how busy the machine is.
  *
- * A thread stops at each system call that the sandbox's filter names, and calls.c decides about it. If the kernel holds
- * a thread in another call, a timer notices that after a moment, and the others go on. */
+ * A thread stops at each system call that the sandbox's filter names, and calls.c decides about it. If a thread blocks
+ * in another call, a timer soon notices that, and the others continue. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -20,7 +20,7 @@
 #include <unistd.h>
 
 enum {
-    LOOK_MS = 5,  /* real time between two looks at a thread that does not stop */
+    LOOK_MS = 5,  /* real time between two checks of a thread that does not stop */
     TURN_MS = 300 /* processor time that a thread may use while others wait for their turn */
 };
 
@@ -87,7 +87,7 @@ static void on_look(int number) {
 /* Interrupts this thread's waiting from time to time while a program runs, with a signal that nothing else uses. */
 static void look(bool is_running) {
     static struct {
-        pid_t owner; /* a copy of this process has no timer yet */
+        pid_t owner; /* a forked process has no timer yet */
         timer_t timer;
     } clock;
     const struct itimerspec never = {0},
@@ -116,7 +116,7 @@ bool thread_await_stop(pid_t id, int *status) {
 /* What the kernel reports about a thread. */
 struct report {
     char state;            /* 'R' runs, 'S' sleeps, 'Z' has ended */
-    uint64_t milliseconds; /* of processor time that it has used */
+    uint64_t milliseconds; /* processor time that it has used */
 };
 
 static struct report report_of(const struct thread *thread) {
@@ -338,7 +338,7 @@ static struct thread *next_ready(struct process *process) {
     return next;
 }
 
-/* Threads that the kernel held, and that go on now. */
+/* Threads that were blocked in the kernel and can now continue. */
 static bool collect_returned(struct process *process) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
         struct thread *thread = &process->threads[i];

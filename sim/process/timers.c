@@ -1,7 +1,7 @@
 /* Timers that the kernel would run in real time: files that become readable (timerfd_create), and signals (setitimer,
- * alarm, timer_create). Here, they end when the simulated time has come.
+ * alarm, timer_create). Here, they expire in simulated time.
  *
- * A timer's file is an eventfd in truth: reading it gives the same number, and other calls can wait for it. */
+ * A timer's file is really an eventfd: reading it gives the same number, and other calls can wait for it. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -73,7 +73,7 @@ static bool is_open(const struct timer *timer) {
     return order == 0 || (order < 0 && errno != EBADF);
 }
 
-/* False: the timer is of no use any more. */
+/* False: the timer is no longer needed. */
 static bool end(struct process *process, const struct timer *timer, uint64_t times) {
     if (timer->kind == TIMER_FILE) {
         return is_open(timer) && write(timer->file, &times, sizeof times) == sizeof times;
@@ -110,7 +110,7 @@ static sim_time left_of(struct process *process, const struct timer *timer) {
     return timer->until == SIM_NEVER ? 0 : timer->until > now ? timer->until - now : 1;
 }
 
-/* `value` 0: it is not to run. Programs need no processor time in simulated time, so a timer of that never ends. */
+/* `value` 0 disarms the timer. Programs use no simulated processor time, so a timer on that clock never expires. */
 static void set(struct process *process, struct timer *timer, sim_time value, sim_time interval, bool is_absolute) {
     timer->interval = interval;
     bool is_of_processor_time = timer->clock == CLOCK_PROCESS_CPUTIME_ID || timer->clock == CLOCK_THREAD_CPUTIME_ID;
@@ -183,7 +183,7 @@ static struct timeval timeval_of(sim_time time) {
     return (struct timeval){.tv_sec = time / SIM_SECOND, .tv_usec = time % SIM_SECOND / 1000};
 }
 
-/* setitimer and getitimer. Those of processor time never end, because programs need none in simulated time. */
+/* setitimer and getitimer. Timers on processor time never expire, because programs use no simulated processor time. */
 static long use_alarm(struct process *process, const struct thread *thread) {
     bool is_set = thread->call == SYS_setitimer;
     uint64_t old_place = thread->words[is_set ? 2 : 1];

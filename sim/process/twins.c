@@ -61,10 +61,10 @@ static const char *cause_of(unsigned doubts) {
 static void note(const char *node, const char *first, const char *second, size_t length, unsigned doubts) {
     enum { SHOWN = 300 };
     struct text text = {0};
-    text_add(
-        &text,
-        "the program on %s is not deterministic: in two runs of the same seed, it wrote\n  first:  %.*s\n  second: %.*s\n%s",
-        node, SHOWN, first, length < SHOWN ? (int)length : SHOWN, second, cause_of(doubts));
+    text_add(&text,
+             "the program on %s is not deterministic: in two runs of the same seed, it wrote\n  first:  %.*s\n  "
+             "second: %.*s\n%s",
+             node, SHOWN, first, length < SHOWN ? (int)length : SHOWN, second, cause_of(doubts));
     program_note(text.bytes);
     text_free(&text);
 }

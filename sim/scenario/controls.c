@@ -127,7 +127,7 @@ static const char *kind_of(const struct parameter *parameter) {
     return kinds[parameter->type];
 }
 
-/* Those that the scenario sets, or the others. Bugs to switch on are for hunts. */
+/* Those that the scenario sets, or the others. Deliberate bugs are left to hunts. */
 static void add_parameters(struct controls *controls, const cJSON *system, const struct model *model, bool are_set) {
     const cJSON *set = json_get(system, "params");
     for (const struct parameter *parameter = model->parameters; parameter != NULL && parameter->name != NULL;
@@ -175,7 +175,7 @@ static void add_systems(struct controls *controls, const cJSON *root, const stru
     }
 }
 
-/* How many operations there are: the rate of arrivals, or the number of clients that ask one after the other. */
+/* How many operations there are: the rate of arrivals, or the number of closed-loop clients. */
 static void add_load(struct controls *controls, const cJSON *workload, const char *at, const char *group) {
     const cJSON *arrivals = json_get(workload, "arrivals");
     char path[PATH_BYTES];

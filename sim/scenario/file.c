@@ -26,7 +26,7 @@ static const char *problem_of(gzFile file, const char *path) {
                                                                                           : problem;
 }
 
-/* Reads until the end. zlib passes on unpacked files as they are. */
+/* Reads until the end. zlib passes uncompressed files through. */
 static char *read_all(gzFile file, const char *path, size_t most, size_t *length, const char **problem) {
     size_t capacity = 1 << 16;
     char *bytes = malloc(capacity + 1);

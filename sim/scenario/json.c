@@ -15,7 +15,7 @@ struct scanner {
     uint32_t file, depth, values;
     struct json_places *places; /* NULL: the text is only checked */
     struct problems *problems;
-    bool is_lenient; /* people wrote it: comments and a comma before a closing bracket are allowed */
+    bool is_lenient; /* the text is handwritten: comments and a comma before a closing bracket are allowed */
     char *plain;     /* copy of the text with spaces in place of these; NULL: there are none */
 };
 

@@ -7,7 +7,7 @@ struct json_pull json_pull_of(const char *text, size_t length) {
     return (struct json_pull){.at = text, .end = text + length};
 }
 
-/* Ends the reading: whatever is read next is not there. */
+/* Stops reading: all later reads find nothing. */
 static bool fail(struct json_pull *pull, const char *problem) {
     if (pull->problem == NULL) {
         pull->problem = problem;
@@ -133,7 +133,7 @@ bool json_pull_enter(struct json_pull *pull, char open) {
     return true;
 }
 
-/* False behind the last member or element, which `close` follows. */
+/* False after the last member or element, which `close` follows. */
 static bool has_next(struct json_pull *pull, char close) {
     char next = json_pull_peek(pull);
     if (next == close) {
@@ -204,7 +204,7 @@ bool json_pull_integer(struct json_pull *pull, int64_t *number) {
     if (digits == 0 || digits > 19) {
         return false;
     }
-    *number = strtoll(text, &end, 10); /* of a fraction, the whole part */
+    *number = strtoll(text, &end, 10); /* for a fraction, its integer part */
     return true;
 }
 

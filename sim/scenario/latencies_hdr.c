@@ -162,7 +162,8 @@ bool latencies_read_hdr_log(struct latencies_reading *reading) {
         const char *coded = strstr(line, ",HISTFAAAA");
         number++;
         if (coded != NULL && !add_histogram(&histogram, coded + 1)) {
-            latencies_fail(reading, number, "the histogram is damaged, or its precision differs from that of earlier ones");
+            latencies_fail(reading, number,
+                           "the histogram is damaged, or its precision differs from that of earlier ones");
             break;
         }
     }

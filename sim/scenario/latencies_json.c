@@ -1,5 +1,5 @@
-/* Durations from JSON: k6 (grafana.com/docs/k6, results output, JSON: a line for each measurement) and saved answers of
- * Prometheus (prometheus.io/docs/prometheus/latest/querying/api): the buckets of a histogram ("le"), whose counts grow,
+/* Durations from JSON: k6 (grafana.com/docs/k6, results output, JSON: a line for each measurement) and saved Prometheus
+ * responses (prometheus.io/docs/prometheus/latest/querying/api): the buckets of a histogram ("le"), whose counts grow,
  * or the quantiles of a summary ("quantile"), in seconds. */
 #include "sim/base/memory.h"
 #include "sim/scenario/json_pull.h"
@@ -256,10 +256,12 @@ bool latencies_read_json(struct latencies_reading *reading) {
     } else if (json.is_prometheus) {
         take_bounds(&json);
     } else if (reading->to->value_count == 0) {
-        latencies_fail(reading, 1,
-                       json.is_k6 ? "found no measurement of \"%s\"; expected another \"metric\" in the scenario"
-                                  : "found JSON without \"%s\"; expected the output of k6 run --out json=FILE, or a Prometheus response",
-                       json.metric);
+        latencies_fail(
+            reading, 1,
+            json.is_k6
+                ? "found no measurement of \"%s\"; expected another \"metric\" in the scenario"
+                : "found JSON without \"%s\"; expected the output of k6 run --out json=FILE, or a Prometheus response",
+            json.metric);
     }
     if (json.is_k6) {
         snprintf(reading->to->source, sizeof reading->to->source, "%s", json.metric);

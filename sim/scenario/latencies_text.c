@@ -20,8 +20,8 @@ static double mean_between(const struct latency_point *points, uint32_t count) {
     return mean;
 }
 
-/* wrk says nothing about the faster half but the mean of all. The shortest duration follows from it, if the values of
- * each part are evenly spread. */
+/* wrk reports no percentile below the median, only the overall mean. The shortest duration follows from it, if the
+ * values of each part are evenly spread. */
 static double shortest(const struct latencies *latencies, double mean) {
     const struct latency_point *first = &latencies->points[0];
     double rest = mean - mean_between(latencies->points, latencies->point_count);
@@ -108,7 +108,7 @@ bool latencies_read_percentiles(struct latencies_reading *reading) {
             continue;
         }
         if (table_is_empty(line)) {
-            if (*line == '#') { /* the summary behind the last line */
+            if (*line == '#') { /* the summary after the last line */
                 break;
             }
             continue;

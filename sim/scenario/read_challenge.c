@@ -45,8 +45,7 @@ static const struct field choice_fields[] = {
      .is_required = true,
      .schema = ARRAY_OF("challenge-option"),
      .expected = "an array of at least two options",
-     .meaning =
-         "The options; a design picks one. The starting design has the first, unless \"start\" names another"},
+     .meaning = "The options; a design picks one. The starting design has the first, unless \"start\" names another"},
     {.name = NULL}};
 
 const struct object_type challenge_choice_type = {.name = "challenge-choice",
@@ -144,7 +143,7 @@ double challenge_price(const struct challenge *challenge, const struct challenge
 
 /* ---- Options ---- */
 
-/* Text that is no JSON needs no quotes in a setting. */
+/* Text that is not JSON needs no quotes in a setting. */
 static bool is_plain(const cJSON *item) {
     cJSON *parsed = cJSON_IsString(item) ? cJSON_ParseWithOpts(item->valuestring, NULL, true) : NULL;
     bool is_json = parsed != NULL;

@@ -105,7 +105,7 @@ static enum role role_of(const char *name) {
 
 struct columns {
     uint32_t follower, followee;
-    uint32_t count; /* number of columns, if no names stand above them; else 0 */
+    uint32_t count; /* number of columns, if there is no header line; else 0 */
     char separator;
 };
 

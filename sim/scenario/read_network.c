@@ -100,9 +100,9 @@ static const struct field network_fields[] = {
      .offset = offsetof(struct network_config, tcp_rto_initial),
      .low = 1e-6,
      .high = 120,
-     .meaning =
-         "With the transport \"tcp\": the retransmission timeout of a new connection, until a message on it has "
-         "been acknowledged. Without a handshake, RFC 6298 and Linux take 1s. By default it is derived from the usual round trip, as after a handshake"},
+     .meaning = "With the transport \"tcp\": the retransmission timeout of a new connection, until a message on it has "
+                "been acknowledged. Without a handshake, RFC 6298 and Linux take 1s. By default it is derived from the "
+                "usual round trip, as after a handshake"},
     {.name = NULL}};
 
 const struct object_type network_type = {.name = "network",

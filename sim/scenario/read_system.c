@@ -88,8 +88,9 @@ static const struct field clock_fields[] = {
      .expected = "a number, or an array of them",
      .schema = "{\"anyOf\": [{\"type\": \"number\"}, {\"type\": \"array\", \"minItems\": 1, \"items\": {\"type\": "
                "\"number\"}}]}",
-     .meaning = "How much faster than true time both clocks run, in parts per million, or an array with one value per node, "
-                "repeated if shorter. Default 0"},
+     .meaning =
+         "How much faster than true time both clocks run, in parts per million, or an array with one value per node, "
+         "repeated if shorter. Default 0"},
     {.name = NULL}};
 
 const struct object_type clock_type = {
@@ -255,7 +256,8 @@ static void read_params(struct reader *reader, const cJSON *item, struct system_
         }
     }
     reader_leave(reader, mark);
-    system->params = reader->source->problems.count == before ? params : NULL; /* nobody is to compute with bad ones */
+    system->params =
+        reader->source->problems.count == before ? params : NULL; /* later code must not use invalid values */
     cJSON_Delete(empty);
 }
 

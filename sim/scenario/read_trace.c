@@ -29,7 +29,7 @@ struct trace {
 
 /* ---- One time ---- */
 
-/* Reads `digits` digits at `*text`, and moves it behind them. */
+/* Reads `digits` digits at `*text`, and moves it past them. */
 static bool read_digits(const char **text, int digits, int64_t *number) {
     *number = 0;
     for (int i = 0; i < digits; i++, (*text)++) {
@@ -84,7 +84,7 @@ static int64_t days_of(int64_t year, int64_t month, int64_t day) {
     return 365 * (year - 1970) + leap_days + before[month - 1] + (is_leap && month > 2) + day - 1;
 }
 
-/* "13:55:36.25 -0700", also with "Z", "+02:00" or no zone; moves `*text` behind it. */
+/* "13:55:36.25 -0700", also with "Z", "+02:00" or no zone; moves `*text` past it. */
 static bool read_time_of_day(const char **text, int64_t days, struct arrival *to) {
     int64_t hour, minute, second, zone_hours, zone_minutes;
     if (!read_digits(text, 2, &hour) || !skip(text, ":") || !read_digits(text, 2, &minute) || !skip(text, ":") ||

@@ -9,13 +9,13 @@
 
 enum { MOST_STEPS = 64, VALUE_BYTES = 64 };
 
-static const double RANGE = 10; /* from the value divided by it to the value times it */
+static const double RANGE = 10; /* steps range from the value divided by this factor to the value times it */
 
 struct scale {
     const char *unit; /* as the scenario writes it: "/s", "KiB"; NULL: a plain number */
     bool is_duration; /* steps are seconds, and have the unit that fits */
     bool is_whole;
-    double ratio; /* of the second duration of a range to the first; 0: there is only one */
+    double ratio; /* ratio of a range's second duration to its first; 0: there is only one */
     double low, high;
     double steps[MOST_STEPS];
     uint32_t count;
@@ -76,7 +76,7 @@ static bool read_seconds(const cJSON *value, double *seconds) {
     return true;
 }
 
-/* False if it is no quantity. */
+/* False if it is not a quantity. */
 static bool read_value(struct scale *scale, const cJSON *value, double *present) {
     double second;
     if (cJSON_IsNumber(value)) {

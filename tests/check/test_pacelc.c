@@ -351,9 +351,9 @@ START_TEST(each_label_has_its_reason) {
         "linearizable, and none of 1000 reads was stale (with 95% confidence, at most 0.3% are)";
     struct pacelc_evidence evidence = healthy();
     sides[1] = side(1000, 995);
-    expect_words(
-        &evidence,
-        "every side with clients serves at least 99% of every kind of operation (at worst 995 of 1000 writes)", fresh);
+    expect_words(&evidence,
+                 "every side with clients serves at least 99% of every kind of operation (at worst 995 of 1000 writes)",
+                 fresh);
     evidence.side_count = 1;
     expect_words(&evidence, "all clients were on the side that served them. Place some on the other side too.", fresh);
     sides[0].lives = false;

@@ -65,7 +65,8 @@ static const struct {
      "another one\n"},
     {"a solution as a trap",
      CHALLENGE("'choices': [" NODES "], " SOLUTION ",\n'traps': [{'choose': {'Nodes': '7'}, 'why': 'w'}]"),
-     "bad.json:4:22: challenge.traps.0.choose: this design is already listed, or is the starting design; expected another "
+     "bad.json:4:22: challenge.traps.0.choose: this design is already listed, or is the starting design; expected "
+     "another "
      "one\n"},
     {"a budget without prices",
      CHALLENGE("'choices': [{'name': 'Nodes', 'options': [{'name': '5'}, {'name': '7'}]}],\n'budget': 5, " SOLUTION),

@@ -309,7 +309,8 @@ void architecture_draw(struct canvas *canvas, struct rect area, const struct arc
     }
     char title[64], at[48], span[48] = "second", note[200];
     units_print_moment(at, sizeof at, architecture->until);
-    snprintf(title, sizeof title, architecture->is_moment ? "Calls between systems at %s" : "Calls between systems", at);
+    snprintf(title, sizeof title, architecture->is_moment ? "Calls between systems at %s" : "Calls between systems",
+             at);
     if (architecture->until - architecture->from != SIM_SECOND) {
         units_write_duration(span, sizeof span, architecture->until - architecture->from);
     }

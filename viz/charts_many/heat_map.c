@@ -1,5 +1,6 @@
 /* The mean of one metric over two parameters: one cell per point, with its number. Cells range from a pale to a full
- * shade of a single colour, so that everybody can read them, on light and dark backgrounds. The numbers stay legible.
+ * shade of a single colour, so that colour-blind people can read them, on light and dark backgrounds. The numbers stay
+ * legible.
  * */
 #include "viz/charts_many/charts_many.h"
 

@@ -29,7 +29,7 @@ static bool has_other_system(const struct many_point *point) {
     return false;
 }
 
-/* "dynamo PA/EL"; if the runs disagree, "dynamo PA/EL in 80 %" */
+/* "dynamo PA/EL"; if the runs disagree, "dynamo PA/EL in 80%" */
 static void name_mark(const struct many *many, const struct many_point *point, const struct many_label *label,
                       bool has_systems, char *name, size_t size) {
     char system[80] = "", often[AXIS_LABEL_BYTES + 8] = "", share[AXIS_LABEL_BYTES];

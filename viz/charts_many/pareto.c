@@ -170,8 +170,8 @@ static bool name_spot(const struct chart *chart, const struct spot *spots, uint3
     return false;
 }
 
-/* As steps, because nothing was measured between two designs of the front, and a straight line would promise a
- * mixture of both. Each step keeps the y value of the design that is better in x. */
+/* As steps, because nothing was measured between two designs of the front, and a straight line would suggest a mixture
+ * of both. Each step keeps the y value of the design that is better in x. */
 static void draw_front(const struct chart *chart, const struct spot *spots, uint32_t count, bool more_x_is_better) {
     struct fact_point *line = memory_new(2 * count + 1, sizeof *line);
     uint32_t length = 0;

@@ -121,7 +121,8 @@ static void add_plots(const struct report *report) {
         figure_of_run(report->out, report->facts, messages_draw, PAGE_WIDTH, 520,
                       "waiting messages, and how long they took");
         figure_of_run(report->out, report->facts, message_places_draw, PAGE_WIDTH, 300, "where messages wait");
-        figure_of_run(report->out, report->facts, message_lives_draw, PAGE_WIDTH, 360, "history of the slowest messages");
+        figure_of_run(report->out, report->facts, message_lives_draw, PAGE_WIDTH, 360,
+                      "history of the slowest messages");
     }
     if (report->facts->pacelc_count > 0) {
         figure_tall(report->out, report->facts, pacelc_draw, 420, 620, "PACELC");

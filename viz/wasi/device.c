@@ -1,11 +1,11 @@
 /* Pictures without Cairo and Pango (viz/canvas/device.h): SVG as pages have it, with its own styles. Text is measured
- * by a table, so labels may stand a pixel or two beside where the program puts them. */
+ * by a table, so labels may be a pixel or two away from where the native program puts them. */
 #include "viz/canvas/canvas_internal.h"
 
 #include <math.h>
 
 /* Advance of the characters from space to tilde, in thousandths of the font's size: Inter, regular and semibold. */
-enum { FIRST = ' ', LAST = '~', OTHERS = 660 /* of signs such as ± and × */ };
+enum { FIRST = ' ', LAST = '~', OTHERS = 660 /* width of symbols such as ± and × */ };
 static const uint16_t regular[LAST - FIRST + 1] = {
     281, 278, 403, 631, 638, 813, 639, 222, 362, 362, 500, 659, 276, 460, 276, 357, 648, 648, 648,
     648, 648, 648, 648, 648, 648, 648, 276, 276, 659, 659, 659, 507, 936, 676, 651, 727, 719, 598,

@@ -1,5 +1,5 @@
-/* A challenge in a page: what it says of itself, and what a design reaches. The page's script knows nothing of
- * scenarios; these functions give the same as `spacelike practice --json`. */
+/* A challenge in a page: its description, and the goals that a design reaches. The page's script knows nothing of
+ * scenarios; these functions return the same JSON as `spacelike practice --json`. */
 #include "sim/study/practice/practice_json.h"
 #include "viz/web/page.h"
 #include "viz/web/window.h"
@@ -12,7 +12,7 @@ static struct {
     struct text answer;
 } practice;
 
-/* What practice_describe says; "null" if the scenario is no challenge, or cannot be read. */
+/* What practice_describe says; "null" if the scenario is not a challenge, or cannot be read. */
 PAGE_CALLS(open_challenge) const char *open_challenge(const char *path, const char *text) {
     struct text errors = {0};
     const struct scenario_options reading = {.models = window_models()};

@@ -126,7 +126,7 @@ const struct painter device_painter = {.path = draw_path,
 
 /* ---- Text ---- */
 
-/* To ask the page takes microseconds, and most labels come again in the next frame. */
+/* Widths are cached, because asking the page takes microseconds, and most labels recur in the next frame. */
 double device_measure(struct canvas *canvas, enum type_style style, const char *text) {
     enum { PLACE_BITS = 12 };
     static struct {

@@ -1,4 +1,4 @@
-/* What the page's editor offers while people type: the scenario language, and the names that the run on show has. */
+/* What the page's editor offers while people type: the scenario language, and the names in the displayed run. */
 #include "sim/measure/metric.h"
 #include "viz/web/page.h"
 #include "viz/web/window.h"
@@ -16,7 +16,7 @@ PAGE_CALLS(language) const char *language(void) {
 
 /* ---- Names ---- */
 
-/* `detail`: a few words to stand beside the name; `meaning`: a sentence, or NULL. */
+/* `detail`: a few words to show beside the name; `meaning`: a sentence, or NULL. */
 static void add_name(const char *name, const char *detail, const char *meaning) {
     text_add(&answer, "%s{\"name\": ", answer.bytes[answer.length - 1] == '[' ? "" : ",\n ");
     text_add_json(&answer, name);

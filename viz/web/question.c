@@ -19,7 +19,7 @@
 enum { VALUE_BYTES = 32 };
 
 static struct {
-    struct run *run; /* of the scenario as its author wrote it; NULL: not needed so far */
+    struct run *run; /* the run of the unchanged scenario; NULL: not needed yet */
     struct facts *facts;
     struct scenario *scenario;
     struct text answer;
@@ -48,7 +48,7 @@ static void add_spaced(struct text *out, const char *name, size_t length) {
     }
 }
 
-/* Metrics of models have only a name, which begins with the model's and ends with what is said of the samples:
+/* Model metrics have only a name, which begins with the model's name and ends with a statistic:
  * "cache.stampede.max" is the "largest stampede". */
 static void add_model_metric(struct text *out, const char *name) {
     static const char *const kinds[][2] = {
@@ -64,8 +64,8 @@ static void add_model_metric(struct text *out, const char *name) {
     add_spaced(out, own, strlen(own));
 }
 
-/* "write availability", "database: longest outage", "largest stampede": labels of operations stand under a heading in
- * reports, and alone here. */
+/* "write availability", "database: longest outage", "largest stampede": in reports, labels of operations appear under a
+ * heading, but here they stand alone. */
 static void add_label(struct text *out, const char *name) {
     uint32_t kind;
     struct text words = {0};
@@ -93,7 +93,7 @@ static void add_moved(struct text *out, const struct moved_metric *metric) {
     text_add(out, ", \"direction\": \"%s\"}", moved_metric_direction(metric));
 }
 
-/* The metric that the scenario is about: the first that it expects something of. */
+/* The metric that the scenario is about: the first one with an expectation. */
 static const char *subject_of(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         if (scenario->expectations[i].kind == EXPECT_METRIC) {
@@ -107,7 +107,7 @@ static bool find_value(const struct run *run, const char *name, double *value) {
     return measures_value(run->measures, name, measures_find_window(run->measures, "all"), value);
 }
 
-/* Null if it expects nothing of a metric. `before` may be NULL. */
+/* Null if no metric has an expectation. `before` may be NULL. */
 static void add_subject(struct text *out, const struct run *before, const struct run *after) {
     struct moved_metric subject = {.name = subject_of(before != NULL ? before->scenario : after->scenario)};
     if (subject.name == NULL) {
@@ -146,7 +146,7 @@ static bool has_program(const struct scenario *scenario) {
     return false;
 }
 
-/* What the scenario that is shown says of itself, and what can be changed. */
+/* The description of the displayed scenario, and its controls. */
 PAGE_CALLS(describe) const char *describe(void) {
     const struct loaded_run *loaded = player_loaded_run(window_player());
     enum ink ink;
@@ -171,7 +171,7 @@ PAGE_CALLS(describe) const char *describe(void) {
     return original.answer.bytes;
 }
 
-/* What somebody guessed of the subject, compared with the run that is shown; "": it is no such value. */
+/* Compares the user's guess for the main metric with the displayed run; "": the guess is not a valid value. */
 PAGE_CALLS(compare_guess) const char *compare_guess(const char *typed) {
     const struct run *run = player_loaded_run(window_player())->run;
     const char *subject = subject_of(run->scenario);
@@ -203,7 +203,7 @@ static const struct run *original_run(const char *path, const char *text) {
     return original.run;
 }
 
-/* Another scenario is asked about. */
+/* The page has switched to another scenario. */
 PAGE_CALLS(forget_original) void forget_original(void) {
     facts_free(original.facts);
     run_free(original.run);
@@ -213,7 +213,7 @@ PAGE_CALLS(forget_original) void forget_original(void) {
     original.scenario = NULL;
 }
 
-/* What is shown, compared with the scenario as its author wrote it; "" if that one has errors. */
+/* Compares the displayed run with the unchanged scenario; "" if that one has errors. */
 PAGE_CALLS(compare) const char *compare(const char *path, const char *text) {
     const struct run *before = original_run(path, text), *after = player_loaded_run(window_player())->run;
     text_free(&original.answer);

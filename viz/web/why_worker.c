@@ -1,4 +1,5 @@
-/* Why a run failed, looked for in another worker of the page, which runs the same module (viz/window/why_worker.h). */
+/* Searches for the cause of a failure in another worker of the page, which runs the same module
+ * (viz/window/why_worker.h). */
 #include "viz/window/why_worker.h"
 
 #include "models/registry.h"
@@ -58,7 +59,7 @@ const struct why_worker_news *why_worker_news(const struct why_worker *worker) {
     return &worker->news;
 }
 
-/* The other worker runs the same module, so the same bytes mean the same. */
+/* The other worker runs the same module, so both have the same memory layout. */
 PAGE_CALLS(hear_why) void hear_why(uint32_t number, const void *news, size_t length) {
     if (number < MOST_WORKERS && workers[number] != NULL && length == sizeof(struct why_worker_news)) {
         memcpy(&workers[number]->news, news, length);

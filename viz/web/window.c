@@ -12,7 +12,7 @@
 #include <string.h>
 
 static struct {
-    struct player *player; /* NULL: nothing is shown yet */
+    struct player *player; /* NULL: no run is shown yet */
     struct canvas *canvas; /* as drawn last */
     double width, height;
     enum theme theme;
@@ -55,7 +55,7 @@ static bool on_progress(void *context, const struct run_progress *progress) {
     return page_progress(share, (double)progress->events) != 0;
 }
 
-/* `sets`: "path=value" each, one a line. */
+/* `sets`: one "path=value" per line. */
 static uint32_t split(char *sets, const char **out, uint32_t most) {
     uint32_t count = 0;
     for (char *line = strtok(sets, "\n"); line != NULL && count < most; line = strtok(NULL, "\n")) {

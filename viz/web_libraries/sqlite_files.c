@@ -1,4 +1,4 @@
-/* What SQLite has in place of a file system: nothing. Databases stay in memory, as those of spacelike compare do. */
+/* An empty file system for SQLite. Databases stay in memory, as those of spacelike compare do. */
 #include <sqlite3.h>
 
 #include <stddef.h>

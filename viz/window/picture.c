@@ -142,7 +142,7 @@ static uint32_t add_cursors(const struct player *player, struct rect *changed, u
 }
 
 uint32_t player_redraw(struct player *player, struct canvas *canvas, struct rect changed[PLAYER_PLACES]) {
-    const double reading = 0.1; /* in seconds: nobody can read faster */
+    const double reading = 0.1; /* in seconds: faster updates would be unreadable */
     double width = canvas_width(canvas), height = canvas_height(canvas);
     struct layout layout = lay_out(player, width, height);
     uint32_t count = 0;

@@ -78,7 +78,7 @@ static void run_worker(const struct run *run, int pipe) {
     _exit(0);
 }
 
-/* ---- In the window's ---- */
+/* ---- In the window's process ---- */
 
 struct why_worker *why_worker_new(const struct run *run) {
     int ends[2];

@@ -1,5 +1,5 @@
-/* The memory of a module: 4 GiB of addresses at most. It only grows. Ranges that were given back are kept
- * in a list, by address, and neighbours are joined. Nothing is cleared here: the code that gives a range back has done
+/* The memory of a module: 4 GiB of addresses at most. It only grows. Released ranges are kept
+ * in a list, by address, and neighbours are joined. Nothing is cleared here: the code that releases a range has done
  * so. */
 #include "sim/base/web/range.h"
 
@@ -19,7 +19,7 @@ struct gap {
 static struct gap gaps[MOST_GAPS];
 static uint32_t gap_count;
 static uint32_t share = 128;           /* what others have, divided by this, fits into a page with some runs */
-static uint8_t untouched[RANGE_PAGES]; /* a page each: 1 if it was never handed out, or was cleared since */
+static uint8_t untouched[RANGE_PAGES]; /* one per page: 1 if it was never handed out, or was cleared since */
 
 const uint8_t *range_untouched(void) {
     return untouched;

@@ -4,7 +4,7 @@
  *   3    :fail    :cas    [1 2]    :hint 4
  *
  * A line has a process, an event type, a function and a value. The logger's text may precede them, and a reason or a
- * hint may follow; lines of another form are no operations. All other text is replaced by spaces, so that the EDN
+ * hint may follow; lines of another form are not operations. All other text is replaced by spaces, so that the EDN
  * reader sees each datum at its place in the file. */
 #include "sim/check/recorded/recorded.h"
 

@@ -7,7 +7,7 @@
 
 /* A version that a transaction must see from now on. */
 struct duty {
-    uint32_t reader; /* transaction + 1: duties of earlier transactions are void */
+    uint32_t reader; /* transaction + 1; entries of earlier transactions do not count */
     uint32_t version;
 };
 

@@ -9,7 +9,7 @@ enum { MOST_OPTIONS = 64 };
 
 typedef void print_shell(void);
 
-/* As it stands between the quotes of a shell. */
+/* Prints the text, escaped for use between shell quotes. */
 static void print_inside(const char *text) {
     for (const char *at = text; *at != '\0'; at++) {
         if (*at == '\'') {

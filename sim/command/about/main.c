@@ -110,7 +110,7 @@ int main(int argc, char **argv) {
     crash_watch(EXIT_OWN_FAULT);
     slow_run_tell(single_tell_slow);
     program_called(argc > 0 ? argv[0] : "");
-    gsl_set_error_handler_off(); /* a function without a value there returns NaN, and does not end the program */
+    gsl_set_error_handler_off(); /* outside its domain, a function returns NaN instead of ending the program */
     enum exit_status status = dispatch(argc, argv);
     if (fflush(stdout) != 0 || ferror(stdout)) {
         fprintf(stderr, "spacelike: writing to standard output failed\n");

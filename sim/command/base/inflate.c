@@ -5,7 +5,7 @@
 bool inflate_text(const struct text *packed, size_t most, struct text *out) {
     z_stream stream = {.next_in = (unsigned char *)packed->bytes, .avail_in = (uInt)packed->length};
     char room[1 << 14];
-    int status = inflateInit2(&stream, -MAX_WBITS); /* without a head */
+    int status = inflateInit2(&stream, -MAX_WBITS); /* without a header */
     while (status == Z_OK && out->length <= most) {
         stream.next_out = (unsigned char *)room;
         stream.avail_out = sizeof room;

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* With a standard stream closed, the next file that is opened would get its number, and reports would go into it. In
- * their places stands a file that cannot be written (or read), so that writing there fails as it should. */
+/* With a standard stream closed, the next file that is opened would get its number, and reports would go into it. So
+ * each closed stream is replaced by a file that cannot be written (or read), and using it still fails. */
 static void occupy_standard_streams(void) {
     for (int stream = 0; stream <= 2; stream++) {
         if (fcntl(stream, F_GETFD) < 0 && open("/dev/null", stream == 0 ? O_WRONLY : O_RDONLY) != stream) {
@@ -20,7 +20,7 @@ static void occupy_standard_streams(void) {
 void program_prepare(void) {
     occupy_standard_streams();
     const struct sigaction ignored = {.sa_handler = SIG_IGN};
-    sigaction(SIGXFSZ, &ignored, NULL); /* a file that grows too large is an error of the write, which is reported */
+    sigaction(SIGXFSZ, &ignored, NULL); /* a file that grows too large causes a write error, which is reported */
 }
 
 bool program_file(char path[PATH_MAX]) {

@@ -1,7 +1,7 @@
-/* What reaches a terminal. Titles, names and paths come from files of others: their control characters could rename the
+/* Terminal output. Titles, names and paths come from other people's files: their control characters could rename the
  * window, hide lines or fake a verdict. So everything that is printed to a terminal passes through here, where they
- * become visible signs. Our own colours and cursor movements are written as marks, which become escape sequences. Pipes
- * and files get all bytes as they are. */
+ * become visible symbols. Our own colours and cursor movements are written as marks, which become escape sequences.
+ * Pipes and files get all bytes as they are. */
 #include "sim/command/base/terminal.h"
 
 #include "sim/base/visible.h"
@@ -26,7 +26,7 @@ static void add_character(struct terminal_text *text, struct text *out) {
         shown = sign;
     }
     if (text->length == 1 && shown[0] == '\0') {
-        shown = "\xe2\x90\x80"; /* the sign for it, which ends no text */
+        shown = "\xe2\x90\x80"; /* its visible symbol, which does not end the string */
     }
     text_add(out, "%s", text->held < text->length ? "?" : shown);
     text->held = text->length = 0;
@@ -65,7 +65,7 @@ bool is_terminal(FILE *stream) {
 }
 
 size_t terminal_width(FILE *stream) {
-    const size_t usual = 100, least = 40; /* below that a column of words beside their terms cannot be read */
+    const size_t usual = 100, least = 40; /* in fewer columns, descriptions beside their terms are unreadable */
     size_t columns = is_terminal(stream) ? terminal_stream_columns(stream) : TERMINAL_UNKNOWN;
     return columns == TERMINAL_UNKNOWN ? usual : columns < least ? least : columns;
 }

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 struct guard {
-    FILE *stream; /* NULL: this is no terminal */
+    FILE *stream; /* NULL: this is not a terminal */
     int file;
     struct terminal_text text;
 };

@@ -12,7 +12,7 @@ const char user_programs_help[] = "  --program COMMAND  run your own program on 
                                   "                     system SYSTEM=COMMAND; may be given again\n"
                                   "                     (see spacelike explain program)\n";
 
-/* As long as the process lives. */
+/* Lives as long as the process. */
 static struct text description;
 
 static uint64_t hash_files(const char *const *command) {

@@ -47,7 +47,7 @@ struct scenario *bench_scenario(const char *text, const struct model_list *model
     return scenario;
 }
 
-/* A measurement a line. */
+/* One measurement per line. */
 static void print_figures(const cJSON *figures) {
     const cJSON *group;
     const char *before = "{";

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST_ANNOTATIONS = 10 /* of one step; the runner drops others */, MOST_ROWS = 50 };
+enum { MOST_ANNOTATIONS = 10 /* limit per step; the runner drops the rest */, MOST_ROWS = 50 };
 
 bool github_is_here(void) {
     const char *actions = getenv("GITHUB_ACTIONS");
@@ -23,7 +23,7 @@ static void add_escaped(struct text *out, const char *text, bool is_property) {
     }
 }
 
-/* "mine.json:3:5: expected a duration" tells the place itself. */
+/* "mine.json:3:5: expected a duration" already includes the location. */
 static void find_place(struct github_failure *failure) {
     size_t length = strlen(failure->path);
     unsigned line, column;
@@ -54,7 +54,7 @@ static void annotate(struct github_failure failure) {
     text_free(&out);
 }
 
-/* A cell of a table in Markdown: text stays text. */
+/* A Markdown table cell, with its markup escaped. */
 static void add_cell(struct text *out, const char *text, size_t length) {
     for (size_t i = 0; i < length; i++) {
         if (strchr("\\`*_{}[]<>#|&~", text[i]) != NULL) {

@@ -35,7 +35,7 @@ struct test_point {
     uint32_t expectation; /* index of an expectation over many seeds; UINT32_MAX: the scenario itself */
     uint64_t first, last; /* the seeds to run if the expectation names none */
     struct design_test design;
-    char *design_label;  /* of a challenge; NULL: the point is something else */
+    char *design_label;  /* a design of a challenge; NULL: the point is not a design */
     const char *skipped; /* reason for skipping it; NULL: it runs */
     bool is_done;
     enum exit_status status;
@@ -76,7 +76,7 @@ static struct scenario *read_scenario(const char *path, bool has_seed, uint64_t 
     return scenario_read(path, &options, errors);
 }
 
-/* What is missing to run the scenario, if it is no mistake in its file: the user's program, or a library that this
+/* What the scenario needs in order to run, if its file is not at fault: the user's program, or a library that this
  * build lacks. */
 static const char *find_lack(const struct text *errors) {
     const char *found = errors->bytes != NULL && strstr(errors->bytes, command_lack) != NULL

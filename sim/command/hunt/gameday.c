@@ -301,7 +301,7 @@ const struct command command_gameday = {
     .summary = "find out which faults a system survives, alone and together",
     .help = "First it checks the steady state: without faults, everything that the scenario\n"
             "expects has to hold. Then each fault happens alone, then every pair, and then\n"
-"every triple if nothing has broken the system yet. A combination is skipped if\n"
+            "every triple if nothing has broken the system yet. A combination is skipped if\n"
             "part of it already breaks the system, so those listed are minimal. The faults of\n"
             "a combination start together: at the time of the scenario's first fault, or\n"
             "after a tenth of the run if none has a fixed time. A random fault lasts for its\n"

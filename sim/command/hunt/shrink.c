@@ -21,7 +21,7 @@ struct arguments {
     const char *out, *runs, *duration;
 };
 
-/* Runs of real programs take seconds, so their number is no useful limit. */
+/* Runs of real programs take seconds, so their number is not a useful limit. */
 static const double PROGRAMS_LIMIT_S = 240;
 
 struct watch {

@@ -300,7 +300,7 @@ const struct command command_why = {
             "outcome decided: a message took longer, for example.\n"
             "\n"
             "Branches run past the failure by one second, or by a fifth of the time until the\n"
-"failure if that is longer. Final checks run at the end of each branch. If the\n"
+            "failure if that is longer. Final checks run at the end of each branch. If the\n"
             "scenario expects a violation, that violation counts as the failure. In the\n"
             "window of spacelike view, press Y for the same search.\n"
             "\n"

@@ -189,7 +189,7 @@ const struct command command_learn = {
     .arguments = "FILES... [options]",
     .summary = "write a scenario of your system from its traces and manifests",
     .help = "Reads OpenTelemetry traces (OTLP as JSON: one object, or one on each line) and\n"
-"Jaeger traces (JSON), optionally gzipped. Writes a scenario with the\n"
+            "Jaeger traces (JSON), optionally gzipped. Writes a scenario with the\n"
             "services, their calls (how often, and whether in parallel), service times,\n"
             "errors and arrivals. Comments say how many spans each value comes from,\n"
             "and what traces cannot tell.\n"

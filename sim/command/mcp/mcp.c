@@ -13,7 +13,7 @@ enum { ERROR_PARSE = -32700, ERROR_REQUEST = -32600, ERROR_METHOD = -32601, ERRO
 
 /* ---- Answers ---- */
 
-/* Takes over `result`. */
+/* Takes ownership of `result`. */
 static void respond(const cJSON *id, const char *kind, cJSON *result) {
     cJSON *message = cJSON_CreateObject();
     cJSON_AddStringToObject(message, "jsonrpc", "2.0");
@@ -44,10 +44,11 @@ static void initialize(const cJSON *id, const cJSON *params) {
     cJSON *server = cJSON_AddObjectToObject(result, "serverInfo");
     cJSON_AddStringToObject(server, "name", "spacelike");
     cJSON_AddStringToObject(server, "version", SPACELIKE_VERSION);
-    cJSON_AddStringToObject(
-        result, "instructions",
-        "Spacelike simulates distributed systems and checks their guarantees. To judge a design: begin with the example tool, write a scenario with the design's numbers, validate it, run it, and hunt for failures. State which "
-        "values were assumed, and quote the command that repeats a result.");
+    cJSON_AddStringToObject(result, "instructions",
+                            "Spacelike simulates distributed systems and checks their guarantees. To judge a design: "
+                            "begin with the example tool, write a scenario with the design's numbers, validate it, run "
+                            "it, and hunt for failures. State which "
+                            "values were assumed, and quote the command that repeats a result.");
     respond(id, "result", result);
 }
 

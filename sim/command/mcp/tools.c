@@ -35,7 +35,8 @@ struct argument {
     { "scenario", "the path of a scenario file, or a scenario as a JSON object", ARGUMENT_SCENARIO, NULL, NULL, true }
 #define SETTINGS                                                                                                       \
     {                                                                                                                  \
-        "set", "values to change before the run, such as [\"systems.db.nodes=5\", \"workload.arrivals.poisson=200/s\"]",        \
+        "set",                                                                                                         \
+            "values to change before the run, such as [\"systems.db.nodes=5\", \"workload.arrivals.poisson=200/s\"]",  \
             ARGUMENT_SETTINGS, "--set", NULL, false                                                                    \
     }
 #define SEED                                                                                                           \

@@ -1,4 +1,4 @@
-/* spacelike practice: designs to mend. */
+/* spacelike practice: challenges in which users improve a design. */
 #include "sim/base/memory.h"
 #include "sim/command/practice/choose.h"
 #include "sim/command/practice/practice_best.h"
@@ -184,7 +184,7 @@ static bool is_in_solution(const struct challenge *challenge, uint32_t choice, u
     return false;
 }
 
-/* A change to show how to type one: if possible, none that gives a solution away. */
+/* An example change that shows the syntax; if possible, one that does not reveal a solution. */
 static void choose_example(const struct challenge *challenge, uint32_t *choice, uint32_t *option) {
     *choice = 0;
     *option = challenge->start.options[0] == 0 ? 1 : 0;

@@ -118,7 +118,8 @@ static bool beats(const struct scenario *scenario, uint32_t axis, const struct c
                   const struct candidate *b) {
     double cost_a = cost_of(scenario, axis, a), cost_b = cost_of(scenario, axis, b);
     bool is_equal = a->price == b->price && cost_a == cost_b;
-    return is_equal ? a < b : a->price <= b->price && cost_a <= cost_b; /* of equal ones, that with fewer changes */
+    return is_equal ? a < b
+                    : a->price <= b->price && cost_a <= cost_b; /* on a tie, the design with fewer changes wins */
 }
 
 static int compare_price(const void *left, const void *right) {

@@ -391,7 +391,7 @@ const struct command command_reproduce = {
             "To add a reproduction, see results/README.md.\n"
             "\n"
             "Exit status: 1 if a figure disagrees or if --check finds a changed file; 3 if\n"
-"there were too few runs to decide.\n"
+            "there were too few runs to decide.\n"
             "\n"
             "examples:\n"
             "  spacelike reproduce --list\n"

@@ -101,7 +101,7 @@ static void add_mean(struct table *table, const char *metric, const double *valu
     }
 }
 
-/* A value of a table that somebody has guessed. */
+/* The table value that the user has guessed. */
 struct guessed {
     const struct course_row *row; /* NULL: none */
     int column;
@@ -182,7 +182,7 @@ static void list_rows(const struct course_row *rows, const char *slow) {
     }
 }
 
-/* Scripts and pipes are not asked. */
+/* Scripts and pipes are not prompted for a guess. */
 static void ask_guess(const struct course_question *question, struct guessed *guessed) {
     const struct course_guess *guess = course_guess_of(question->number);
     bool is_asked = guess != NULL && terminal_can_ask();

@@ -22,8 +22,7 @@ static const struct course_guess guesses[] = {
     {6, "A partition cuts off the leader of a Raft cluster. How long does it take to elect another one?", 3, 2},
     {7, "A timeline shows the newest posts of followed users. How many requests does it take with a key-value store?",
      1, 2},
-    {8,
-     "One key in a thousand gets half of all requests, and there are four shards. What share of the reads succeeds?",
+    {8, "One key in a thousand gets half of all requests, and there are four shards. What share of the reads succeeds?",
      6, 1},
     {9,
      "Four shards become five, and a key belongs to shard \"hash modulo number of shards\". What share of the keys "
@@ -31,8 +30,7 @@ static const struct course_guess guesses[] = {
      0, 0},
     {10, "A store without a leader serves both sides of a partition. What share of the reads is stale meanwhile?", 2,
      4},
-    {11,
-     "An app loads a shop's page over 3G, with a REST call for each user, order and list. What is the median wait?",
+    {11, "An app loads a shop's page over 3G, with a REST call for each user, order and list. What is the median wait?",
      0, 4},
     {12,
      "Consumers commit messages before they process them, and one crashes every two seconds. Of 24,000 messages, how "
@@ -60,7 +58,8 @@ static const struct course_guess guesses[] = {
      "orders, how many lack their message?",
      0, 0},
     {18,
-     "A limit of 100 requests a minute is counted per calendar minute. How many times the limit can a user send within one minute?",
+     "A limit of 100 requests a minute is counted per calendar minute. How many times the limit can a user send within "
+     "one minute?",
      0, 0},
     {19,
      "A service issues 3,000 ids per second on several machines. One of them restarts, and its clock goes back by two "

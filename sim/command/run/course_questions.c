@@ -26,7 +26,8 @@ const struct course_question course_questions[] = {
      .question = "Scale up or scale out?",
      .answer =
          "One big machine answers faster while it is up, because none of its cores is idle while a request waits. But "
-         "you cannot buy a bigger one when the load doubles, and when it fails, no request is served. Many small machines "
+         "you cannot buy a bigger one when the load doubles, and when it fails, no request is served. Many small "
+         "machines "
          "keep working in both cases. If they keep sessions, however, requests take four times as long.",
      .rows = {{"one machine, 16 cores", "balancer/scale-up.json"},
               {"  twice the load", "balancer/scale-up-ceiling.json"},
@@ -89,7 +90,8 @@ const struct course_question course_questions[] = {
      .question = "How do machines agree?",
      .answer = "In Raft, Paxos and ZooKeeper alike, a majority has to accept each value. A write takes one round of "
                "messages; replacing a failed leader takes a timeout and another round or two. Clients that had just "
-               "asked the old leader notice only when their own timeout ends. A minority cannot decide anything, so it serves no requests. ZooKeeper's clients read from the nearest server, which is faster but "
+               "asked the old leader notice only when their own timeout ends. A minority cannot decide anything, so it "
+               "serves no requests. ZooKeeper's clients read from the nearest server, which is faster but "
                "may return stale data.",
      .rows = {{"Raft: the leader crashes", "raft/leader-crash.json"},
               {"Paxos", "paxos/leader-crash.json"},
@@ -180,7 +182,8 @@ const struct course_question course_questions[] = {
      .answer = "On a phone's network, round trips matter, and so do bytes that the page never shows. REST takes two "
                "round trips and 20 KiB, gRPC one and 14 KiB, GraphQL one and 7 KiB; the median page takes 0.54, 0.35 "
                "and 0.21 s. Over fibre, nobody notices. gRPC also streams in both directions. With GraphQL, clients "
-               "write the queries, so the server has to batch its lookups and limit what a query may cost. REST is the one that every client can call.",
+               "write the queries, so the server has to batch its lookups and limit what a query may cost. REST is the "
+               "one that every client can call.",
      .rows = {{"REST, over 3G", "rpc/3g-rest.json"},
               {"gRPC", "rpc/3g-grpc.json"},
               {"GraphQL", "rpc/3g-graphql.json"},
@@ -263,11 +266,15 @@ const struct course_question course_questions[] = {
                  {"messages", "messages_per_op", NULL}}},
     {.number = 16,
      .question = "How do you get to five minutes of downtime a year?",
-     .answer = "Not with more machines in one place. One server is down for fourteen hours a year. A second zone removes that downtime, but does not help when the whole region fails: an hour a year on average. So you need two "
-               "regions, and then the downtime depends on failover: how soon the name service notices, and how long clients keep the "
-               "old address. Deploy to one region first, and share nothing between the two: a shared dependency takes "
-               "both down.",
-     .note = "This is a single simulated year, so luck plays a part. For the mean of many years, with its confidence interval: "
+     .answer =
+         "Not with more machines in one place. One server is down for fourteen hours a year. A second zone removes "
+         "that downtime, but does not help when the whole region fails: an hour a year on average. So you need two "
+         "regions, and then the downtime depends on failover: how soon the name service notices, and how long clients "
+         "keep the "
+         "old address. Deploy to one region first, and share nothing between the two: a shared dependency takes "
+         "both down.",
+     .note = "This is a single simulated year, so luck plays a part. For the mean of many years, with its confidence "
+             "interval: "
              "spacelike rare SCENARIO",
      .rows = {{"one server", "availability/region-one-server.json"},
               {"a standby zone", "availability/region-standby.json"},

@@ -472,7 +472,7 @@ static void report_comparison(const struct run *run, const struct report_style *
     }
 }
 
-/* All tables, for readers who want more detail. */
+/* All tables, for the verbose report. */
 static void report_details(struct run *run, const struct report_style *style, FILE *to) {
     report_latencies(run, style, to);
     report_others(run, style, to);

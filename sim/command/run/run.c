@@ -205,7 +205,7 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
     return status;
 }
 
-/* The same run without --set, for comparison; NULL if nobody would see it, or if it would take long. */
+/* The same run without --set, for comparison; NULL if it would not be shown, or if it would take long. */
 static struct run *run_unchanged(const struct scenario *scenario, const struct arguments *arguments,
                                  const struct run_options *options, double wall_s, struct scenario **without) {
     if (arguments->set_count == 0 || arguments->json || wall_s > LONGEST_COMPARISON_S) {
@@ -405,7 +405,7 @@ const struct command command_run = {
             "\n"
             "  --seed N               use this seed instead of the scenario's\n"
             "  --set PATH=VALUE       change a value of the scenario, and show what that\n"
-"                         changes; may be given again\n"
+            "                         changes; may be given again\n"
             "  --metric NAME          also print this metric, such as read.latency.p999 or\n"
             "                         store/1/network.bytes; may be given again\n"
             "  --verbose              also print latencies by window, other metrics, all\n"
@@ -437,7 +437,7 @@ const struct command command_run = {
             "                         default), median, failed, or an index in ops.csv; or\n"
             "                         sampled: head=1% (a share of all) or tail=200ms (those\n"
             "                         that took that long or failed), with what each one\n"
-"                         keeps and costs; may be given again\n"
+            "                         keeps and costs; may be given again\n"
             "  --trace-format FORMAT  otlp or perfetto, whatever the file's name; otlp-lines:\n"
             "                         one object per line, for OpenTelemetry's collector\n"
             "  --trace-clocks CLOCKS  true; or own: each node's own clock, by which a span\n"

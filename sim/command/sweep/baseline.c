@@ -220,7 +220,7 @@ static enum exit_status take_all(struct arguments *arguments, const struct path_
         last = take_scenario(arguments, list->paths[done]);
         status = exit_worse(status, last);
         done += arguments->stopped == 0;
-        /* Chance can no longer make it fail, so fewer seeds are enough. */
+        /* Random variation can no longer make it fail, so fewer seeds are enough. */
         if (arguments->kept != NULL && status == EXIT_BROKE) {
             baseline_choose(arguments->kept, arguments->plan->metrics, arguments->plan->metric_count, 1);
         }

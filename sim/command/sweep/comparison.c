@@ -124,8 +124,10 @@ static bool show_rows(const struct comparison *comparison, struct table *table, 
 
 static void show_notes(const struct comparison *comparison) {
     struct text notes = {0};
-    text_add(&notes, "Means over the seeds. Differences are means over the same seeds, ± their 95%% interval; for percentages, they are in percentage points. \"Better\" and \"worse\" mean that the interval excludes "
-                     "0. Designs are compared by");
+    text_add(&notes,
+             "Means over the seeds. Differences are means over the same seeds, ± their 95%% interval; for percentages, "
+             "they are in percentage points. \"Better\" and \"worse\" mean that the interval excludes "
+             "0. Designs are compared by");
     for (uint32_t o = 0, shown = 0; o < comparison->objective_count; o++) {
         if (comparison_has(comparison, comparison->objectives[o])) {
             text_add(&notes, "%s %s%s", shown++ > 0 ? "," : "", comparison->objectives[o],

@@ -100,8 +100,8 @@ static enum exit_status read_shard(const char *command, const struct arguments *
         return usage_error(command, "--shard %s: the number of shards is not known; expected auto/n", text);
     }
     if (shard < 1 || shard > shards || shards > UINT32_MAX) {
-        return usage_error(command, "--shard %s: this is shard %" PRIu64 " of %" PRIu64 "; expected 1 or higher",
-                           text, shard, shards);
+        return usage_error(command, "--shard %s: this is shard %" PRIu64 " of %" PRIu64 "; expected 1 or higher", text,
+                           shard, shards);
     }
     options->shard = (uint32_t)shard;
     options->shards = (uint32_t)shards;

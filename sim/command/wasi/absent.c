@@ -1,4 +1,4 @@
-/* What the command line has only where it is a program: it starts others, or opens a window. */
+/* Stubs for the commands that need a native program, because they start processes or open a window. */
 #include "sim/command/view/view.h"
 
 static enum exit_status refuse(int argc, char **argv) {

@@ -14,9 +14,9 @@ bool inflate_text(const struct text *packed, size_t most, struct text *out) {
     return length >= 0;
 }
 
-/* zlib's own, for streams with its head of two bytes and its checksum of four. */
+/* zlib's own format: a two-byte header and a four-byte checksum. */
 int uncompress(unsigned char *out, uLongf *room, const unsigned char *packed, uLong length) {
     int32_t got = length > 6 ? host_inflate(packed + 2, length - 6, out, *room) : -1;
     *room = got > 0 ? (uLongf)got : 0;
-    return got >= 0 ? Z_OK : Z_BUF_ERROR; /* or damaged: the launcher does not tell */
+    return got >= 0 ? Z_OK : Z_BUF_ERROR; /* or damaged: the launcher does not say which */
 }

@@ -1,4 +1,4 @@
-/* Programs in a web page have files, but no folders: a folder is the beginning of a path. */
+/* Programs in a web page have files, but no folders: a folder is only a prefix of a path. */
 #include "sim/process/folder.h"
 
 #include "sim/process/web/page.h"

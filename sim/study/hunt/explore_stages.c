@@ -38,7 +38,7 @@ static bool contains(const struct explore_bounds *a, const struct explore_bounds
            a->losses >= b->losses;
 }
 
-/* The most states of a stage before that is part of this one; UINT64_MAX: one had too many. */
+/* The largest state count of any earlier stage that this one includes; UINT64_MAX: one had too many. */
 static uint64_t states_within(const struct explore_stage *stages, uint32_t count) {
     uint64_t most = 0;
     for (uint32_t i = 0; i < count; i++) {

@@ -1,4 +1,4 @@
-/* The path of a failure as a scenario, which any run plays: each step has its time.
+/* Writes the path of a failure as a scenario that an ordinary run reproduces: each step gets a time.
  *
  * Clocks of nodes hardly move, so that only the chosen timers fire. Each message has a fault of its own that delays or
  * loses it, from the moment it is sent; so has each sync of a disk. Some paths cannot be expressed in this way: those
@@ -230,7 +230,7 @@ static void silence(sim_time at, cJSON *faults) {
     cJSON_AddNumberToObject(degrade, "loss", 1);
 }
 
-/* Clients take turns at the times of a trace. Clients that are to do nothing take their turn right before the next one.
+/* Clients take turns at the times of a trace. Idle clients take their turn right before the next one.
  * False: no client acts. */
 static bool write_arrivals(const struct script *script, const struct workload_config *workload, cJSON *to,
                            cJSON *faults) {

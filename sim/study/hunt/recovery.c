@@ -67,7 +67,7 @@ static void add_case(const struct scenario *scenario, struct recovery *recovery,
     }
 }
 
-/* A Service of Kubernetes is no machine, so it has no faults of its own. */
+/* A Kubernetes Service is not a machine, so it has no faults of its own. */
 static void add_faults(const struct scenario *scenario, struct recovery *recovery) {
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         const struct system_config *system = &scenario->systems[i];

@@ -210,7 +210,7 @@ static void judge_run(const struct run *run, int32_t expectation, struct judged_
     text_free(&result);
 }
 
-/* `setting` NULL: nothing is changed. A value that is invalid in the scenario counts as not helping. */
+/* If `setting` is NULL, the scenario is unchanged. A value that is invalid in the scenario counts as not helping. */
 static struct judged_run run_with(const struct searching *searching, const struct setting *setting, const char *value,
                                   uint64_t seed) {
     const struct scenario *original = searching->scenario;

@@ -287,7 +287,7 @@ static void find_reasons(struct shrink *shrink, const struct trial *trial) {
     shrink->blames_bug = !shrink->has_programs && !fails_mended(shrink, shrink->best, keep_the_rule, 0);
     bool is_sound = shrink->blames_bug && !fails_mended(shrink, shrink->best, keep_the_rule, SOUND_SEEDS);
     shrink->sound_seeds = is_sound ? SOUND_SEEDS : 0;
-    /* Almost anything breaks a bound: a smaller machine, too. An invariant breaks for few reasons. */
+    /* Almost anything can break a bound, even a smaller machine. An invariant breaks for few reasons. */
     bool may_drift = shrink->is_bound || (check != NULL && check->evidence != CHECK_PROBES && !shrink->blames_bug);
     shrink->blames_faults = may_drift && !fails_mended(shrink, shrink->best, drop_faults, 0);
     shrink->keeps_promise = is_promised(shrink, shrink->best);

@@ -100,7 +100,7 @@ void shrink_fault_origins(struct shrink *shrink) {
         }
         snprintf(origin, sizeof origin, "%.*s", (int)origin_length(fault), json_get(fault, "name")->valuestring);
         cJSON *candidate = shrink_copy(shrink), *faults = find_faults(candidate);
-        bool is_first = true; /* only the last occurrence of an origin starts a try, which removes them all */
+        bool is_first = true; /* only the last occurrence of an origin starts an attempt, which removes them all */
         for (int j = i + 1; j < cJSON_GetArraySize(faults) && is_first; j++) {
             is_first = !is_of(cJSON_GetArrayItem(faults, j), origin);
         }

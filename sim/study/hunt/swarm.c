@@ -124,7 +124,7 @@ bool swarm_lingers(const struct model *model) {
 static void draw_times(struct swarm *swarm) {
     struct draw draw = swarm_topic(swarm, "times");
     swarm->scale = swarm_chance(&draw, 0.6) ? 1 : swarm_round(swarm_log_uniform(&draw, 50, 200)) / 100;
-    swarm->scale = swarm_keeps_presets(swarm) ? 1 : swarm->scale; /* repairs take as long as the presets say */
+    swarm->scale = swarm_keeps_presets(swarm) ? 1 : swarm->scale; /* repairs take their default time */
     double storm_s = (double)draw_between(&draw, 6, 12) * swarm->scale;
     swarm->faults_end = (sim_time)(storm_s * 10) * 100 * SIM_MILLISECOND;
     swarm->minority_outage = swarm_chance(&draw, 0.3) ? MINORITY_OUTAGE : 0;
@@ -222,7 +222,7 @@ static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draf
     if (swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_LULL) && swarm->minority_outage > 0) {
         swarm_draw_minority_outage(swarm);
     }
-    swarm->loses_node = swarm->loses_node && !swarm->has_lone_duration && /* nobody may notice in time */
+    swarm->loses_node = swarm->loses_node && !swarm->has_lone_duration && /* the failure may not be noticed in time */
                         swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_LOSS);
     if (swarm->loses_node) {
         swarm_draw_loss(swarm);

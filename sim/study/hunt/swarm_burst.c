@@ -12,12 +12,12 @@ struct burst {
     const char *aim;
     sim_time begins, every, after; /* `after`: start of the next fault, counted from the start of the burst */
     uint32_t number, faults;
-    uint64_t first_kind; /* at an edge */
+    uint64_t first_kind; /* at a boundary */
 };
 
 enum { MOST_BURSTS = 2, MOST_FAULTS_OF_A_BURST = 3 };
 
-/* At an edge, takes the boundary's kinds of faults in turn. */
+/* At a boundary, takes the boundary's kinds of faults in turn. */
 static enum fault_kind edge_kind(const struct swarm *swarm, uint64_t number) {
     uint64_t at = 0;
     for (uint32_t i = 0;; i = (i + 1) % fault_hunted_count()) {

@@ -56,8 +56,8 @@ static bool is_about(const struct swarm *swarm, uint32_t system, const char *nam
 }
 
 /* A claim that tolerates fewer faults than others is judged in some seeds, without the faults that it does not
- * tolerate, and ignored in others: together with all claims that tolerate the same faults, or hardly a seed would have
- * the others. The claim to test meets all faults that it tolerates. */
+ * tolerate, and ignored in others: together with all claims that tolerate the same faults, or hardly any seed would
+ * have the other faults. The claim under test faces all faults that it tolerates. */
 static bool is_claimed(const struct swarm *swarm, const struct scenario *draft, uint32_t system,
                        const struct claim *claim) {
     if (!stands(draft, system, claim)) {
@@ -73,7 +73,7 @@ static bool is_claimed(const struct swarm *swarm, const struct scenario *draft, 
     return !is_narrow || claim == swarm->wanted || swarm_chance(&draw, 0.5);
 }
 
-/* Faults that any machine may meet. */
+/* Faults that can hit any machine. */
 static uint32_t common_kinds(void) {
     uint32_t common = 0;
     for (uint32_t i = 0; i < fault_hunted_count(); i++) {

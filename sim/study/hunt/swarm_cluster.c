@@ -367,7 +367,7 @@ void swarm_draw_network(struct swarm *swarm) {
     uint64_t kinds =
         swarm_lingers(swarm->options->model) ? 3 : 4; /* a long silence must be real, not a series of lost messages */
     double loss = chances[draw_below(&draw, kinds)], duplicate = doubles[draw_below(&draw, 4)];
-    /* What is stuck is certain only if nothing else can explain it: a lost reply may have had it. */
+    /* A message is certainly stuck only if nothing else explains the delay: a lost reply may have carried it. */
     cJSON_AddNumberToObject(network, "loss", swarm->is_patient ? 0 : loss);
     cJSON_AddNumberToObject(network, "duplicate", swarm->is_patient ? 0 : duplicate);
     leave_time_for_turns(swarm);

@@ -13,12 +13,12 @@ static void draw_one_way(struct swarm_plan *plan, cJSON *one_way) {
     } else {
         other = swarm_chance(&plan->draw, 0.5) ? cJSON_CreateString("all") : swarm_random_nodes(plan, 3);
     }
-    bool is_mute = swarm_chance(&plan->draw, 0.5); /* else it is deaf */
+    bool is_mute = swarm_chance(&plan->draw, 0.5); /* otherwise it cannot receive */
     cJSON_AddItemToObject(one_way, "from", is_mute ? one : other);
     cJSON_AddItemToObject(one_way, "to", is_mute ? other : one);
 }
 
-/* Two nodes that do not hear each other, while all others hear both. One is the leader, often. */
+/* Two nodes that do not hear each other, while all others hear both. Often one is the leader. */
 static void draw_link(struct swarm_plan *plan, const struct swarm_system *system, cJSON *groups) {
     int64_t one = draw_between(&plan->draw, 1, system->nodes), other = draw_between(&plan->draw, 1, system->nodes - 1);
     bool is_leader = system->model->has_leader && swarm_chance(&plan->draw, 0.6);

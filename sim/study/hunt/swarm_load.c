@@ -279,7 +279,8 @@ static bool has_shards(const struct model *model) {
 }
 
 /* In some seeds, and if the model has them: transactions, keys that expire, or keys whose versions are compared. A
- * database with isolation levels gets transactions in half of the seeds, and one that spreads its data nearly so. */
+ * database with isolation levels gets transactions in half of the seeds, and one that spreads its data gets them almost
+ * as often. */
 static bool draw_transactions(struct swarm *swarm, cJSON *workload) {
     struct draw draw = swarm_topic(swarm, "transactions"), kind = swarm_topic(swarm, "rows");
     uint32_t served = swarm->options->model->operations;

@@ -43,7 +43,7 @@ static uint64_t goals_judged(const struct run *run) {
     return judged;
 }
 
-/* The actual result: "found 98 %". */
+/* The actual result: "found 98%". */
 static void describe_found(const struct run_expectation *broken, struct trial *trial) {
     struct text words = {0}, outcome = {0};
     expectation_words(broken->expectation, &words);

@@ -243,7 +243,7 @@ static struct random_effect drawn_of(const struct comparison *comparison, const 
     return drawn;
 }
 
-/* The most telling first. */
+/* The most informative first. */
 static void keep_telling(const struct comparison *comparison, uint32_t first, struct turning_point *turning) {
     const double enough = enough_to_tell(comparison, first);
     for (uint32_t i = 0; i < comparison->count; i++) {

@@ -1,4 +1,4 @@
-/* The files of Docker Compose: services, with what they extend and include. A later file overrides single values of an
+/* Docker Compose files: services, with what they extend and include. A later file overrides single values of an
  * earlier one, and adds to its lists.
  *
  * Source: the Compose Specification (compose-spec/compose-spec): "Services", "Deploy", "Merge" and "Include". */

@@ -1,4 +1,4 @@
-/* Replicas become nodes, and a limit of CPUs becomes cores. Probes become a balancer in front of the system, which does
+/* Replicas become nodes, and a CPU limit becomes cores. Probes become a balancer in front of the system, which does
  * the work of the Service and the kubelet, and is reached without delay. */
 #include "sim/study/manifests/deploy.h"
 

@@ -1,5 +1,5 @@
-/* Which service of the manifests a system of the traces is. People spell one name in many ways: the traces of the
- * Deployment cart may say "cartservice" or "Cart", and those of a database only "postgresql". */
+/* Matches each system in the traces to a service in the manifests. People spell one name in many ways: the traces of
+ * the Deployment cart may say "cartservice" or "Cart", and those of a database only "postgresql". */
 #include "sim/base/memory.h"
 #include "sim/study/manifests/deploy.h"
 

@@ -158,17 +158,19 @@ static void write_assumptions(const struct outline *outline, uint32_t rate, stru
                      outline->services[i].name);
         }
     }
-    text_add(&lines, ", and wait for 5 s.\nA service without a CPU limit has one core, and one without a replica count has one node.\n");
+    text_add(&lines, ", and wait for 5 s.\nA service without a CPU limit has one core, and one without a replica count "
+                     "has one node.\n");
     text_add(&lines, "Callers have no timeouts and do not retry, unless a VirtualService says so.\n");
     if (outline->dropped.length > 0) {
         text_add(&lines, "Left out, because they close a cycle or make a very long chain: the calls of %.2000s.\n",
                  outline->dropped.bytes);
     }
-    text_add(out,
-             "// A scenario to start from, with the names, replicas, limits and probes of %u service%s.\n//\n"
-             "// Manifests do not specify the following, so it is assumed. Correct it, or give spacelike learn traces as "
-             "well:\n",
-             outline->manifests->count, outline->manifests->count == 1 ? "" : "s");
+    text_add(
+        out,
+        "// A scenario to start from, with the names, replicas, limits and probes of %u service%s.\n//\n"
+        "// Manifests do not specify the following, so it is assumed. Correct it, or give spacelike learn traces as "
+        "well:\n",
+        outline->manifests->count, outline->manifests->count == 1 ? "" : "s");
     scenario_edit_comment(out, "// - ", "//   ", lines.bytes);
     text_free(&lines);
 }

@@ -1,4 +1,4 @@
-/* The objects of Kubernetes: those that run pods, and those that say something about them: Services, Ingresses,
+/* Kubernetes objects that run pods, and those that refer to pods: Services, Ingresses,
  * autoscalers, ConfigMaps, and Istio's VirtualServices. A second object of the same name overrides the values that it
  * has, as a simple patch does.
  *
@@ -15,7 +15,7 @@ static const struct unit_factor quantity_units[] = {{"", 1},        {"n", 1e-9},
                                                     {"P", 1e15},    {"Ki", 0x1p10}, {"Mi", 0x1p20}, {"Gi", 0x1p30},
                                                     {"Ti", 0x1p40}, {"Pi", 0x1p50}, {NULL, 0}};
 
-/* NULL if the object is in another namespace than the one that is read. */
+/* NULL if the object is not in the namespace being read. */
 static const char *namespace_of(struct reading_state *state, const struct keyed *object) {
     const char *own = reading_text_at(state, object, "metadata.namespace"), *wanted = state->manifests->namespace;
     if (wanted == NULL) {
@@ -89,7 +89,7 @@ static void read_environment(struct reading_state *state, const struct keyed *co
     }
 }
 
-/* The container that serves requests has the name of its object, or else is the first that is no known proxy. */
+/* The container that serves requests has the name of its object, or else is the first that is not a known proxy. */
 static struct keyed find_main_container(struct reading_state *state, const struct keyed *pod, const char *name) {
     struct keyed containers = reading_get(state, pod, "spec.containers"), found = {0};
     for (uint32_t i = 0, count = reading_count(state, &containers, SHAPE_LIST); i < count; i++) {
@@ -180,7 +180,7 @@ void kubernetes_read(struct reading_state *state, const struct yaml_value *docum
     read_object(state, &(struct keyed){.value = document}, "", 0);
 }
 
-/* ---- Objects that say something about pods ---- */
+/* ---- Objects that refer to pods ---- */
 
 static bool has_text(const struct named_texts *texts, const char *name, const char *text) {
     for (uint32_t i = 0; i < texts->count; i++) {

@@ -72,7 +72,7 @@ bool manifests_recognise(const char *text, size_t length) {
     return false;
 }
 
-/* Whether it is a document of Compose or Kubernetes. */
+/* Whether it is a Compose or Kubernetes document. */
 static bool read_document(struct reading_state *state, const struct yaml_value *document) {
     const struct keyed root = {.value = document};
     if (document->shape != SHAPE_MAPPING) {

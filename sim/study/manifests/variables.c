@@ -1,4 +1,4 @@
-/* Variables in the files of Compose: ${NAME}, $NAME, ${NAME:-default}, ${NAME:?message}, ${NAME:+other}, the last three
+/* Variables in Compose files: ${NAME}, $NAME, ${NAME:-default}, ${NAME:?message}, ${NAME:+other}, the last three
  * also without the colon, and $$. Values come from the environment, or else from the file .env.
  *
  * Source: the Compose Specification, "Interpolation" and "Env_file format". */

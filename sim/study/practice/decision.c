@@ -1,4 +1,5 @@
-/* The moment that decided a design: of the first goal that it missed, in the first run that missed one. */
+/* The moment that decided a design's result: it is taken from the first missed goal of the first run that missed one.
+ */
 #include "sim/study/practice/decision.h"
 
 #include <stdio.h>

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What a worker process tells of one run. */
+/* A worker process's result for one run. */
 struct seed_result {
     bool is_possible, has_failed;
     struct {

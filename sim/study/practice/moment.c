@@ -19,7 +19,7 @@ struct slice {
     double value;
 };
 
-/* How far a value is beyond its bound, in parts of the bound, so that slices can be added. */
+/* How far a value is beyond its bound, as a fraction of the bound, so that slices can be added. */
 static double excess(const struct expectation *goal, double value) {
     double bound = goal->has_equal ? goal->equal : goal->has_low && !(value >= goal->low) ? goal->low : goal->high;
     return fabs(value - bound) / fmax(fabs(bound), 1e-9);
@@ -54,7 +54,7 @@ static bool find_stretch(const struct expectation *goal, const struct slice *sli
     uint32_t start = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (!slices[i].has_value) {
-            continue; /* nothing was served in it: whatever goes on, goes on */
+            continue; /* nothing was served in this slice, so the current stretch continues */
         }
         if (expectation_allows(goal, slices[i].value)) {
             sum = 0;
@@ -119,7 +119,7 @@ static int compare_indices(const void *a, const void *b) {
 
 /* "The slowest operations then took 2.1 s, 86% of it waiting for a core of database/1." */
 static void tell_waits(const struct run *run, struct deciding_moment *moment) {
-    const double worth_telling = 0.5; /* of their time; less explains nothing */
+    const double worth_telling = 0.5; /* share of their time; a smaller one explains nothing */
     uint32_t chosen[FOLLOWED + 1];
     bool has_failed;
     uint32_t count = choose_slowest(run, moment->at, moment->until, chosen, &has_failed);

@@ -287,7 +287,7 @@ static void judge_label(struct run *run, struct run_expectation *judged) {
         pacelc_judge_expectation(run, judged->expectation->subject, judged->detail, sizeof judged->detail);
 }
 
-/* A run that does not reach the state is no failure, because another seed may reach it. */
+/* A run that does not reach the state is not a failure, because another seed may reach it. */
 static void judge_sometimes(struct run *run, struct run_expectation *judged) {
     struct state_pair pair;
     const char *at;

@@ -81,7 +81,7 @@ static void add_cut(struct templates *templates, const struct cut *cut) {
     pod_groups_free(&to);
 }
 
-/* A fault of all messages from some nodes needs no target. So it also hits replies to clients, which are no pods. */
+/* A fault of all messages from some nodes needs no target. So it also hits replies to clients, which are not pods. */
 static void add_link_faults(struct templates *templates) {
     const struct staged_fault *fault = templates->fault;
     const struct selector_group *to = &fault->config->to;
@@ -190,7 +190,8 @@ static const char *difference(const struct staged_fault *fault) {
         return "it burns processor time, which slows the node down by about as much if the pod has as many CPUs as the "
                "node has cores";
     case FAULT_DROP_MESSAGES:
-        return fault->config->message != NULL ? "Chaos Mesh cannot tell message types apart, so it drops all types" : "";
+        return fault->config->message != NULL ? "Chaos Mesh cannot tell message types apart, so it drops all types"
+                                              : "";
     case FAULT_CLOCK_JUMP:
         return "the clock jumps back when the fault ends";
     default:

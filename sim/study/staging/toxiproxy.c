@@ -60,7 +60,7 @@ static void add_nodes(const struct schedule *schedule, const struct staged_fault
     }
 }
 
-/* Toxiproxy ends no process, so the script calls functions that the user fills in. */
+/* Toxiproxy cannot stop processes, so the script calls functions that the user fills in. */
 static bool add_process(const struct schedule *schedule, struct steps *steps, const struct staged_fault *fault) {
     const char *begin, *end;
     switch (fault->config->kind) {

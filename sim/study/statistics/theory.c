@@ -123,8 +123,8 @@ static double fork_join_two(const double *a) {
     return a[0] < a[1] ? (12 - a[0] / a[1]) / (8 * (a[1] - a[0])) : NAN;
 }
 
-/* The chance that a server has at least i requests is load^((d^i - 1)/(d - 1)); their sum over the load is the stay in
- * services. d = 1 is M/M/1. */
+/* The chance that a server has at least i requests is load^((d^i - 1)/(d - 1)); their sum, divided by the load, is the
+ * response time in service times. d = 1 is M/M/1. */
 static double power_of_d_limit(const double *a) {
     double load = a[0], sum = 0, term = 1, exponent = 0;
     for (int i = 0; i < 100000 && term > 1e-15; i++) {
@@ -154,7 +154,7 @@ static double stall_open_loop(const double *a) {
     return a[1] + a[3] * a[3] / (2 * (a[2] + a[3]));
 }
 
-/* ---- Chances ---- */
+/* ---- Probabilities ---- */
 
 /* A full queue that every attempt reaches empties below this load, and above it only by chance: the longer it is, the
  * less likely. */
@@ -218,19 +218,20 @@ static double quorum_misses(const double *a) {
     return pow(missed, a[3]);
 }
 
-/* Each of the n - 1 members that live pings one of n - 1 others in a period: the periods are geometric. */
+/* Each of the n - 1 live members pings one of n - 1 others in a period: the periods are geometric. */
 static double swim_first_detection(const double *a) {
     return -1 / expm1((a[0] - 1) * log1p(-1 / (a[0] - 1)));
 }
 
-/* ---- Consistent hashing. nodes with so many points each, all of them uniform on a circle ---- */
+/* ---- Consistent hashing. nodes with `points` points each, all of them uniform on a circle ---- */
 
 /* A share is the sum of V of nV spacings, and so beta-distributed with V and (n - 1) V. */
 static double ring_variation(const double *a) {
     return sqrt((a[0] - 1) / (a[0] * a[1] + 1));
 }
 
-/* Keys fall to the nodes by these shares: each is one more throw, whose variance adds to that of the shares. */
+/* Keys are assigned to nodes with these probabilities: each is one more random draw, whose variance adds to that of the
+ * shares. */
 static double ring_key_variation(const double *a) {
     double shares = ring_variation(a);
     return sqrt(shares * shares * (1 - 1 / a[2]) + (a[0] - 1) / a[2]);
@@ -373,7 +374,8 @@ const struct theory theories[] = {
      mixed_quantile},
     {"averaged_quantile",
      {"arrivals", "service", "ratio", "share", "quantile"},
-     "-ln(1 - quantile) ((1 - share)/(service - arrivals) + share/(service/ratio - arrivals)): the mean of the servers' quantiles",
+     "-ln(1 - quantile) ((1 - share)/(service - arrivals) + share/(service/ratio - arrivals)): the mean of the "
+     "servers' quantiles",
      KLEINROCK ", 5.7",
      averaged_quantile},
     {"mm1_number", {"arrivals", "service"}, "load/(1 - load)", KLEINROCK ", 3.2", mm1_number},
@@ -425,7 +427,8 @@ const struct theory theories[] = {
      stall_open_loop},
     {"burn_rate_alarm",
      {"window", "factor", "availability", "share"},
-     "window factor (1 - availability)/share: until the window's errors are factor times what the objective allows; share: the share of requests that fail",
+     "window factor (1 - availability)/share: until the window's errors are factor times what the objective allows; "
+     "share: the share of requests that fail",
      "Beyer and others, The Site Reliability Workbook, 2018, chapter 5",
      burn_rate_alarm},
     {"retries_safe",
@@ -478,7 +481,8 @@ const struct theory theories[] = {
      deadlocks_by_gray},
     {"quorum_misses",
      {"replicas", "read", "written", "versions"},
-     "(C(N - W, R) / C(N, R))^k: a read from R random replicas misses all of the last k writes, each stored on W random replicas",
+     "(C(N - W, R) / C(N, R))^k: a read from R random replicas misses all of the last k writes, each stored on W "
+     "random replicas",
      "Bailis and others, Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012, 3.1",
      quorum_misses},
     {"swim_first_detection",
@@ -515,7 +519,8 @@ const struct theory theories[] = {
      btree_write_amplification},
     {"levelled_write_amplification",
      {"fanout", "rows", "buffer", "log"},
-     "rows written over rows updated, in one turn of all levels: a run that reaches a level is merged into it, and moves on when the level is fanout times as large as the level before",
+     "rows written over rows updated, in one turn of all levels: a run that reaches a level is merged into it, and "
+     "moves on when the level is fanout times as large as the level before",
      "Dayan and Idreos, Dostoevsky, SIGMOD 2018, 2; O'Neil and others, The Log-Structured Merge-Tree, 1996",
      levelled_write_amplification},
     {"wilson_coverage",

@@ -49,7 +49,7 @@ static bool read_verdicts(struct store *store, struct point_summary *summary, st
 }
 
 /* The rows come sorted by name, window and value. */
-/* No metric is negative but those that models define for themselves. */
+/* Only model metrics can be negative. */
 static double least_of(const struct point_metric *metric) {
     bool is_negative = false;
     for (size_t i = 0; i < metric->count; i++) {

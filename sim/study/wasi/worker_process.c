@@ -55,7 +55,7 @@ bool worker_line_read_task(struct worker_line *line, uint64_t *task) {
     return host_read_task(task, sizeof *task) == sizeof *task;
 }
 
-/* What the copied stack holds must stay: so this has no variables there, and goes on below. */
+/* The copied stack must stay intact, so this function keeps no variables there, and continues below it. */
 HOST_CALLS(work_in_copy) int work_in_copy(const void *stack, const struct job *job) {
     static struct worker_line line;
     __asm__ volatile("local.get %0\n global.set __stack_pointer" : : "r"(stack));
@@ -94,7 +94,7 @@ int worker_process_wait(struct worker_process *const *processes, bool *has_news,
     (void)processes;
     int has_come = host_wait((uint32_t)most_ms);
     for (uint32_t i = 0; i < count; i++) {
-        has_news[i] = has_come != 0; /* reading finds out whose */
+        has_news[i] = has_come != 0; /* reading shows which worker it was */
     }
     return has_come;
 }

@@ -1,4 +1,4 @@
-/* What a web page has instead of processes and signals: it ends the worker that runs the module. */
+/* A web page has no processes or signals: instead, it ends the worker that runs the module. */
 #include "sim/study/run/crash.h"
 #include "sim/study/run/slow_run.h"
 #include "sim/study/sweep/cores.h"

@@ -1,4 +1,4 @@
-/* Tasks one after the other, where there are no processes. */
+/* Runs tasks one after another on platforms without processes. */
 #include "sim/study/sweep/workers.h"
 
 struct worker_parts {

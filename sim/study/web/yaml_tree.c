@@ -8,7 +8,8 @@ const struct yaml_value *yaml_tree_read(struct arena *arena, const char *file, c
     (void)length;
     *budget = 0;
     text_add(error,
-             "%s: the npm package reads only traces; the program built from source also reads Compose and Kubernetes files\n",
+             "%s: the npm package reads only traces; the program built from source also reads Compose and Kubernetes "
+             "files\n",
              file);
     return NULL;
 }

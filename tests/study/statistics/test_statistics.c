@@ -289,10 +289,9 @@ START_TEST(short_batches_of_a_queue_cover_too_little_and_long_ones_approach_the_
     double shortest = coverage_of_batches(16, &suspected[0]);
     double middle = coverage_of_batches(256, &suspected[1]);
     double longest = coverage_of_batches(4096, &suspected[2]);
-    printf(
-        "# batch means of M/M/1 at load 0.8, 20 batches, nominal 95%%: batches of 16 cover %.1f%%, of 256 %.1f%%, "
-        "of 4096 %.1f%%; dependence found in %.1f, %.1f, %.1f%%\n",
-        100 * shortest, 100 * middle, 100 * longest, 100 * suspected[0], 100 * suspected[1], 100 * suspected[2]);
+    printf("# batch means of M/M/1 at load 0.8, 20 batches, nominal 95%%: batches of 16 cover %.1f%%, of 256 %.1f%%, "
+           "of 4096 %.1f%%; dependence found in %.1f, %.1f, %.1f%%\n",
+           100 * shortest, 100 * middle, 100 * longest, 100 * suspected[0], 100 * suspected[1], 100 * suspected[2]);
     ck_assert_double_lt(shortest, 0.65);
     ck_assert_double_gt(middle, shortest + 0.1);
     ck_assert_double_lt(middle, LEVEL - 0.02);

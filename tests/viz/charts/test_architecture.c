@@ -1,4 +1,4 @@
-/* The diagram of who calls whom: what it counts in a real run, and where it draws the parts. */
+/* The diagram of calls between systems: what it counts in a real run, and where it draws the parts. */
 #include "models/registry.h"
 #include "tests/viz/made_facts.h"
 #include "viz/charts/architecture_layout.h"
