@@ -260,7 +260,7 @@ static bool has_keys(const struct recorded *recorded) {
     return false;
 }
 
-/* Adds notes for a reader who sees only the verdict. */
+/* Adds the notes that the verdict alone would not convey. */
 static void note_odd_history(const struct recorded *recorded, struct judgement *judgement) {
     uint32_t strays = 0, succeeded = 0;
     for (uint32_t i = 0; i < recorded->count; i++) {

@@ -48,7 +48,7 @@ static void add_value(cJSON *goal, const char *key, const char *from, const char
     free(text);
 }
 
-/* " at least 90% and at most 95 %" */
+/* " at least 90% and at most 95%" */
 static void read_bounds(cJSON *goal, const char *at, int bound) {
     static const char joint[] = " and";
     while (bound < BOUNDS) {
