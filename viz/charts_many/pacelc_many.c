@@ -29,7 +29,7 @@ static bool has_other_system(const struct many_point *point) {
     return false;
 }
 
-/* "dynamo PA/EL"; if the runs disagree, "dynamo PA/EL in 80 %" */
+/* "dynamo PA/EL"; if the runs disagree, "dynamo PA/EL in 80%" */
 static void name_mark(const struct many *many, const struct many_point *point, const struct many_label *label,
                       bool has_systems, char *name, size_t size) {
     char system[80] = "", often[AXIS_LABEL_BYTES + 8] = "", share[AXIS_LABEL_BYTES];
@@ -63,7 +63,7 @@ void pacelc_many_draw(struct canvas *canvas, struct rect area, const struct many
     char(*names)[NAME] = memory_new(many->point_count + 1, sizeof *names);
     char kind[40];
     bool has_labels = false;
-    struct pacelc_plot plot = {.note = "PACELC: the label of most runs; means over the seeds with 95 % intervals",
+    struct pacelc_plot plot = {.note = "PACELC: the label of most runs; means over the seeds with 95% intervals",
                                .latency = kind,
                                .served = marks,
                                .without = without,

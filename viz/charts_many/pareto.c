@@ -170,8 +170,8 @@ static bool name_spot(const struct chart *chart, const struct spot *spots, uint3
     return false;
 }
 
-/* As steps, because nothing was measured between two designs of the front, and a straight line would promise a
- * mixture of both. Each step keeps the y value of the design that is better in x. */
+/* As steps, because nothing was measured between two designs of the front, and a straight line would suggest a mixture
+ * of both. Each step keeps the y value of the design that is better in x. */
 static void draw_front(const struct chart *chart, const struct spot *spots, uint32_t count, bool more_x_is_better) {
     struct fact_point *line = memory_new(2 * count + 1, sizeof *line);
     uint32_t length = 0;
@@ -288,7 +288,7 @@ void pareto_draw(struct canvas *canvas, struct rect area, const struct many *man
             .title = title,
             .note = count < many->point_count
                         ? some
-                        : "means over the seeds with 95 % intervals; filled and dashed: the Pareto front",
+                        : "means over the seeds with 95% intervals; filled and dashed: the Pareto front",
             .x = axis_of(many, x, x_title, sizeof x_title),
             .y = axis_of(many, y, y_title, sizeof y_title),
         };

@@ -372,7 +372,7 @@ const struct command command_reproduce = {
     .summary = "compare simulated results with published figures and theory",
     .help = "Runs all reproductions in results/, or the named ones, and writes their tables:\n"
             "the figure that a paper published or that theory gives in closed form, what\n"
-            "Spacelike measures with a 99.9 % interval, and whether the two agree. The same\n"
+            "Spacelike measures with a 99.9% interval, and whether the two agree. The same\n"
             "version always writes the same bytes, except in host-times.tsv, which says how\n"
             "long it took. Finished runs are kept in NAME/runs/, so the same command\n"
             "continues after an interruption.\n"
@@ -390,7 +390,7 @@ const struct command command_reproduce = {
             "\n"
             "To add a reproduction, see results/README.md.\n"
             "\n"
-            "Exit status: 1 if a figure contradicts, or with --check a file differs; 3 if\n"
+            "Exit status: 1 if a figure disagrees or if --check finds a changed file; 3 if\n"
             "there were too few runs to decide.\n"
             "\n"
             "examples:\n"

@@ -101,7 +101,7 @@ static void add_mean(struct table *table, const char *metric, const double *valu
     }
 }
 
-/* A value of a table that somebody has guessed. */
+/* The table value that the user has guessed. */
 struct guessed {
     const struct course_row *row; /* NULL: none */
     int column;
@@ -182,7 +182,7 @@ static void list_rows(const struct course_row *rows, const char *slow) {
     }
 }
 
-/* Scripts and pipes are not asked. */
+/* Scripts and pipes are not prompted for a guess. */
 static void ask_guess(const struct course_question *question, struct guessed *guessed) {
     const struct course_guess *guess = course_guess_of(question->number);
     bool is_asked = guess != NULL && terminal_can_ask();
@@ -216,7 +216,7 @@ static enum exit_status print_answer(const struct course_question *question) {
     for (const struct course_table *table = more; table->title != NULL && stop_signal() == 0; table++) {
         printf("\n%s", table->title);
         if (table->seeds > 0) {
-            printf(" (means of %u seeds, with 95 %% intervals)", table->seeds);
+            printf(" (means of %u seeds, with 95%% intervals)", table->seeds);
         }
         printf("\n");
         status = exit_worse(status, answer_table(table->rows, table->columns, table->seeds, &none_guessed, &left));

@@ -100,8 +100,8 @@ static enum exit_status read_shard(const char *command, const struct arguments *
         return usage_error(command, "--shard %s: the number of shards is not known; expected auto/n", text);
     }
     if (shard < 1 || shard > shards || shards > UINT32_MAX) {
-        return usage_error(command, "--shard %s: this is shard %" PRIu64 " of %" PRIu64 "; expected one from 1 on",
-                           text, shard, shards);
+        return usage_error(command, "--shard %s: this is shard %" PRIu64 " of %" PRIu64 "; expected 1 or higher", text,
+                           shard, shards);
     }
     options->shard = (uint32_t)shard;
     options->shards = (uint32_t)shards;
@@ -206,7 +206,7 @@ const struct command command_sweep = {
     .arguments = "SCENARIO [options]",
     .summary = "run a scenario over many seeds and parameter values, on all cores",
     .help = "Runs the scenario with every seed at every point of a parameter grid, in worker\n"
-            "processes. For each point, it prints the means over the seeds with 95 %\n"
+            "processes. For each point, it prints the means over the seeds with 95%\n"
             "intervals (Student's t), the quantiles over the seeds, the share of the runs in\n"
             "which each check held (Wilson's interval), and the commands that repeat failed\n"
             "runs.\n"

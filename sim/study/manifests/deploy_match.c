@@ -1,5 +1,5 @@
-/* Which service of the manifests a system of the traces is. People spell one name in many ways: the traces of the
- * Deployment cart may say "cartservice" or "Cart", and those of a database only "postgresql". */
+/* Matches each system in the traces to a service in the manifests. People spell one name in many ways: the traces of
+ * the Deployment cart may say "cartservice" or "Cart", and those of a database only "postgresql". */
 #include "sim/base/memory.h"
 #include "sim/study/manifests/deploy.h"
 
@@ -169,6 +169,6 @@ void deploy_tell_matches(const struct deploy_order *order, const struct scenario
     }
     add_list(out, "In the traces and the manifests", &matched);
     add_list(out, "Only in the traces, so unchanged", &only_traced);
-    add_list(out, "Several services fit, so unchanged (--namespace or OTEL_SERVICE_NAME decides)", &unclear);
+    add_list(out, "Several services match, so unchanged (--namespace or OTEL_SERVICE_NAME decides)", &unclear);
     add_list(out, "Only in the manifests, so left out", &only_deployed);
 }

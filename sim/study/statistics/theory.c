@@ -123,8 +123,8 @@ static double fork_join_two(const double *a) {
     return a[0] < a[1] ? (12 - a[0] / a[1]) / (8 * (a[1] - a[0])) : NAN;
 }
 
-/* The chance that a server has at least i requests is load^((d^i - 1)/(d - 1)); their sum over the load is the stay in
- * services. d = 1 is M/M/1. */
+/* The chance that a server has at least i requests is load^((d^i - 1)/(d - 1)); their sum, divided by the load, is the
+ * response time in service times. d = 1 is M/M/1. */
 static double power_of_d_limit(const double *a) {
     double load = a[0], sum = 0, term = 1, exponent = 0;
     for (int i = 0; i < 100000 && term > 1e-15; i++) {
@@ -154,7 +154,7 @@ static double stall_open_loop(const double *a) {
     return a[1] + a[3] * a[3] / (2 * (a[2] + a[3]));
 }
 
-/* ---- Chances ---- */
+/* ---- Probabilities ---- */
 
 /* A full queue that every attempt reaches empties below this load, and above it only by chance: the longer it is, the
  * less likely. */
@@ -218,19 +218,20 @@ static double quorum_misses(const double *a) {
     return pow(missed, a[3]);
 }
 
-/* Each of the n - 1 members that live pings one of n - 1 others in a period: the periods are geometric. */
+/* Each of the n - 1 live members pings one of n - 1 others in a period: the periods are geometric. */
 static double swim_first_detection(const double *a) {
     return -1 / expm1((a[0] - 1) * log1p(-1 / (a[0] - 1)));
 }
 
-/* ---- Consistent hashing. nodes with so many points each, all of them uniform on a circle ---- */
+/* ---- Consistent hashing. nodes with `points` points each, all of them uniform on a circle ---- */
 
 /* A share is the sum of V of nV spacings, and so beta-distributed with V and (n - 1) V. */
 static double ring_variation(const double *a) {
     return sqrt((a[0] - 1) / (a[0] * a[1] + 1));
 }
 
-/* Keys fall to the nodes by these shares: each is one more throw, whose variance adds to that of the shares. */
+/* Keys are assigned to nodes with these probabilities: each is one more random draw, whose variance adds to that of the
+ * shares. */
 static double ring_key_variation(const double *a) {
     double shares = ring_variation(a);
     return sqrt(shares * shares * (1 - 1 / a[2]) + (a[0] - 1) / a[2]);
@@ -373,8 +374,8 @@ const struct theory theories[] = {
      mixed_quantile},
     {"averaged_quantile",
      {"arrivals", "service", "ratio", "share", "quantile"},
-     "-ln(1 - quantile) ((1 - share)/(service - arrivals) + share/(service/ratio - arrivals)): the mean of what "
-     "each server has",
+     "-ln(1 - quantile) ((1 - share)/(service - arrivals) + share/(service/ratio - arrivals)): the mean of the "
+     "servers' quantiles",
      KLEINROCK ", 5.7",
      averaged_quantile},
     {"mm1_number", {"arrivals", "service"}, "load/(1 - load)", KLEINROCK ", 3.2", mm1_number},
@@ -416,7 +417,7 @@ const struct theory theories[] = {
      power_of_d_limit},
     {"stall_closed_loop",
      {"rate", "service", "good", "stall"},
-     "(rate good service + service + stall)/(rate good + 1): one request meets the standstill",
+     "(rate good service + service + stall)/(rate good + 1): one request meets the stall",
      TENE,
      stall_closed_loop},
     {"stall_open_loop",
@@ -426,9 +427,8 @@ const struct theory theories[] = {
      stall_open_loop},
     {"burn_rate_alarm",
      {"window", "factor", "availability", "share"},
-     "window factor (1 - availability)/share: until the window's errors are factor times what the objective allows, "
-     "share: "
-     "of requests that fail",
+     "window factor (1 - availability)/share: until the window's errors are factor times what the objective allows; "
+     "share: the share of requests that fail",
      "Beyer and others, The Site Reliability Workbook, 2018, chapter 5",
      burn_rate_alarm},
     {"retries_safe",
@@ -438,12 +438,12 @@ const struct theory theories[] = {
      retries_safe},
     {"executions",
      {"requests", "loss", "attempts"},
-     "requests (1 - q^attempts)/(1 - loss), q = 1 - (1 - loss)^2, loss: of each way",
+     "requests (1 - q^attempts)/(1 - loss), q = 1 - (1 - loss)^2, loss: in each direction",
      "geometric series over the attempts",
      executions},
     {"executions_known",
      {"requests", "loss", "attempts"},
-     "requests (1 - loss^attempts): those of which an attempt arrives",
+     "requests (1 - loss^attempts): requests for which at least one attempt arrives",
      "complement of independent losses",
      executions_known},
     {"dual_write_losses",
@@ -453,7 +453,7 @@ const struct theory theories[] = {
      dual_write_losses},
     {"all_fast",
      {"share", "servers"},
-     "(1 - share)^servers, share: of slow answers",
+     "(1 - share)^servers, share: the share of slow replies",
      "Dean and Barroso, The Tail at Scale, Communications of the ACM 56(2), 2013",
      all_fast},
     {"split_vote",
@@ -471,8 +471,8 @@ const struct theory theories[] = {
      {"rate", "step", "actions", "keys", "seconds"},
      "rate^2 step n^2 (n - 1)^2 (n + 1)/(12 keys^2) a second, n: actions; of two transactions, each of which holds "
      "what "
-     "it has taken; for few that wait",
-     "counted over all places of two common keys and all times between two beginnings",
+     "it has taken; if few transactions wait",
+     "counted over all places of two common keys and all times between two starts",
      deadlocks},
     {"deadlocks_by_gray",
      {"rate", "step", "actions", "keys", "seconds"},
@@ -481,7 +481,8 @@ const struct theory theories[] = {
      deadlocks_by_gray},
     {"quorum_misses",
      {"replicas", "read", "written", "versions"},
-     "(C(N - W, R) / C(N, R))^k: a read of R drawn replicas meets none of the last k writes, each at W drawn ones",
+     "(C(N - W, R) / C(N, R))^k: a read from R random replicas misses all of the last k writes, each stored on W "
+     "random replicas",
      "Bailis and others, Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012, 3.1",
      quorum_misses},
     {"swim_first_detection",
@@ -496,12 +497,12 @@ const struct theory theories[] = {
      ring_variation},
     {"ring_key_variation",
      {"nodes", "points", "keys"},
-     "sqrt(v^2 (1 - 1/K) + (n - 1)/K), v that of the shares: the same for how many of K keys a node holds",
+     "sqrt(v^2 (1 - 1/K) + (n - 1)/K), v that of the shares: the same for the number of the K keys that a node holds",
      KARGER "; law of total variance over " SPACINGS,
      ring_key_variation},
     {"ring_moved",
      {"nodes"},
-     "1/(n + 1): all n + 1 nodes own alike, and only what the new one owns moves",
+     "1/(n + 1): all n + 1 nodes own equal shares, and only what the new one owns moves",
      KARGER,
      ring_moved},
     {"lru_hits",
@@ -518,8 +519,8 @@ const struct theory theories[] = {
      btree_write_amplification},
     {"levelled_write_amplification",
      {"fanout", "rows", "buffer", "log"},
-     "rows written over rows updated, in one turn of all levels: a run that comes to a level is merged with what is "
-     "there, and goes on when that is fanout times as large as the level before",
+     "rows written over rows updated, in one turn of all levels: a run that reaches a level is merged into it, and "
+     "moves on when the level is fanout times as large as the level before",
      "Dayan and Idreos, Dostoevsky, SIGMOD 2018, 2; O'Neil and others, The Log-Structured Merge-Tree, 1996",
      levelled_write_amplification},
     {"wilson_coverage",
