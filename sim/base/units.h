@@ -22,7 +22,7 @@ bool units_read_rate(const char *text, double *per_second, char *error,
                      size_t size);                                                /* "500/s", "30/min", "1/h"; > 0 */
 bool units_read_share(const char *text, double *share, char *error, size_t size); /* "5%" is 0.05; may be negative */
 
-/* Human-readable output: three significant digits, trailing zeros dropped: "3.2 ms", "150 us", "1.2 M", "99.95 %". A
+/* Human-readable output: three significant digits, trailing zeros dropped: "3.2 ms", "150 us", "1.2 M", "99.95%". A
  * share from 99% to 100% shows two digits of what is missing, and is never rounded to 100%. Each writes at most `size`
  * bytes and returns `text`. */
 char *units_print_duration(char *text, size_t size, double seconds);

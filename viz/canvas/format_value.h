@@ -6,7 +6,7 @@
 
 enum { AXIS_LABEL_BYTES = 32 };
 
-/* A measured value in the format of the terminal, but with "µs" for "us": "3.2 ms", "99.95 %", "1.2 M", "500/s".
+/* A measured value in the format of the terminal, but with "µs" for "us": "3.2 ms", "99.95%", "1.2 M", "500/s".
  * Returns `text`. */
 char *format_measured_value(char *text, size_t size, enum unit unit, double value);
 

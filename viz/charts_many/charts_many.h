@@ -47,7 +47,7 @@ bool many_range(const struct many *many, const struct many_metric *metric, doubl
 /* "write.latency.p99, whole run" */
 void many_title(const struct many_metric *metric, char *text, size_t size);
 
-/* "3.2 ms, 95 %: 3.1 ms to 3.4 ms, 20 runs" */
+/* "3.2 ms, 95%: 3.1 ms to 3.4 ms, 20 runs" */
 void many_value_text(const struct many_metric *metric, const struct many_value *value, char *text, size_t size);
 
 /* The reason why there is nothing to show. */

@@ -8,7 +8,7 @@
 
 enum { ARCHITECTURE_MOST_NOTES = 3 };
 
-struct architecture_note { /* "82 % busy" */
+struct architecture_note { /* "82% busy" */
     char text[48];
     bool is_bad;
 };
@@ -64,7 +64,7 @@ bool architecture_fails(const struct architecture_call *call);
  * not read its replies in time, so its waiting calls do not count against a system that replies to them. */
 bool architecture_is_cause(const struct architecture *architecture, uint32_t part);
 
-/* "12 %", but "0.31 %", "99.95 %" and "< 0.1 %"; returns `text`. */
+/* "12%", but "0.31%", "99.95%" and "< 0.1%"; returns `text`. */
 const char *architecture_print_share(char *text, size_t size, double share);
 
 #endif

@@ -64,7 +64,7 @@ const struct run_expectation *fingerprint_expectation(const struct run *run) {
 static struct fingerprint fingerprint_of_bound(const struct run_expectation *broken) {
     struct fingerprint fingerprint;
     struct text words = {0};
-    expectation_words(broken->expectation, &words);
+    expectation_name(broken->expectation, &words);
     snprintf(fingerprint.text, sizeof fingerprint.text, "expected %.200s%s", words.bytes,
              broken->has_value || broken->expectation->kind != EXPECT_METRIC ? "" : ": no samples");
     text_free(&words);

@@ -1,5 +1,5 @@
 /* Goals of a hunt: expectations that must hold under any fault schedule, in addition to the models' claims. They are
- * written as in reports ("write.availability in healing at least 90 %"), or as in a scenario's "expect". */
+ * written as in reports ("write.availability in healing at least 90%"), or as in a scenario's "expect". */
 #ifndef SIM_STUDY_HUNT_GOAL_H
 #define SIM_STUDY_HUNT_GOAL_H
 

@@ -25,7 +25,7 @@ struct setting_result {
     char value[32];  /* the smallest change that helps with most seeds, or else the largest one: "2s" */
     uint32_t step;   /* number of smaller changes */
     uint32_t held;   /* seeds that hold with it; 0 unless the scenario's own seed does */
-    char result[64]; /* value of the failed expectation with the scenario's own seed: "99.8 %"; "": none */
+    char result[64]; /* value of the failed expectation with the scenario's own seed: "99.8%"; "": none */
 };
 
 /* A setting for the calls from one caller to one system, which may have several entries in "uses". */

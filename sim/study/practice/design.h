@@ -62,7 +62,7 @@ void design_words(const struct challenge *challenge, const struct challenge_desi
 
 /* "99% of pages arrive": in the author's words, or in ours */
 void design_goal_words(const struct expectation *goal, struct text *out);
-/* What the worst run measured: "61 %". */
+/* What the worst run measured: "61%". */
 void design_result_words(const struct expectation *goal, const struct judged_goal *judged, struct text *out);
 
 /* "$1,200", "3 servers" */

@@ -79,6 +79,15 @@ void expectation_words(const struct expectation *expectation, struct text *out) 
     }
 }
 
+void expectation_name(const struct expectation *expectation, struct text *out) {
+    struct text words = {0};
+    expectation_words(expectation, &words);
+    for (size_t i = 0; i < words.length; i++) {
+        text_add(out, "%s%c", words.bytes[i] == '%' ? " " : "", words.bytes[i]);
+    }
+    text_free(&words);
+}
+
 void expectation_result(const struct run_expectation *judged, struct text *out) {
     char value[NUMBER_BYTES];
     if (!judged->has_value) {

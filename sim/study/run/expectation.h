@@ -4,13 +4,17 @@
 
 #include "sim/study/run/run.h"
 
-/* "write.availability in cut at least 90 %" */
+/* "write.availability in cut at least 90%" */
 void expectation_words(const struct expectation *expectation, struct text *out);
 
-/* The result alone: "98.8 %"; nothing if there is none. */
+/* The same as a name, which stored sweeps and fingerprints of failures contain. It keeps the released spelling, with a
+ * space before each percent sign. */
+void expectation_name(const struct expectation *expectation, struct text *out);
+
+/* The result alone: "98.8%"; nothing if there is none. */
 void expectation_result(const struct run_expectation *judged, struct text *out);
 
-/* Both: "write.availability in cut at least 90 %: 98.8 %" */
+/* Both: "write.availability in cut at least 90%: 98.8%" */
 void expectation_outcome(const struct run_expectation *judged, struct text *out);
 
 #endif

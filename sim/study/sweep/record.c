@@ -117,7 +117,7 @@ void point_write(struct run *run, uint64_t point, const char *const *kept, const
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         const struct run_expectation *judged = &run->expectations[i];
         struct text name = {0};
-        expectation_words(judged->expectation, &name);
+        expectation_name(judged->expectation, &name);
         write_check(out, "expectation", name.bytes, judged->verdict, judged->detail, NAN);
         text_free(&name);
     }

@@ -85,12 +85,12 @@ START_TEST(without_a_check_the_first_bound_that_broke_counts) {
     struct run_check check = broken("linearizable", UINT32_MAX, 1, "client/1 read 5");
     struct run run = {.expectations = judged, .expectation_count = 4, .checks = &check, .check_count = 0};
     ck_assert_ptr_eq(fingerprint_expectation(&run), &judged[2]);
-    ck_assert_str_eq(fingerprint_of(&run).text, "expected read.availability at most 50%");
+    ck_assert_str_eq(fingerprint_of(&run).text, "expected read.availability at most 50 %");
     judged[2].verdict = VERDICT_INCONCLUSIVE;
     ck_assert_str_eq(fingerprint_of(&run).text, "expected sometimes two-leaders");
     run.expectation_count = 3; /* a metric without samples counts last, and as a failure of its own */
     ck_assert_ptr_eq(fingerprint_expectation(&run), &judged[0]);
-    ck_assert_str_eq(fingerprint_of(&run).text, "expected write.availability at least 99%: no samples");
+    ck_assert_str_eq(fingerprint_of(&run).text, "expected write.availability at least 99 %: no samples");
     run.check_count = 1;
     ck_assert_ptr_null(fingerprint_expectation(&run));
     ck_assert_str_eq(fingerprint_of(&run).text, "linearizable");

@@ -349,7 +349,7 @@ START_TEST(a_record_reads_back_to_the_bit) {
         ck_assert(has_value ? kept == value : kept != kept);
     }
     ck_assert_uint_eq(record.check_count, 1);
-    ck_assert_str_eq(record.checks[0].name, "request.availability at least 50%");
+    ck_assert_str_eq(record.checks[0].name, "request.availability at least 50 %");
     record_free(&record);
     run_free(run);
     scenario_free(scenario);
