@@ -63,8 +63,8 @@ static struct sort_entry *sort_events(const struct visits *visits, uint32_t *cou
 
 /* The most requests that one node served at a time. Work that several requests waited for is in the trace of each, so
  * it looks like more cores. But all cores are busy whenever a wait ends. So a number does not count if it is a hundred
- * times as rare as waits, and the work beyond the cores is marked as a copy. */
-static uint32_t count_cores(const struct sort_entry *events, uint32_t count, bool *is_copy) {
+ * times as rare as waits. */
+static uint32_t count_cores(const struct sort_entry *events, uint32_t count) {
     struct durations together = {0};
     uint32_t now = 0, waits = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -76,21 +76,34 @@ static uint32_t count_cores(const struct sort_entry *events, uint32_t count, boo
     }
     durations_sort(&together);
     uint32_t cores = together.count > waits / 100 ? (uint32_t)together.items[together.count - 1 - waits / 100] : 0;
-    for (uint32_t i = 0; i < count; i++) {
-        now -= (events[i].what & 3) == BUSY_ENDS;
-        if ((events[i].what & 3) == BUSY_BEGINS) {
-            is_copy[events[i].what >> 2] = ++now > cores;
-        }
-    }
     free(together.items);
     return cores;
 }
 
+/* Marks the work that begins while all cores are busy. */
+static void find_copies(const struct sort_entry *events, uint32_t count, uint32_t cores, bool *is_copy) {
+    uint32_t now = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        uint64_t busy = events[i].what >> 2;
+        if ((events[i].what & 3) == BUSY_BEGINS) {
+            is_copy[busy] = now == cores;
+            now += !is_copy[busy];
+        } else if ((events[i].what & 3) == BUSY_ENDS) {
+            now -= !is_copy[busy];
+        }
+    }
+}
+
+/* A request that shares a read with another one only waits for it. */
 static void remove_copies(struct visits *visits, const bool *is_copy) {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < visits->busy_count; i++) {
+        struct visit *visit = &visits->items[visits->busy[i].visit];
         if (!is_copy[i]) {
             visits->busy[kept++] = visits->busy[i];
+        } else if (visit->part == VISIT_DISK) {
+            visit->held += visits->busy[i].until - visits->busy[i].from;
+            visit->work -= visits->busy[i].until - visits->busy[i].from;
         }
     }
     visits->busy_count = kept;
@@ -214,8 +227,10 @@ void visits_add_hidden(struct visits *visits) {
     for (uint32_t from = 0, until; from < count; from = until) {
         for (until = from; until < count && events[until].key == events[from].key; until++) {
         }
-        struct hiding *service = &services[visits->items[span_of(visits, events[from].what)->visit].service];
-        uint32_t cores = count_cores(events + from, until - from, is_copy);
+        const struct visit *visit = &visits->items[span_of(visits, events[from].what)->visit];
+        struct hiding *service = &services[visit->service];
+        uint32_t cores = visit->part == VISIT_DISK ? 1 : count_cores(events + from, until - from);
+        find_copies(events + from, until - from, cores, is_copy);
         find_hidden(visits, events + from, until - from, cores, hidden);
         service->cores = cores > service->cores ? cores : service->cores;
     }
