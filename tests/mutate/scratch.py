@@ -97,5 +97,6 @@ class Scratch:
             text = plant((self.root / name).read_text(encoding="utf-8"), mine, self.header)
             (self.copy / name).write_text(text, encoding="utf-8")
 
-    def compile(self) -> None:
-        self.run("ninja", "-C", str(self.build))
+    def compile(self, targets: list[str]) -> None:
+        """Without targets, builds everything."""
+        self.run("ninja", "-C", str(self.build), *targets)

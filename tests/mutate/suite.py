@@ -27,6 +27,7 @@ class Test:
     environment: dict[str, str]
     folder: str
     timeout: float  # seconds
+    targets: list[str]  # files of the build that it needs
 
 
 @dataclass
@@ -39,13 +40,14 @@ class Outcome:
 
 def tests_of(build: Path, known_seconds: dict[str, float]) -> list[Test]:
     """The quick tests that run something from the build, cheapest first."""
-    listed = subprocess.run(["meson", "introspect", "--tests", str(build)], capture_output=True, text=True, check=True)
-    found = []
-    for test in json.loads(listed.stdout):
+    listed = subprocess.run(["meson", "introspect", "--tests", "--targets", str(build)], capture_output=True, text=True, check=True)
+    project, found = json.loads(listed.stdout), []
+    files = {target["id"]: [os.path.relpath(name, build) for name in target["filename"]] for target in project["targets"]}
+    for test in project["tests"]:
         is_quick = any(suite.split(":")[-1] == "quick" for suite in test["suite"])
-        words = [build / word for word in test["cmd"]]
-        if is_quick and any(build in word.parents and word.exists() for word in words):
-            found.append(Test(test["name"], test["cmd"], test["env"], test["workdir"] or str(build), test["timeout"] * 5))
+        targets = [name for target in test["depends"] for name in files[target]]
+        if is_quick and (targets or str(build) in test["cmd"]):
+            found.append(Test(test["name"], test["cmd"], test["env"], test["workdir"] or str(build), test["timeout"] * 5, targets))
     # If the durations are unknown: unit tests first, then scripts, which run the whole product.
     programs = str(build / "tests")
     return sorted(found, key=lambda test: known_seconds.get(test.name, 1 if test.command[0].startswith(programs) else 10))
