@@ -349,6 +349,9 @@ test('models-test_inputs', test_inputs, args: scenarios_folder, protocol: 'tap',
   env: {'INPUTS_ONE_OF': '40'})
 test('models-test_inputs-all', test_inputs, args: scenarios_folder, protocol: 'tap', suite: 'full', timeout: 3600)
 
+drawn_runs = executable('study_hunt_drawn_runs', 'study/hunt/drawn_runs.c', dependencies: [study, models])
+test('study-hunt-drawn_results', find_program('study/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: 'quick', timeout: 120)
+
 # The claims of models; the long run tries many seeds for each.
 test_claims = executable('study_hunt_test_claims', 'study/hunt/test_claims.c', dependencies: [study, models, check_dep])
 test('study-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', timeout: 300)
@@ -528,8 +531,7 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full', tim
 test('study-stored_baseline', find_program('study/sweep/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
-test('scenarios', spacelike, args: ['test', meson.project_source_root() / 'scenarios'], protocol: 'tap', suite: 'quick',
-  timeout: 300)
+test('scenarios', find_program('study/run/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('scenarios-seeds', find_program('study/run/other_seeds'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 7200)
 
 # The core alone, whose trace is the same everywhere; the script compiles it in other ways.

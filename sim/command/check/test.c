@@ -57,6 +57,7 @@ struct test {
     size_t printed; /* number of points printed so far, in order */
     bool with_large;
     bool with_all_designs;
+    bool with_hashes;
     bool has_player; /* to play the failures in the report */
     enum exit_status worst;
     size_t failed;
@@ -175,7 +176,7 @@ static void add_failures(const struct run *run, struct text *out) {
     add_replay(run->scenario, &run->options, out);
 }
 
-static enum exit_status run_scenario_point(const struct test_point *point, struct text *out) {
+static enum exit_status run_scenario_point(const struct test_point *point, bool with_hash, struct text *out) {
     struct scenario *scenario = read_scenario(point->path, point->has_seed, point->seed, out);
     if (scenario == NULL) {
         return EXIT_INPUT;
@@ -185,6 +186,9 @@ static enum exit_status run_scenario_point(const struct test_point *point, struc
     enum exit_status status = exit_of_verdict(run->verdict);
     if (status != EXIT_HELD) {
         add_failures(run, out);
+    }
+    if (with_hash) {
+        text_add(out, "trace %016llx\n", (unsigned long long)run->trace_hash);
     }
     run_free(run);
     scenario_free(scenario);
@@ -262,7 +266,7 @@ static int run_point(void *context, uint64_t index, struct text *out) {
         return EXIT_HELD;
     }
     return (int)(point->design_label != NULL        ? run_design_point(point, out)
-                 : point->expectation == UINT32_MAX ? run_scenario_point(point, out)
+                 : point->expectation == UINT32_MAX ? run_scenario_point(point, test->with_hashes, out)
                                                     : run_share_point(point, out));
 }
 
@@ -557,6 +561,7 @@ static enum exit_status test_paths(int argc, char **argv, const char *again) {
         {.name = "--jobs", .takes_value = true, .value = &jobs_text},
         {.name = "--player", .flag = &test.has_player},
         {.name = "--large", .flag = &test.with_large},
+        {.name = "--hashes", .flag = &test.with_hashes},
         {.name = "--all-designs", .flag = &test.with_all_designs},
         {.name = NULL},
     };
@@ -608,6 +613,8 @@ const struct command command_test = {
             "  --jobs N       worker processes (default: one per core)\n"
             "  --large        also run the scenarios of \"size\": \"large\"\n"
             "  --all-designs  for challenges, also run the designs that are not explained\n"
+            "  --hashes       print the trace hash of each run; compare two outputs to see\n"
+            "                 which runs a change has affected\n"
             "  --junit FILE   also write the results as JUnit XML\n"
             "  --report FILE.html   also write a page that lists the scenarios with their\n"
             "                       verdicts\n"

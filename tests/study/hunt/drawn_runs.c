@@ -1,0 +1,87 @@
+/* Prints what hunts draw for a model, and everything that a few of these runs report. The script drawn_results compares
+ * checksums of it; to see what changed, compare the output of two builds.
+ *
+ * usage: drawn_runs [MODEL]      without a model, it lists them */
+#include "models/registry.h"
+#include "sim/base/hash.h"
+#include "sim/study/hunt/swarm.h"
+#include "sim/study/hunt/trial.h"
+#include "sim/study/run/story.h"
+#include "sim/study/run/summary.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static void add_run(const struct scenario *scenario, struct text *out) {
+    const struct summary_host host = {.version = "", .build = "", .is_deterministic = -1};
+    const struct run_options options = {
+        .keep_probes = true, .linear_steps = TRIAL_CHECKER_STEPS, .is_one_of_many = true};
+    struct run *run = run_execute(scenario, &options);
+    struct story story;
+    story_tell(run, &story);
+    text_add(out, "==== run %" PRIu64 ": %s\n", scenario->seed, verdict_name(run->verdict));
+    summary_json(run, "", &host, out);
+    summary_series(run, out);
+    for (uint32_t i = 0; i < story.count; i++) {
+        text_add(out, "%" PRId64 " %s\n", story.lines[i].at, story.lines[i].text);
+    }
+    run_free(run);
+}
+
+static struct scenario *draw(const struct swarm_options *options, uint64_t seed) {
+    struct text errors = {0};
+    struct scenario *scenario = swarm_draw(options, seed, &errors);
+    if (scenario == NULL) {
+        fprintf(stderr, "seed %" PRIu64 ": %s", seed, errors.bytes);
+        exit(1);
+    }
+    text_free(&errors);
+    return scenario;
+}
+
+/* Draws the seeds from `first` on, and runs the first `runs` of them. */
+static void print_hunt(const char *name, const struct swarm_options *options, uint64_t first, uint32_t draws,
+                       uint32_t runs) {
+    struct text drawn = {0}, results = {0};
+    for (uint32_t i = 0; i < draws; i++) {
+        struct scenario *scenario = draw(options, first + i);
+        text_add(&drawn, "%s\n", scenario->resolved);
+        swarm_describe(scenario, &drawn);
+        if (i < runs) {
+            add_run(scenario, &results);
+        }
+        scenario_free(scenario);
+    }
+    printf("==== %s\n%s%s", name, drawn.bytes, runs > 0 ? results.bytes : "");
+    text_free(&drawn);
+    text_free(&results);
+}
+
+/* Some faults depend on the seed alone, so each model has other seeds. */
+static void print_model(const struct model *model, uint64_t first) {
+    const struct model_list models = {.models = model_registry, .count = model_registry_count};
+    print_hunt("within", &(struct swarm_options){.models = &models, .model = model}, first, 25, 2);
+    print_hunt("beyond", &(struct swarm_options){.models = &models, .model = model, .goes_beyond = true}, first + 100,
+               8, 1);
+    for (const struct boundary *at = model->boundaries; at != NULL && at->check != NULL; at++) {
+        print_hunt("boundary", &(struct swarm_options){.models = &models, .model = model, .boundary = at}, first + 200,
+                   2, at == model->boundaries);
+    }
+    struct scenario *given = draw(&(struct swarm_options){.models = &models, .model = model}, first);
+    print_hunt("scenario", &(struct swarm_options){.models = &models, .scenario = given->resolved}, first + 300, 4, 0);
+    scenario_free(given);
+}
+
+int main(int count, char **arguments) {
+    for (size_t i = 0; i < model_registry_count; i++) {
+        const struct model *model = model_registry[i];
+        if (count == 1 && model_lacks(model) == NULL && strcmp(model->name, "program") != 0) {
+            printf("%s\n", model->name);
+        } else if (count > 1 && strcmp(model->name, arguments[1]) == 0) {
+            print_model(model, hash_text(model->name) % 1000 * 1000 + 1);
+        }
+    }
+    return 0;
+}
