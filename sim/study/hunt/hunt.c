@@ -200,7 +200,10 @@ static void batch_cut(void *context, const struct worker_result *result) {
     const struct batch *batch = &hunt->batches[result->task];
     double ran_s = batch->heard > 0 ? now() - batch->heard : result->wall_s;
     if (hunt->options->seconds > 0 && ran_s > hunt->options->seconds / 2 && result->note[0] != '\0') {
-        record_open_run(hunt, batch->next, result->note);
+        struct text why = {0};
+        text_add(&why, "%s, when --for ended the hunt", result->note);
+        record_open_run(hunt, batch->next, why.bytes);
+        text_free(&why);
     }
 }
 
