@@ -44,7 +44,7 @@ struct version {
     uint32_t writer; /* the transaction that wrote it and did not fail, or TXN_NONE */
     uint32_t writer_micro;
     uint32_t failed_writer; /* a failed transaction that wrote it, or TXN_NONE */
-    bool is_ambiguous;      /* several transactions wrote it, so it proves nothing */
+    bool is_ambiguous;      /* several transactions wrote it, or one appended it twice: it proves nothing */
     bool is_intermediate;   /* its writer later wrote the key again */
     bool is_read;           /* a committed transaction read it */
     uint32_t position;      /* for lists: place in the order of the key, from 1; 0: never read */
@@ -81,7 +81,7 @@ struct txn_history {
 /* One way to assign reads to writes where values were written several times. */
 struct txn_way {
     uint64_t number; /* from 0 */
-    uint64_t count;  /* number of ways; 0: too many to try */
+    uint64_t count;  /* number of ways; 0: too many to try, or a history of lists */
 };
 
 /* Reads a history; for registers, `way` assigns the reads to writes. */

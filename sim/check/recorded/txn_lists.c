@@ -94,7 +94,7 @@ static void check_elements(struct list_orders *orders, uint32_t t, uint32_t m) {
     for (uint32_t i = 0; i < length_of(micro->list); i++) {
         value_id element = element_at(history, micro->list, i);
         uint32_t version = txn_version(history, micro->key, element);
-        bool may_repeat = history->versions[version].is_ambiguous; /* several transactions appended it */
+        bool may_repeat = history->versions[version].is_ambiguous; /* it was appended several times */
         if (orders->last_read_of[element] == orders->read_number && !may_repeat) {
             struct text *out =
                 judgement_find(history->judgement, "duplicate elements", judge_level_names[LEVEL_READ_UNCOMMITTED]);
@@ -142,11 +142,10 @@ static void check_update(struct txn_history *history, uint32_t t, uint32_t m) {
     if (before == 0 || history->micros[before - 1].kind != MICRO_READ || history->same_key[before - 1] != 0) {
         return;
     }
-    const struct micro *read = &history->micros[before - 1];
-    value_id last = read->list == NULL || read->list->count == 0
-                        ? (value_id)VALUE_NIL
-                        : element_at(history, read->list, read->list->count - 1);
-    txn_note_update(history, t, txn_version(history, read->key, last));
+    uint32_t version = txn_version_read(history, before - 1);
+    if (!history->versions[version].is_ambiguous) {
+        txn_note_update(history, t, version);
+    }
 }
 
 /* Finds committed appends after an aborted one: the aborted version was not discarded. */
@@ -190,7 +189,7 @@ static int compare_readers(const void *left, const void *right) {
     return (a->txn > b->txn) - (a->txn < b->txn);
 }
 
-/* Lists the committed reads by version, each transaction once. */
+/* Lists the committed reads by version, each transaction once. A last element that repeats identifies no version. */
 static void gather_readers(struct txn_history *history, struct key_readers *readers) {
     for (uint32_t t = 0; t < history->txn_count; t++) {
         const struct txn *txn = &history->txns[t];
@@ -199,10 +198,12 @@ static void gather_readers(struct txn_history *history, struct key_readers *read
             if (!is_committed_read(txn, micro)) {
                 continue;
             }
-            uint32_t length = length_of(micro->list);
-            value_id last = length == 0 ? (value_id)VALUE_NIL : element_at(history, micro->list, length - 1);
-            readers->items = memory_reserve(readers->items, readers->count, &readers->capacity, sizeof *readers->items);
-            readers->items[readers->count++] = (struct list_reader){txn_version(history, micro->key, last), t};
+            uint32_t version = txn_version_read(history, m);
+            if (!history->versions[version].is_ambiguous) {
+                readers->items =
+                    memory_reserve(readers->items, readers->count, &readers->capacity, sizeof *readers->items);
+                readers->items[readers->count++] = (struct list_reader){version, t};
+            }
         }
     }
     if (readers->count > 0) {

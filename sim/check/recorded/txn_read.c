@@ -69,8 +69,9 @@ static void note_write(struct txn_history *history, uint32_t txn, uint32_t micro
         version->failed_writer = txn;
         return;
     }
-    version->is_ambiguous = version->is_ambiguous || history->micros[micro].is_blurred ||
-                            (version->writer != TXN_NONE && version->writer != txn);
+    bool has_lists = history->options->model == JUDGE_LIST_APPEND; /* a list keeps both appends of one transaction */
+    version->is_ambiguous |=
+        history->micros[micro].is_blurred || (version->writer != TXN_NONE && (has_lists || version->writer != txn));
     if (version->writer == TXN_NONE) {
         version->writer = txn;
         version->writer_micro = micro;

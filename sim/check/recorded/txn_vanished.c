@@ -21,7 +21,7 @@ static bool is_older(const struct txn_history *history, uint32_t read, uint32_t 
         return true;
     }
     /* Lists only grow: elements that were never read came after all that were. */
-    return history->options->model == JUDGE_LIST_APPEND && a->position > 0 &&
+    return history->options->model == JUDGE_LIST_APPEND && !a->is_ambiguous && a->position > 0 &&
            (b->position == 0 || b->position > a->position);
 }
 
