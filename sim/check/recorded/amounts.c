@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static int64_t sum(int64_t a, int64_t b) {
+int64_t counter_sum(int64_t a, int64_t b) {
     return (int64_t)((uint64_t)a + (uint64_t)b);
 }
 
@@ -67,7 +67,7 @@ static int64_t begun_before(const struct recorded *recorded, const int64_t *amou
         bool is_add = strcmp(recorded_function(recorded, operation), "read") != 0;
         if (operation->invoked == POSITION_BEFORE && operation->outcome != OUTCOME_FAIL && is_add &&
             (amounts[i] < 0) == is_negative) {
-            total = sum(total, amounts[i]);
+            total = counter_sum(total, amounts[i]);
         }
     }
     return total;
@@ -80,7 +80,7 @@ struct sums {
 
 static void add_to(struct sums *sums, int64_t amount) {
     int64_t *side = amount < 0 ? &sums->down : &sums->up;
-    *side = sum(*side, amount);
+    *side = counter_sum(*side, amount);
 }
 
 static void judge_read(struct recorded *recorded, uint32_t index, int64_t amount, int64_t lower, int64_t upper,
@@ -105,8 +105,8 @@ static void look_at_reads(struct recorded *recorded, const int64_t *amounts, con
             done_before[i] = done;
             break;
         case CHANGE_READ_ENDS:
-            judge_read(recorded, i, amounts[i], sum(initial, sum(done_before[i].up, begun.down)),
-                       sum(initial, sum(begun.up, done_before[i].down)), judgement);
+            judge_read(recorded, i, amounts[i], counter_sum(initial, counter_sum(done_before[i].up, begun.down)),
+                       counter_sum(initial, counter_sum(begun.up, done_before[i].down)), judgement);
             break;
         case CHANGE_ADD_BEGINS:
             add_to(&begun, amounts[i]);
@@ -170,7 +170,7 @@ static bool add_balances(struct bank *bank, const struct datum *read, struct bal
         } else if (!datum_integer(document, balance, &amount)) {
             return read_fail(error, balance, "a balance is a whole number");
         }
-        balances->total = sum(balances->total, amount);
+        balances->total = counter_sum(balances->total, amount);
         balances->has_negative = balances->has_negative || amount < 0;
         if (!bank->has_first) {
             bank->is_account[account] = true;

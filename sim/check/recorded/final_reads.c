@@ -27,12 +27,13 @@ static int compare_sums(const void *left, const void *right) {
 
 /* The amount may have been added, or not. */
 static void add_doubtful(struct sums *sums, int64_t amount) {
-    *(amount < 0 ? &sums->low : &sums->high) += amount;
+    int64_t *bound = amount < 0 ? &sums->low : &sums->high;
+    *bound = counter_sum(*bound, amount);
     if (sums->is_full || amount == 0) {
         return;
     }
     for (uint32_t i = 0; i < sums->count; i++) {
-        sums->items[sums->count + i] = sums->items[i] + amount;
+        sums->items[sums->count + i] = counter_sum(sums->items[i], amount);
     }
     qsort(sums->items, 2 * (size_t)sums->count, sizeof *sums->items, compare_sums);
     uint32_t kept = 0;
@@ -56,7 +57,7 @@ static void find_sums(const struct recorded *recorded, const int64_t *amounts, i
     for (uint32_t i = 0; i < recorded->count; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
         bool is_sure = operation->outcome == OUTCOME_OK && operation->completed < reader->invoked;
-        sure += is_sure && !is_read(recorded, i) ? amounts[i] : 0;
+        sure = counter_sum(sure, is_sure && !is_read(recorded, i) ? amounts[i] : 0);
     }
     *sums = (struct sums){.items = sums->items, .count = 1, .low = sure, .high = sure};
     sums->items[0] = sure;
