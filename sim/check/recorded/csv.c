@@ -218,7 +218,7 @@ static struct datum integer_datum(struct recorded *recorded, uint32_t line, int6
 
 /* Indices of an operation's data in the document, since the data may move while more are added. */
 struct places {
-    uint32_t function, key, argument, result, event;
+    uint32_t function, key, value; /* the result of a read, or the argument of another operation */
 };
 
 static struct places add_data(struct recorded *recorded, const struct operation *operation) {
@@ -235,12 +235,11 @@ static struct places add_data(struct recorded *recorded, const struct operation 
         value = (struct datum){
             .kind = DATUM_LIST, .line = line, .column = 1, .first = document_add(document, pair, 2), .count = 2};
     }
-    struct datum nothing = {.line = line, .column = 1, .value = VALUE_NIL};
+
     struct places places;
-    places.function = places.event = document_add(document, &function, 1);
+    places.function = document_add(document, &function, 1);
     places.key = document_add(document, &key, 1);
-    places.argument = document_add(document, operation->kind == OP_READ ? &nothing : &value, 1);
-    places.result = document_add(document, operation->kind == OP_READ ? &result : &nothing, 1);
+    places.value = document_add(document, operation->kind == OP_READ ? &result : &value, 1);
     return places;
 }
 
@@ -293,13 +292,12 @@ static void add_operations(struct recorded *recorded) {
         recorded_add(recorded, (struct recorded_operation){
                                    .process = values_add_integer(&recorded->document.values, operation->process),
                                    .outcome = (enum outcome)operation->outcome,
-                                   .invoked = 0,
                                    .completed = POSITION_NEVER,
                                    .function = &data[places[i].function],
                                    .key = &data[places[i].key],
-                                   .argument = is_read ? NULL : &data[places[i].argument],
-                                   .result = is_read ? &data[places[i].result] : NULL,
-                                   .event = &data[places[i].event]});
+                                   .argument = is_read ? NULL : &data[places[i].value],
+                                   .result = is_read ? &data[places[i].value] : NULL,
+                                   .event = &data[places[i].function]});
     }
     give_positions(recorded);
     free(places);

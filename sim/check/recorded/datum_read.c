@@ -41,8 +41,10 @@ struct reader {
     struct read_error *error;
 };
 
+/* A scalar at this place, still without its value. */
 static struct datum here(const struct reader *reader, const char *at) {
-    return (struct datum){.line = reader->line, .column = (uint32_t)(at - reader->line_start) + 1};
+    return (struct datum){
+        .kind = DATUM_SCALAR, .line = reader->line, .column = (uint32_t)(at - reader->line_start) + 1};
 }
 
 static bool fail_at(struct reader *reader, const char *at, const char *what) {
@@ -92,7 +94,7 @@ static void finish(struct reader *reader, struct datum datum) {
 
 static void finish_scalar(struct reader *reader, struct datum datum, enum value_kind kind, const char *text,
                           size_t length) {
-    datum.kind = DATUM_SCALAR;
+
     datum.value = values_add(&reader->document->values, kind, text, length);
     finish(reader, datum);
 }
@@ -228,7 +230,7 @@ static bool finish_fraction(struct reader *reader, struct datum datum, const cha
     }
     const double exact = 9007199254740992.0; /* 2^53: up to there a double holds every integer */
     if (reader->syntax == SYNTAX_JSON && number >= -exact && number <= exact && (double)(int64_t)number == number) {
-        datum.kind = DATUM_SCALAR;
+
         datum.value = values_add_integer(&reader->document->values, (int64_t)number);
         finish(reader, datum);
         return true;
@@ -251,7 +253,7 @@ static bool finish_number(struct reader *reader, struct datum datum, const char 
         errno = 0;
         long long integer = strtoll(digits, &end, 10);
         if (*end == '\0' && errno == 0) {
-            datum.kind = DATUM_SCALAR;
+
             datum.value = values_add_integer(&reader->document->values, integer);
             finish(reader, datum);
             return true;
@@ -343,8 +345,9 @@ static bool close_level(struct reader *reader) {
     if (is_to_be_discarded(reader)) {
         return fail_at(reader, reader->at, "expected a datum after #_ or ^");
     }
-    datum.first = datum.count == 0 ? reader->document->count
-                                   : document_add(reader->document, reader->stack + level.first, datum.count);
+    if (datum.count > 0) {
+        datum.first = document_add(reader->document, reader->stack + level.first, datum.count);
+    }
     reader->count = level.first;
     reader->depth--;
     reader->at++;

@@ -236,11 +236,9 @@ static bool read_dumped_event(struct dump *dump, struct datum event) {
         return read_fail(dump->error, &event,
                          "expected an event such as {\"Write\": {\"variable\": 1, \"version\": 5}}, or a \"Read\"");
     }
-    struct datum version = {.kind = DATUM_SCALAR, .value = VALUE_NIL};
-    const struct datum *found = datum_get(document, what, "version");
-    version = found != NULL ? *found : version;
+    const struct datum *version = datum_get(document, what, "version");
     value_id key_value = datum_value(&dump->recorded->document, key);
-    add_part(dump, event.line, write != NULL, key_value, datum_value(&dump->recorded->document, &version));
+    add_part(dump, event.line, write != NULL, key_value, datum_value(&dump->recorded->document, version));
     return true;
 }
 

@@ -190,7 +190,7 @@ static void sort_by_invocation(struct recorded *recorded) {
     }
     free(recorded->operations);
     recorded->operations = sorted;
-    recorded->capacity = recorded->count > 0 ? recorded->count : 1;
+    recorded->capacity = recorded->count;
 }
 
 bool recorded_read_events(struct recorded *recorded, struct read_error *error) {

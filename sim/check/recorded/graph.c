@@ -7,15 +7,13 @@
 #include <string.h>
 
 void graph_init(struct graph *graph, uint32_t transaction_count) {
-    memset(graph, 0, sizeof *graph);
-    graph->transaction_count = graph->node_count = transaction_count;
+    *graph = (struct graph){.transaction_count = transaction_count, .node_count = transaction_count};
 }
 
 void graph_free(struct graph *graph) {
     free(graph->edges);
     free(graph->first);
     free(graph->place);
-    memset(graph, 0, sizeof *graph);
 }
 
 uint32_t graph_add_node(struct graph *graph) {

@@ -39,16 +39,12 @@ static void add_bytes(struct kv_state *state, const char *bytes, uint32_t length
     if (state->length + length > state->capacity) {
         uint32_t capacity = (state->length + length) * 2;
         char *more = memory_alloc(capacity, 1);
-        if (state->length > 0) {
-            memcpy(more, state->bytes, state->length);
-        }
+        memcpy(more, state->bytes, state->length);
         free(state->bytes);
         state->bytes = more;
         state->capacity = capacity;
     }
-    if (length > 0) {
-        memcpy(state->bytes + state->length, bytes, length);
-    }
+    memcpy(state->bytes + state->length, bytes, length);
     for (uint32_t i = 0; i < length; i++) {
         state->digest.a = hash_add(state->digest.a, (unsigned char)bytes[i]);
         state->digest.b = hash_add(state->digest.b, (unsigned char)bytes[i]);
@@ -71,9 +67,7 @@ static bool kv_apply(void *context, uint32_t index) {
         }
     } else if (operation->kind == KV_PUT) {
         change.replaced = memory_alloc(state->length, 1);
-        if (state->length > 0) {
-            memcpy(change.replaced, state->bytes, state->length);
-        }
+        memcpy(change.replaced, state->bytes, state->length);
         clear(state);
         add_bytes(state, operation->text, operation->length);
         state->is_applied[index] = true;
@@ -102,7 +96,7 @@ static struct digest kv_digest(const void *context) {
 }
 
 static bool begins_with(const struct kv_operation *get, const char *bytes, uint32_t length) {
-    return length <= get->length && (length == 0 || memcmp(get->text, bytes, length) == 0);
+    return length <= get->length && memcmp(get->text, bytes, length) == 0;
 }
 
 static bool kv_can_come(const void *context, uint32_t index) {

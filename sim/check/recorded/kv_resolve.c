@@ -125,9 +125,9 @@ static int64_t node_behind(struct kv_resolver *resolver, int64_t before, uint32_
  */
 
 /* The append with which the string begins: the last one that does not come after the string in text order. */
-static uint32_t append_at(const struct kv_resolver *resolver, const char *text, size_t length) {
+static uint32_t append_at(const struct kv_resolver *resolver, const char *text, uint32_t length) {
     uint32_t low = 0, high = resolver->append_count;
-    struct sort_key goal = {text, length > UINT32_MAX ? UINT32_MAX : (uint32_t)length, UINT32_MAX};
+    struct sort_key goal = {text, length, UINT32_MAX};
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         const struct kv_operation *append = &resolver->operations[resolver->appends[middle]];

@@ -33,11 +33,8 @@ static void judge_session(const struct session_result *result, uint32_t guarante
     if (result->check.verdict == VERDICT_INCONCLUSIVE) {
         judgement_doubt(judgement, "%s: %s", name, result->check.detail);
     } else if (result->check.verdict == VERDICT_VIOLATED) {
-        struct text *out = judgement_find(judgement, name, NULL);
-        if (out != NULL) {
-            text_add(out, "%s", result->check.detail);
-            judgement->findings[judgement->finding_count - 1].count = result->violations;
-        }
+        text_add(judgement_find(judgement, name, NULL), "%s", result->check.detail);
+        judgement->findings[judgement->finding_count - 1].count = result->violations;
     }
 }
 
@@ -74,9 +71,6 @@ void judge_level(const struct history *history, const uint32_t *origins, struct 
     } else if (result.verdict == VERDICT_VIOLATED) {
         static const char *const names[] = {"not sequential", "not sequential per key", "not causal",
                                             "no causal memory", "no causal convergence"};
-        struct text *out = judgement_find(judgement, names[level - JUDGE_FIRST_CONSISTENCY], NULL);
-        if (out != NULL) {
-            text_add(out, "%s", result.detail);
-        }
+        text_add(judgement_find(judgement, names[level - JUDGE_FIRST_CONSISTENCY], NULL), "%s", result.detail);
     }
 }

@@ -100,7 +100,7 @@ static bool read_forks(struct fork_history *forks, struct read_error *error) {
         if (writes > 0 && count > 1) {
             return read_fail(error, operation->event, "an operation of this model is a read of a group or one write");
         }
-        if (operation->outcome == OUTCOME_OK && writes == 0 && count > 0) {
+        if (operation->outcome == OUTCOME_OK && writes == 0) {
             add_read(forks, i, micros, count);
         }
     }

@@ -23,14 +23,14 @@ struct queue_history {
     struct recorded *recorded;
     struct queue_operation *operations; /* ordered by invocation; the elements of a drain are in order */
     uint32_t count, capacity;
-    uint32_t *values; /* value of each element */
+
     uint32_t element_count;
     uint32_t unknown_count; /* dequeues that may have taken an element */
     uint32_t empty_count;   /* dequeues that found nothing */
     bool has_unknown_drain; /* a drain with an unknown outcome may have taken any number of elements */
     bool has_drain;
     bool is_distinct;   /* every element is enqueued once, and dequeued at most once */
-    uint32_t *taken_by; /* by element: the first operation that dequeues it, or UINT32_MAX */
+    uint32_t *taken_by; /* by element: the last operation that dequeues it, or UINT32_MAX */
 };
 
 bool queue_read(struct recorded *recorded, struct queue_history *queue, struct read_error *error);

@@ -92,9 +92,9 @@ static void number_elements(struct queue_history *queue) {
         numbers[i] = queue->operations[i].element;
     }
     queue->element_count = groups_number(numbers, queue->count);
-    queue->values = memory_alloc(queue->element_count, sizeof *queue->values);
+
     for (uint32_t i = 0; i < queue->count; i++) {
-        queue->values[numbers[i]] = queue->operations[i].element;
+
         queue->operations[i].element = numbers[i];
     }
     free(numbers);
@@ -112,7 +112,7 @@ static void find_takers(struct queue_history *queue) {
             is_put[element] = true;
         } else if (queue->operations[i].kind == QUEUE_DEQUEUE) {
             queue->is_distinct = queue->is_distinct && queue->taken_by[element] == UINT32_MAX;
-            queue->taken_by[element] = queue->taken_by[element] == UINT32_MAX ? i : queue->taken_by[element];
+            queue->taken_by[element] = i;
         }
     }
     free(is_put);
@@ -133,9 +133,8 @@ bool queue_read(struct recorded *recorded, struct queue_history *queue, struct r
 
 void queue_free(struct queue_history *queue) {
     free(queue->operations);
-    free(queue->values);
+
     free(queue->taken_by);
-    memset(queue, 0, sizeof *queue);
 }
 
 /* ---- The machine ----------------------------------------------------------------------------------------------------
@@ -202,8 +201,7 @@ static void queue_undo(void *context, uint32_t index) {
         state->counts[operation->element]--;
     } else if (operation->kind != QUEUE_EMPTY) {
         uint32_t place = --state->head;
-        bool is_named = operation->kind == QUEUE_DEQUEUE || state->is_unordered;
-        uint32_t element = is_named ? operation->element : state->items[place];
+        uint32_t element = state->is_unordered ? operation->element : state->items[place];
         state->is_used[operation->recorded] = false;
         count_item(state, place, element, 1);
         state->counts[element]++;

@@ -60,7 +60,6 @@ void queue_matching_free(struct queue_matching *matching) {
     free(matching->previous_ended);
     free(matching->given);
     free(matching->unknown);
-    memset(matching, 0, sizeof *matching);
 }
 
 static void unlink_from(uint32_t *next, uint32_t *previous, uint32_t item) {

@@ -35,7 +35,6 @@ bool recorded_read(struct recorded *recorded, const char *bytes, size_t length, 
         length -= 3;
     }
     if (skip_blank(bytes, bytes + length) == bytes + length) {
-        document_init(&recorded->document);
         return read_fail(error, &(struct datum){.line = 1, .column = 1},
                          "the file is empty; a history without operations is []");
     }

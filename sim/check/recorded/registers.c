@@ -36,7 +36,6 @@ void register_list_add(struct register_list *list, const struct recorded *record
 void register_list_free(struct register_list *list) {
     free(list->operations);
     free(list->origins);
-    memset(list, 0, sizeof *list);
 }
 
 static void rename_all(uint32_t *numbers, uint32_t count, const uint32_t *origins) {
@@ -94,7 +93,7 @@ static bool add_register_operation(struct recorded *recorded, const struct judge
     struct document *document = &recorded->document;
     const char *name = recorded_function(recorded, operation);
     const struct datum *value = recorded_value(operation);
-    value_id key = operation->key != NULL ? datum_value(document, operation->key) : VALUE_NIL;
+    value_id key = datum_value(document, operation->key);
     if (is_one_of(name, "read", "r") || strcmp(name, "get") == 0) {
         const struct datum *found = operation->result;
         if ((!datum_is_nil(found) || options->is_strict) && operation->outcome == OUTCOME_OK) {
@@ -203,7 +202,7 @@ bool judge_mutex(struct recorded *recorded, const struct judge_options *options,
     for (uint32_t i = 0; i < recorded->count && is_read; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
         const char *name = recorded_function(recorded, operation);
-        value_id key = operation->key != NULL ? datum_value(&recorded->document, operation->key) : VALUE_NIL;
+        value_id key = datum_value(&recorded->document, operation->key);
         if (operation->outcome == OUTCOME_FAIL) {
             continue;
         }

@@ -32,7 +32,7 @@ void judge_level(const struct history *history, const uint32_t *origins, struct 
 enum returns { RETURNS_OF_NOTHING, RETURNS_OF_READS, RETURNS_OF_ALL /* including its own writes */ };
 
 /* Finds versions that reappeared in a session, and values that were never written. The history is from `recorded`,
- * which has its values. Adds a doubt if repeated values leave the verdict open. */
+ * which has its values, and has no failed operations. Adds a doubt if repeated values leave the verdict open. */
 void judge_returns(const struct history *history, const uint32_t *origins, struct recorded *recorded,
                    enum returns returns, int64_t initial, struct judgement *judgement);
 

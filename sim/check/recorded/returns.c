@@ -122,7 +122,7 @@ void judge_returns(const struct history *history, const uint32_t *origins, struc
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];
         struct sight sight = {operation->key, operation->process, i, operation->value, is_write(operation)};
-        if (operation->outcome != OUTCOME_FAIL && sight.is_write) {
+        if (sight.is_write) {
             writes[write_count++] = sight;
         }
         if (operation->outcome == OUTCOME_OK && (returns == RETURNS_OF_ALL || !sight.is_write)) {

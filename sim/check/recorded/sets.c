@@ -246,7 +246,7 @@ bool judge_set_full(struct recorded *recorded, const struct judge_options *optio
             if (is_missed && options->is_linearizable) {
                 find_element(&set, judgement, "stale", element->value);
             }
-        } else if (element->known != UINT32_MAX && is_missed) {
+        } else if (is_missed) {
             lost++;
             find_element(&set, judgement, "lost", element->value);
         }

@@ -29,7 +29,6 @@ void topology_free(struct topology *topology) {
     free(topology->moved);
     free(topology->queue);
     free(topology->places);
-    memset(topology, 0, sizeof *topology);
 }
 
 static void push_arrow(struct topology *topology, uint32_t from, uint32_t to, uint32_t level, uint32_t reason) {
@@ -78,12 +77,10 @@ static bool place_node(struct topology *topology, uint32_t root, uint32_t *next_
 }
 
 bool topology_order(struct topology *topology, const uint32_t *nodes) {
-    size_t size = topology->node_count * sizeof(uint32_t);
+
     uint32_t placed = 0;
     bool has_order = true;
-    if (topology->node_count > 0) {
-        memcpy(topology->places, topology->first_in, size);
-    }
+    memcpy(topology->places, topology->first_in, topology->node_count * sizeof *topology->places);
     for (uint32_t i = 0; i < topology->node_count && has_order; i++) {
         has_order = place_node(topology, nodes[i], topology->places, &placed);
     }

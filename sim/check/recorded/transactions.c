@@ -336,7 +336,7 @@ enum judge_level txn_tier_level(uint8_t tier) {
 
 static enum judge_level level_named(const char *name) {
     enum judge_level level = LEVEL_READ_UNCOMMITTED;
-    while (level < LEVEL_STRICT_SERIALIZABLE && strcmp(judge_level_names[level], name) != 0) {
+    while (strcmp(judge_level_names[level], name) != 0) {
         level++;
     }
     return level;
@@ -409,7 +409,7 @@ static bool judge_way(struct recorded *recorded, const struct judge_options *opt
 
 bool judge_transactions(struct recorded *recorded, const struct judge_options *options, struct judgement *judgement,
                         struct read_error *error) {
-    struct txn_way way = {.count = 1};
+    struct txn_way way = {0};
     bool is_read = judge_way(recorded, options, &way, judgement, error);
     while (is_read && !judgement_has_held(judgement) && ++way.number < way.count) {
         struct judgement other = {0};

@@ -54,18 +54,14 @@ static const char *keep_text(struct values *values, const char *text, size_t len
         values->texts = block;
     }
     char *kept = block->bytes + block->used;
-    if (length > 0) {
-        memcpy(kept, text, length);
-    }
-    kept[length] = '\0';
-    block->used += length + 1;
+    memcpy(kept, text, length);
+    block->used += length + 1; /* with a NUL, since the block is zeroed */
     return kept;
 }
 
 void values_init(struct values *values) {
-    memset(values, 0, sizeof *values);
-    values->bucket_count = FIRST_BUCKETS;
-    values->buckets = memory_alloc(values->bucket_count, sizeof *values->buckets);
+    *values =
+        (struct values){.bucket_count = FIRST_BUCKETS, .buckets = memory_alloc(FIRST_BUCKETS, sizeof *values->buckets)};
     values_add(values, VALUE_KIND_NIL, "nil", 3);
 }
 
@@ -77,7 +73,6 @@ void values_free(struct values *values) {
         values->texts = older;
     }
     free(values->buckets);
-    memset(values, 0, sizeof *values);
 }
 
 value_id values_add(struct values *values, enum value_kind kind, const char *text, size_t length) {
