@@ -51,7 +51,7 @@ static bool steps_to(const struct finder *finder, uint32_t place, const struct e
         return false;
     }
     bool by_rw = is_doubled(finder) && place % 2 == 1;
-    if (is_doubled(finder) && edge->kind == EDGE_RW && by_rw) {
+    if (edge->kind == EDGE_RW && by_rw) {
         return false;
     }
     *next = place_of(finder, edge->to, is_on ? by_rw : edge->kind == EDGE_RW);

@@ -26,7 +26,7 @@ struct edge {
     uint8_t carries;        /* for EDGE_ON: the kind of the edge that it continues */
     bool is_of_range;       /* for EDGE_RW: the overwritten version was read only as part of a range */
     value_id key;           /* for EDGE_WW, EDGE_WR, EDGE_RW */
-    value_id before, after; /* versions, if known: VALUE_NIL for the initial one */
+    value_id before, after; /* versions, if known: VALUE_NIL for the initial one; EDGE_WR has only `before` */
 };
 
 struct graph {

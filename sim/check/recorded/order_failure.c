@@ -49,7 +49,7 @@ static struct witness_bar bar_of(struct recorded *recorded, uint32_t index) {
 
 static void keep_witness(struct recorded *recorded, struct judgement *judgement, const struct order_failure *failure) {
     struct witness *witness = &judgement->witness;
-    if (witness->count > 0 || !witness_begin(witness, failure->other_count)) {
+    if (!witness_begin(witness, failure->other_count)) {
         return;
     }
     uint32_t *places = memory_alloc(recorded->count, sizeof *places);

@@ -263,8 +263,7 @@ static void link_after(struct list_orders *orders, value_id key, uint32_t versio
         edge = (struct edge){.kind = EDGE_WR,
                              .from = history->versions[version].writer,
                              .key = key,
-                             .before = history->versions[version].value,
-                             .after = history->versions[version].value};
+                             .before = history->versions[version].value};
         for (uint32_t i = 0; i < reader_count; i++) {
             edge.to = txns[i];
             graph_add(&history->graph, edge);

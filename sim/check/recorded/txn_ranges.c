@@ -85,17 +85,17 @@ static void spread(const struct txn_history *history, const struct rows *rows, c
 }
 
 void txn_spread_ranges(struct txn_history *history) {
-    uint32_t ranges = 0;
+    bool has_ranges = false;
     for (uint32_t m = 0; m < history->micro_count; m++) {
-        ranges += history->micros[m].kind == MICRO_RANGE;
+        has_ranges |= history->micros[m].kind == MICRO_RANGE;
     }
-    if (ranges == 0) {
+    if (!has_ranges) {
         return;
     }
     struct rows rows = list_rows(history);
     struct micro_list micros = {0};
     value_id *found = memory_alloc(history->recorded->document.values.count, sizeof *found);
-    ranges = 0;
+    uint32_t ranges = 0;
     for (uint32_t t = 0; t < history->txn_count; t++) {
         struct txn *txn = &history->txns[t];
         uint32_t first = micros.count;

@@ -90,12 +90,10 @@ static void check_internal(struct txn_history *history, uint32_t t, uint32_t m) 
 /* A transaction that read a version of another one depends on it, whatever it had read of the key before. */
 static void link_later_read(struct txn_history *history, uint32_t t, uint32_t m, const struct version *version) {
     if (history->same_key[m] > 0 && version->writer != TXN_NONE && !version->is_ambiguous) {
-        graph_add(&history->graph, (struct edge){.kind = EDGE_WR,
-                                                 .from = version->writer,
-                                                 .to = t,
-                                                 .key = version->key,
-                                                 .before = version->value,
-                                                 .after = version->value});
+        graph_add(
+            &history->graph,
+            (struct edge){
+                .kind = EDGE_WR, .from = version->writer, .to = t, .key = version->key, .before = version->value});
     }
 }
 
@@ -354,8 +352,7 @@ static void link_read_versions(struct register_orders *orders, uint32_t index, s
                                                      .from = version->writer,
                                                      .to = readers.txns[r],
                                                      .key = version->key,
-                                                     .before = version->value,
-                                                     .after = version->value});
+                                                     .before = version->value});
         }
     }
 }

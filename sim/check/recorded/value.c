@@ -112,7 +112,7 @@ const char *values_show(const struct values *values, value_id id, char *text, si
                                                                : "";
     const char *after = value->kind == VALUE_KIND_STRING ? "\"" : "";
     int length = snprintf(text, size, "%s%s%s", before, values_text(values, id), after);
-    if (length >= 0 && (size_t)length >= size && size > 4) {
+    if ((size_t)length >= size && size > 4) {
         memcpy(text + size - 4, "...", 4);
     }
     return text;
