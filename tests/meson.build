@@ -12,6 +12,11 @@ histories = declare_dependency(link_with: histories_lib, dependencies: checks)
 ended_lib = static_library('ended', ['check/ended.c', 'check/random_messages.c', 'check/wanted.c'], include_directories: root_includes,
   dependencies: [checks, check_dep])
 ended = declare_dependency(link_with: ended_lib, dependencies: checks)
+# Random histories as files, and a strict malloc and qsort. With less optimisation they compile faster.
+recorded_drawn_lib = static_library('recorded_drawn', ['check/recorded_drawn.c', 'check/recorded_drawn_files.c',
+  'check/recorded_drawn_models.c', 'check/recorded_strict.c'], include_directories: root_includes, override_options: ['optimization=1'])
+recorded_drawn = declare_dependency(link_whole: recorded_drawn_lib, dependencies: checks,
+  link_args: '-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free,--wrap=qsort')
 # Histories made by hand, for tests of metrics.
 made_lib = static_library('made', ['measure/made.c', 'measure/scripted.c'], include_directories: root_includes,
   dependencies: [measure, check_dep])
@@ -126,6 +131,7 @@ foreach name, dependencies : {
   'check/test_final_reads': [ended],
   'check/test_progress': [histories],
   'check/test_recorded': [checks],
+  'check/test_recorded_drawn': [recorded_drawn],
   'check/test_transaction_orders': [checks],
   'check/test_session': [histories],
   'check/test_state_machine': [checks],
