@@ -555,7 +555,6 @@ static void choose_initial(struct drawn *drawn) {
                                                          : "0";
     }
     /* The judge keeps its verdict for nil if the budget is too small to show that the history holds from 0. */
-    drawn->is_correct &= drawn->initial == NIL || options->initial != NULL || options->max_steps == 0;
     if (drawn_chance(drawn, drawn->recipe->flaw == FLAW_VALUES ? 8 : 2)) {
         static const char *const others[] = {"nil", "1", "10", ":v1", "\"v1\"", "[1]", "1 2", "\"", ""};
         options->initial = others[drawn_below(drawn, 9)];

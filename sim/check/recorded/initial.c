@@ -53,6 +53,11 @@ static void note_doubtful(register_judge *judge_all, struct recorded *recorded, 
     }
 }
 
+/* A history is violated only if neither initial value can explain it. */
+static bool is_better(const struct judgement *from_zero, const struct judgement *from_nil) {
+    return from_zero->finding_count == 0 && (judgement_has_held(from_zero) || from_nil->finding_count > 0);
+}
+
 bool judge_from_initial(register_judge *judge_all, struct recorded *recorded, const struct judge_options *options,
                         struct judgement *judgement, struct read_error *error) {
     struct judge_options chosen = *options;
@@ -63,14 +68,18 @@ bool judge_from_initial(register_judge *judge_all, struct recorded *recorded, co
     if (!judgement_has_held(judgement) && options->initial == NULL && !options->is_strict) {
         struct judgement from_zero = {0};
         chosen.initial = "0";
-        if (judge_all(recorded, &chosen, &from_zero, error) && judgement_has_held(&from_zero)) {
+        if (judge_all(recorded, &chosen, &from_zero, error) && is_better(&from_zero, judgement)) {
             struct judgement from_nil = *judgement;
             *judgement = from_zero;
             from_zero = from_nil;
-            text_add(&judgement->note,
-                     "%sThe history holds if the registers' initial value is 0, but not if it is nil: set it with "
-                     "--initial.",
-                     judgement->note.length > 0 ? "\n" : "");
+            text_add(
+                &judgement->note,
+                judgement_has_held(judgement)
+                    ? "%sThe history holds if the registers' initial value is 0, but not if it is nil: set it with "
+                      "--initial."
+                    : "%sThe history is violated if the registers' initial value is nil, and undecided if it is 0: set "
+                      "it with --initial.",
+                judgement->note.length > 0 ? "\n" : "");
         }
         judgement_free(&from_zero);
     }
