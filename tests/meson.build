@@ -12,6 +12,10 @@ histories = declare_dependency(link_with: histories_lib, dependencies: checks)
 ended_lib = static_library('ended', ['check/ended.c', 'check/random_messages.c', 'check/wanted.c'], include_directories: root_includes,
   dependencies: [checks, check_dep])
 ended = declare_dependency(link_with: ended_lib, dependencies: checks)
+# Random inputs for checks, and their stored results.
+stored_lib = static_library('stored', ['check/stored.c', 'check/random_registers.c', 'check/random_ends.c'],
+  include_directories: root_includes, dependencies: [checks, check_dep], override_options: ['optimization=1'])
+stored = declare_dependency(link_with: stored_lib, dependencies: ended)
 # Histories made by hand, for tests of metrics.
 made_lib = static_library('made', ['measure/made.c', 'measure/scripted.c'], include_directories: root_includes,
   dependencies: [measure, check_dep])
@@ -128,13 +132,16 @@ foreach name, dependencies : {
   'check/test_recorded': [checks],
   'check/test_transaction_orders': [checks],
   'check/test_session': [histories],
-  'check/test_state_machine': [checks],
+  'check/test_state_machine': [stored],
+  'check/test_stored_ends': [stored],
+  'check/test_stored_probes': [stored],
+  'check/test_stored_registers': [stored],
   'check/test_stuck_messages': [ended],
   'check/test_timelines': [ended],
   'check/test_two_systems': [ended],
   'check/test_judges': [checks],
   'check/test_level': [histories],
-  'check/test_pacelc': [checks],
+  'check/test_pacelc': [stored],
   'measure/test_windows': [made],
   'measure/test_budget': [made],
   'measure/test_quantile': [made],
@@ -338,8 +345,12 @@ test('models-transactions-test_values',
   protocol: 'tap', suite: 'quick', timeout: 120)
 
 test('check-test_exhausted',
-  executable('check_test_exhausted', 'check/test_exhausted.c', dependencies: [histories, check_dep],
+  executable('check_test_exhausted', 'check/test_exhausted.c', dependencies: [histories, stored, check_dep],
     link_args: quick_link + ['-Wl,--wrap=malloc', '-Wl,--wrap=calloc', '-Wl,--wrap=realloc']),
+  protocol: 'tap', suite: 'quick', timeout: 120, env: {'TEST_ROOT': meson.current_source_dir()})
+test('check-test_little',
+  executable('check_test_little', 'check/test_little.c', dependencies: [ended, check_dep],
+    link_args: quick_link + ['-Wl,--wrap=cluster_queue_balance']),
   protocol: 'tap', suite: 'quick', timeout: 120)
 
 # Parameters and dependencies that users may set.

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { NODES = ENDED_SYSTEMS * ENDED_NODES, CLIENTS = ENDED_SYSTEMS * ENDED_CLIENTS };
+enum { CLIENTS = ENDED_SYSTEMS * ENDED_CLIENTS };
 
 struct ended ended;
 
@@ -51,39 +51,60 @@ static const struct model model = {.abi = SPACELIKE_ABI,
 
 /* ---- The run ---- */
 
-static const struct network_config network = {.base = {.given = PATH_LATENCY}};
 static const char *const client_names[CLIENTS] = {"mail/a", "mail/b", "mail/c", "mail/d",
                                                   "shop/a", "shop/b", "shop/c", "shop/d"};
 static const uint32_t client_regions[CLIENTS] = {CONFIG_NO_REGION, CONFIG_NO_REGION, CONFIG_NO_REGION,
                                                  CONFIG_NO_REGION, CONFIG_NO_REGION, CONFIG_NO_REGION,
                                                  CONFIG_NO_REGION, CONFIG_NO_REGION};
-static const struct system_config systems[ENDED_SYSTEMS] = {
-    {.name = "mail", .model = &model, .nodes = ENDED_NODES, .cores = 1, .queue_limit = 10},
-    {.name = "shop", .model = &model, .nodes = ENDED_NODES, .first_node = ENDED_NODES, .cores = 1, .queue_limit = 10}};
 static struct workload_config workloads[ENDED_SYSTEMS] = {
-    {.name = "mail", .clients = ENDED_CLIENTS, .first_client = NODES, .keys.count = 1},
-    {.name = "shop", .target = 1, .clients = ENDED_CLIENTS, .first_client = NODES + ENDED_CLIENTS, .keys.count = 1}};
+    {.name = "mail", .clients = ENDED_CLIENTS, .keys.count = 1},
+    {.name = "shop", .target = 1, .clients = ENDED_CLIENTS, .keys.count = 1}};
 static struct operation operations[ENDED_MOST];
 
+struct ended_setup ended_usual(void) {
+    return (struct ended_setup){
+        .nodes = {ENDED_NODES, ENDED_NODES}, .network = {.base = {.given = PATH_LATENCY}}, .model = model};
+}
+
 void ended_begin(const struct fault_config *fault) {
+    struct ended_setup setup = ended_usual();
+    setup.faults = fault;
+    setup.fault_count = fault != NULL;
+    ended_begin_with(&setup);
+}
+
+void ended_begin_with(const struct ended_setup *given) {
+    static struct ended_setup setup;
+    static struct system_config systems[ENDED_SYSTEMS];
     static struct cluster_config config;
     static struct measures_config measured;
     static const struct load_config load = {workloads, ENDED_SYSTEMS, NULL, 0, 0};
-    uint32_t faults = fault != NULL;
-    config = (struct cluster_config){.network = &network,
+    uint32_t nodes = given->nodes[0] + given->nodes[1];
+    assert(nodes <= ENDED_MOST_NODES);
+    setup = *given;
+    for (uint32_t i = 0; i < ENDED_SYSTEMS; i++) {
+        systems[i] = (struct system_config){.name = workloads[i].name,
+                                            .model = &setup.model,
+                                            .nodes = setup.nodes[i],
+                                            .first_node = i * setup.nodes[0],
+                                            .cores = 1,
+                                            .queue_limit = 10};
+        workloads[i].first_client = nodes + i * ENDED_CLIENTS;
+    }
+    config = (struct cluster_config){.network = &setup.network,
                                      .systems = systems,
                                      .system_count = ENDED_SYSTEMS,
-                                     .faults = fault,
-                                     .fault_count = faults,
-                                     .node_count = NODES,
+                                     .faults = setup.faults,
+                                     .fault_count = setup.fault_count,
+                                     .node_count = nodes,
                                      .client_count = CLIENTS,
                                      .client_regions = client_regions,
                                      .client_names = client_names,
                                      .inputs = {.graph = ended.graph}};
     measured = (struct measures_config){.workloads = workloads,
                                         .workload_count = ENDED_SYSTEMS,
-                                        .faults = fault,
-                                        .fault_count = faults,
+                                        .faults = setup.faults,
+                                        .fault_count = setup.fault_count,
                                         .duration = ENDED_S * SIM_SECOND};
     ended.world = world_new((struct world_options){.seed = 1, .state_bytes = 1 << 26, .record_bytes = 1 << 26});
     ended.cluster = cluster_new(ended.world, &config);
@@ -150,5 +171,5 @@ const char *ended_time(sim_time time) {
 }
 
 const char *ended_client(const struct operation *operation) {
-    return cluster_name(ended.cluster, NODES + operation->process);
+    return cluster_name(ended.cluster, cluster_node_count(ended.cluster) + operation->process);
 }

@@ -8,8 +8,9 @@
 
 enum {
     ENDED_SYSTEMS = 2,
-    ENDED_NODES = 3,   /* of a system */
-    ENDED_CLIENTS = 4, /* of a system */
+    ENDED_NODES = 3,       /* of a system */
+    ENDED_MOST_NODES = 12, /* of both, if the test changes the setup */
+    ENDED_CLIENTS = 4,     /* of a system */
     ENDED_KEYS = 8,
     ENDED_MOST = 128, /* operations */
     ENDED_S = 100     /* end of the run */
@@ -20,16 +21,27 @@ extern struct ended {
     struct cluster *cluster;
     struct measures *measures;
     struct history history;
-    const struct graph *graph;    /* who follows whom; set it before the run begins, if a check needs it */
-    bool is_removed[ENDED_NODES]; /* by index in a system: its leader, if it has one, does not count it as a member */
-    struct node *nodes[ENDED_SYSTEMS * ENDED_NODES];
-    int64_t values[ENDED_SYSTEMS * ENDED_NODES][ENDED_KEYS]; /* by node; 0: none */
+    const struct graph *graph;         /* who follows whom; set it before the run begins, if a check needs it */
+    bool is_removed[ENDED_MOST_NODES]; /* by index in a system: its leader, if it has one, does not count it as a member
+                                        */
+    struct node *nodes[ENDED_MOST_NODES];
+    int64_t values[ENDED_MOST_NODES][ENDED_KEYS]; /* by node; 0: none */
     /* Bit m of [node][topic][group]: the node has message m for this group. */
-    uint64_t messages[ENDED_SYSTEMS * ENDED_NODES][ENDED_KEYS][ENDED_KEYS];
+    uint64_t messages[ENDED_MOST_NODES][ENDED_KEYS][ENDED_KEYS];
 } ended;
 
 /* `fault` may be NULL. */
 void ended_begin(const struct fault_config *fault);
+/* For runs with other faults, sizes, networks or models: change what ended_usual returns. */
+struct ended_setup {
+    const struct fault_config *faults;
+    uint32_t fault_count;
+    uint32_t nodes[ENDED_SYSTEMS];
+    struct network_config network;
+    struct model model;
+};
+struct ended_setup ended_usual(void);
+void ended_begin_with(const struct ended_setup *setup);
 void ended_run(sim_time until);
 void ended_finish(void); /* runs to the end */
 void ended_free(void);

@@ -3,8 +3,12 @@
 #include "sim/check/consistency.h"
 #include "sim/check/linear.h"
 #include "sim/check/session.h"
+#include "sim/check/witness.h"
 
+#include "sim/check/checks.h"
 #include "tests/check/histories.h"
+#include "tests/check/random_registers.h"
+#include "tests/check/stored.h"
 #include "tests/check_main.h"
 
 void *__real_malloc(size_t bytes);
@@ -36,6 +40,12 @@ static struct check_result judge(const struct history *history, int check) {
     if (check == 0) {
         struct linear_witness witness;
         struct check_result result = linear_check(history, UINT16_MAX, &(struct linear_options){0}, &witness);
+        struct witness picture = {0};
+        if (witness.conflict_count > 0 && !witness_of_history(&picture, history, &witness)) {
+            snprintf(result.detail, sizeof result.detail, "no picture");
+        }
+        result.looked_at += 1000 * picture.count;
+        witness_free(&picture);
         linear_witness_free(&witness);
         return result;
     }
@@ -113,10 +123,37 @@ START_TEST(no_check_decides_what_it_lacks_the_memory_for) {
 }
 END_TEST
 
+/* What is left of the verdict and its explanation, for many kinds of histories. */
+START_TEST(results_without_memory_are_the_stored_ones) {
+    for (uint64_t round = 0; round < 25; round++) {
+        struct draw draw = stored_round(round);
+        struct register_shape shape = random_register_shape(&draw, 10);
+        shape.initial = 0;
+        const struct history *history = random_registers(&draw, &shape);
+        for (int check = 0; check < 2 + CONSISTENCY_MODEL_COUNT; check++) {
+            const char *row = check == 0   ? "linearizable"
+                              : check == 1 ? "sessions"
+                                           : consistency_model_name((enum consistency_model)(check - 2));
+            bool has_failed = true;
+            for (uint32_t i = 1; has_failed; i += check < 2 ? 1 : 1 + number_below(&draw, 8)) {
+                requests = 0;
+                failing = i;
+                struct check_result result = judge(history, check);
+                has_failed = requests >= i;
+                failing = 0;
+                stored_result(row, &result);
+            }
+        }
+    }
+    stored_compare("exhausted");
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("exhausted");
     TCase *tcase = tcase_create("exhausted");
     tcase_add_loop_test(tcase, no_check_decides_what_it_lacks_the_memory_for, 0, 2 + CONSISTENCY_MODEL_COUNT);
+    tcase_add_test(tcase, results_without_memory_are_the_stored_ones);
     suite_add_tcase(suite, tcase);
     return suite;
 }

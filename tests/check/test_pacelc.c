@@ -3,6 +3,7 @@
 
 #include "sim/base/draw.h"
 #include "sim/machine/operation.h"
+#include "tests/check/stored.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -276,8 +277,8 @@ static void draw_sides(struct draw *draw, struct pacelc_evidence *evidence, uint
     static node_id lists[SIDES][NODES];
     evidence->side_count = (uint32_t)draw_below(draw, SIDES + 1);
     for (uint32_t i = 0; i < evidence->side_count; i++) {
-        sides[i] = (struct partition_side){
-            .system = draw_below(draw, 4) == 0, .lives = draw_below(draw, 6) > 0, .nodes = lists[i]};
+        sides[i] = (struct partition_side){.system = draw_below(draw, 4) == 0, .nodes = lists[i]};
+        sides[i].lives = draw_below(draw, 6) > 0;
         nodes[i] = 1 + (uint32_t)draw_below(draw, (1 << NODES) - 1);
         for (node_id node = 0; node < NODES; node++) {
             if (nodes[i] >> node & 1) {
@@ -384,6 +385,46 @@ START_TEST(each_label_has_its_reason) {
 }
 END_TEST
 
+static struct level_result draw_level(struct draw *draw, const char *why) {
+    struct level_result result = level((enum consistency_level)(LEVEL_LINEARIZABLE - number_below(draw, 3)));
+    result.is_decided = !one_in(draw, 3);
+    result.answers = number_below(draw, 5);
+    snprintf(result.why, sizeof result.why, "%s", why);
+    return result;
+}
+
+START_TEST(labels_and_reasons_are_the_stored_ones) {
+    static const char *const labels[] = {"PA", "PC", "P-", "P?", "EL", "EC", "E?", "PA/EL", "PC/EC", "P?/EL", "PA/E?"};
+    for (uint64_t round = 0; round < ROUNDS; round++) {
+        struct draw draw = stored_round(round);
+        struct pacelc_evidence evidence = healthy();
+        uint32_t nodes[SIDES];
+        draw_sides(&draw, &evidence, nodes);
+        evidence.has_partition = !one_in(&draw, 10);
+        evidence.messages_stopped = number_below(&draw, 10);
+        evidence.available_at = number_below(&draw, 5) / 4.0;
+        evidence.partition_level = draw_level(&draw, "during");
+        evidence.else_level = draw_level(&draw, "without");
+        evidence.lost_writes = one_in(&draw, 3) ? number_below(&draw, 3) : 0;
+        evidence.reads = number_below(&draw, 8);
+        evidence.stale_reads = number_below(&draw, 3);
+        evidence.stale_low = number_below(&draw, 2) / 8.0;
+        struct pacelc_verdict verdict = pacelc_judge(&evidence);
+        stored_text("labels", verdict.label);
+        stored_text("labels", pacelc_partition_name(verdict.partition));
+        stored_text("labels", pacelc_else_name(verdict.otherwise));
+        stored_text("reasons", verdict.partition_why);
+        stored_text("reasons", verdict.else_why);
+        STORED("worst side", verdict.sides_judged, verdict.worst_side, (uint64_t)(verdict.worst_share * 1024));
+        for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
+            bool is_open, has_it = pacelc_has_label(&verdict, labels[i], &is_open);
+            STORED("expected labels", has_it, is_open);
+        }
+    }
+    stored_compare("pacelc");
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("pacelc");
     TCase *rules = tcase_create("rules");
@@ -408,6 +449,7 @@ static Suite *make_suite(void) {
     tcase_add_test(rules, labels_that_may_be_expected);
     tcase_add_test(rules, half_a_label_says_nothing_about_the_other_half);
     tcase_add_test(rules, random_sides_as_by_sets);
+    tcase_add_test(rules, labels_and_reasons_are_the_stored_ones);
     tcase_add_test(rules, each_label_has_its_reason);
     suite_add_tcase(suite, rules);
     return suite;

@@ -4,6 +4,7 @@
 
 #include "sim/base/draw.h"
 #include "sim/base/hash.h"
+#include "tests/check/stored.h"
 
 #include <string.h>
 
@@ -256,6 +257,47 @@ START_TEST(reads_that_fit_are_applied_before_anything_is_tried) {
 }
 END_TEST
 
+/* ---- Steps ---- */
+
+/* Most reads return the value of the write that began last. */
+static void make_medium(struct draw *draw) {
+    uint32_t wanted = number_below(draw, one_in(draw, 10) ? LONG : 20), reach = 1 + number_below(draw, 12);
+    int value = 0;
+    count = 0;
+    while (count < wanted) {
+        int kind = (int)number_below(draw, KINDS);
+        int argument = kind == READ && !one_in(draw, wanted) ? value : (int)number_below(draw, VALUES + 1);
+        uint32_t completed = (count + number_below(draw, reach)) * 2 * LONG + count + 1;
+        add(kind, kind == COUNT_UP ? 0 : argument, count * 2 * LONG, one_in(draw, 6) ? MACHINE_NEVER : completed);
+        operations[count - 1].class = (uint32_t)(known[count - 1].value * KINDS + kind);
+        value = value_after(value, count - 1);
+    }
+}
+
+/* The steps and bytes decide which histories get a verdict within a budget. */
+START_TEST(steps_and_orders_are_the_stored_ones) {
+    for (uint64_t round = 0; round < 1500; round++) {
+        struct draw draw = stored_round(round);
+        make_medium(&draw);
+        same_half = number_below(&draw, 3);
+        struct state_machine_search *search = search_new(one_in(&draw, 2));
+        size_t max_bytes = one_in(&draw, 2) ? 16384 * number_below(&draw, 7) : ENOUGH;
+        enum state_machine_answer answer = MACHINE_RUNNING;
+        for (uint64_t steps = 1; answer == MACHINE_RUNNING && steps < 10000; steps *= 3) {
+            answer = state_machine_search_advance(search, steps, max_bytes);
+            STORED("search", answer, state_machine_search_steps(search), state_machine_search_bytes(search));
+        }
+        uint32_t order[LONG], stuck, length = state_machine_search_longest(search, order, &stuck);
+        stored_indices("longest order", order, length);
+        STORED("longest order", stuck);
+        state_machine_search_free(search);
+    }
+    same_half = 0;
+    state_machine_search_free(NULL);
+    stored_compare("state-machine");
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("state machine");
     TCase *tests = tcase_create("searches");
@@ -263,6 +305,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_long_history_fails_where_a_read_is_wrong);
     tcase_add_test(tests, a_search_ends_at_its_limit_of_steps_or_memory);
     tcase_add_test(tests, reads_that_fit_are_applied_before_anything_is_tried);
+    tcase_add_test(tests, steps_and_orders_are_the_stored_ones);
     suite_add_tcase(suite, tests);
     return suite;
 }
