@@ -1,6 +1,8 @@
 /* Causal consistency, by the patterns that no causally consistent history has (Bouajjani and others 2017). */
 #include "sim/check/consistency.h"
 
+#include "sim/check/compare.h"
+
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -26,8 +28,7 @@ static void raise(const struct consistency *check, struct causal_order *order,
 static enum causal_answer judge_common(struct consistency *check, struct causal_order *order,
                                        struct objection *objection) {
     struct causal_order_conflict conflict = {0};
-    struct causal_order_question question = {
-        .process = UINT32_MAX, .only_answered = true, .only_verdict = check->options.only_verdict};
+    struct causal_order_question question = {.process = UINT32_MAX, .only_verdict = check->options.only_verdict};
     uint32_t added;
     enum causal_order_answer answer = causal_order_reset(order) ? causal_order_close(order) : ORDER_FULL;
     if (answer == ORDER_OK) {
@@ -60,7 +61,7 @@ static enum causal_answer judge_convergence(struct consistency *check, struct ca
 static enum causal_answer judge_client(struct consistency *check, struct causal_order *order, uint32_t process,
                                        struct objection *objection) {
     struct causal_order_question question = {
-        .process = process, .only_answered = true, .one_order = true, .only_verdict = check->options.only_verdict};
+        .process = process, .one_order = true, .only_verdict = check->options.only_verdict};
     struct causal_order_conflict conflict = {0};
     uint32_t added = 1;
     order->edge_count = order->base_edges;
@@ -157,7 +158,7 @@ static enum causal_answer judge_sources(struct causal *causal, uint32_t settled)
 
 static int compare_numbers(const void *left, const void *right) {
     const uint32_t *a = left, *b = right;
-    return (*a > *b) - (*a < *b);
+    return compare_unsigned(*a, *b);
 }
 
 /* The result of an unanswered operation does not matter: no client learned it. */

@@ -1,6 +1,8 @@
 #include "sim/check/causal_order.h"
 
+#include "sim/base/sort.h"
 #include "sim/check/client_order.h"
+#include "sim/check/compare.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,8 +16,7 @@ static const struct operation *operation_of(const struct causal_order *order, co
 
 static struct causal_order_node node_of(uint32_t index, const struct operation *operation) {
     bool is_ok = operation->outcome == OUTCOME_OK;
-    struct causal_order_node node = {
-        .operation = index, .source = ORDER_NO_SOURCE, .is_loose = !is_ok, .is_sure = is_ok};
+    struct causal_order_node node = {.operation = index, .source = ORDER_NO_SOURCE, .is_loose = !is_ok};
     switch ((enum operation_kind)operation->kind) {
     case OP_READ:
         node.reads = true;
@@ -46,36 +47,23 @@ static struct causal_order_node node_of(uint32_t index, const struct operation *
     return node;
 }
 
-struct key_entry {
-    uint64_t key;
-    uint32_t node;
-};
-
-static int compare_key_entries(const void *left, const void *right) {
-    const struct key_entry *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    return (a->node > b->node) - (a->node < b->node);
-}
-
 /* Kinds of operations on a key that need special care. */
 struct key_facts {
     bool has_shifts, has_others, has_avoids; /* unanswered increments or appends; writes or cas; refused cas */
 };
 
 static bool number_keys(struct causal_order *order) {
-    struct key_entry *entries = malloc(((size_t)order->count + 1) * sizeof *entries);
+    struct sort_entry *entries = malloc(2 * ((size_t)order->count + 1) * sizeof *entries); /* half of it is scratch */
     if (entries == NULL) {
         return false;
     }
     for (uint32_t i = 0; i < order->count; i++) {
-        entries[i] = (struct key_entry){operation_of(order, &order->nodes[i])->key, i};
+        entries[i] = (struct sort_entry){operation_of(order, &order->nodes[i])->key, i};
     }
-    qsort(entries, order->count, sizeof *entries, compare_key_entries);
+    sort_entries(entries, entries + order->count, order->count);
     for (uint32_t i = 0; i < order->count; i++) {
         order->key_count += i == 0 || entries[i].key != entries[i - 1].key;
-        order->nodes[entries[i].node].key = order->key_count - 1;
+        order->nodes[entries[i].what].key = order->key_count - 1;
     }
     free(entries);
     return true;
@@ -83,13 +71,8 @@ static bool number_keys(struct causal_order *order) {
 
 static int compare_values(const void *left, const void *right) {
     const struct causal_order_value *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    if (a->value != b->value) {
-        return a->value < b->value ? -1 : 1;
-    }
-    return (a->node > b->node) - (a->node < b->node);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_signed(a->value, b->value));
+    return compare_then(order, compare_unsigned(a->node, b->node));
 }
 
 static void list_values(struct causal_order *order) {
@@ -176,10 +159,7 @@ static bool make_nodes(struct causal_order *order, const uint32_t *operations, u
         return false;
     }
     for (uint32_t i = 0; i < count; i++) {
-        const struct operation *operation = &order->history->operations[operations[i]];
-        if (operation->outcome != OUTCOME_FAIL) {
-            order->nodes[order->count++] = node_of(operations[i], operation);
-        }
+        order->nodes[order->count++] = node_of(operations[i], &order->history->operations[operations[i]]);
     }
     struct key_facts *facts = number_keys(order) ? calloc((size_t)order->key_count + 1, sizeof *facts) : NULL;
     if (facts == NULL) {
@@ -196,7 +176,7 @@ static bool make_nodes(struct causal_order *order, const uint32_t *operations, u
     list_values(order);
     bool has_memory = drop_idle(order, facts);
     list_values(order);
-    for (uint32_t i = 0; i < order->count && has_memory; i++) {
+    for (uint32_t i = 0; i < order->count; i++) {
         if (order->nodes[i].reads) {
             find_source(order, facts, i);
         }
@@ -208,7 +188,7 @@ static bool make_nodes(struct causal_order *order, const uint32_t *operations, u
 /* ---- Chains and edges ----------------------------------------------------------------------------------------------
  */
 
-static bool add_edge(struct causal_order *order, struct causal_order_edge edge) {
+bool causal_order_add_edge(struct causal_order *order, struct causal_order_edge edge) {
     if (order->edge_count == order->edge_capacity) {
         uint32_t capacity = order->edge_capacity == 0 ? 1024 : order->edge_capacity * 2;
         struct causal_order_edge *edges =
@@ -225,29 +205,17 @@ static bool add_edge(struct causal_order *order, struct causal_order_edge edge) 
 
 /* The last operation of each chain of a client. */
 struct lane {
-    uint32_t process, chain;
+    uint32_t chain;
     uint32_t last; /* node */
 };
 
-struct process_entry {
-    uint32_t process, node;
-};
-
-static int compare_processes(const void *left, const void *right) {
-    const struct process_entry *a = left, *b = right;
-    if (a->process != b->process) {
-        return a->process < b->process ? -1 : 1;
-    }
-    return (a->node > b->node) - (a->node < b->node);
-}
-
 /* Puts the nodes of one client on chains, in order of invocation. Each joins the first chain whose last operation has
  * completed, and follows the last completed operation of every other chain. */
-static bool chain_process(struct causal_order *order, const struct process_entry *entries, uint32_t count,
+static bool chain_process(struct causal_order *order, const struct sort_entry *entries, uint32_t count,
                           const bool *takes_turns, uint32_t *before, struct lane *lanes) {
     uint32_t lane_count = 0;
     for (uint32_t i = 0; i < count; i++) {
-        uint32_t index = entries[i].node, own = UINT32_MAX;
+        uint32_t index = (uint32_t)entries[i].what, own = UINT32_MAX;
         struct causal_order_node *node = &order->nodes[index];
         for (uint32_t l = 0; l < lane_count; l++) {
             uint32_t last = lanes[l].last;
@@ -255,7 +223,8 @@ static bool chain_process(struct causal_order *order, const struct process_entry
                    !client_order_precedes(order->history, takes_turns, order->nodes[last].operation, node->operation)) {
                 last = before[last];
             }
-            if (last != UINT32_MAX && !add_edge(order, (struct causal_order_edge){.from = last, .to = index})) {
+            if (last != UINT32_MAX &&
+                !causal_order_add_edge(order, (struct causal_order_edge){.from = last, .to = index})) {
                 return false;
             }
             own = own == UINT32_MAX && last == lanes[l].last ? l : own;
@@ -265,7 +234,7 @@ static bool chain_process(struct causal_order *order, const struct process_entry
             node->place = 1;
             before[index] = UINT32_MAX;
             if (!node->is_loose) {
-                lanes[lane_count++] = (struct lane){entries[i].process, node->chain, index};
+                lanes[lane_count++] = (struct lane){node->chain, index};
             }
             continue;
         }
@@ -279,18 +248,18 @@ static bool chain_process(struct causal_order *order, const struct process_entry
 
 static bool chain_all(struct causal_order *order, const bool *takes_turns) {
     size_t room = (size_t)order->count + 1;
-    struct process_entry *entries = malloc(room * sizeof *entries);
+    struct sort_entry *entries = malloc(2 * room * sizeof *entries); /* half of it is scratch */
     uint32_t *before = malloc(room * sizeof *before);
     struct lane *lanes = malloc(room * sizeof *lanes);
     bool is_done = entries != NULL && before != NULL && lanes != NULL;
     for (uint32_t i = 0; i < order->count && is_done; i++) {
-        entries[i] = (struct process_entry){operation_of(order, &order->nodes[i])->process, i};
+        entries[i] = (struct sort_entry){operation_of(order, &order->nodes[i])->process, i};
     }
     if (is_done) {
-        qsort(entries, order->count, sizeof *entries, compare_processes);
+        sort_entries(entries, entries + order->count, order->count);
     }
     for (uint32_t i = 0, end; i < order->count && is_done; i = end) {
-        for (end = i; end < order->count && entries[end].process == entries[i].process;) {
+        for (end = i; end < order->count && entries[end].key == entries[i].key;) {
             end++;
         }
         is_done = chain_process(order, entries + i, end - i, takes_turns, before, lanes);
@@ -303,13 +272,8 @@ static bool chain_all(struct causal_order *order, const bool *takes_turns) {
 
 static int compare_writes(const void *left, const void *right) {
     const struct causal_order_write *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    if (a->chain != b->chain) {
-        return a->chain < b->chain ? -1 : 1;
-    }
-    return (a->place > b->place) - (a->place < b->place);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->chain, b->chain));
+    return compare_then(order, compare_unsigned(a->place, b->place));
 }
 
 static bool list_writes(struct causal_order *order) {
@@ -362,7 +326,8 @@ bool causal_order_reset(struct causal_order *order) {
     for (uint32_t i = 0; i < order->count; i++) {
         const struct causal_order_node *node = &order->nodes[i];
         if (node->reads && node->source < order->count &&
-            !add_edge(order, (struct causal_order_edge){.from = node->source, .to = i, .link = LINK_READS})) {
+            !causal_order_add_edge(order,
+                                   (struct causal_order_edge){.from = node->source, .to = i, .link = LINK_READS})) {
             return false;
         }
     }
@@ -399,5 +364,4 @@ void causal_order_free(struct causal_order *order) {
     free(order->first_incoming);
     free(order->waiting);
     free(order->clocks);
-    memset(order, 0, sizeof *order);
 }

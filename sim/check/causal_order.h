@@ -81,9 +81,9 @@ struct causal_order {
 
 enum causal_order_answer { ORDER_OK, ORDER_CYCLE, ORDER_FULL };
 
-/* Builds the order of `count` operations, given in order of invocation. `takes_turns`: what client_order_find returned
- * for the history. `max_bytes` bounds the clocks. False when that bound or memory is exhausted. Free the order in
- * either case. */
+/* Builds the order of `count` operations, given in order of invocation; none may have failed. `takes_turns`: what
+ * client_order_find returned for the history. `max_bytes` bounds the clocks. False when that bound or memory is
+ * exhausted. Free the order in either case. */
 bool causal_order_build(struct causal_order *order, const struct history *history, const bool *takes_turns,
                         const uint32_t *operations, uint32_t count, int64_t initial, size_t max_bytes);
 void causal_order_free(struct causal_order *order);
@@ -92,6 +92,9 @@ void causal_order_free(struct causal_order *order);
  * `values`. The caller must check whether it may be the initial value. */
 uint32_t causal_order_candidates(const struct causal_order *order, const struct causal_order_node *node,
                                  uint32_t *first);
+
+/* False when memory is exhausted. */
+bool causal_order_add_edge(struct causal_order *order, struct causal_order_edge edge);
 
 /* Drops the inferred edges, and uses the nodes' current sources. */
 bool causal_order_reset(struct causal_order *order);
@@ -106,8 +109,7 @@ static inline bool causal_order_before(const struct causal_order *order, uint32_
 
 /* Which reads to infer edges from, and how. */
 struct causal_order_question {
-    uint32_t process; /* only reads of this client; UINT32_MAX: of all clients */
-    bool only_answered;
+    uint32_t process;  /* only reads of this client; UINT32_MAX: of all clients */
     bool one_order;    /* all writes of the key are seen in one order: what was replaced is not read again */
     bool only_verdict; /* stop at the first edge that contradicts the clocks, without keeping it for an explanation */
 };

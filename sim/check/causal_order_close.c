@@ -1,6 +1,8 @@
 /* Clocks from edges, and edges from clocks. */
 #include "sim/check/causal_order.h"
 
+#include "sim/check/compare.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -125,19 +127,8 @@ static void add(struct inference *inference, uint32_t from, uint32_t to, enum ca
          * represent causality, and an inferred edge is not causal. */
         order->clocks[(size_t)to * order->chain_count + order->nodes[from].chain] = order->nodes[from].place;
     }
-    if (order->edge_count == order->edge_capacity) {
-        uint32_t capacity = order->edge_capacity * 2 + 1024;
-        struct causal_order_edge *edges =
-            capacity > order->edge_capacity ? realloc(order->edges, capacity * sizeof *edges) : NULL;
-        if (edges == NULL) {
-            inference->is_full = true;
-            return;
-        }
-        order->edges = edges;
-        order->edge_capacity = capacity;
-    }
-    order->edges[order->edge_count++] =
-        (struct causal_order_edge){.from = from, .to = to, .witness = inference->read, .link = link};
+    struct causal_order_edge edge = {.from = from, .to = to, .witness = inference->read, .link = link};
+    inference->is_full |= !causal_order_add_edge(order, edge);
 }
 
 /* Looks at writes first..end of one chain to the read's key: the last one that precedes the read was replaced by the
@@ -195,19 +186,13 @@ static bool is_asked(const struct inference *inference, uint32_t index) {
     const struct operation *operation = &inference->order->history->operations[node->operation];
     const struct causal_order_question *question = inference->question;
     return node->reads && node->is_sure && (node->source < inference->order->count || node->source == ORDER_INITIAL) &&
-           (!question->only_answered || !node->is_loose) &&
            (question->process == UINT32_MAX || question->process == operation->process);
 }
 
 static int compare_edges(const void *left, const void *right) {
     const struct causal_order_edge *a = left, *b = right;
-    if (a->from != b->from) {
-        return a->from < b->from ? -1 : 1;
-    }
-    if (a->to != b->to) {
-        return a->to < b->to ? -1 : 1;
-    }
-    return (a->witness > b->witness) - (a->witness < b->witness);
+    int order = compare_then(compare_unsigned(a->from, b->from), compare_unsigned(a->to, b->to));
+    return compare_then(order, compare_unsigned(a->witness, b->witness));
 }
 
 enum causal_order_answer causal_order_infer(struct causal_order *order, const struct causal_order_question *question,

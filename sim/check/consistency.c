@@ -1,6 +1,7 @@
 #include "sim/check/consistency.h"
 
 #include "sim/check/client_order.h"
+#include "sim/check/compare.h"
 #include "sim/check/linear.h"
 
 #include <inttypes.h>
@@ -58,10 +59,7 @@ struct entry {
 
 static int compare_entries(const void *left, const void *right) {
     const struct entry *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    return (a->operation > b->operation) - (a->operation < b->operation);
+    return compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->operation, b->operation));
 }
 
 static void judge_some(struct consistency *check, const bool *takes_turns, const uint32_t *operations, uint32_t count) {

@@ -1,6 +1,7 @@
 #include "sim/check/counters.h"
 
 #include "sim/check/audit.h"
+#include "sim/check/compare.h"
 #include "sim/measure/checked_alloc.h"
 
 #include <inttypes.h>
@@ -30,15 +31,13 @@ struct counters {
 
 static int compare_counters(const void *a, const void *b) {
     const struct counter *one = a, *other = b;
-    return (one->key > other->key) - (one->key < other->key);
+    return compare_unsigned(one->key, other->key);
 }
 
 /* Reads that end together are in the order of their invocation: they lie in one array. */
 static int compare_reads(const void *a, const void *b) {
     const struct operation *one = *(const struct operation *const *)a, *other = *(const struct operation *const *)b;
-    return one->completed != other->completed
-               ? (one->completed > other->completed) - (one->completed < other->completed)
-               : (one > other) - (one < other);
+    return compare_then(compare_signed(one->completed, other->completed), compare_signed(one - other, 0));
 }
 
 static struct counter *find(const struct counters *counters, uint64_t key) {

@@ -1,6 +1,7 @@
 #include "sim/check/delivery.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 #include "sim/measure/messages.h"
 
 #include <inttypes.h>
@@ -112,20 +113,15 @@ struct place {
     uint32_t receipt; /* index in the history */
 };
 
-static int compare(int64_t one, int64_t other) {
-    return (one > other) - (one < other);
-}
-
 static int compare_places(const void *a, const void *b) {
     const struct place *one = a, *other = b;
-    int order = one->log != other->log ? (one->log < other->log ? -1 : 1) : compare(one->number, other->number);
-    return order != 0 ? order : compare(one->receipt, other->receipt);
+    int order = compare_then(compare_unsigned(one->log, other->log), compare_signed(one->number, other->number));
+    return compare_then(order, compare_unsigned(one->receipt, other->receipt));
 }
 
 static int compare_messages(const void *a, const void *b) {
     const struct place *one = a, *other = b;
-    int order = compare(one->message, other->message);
-    return order != 0 ? order : compare_places(a, b);
+    return compare_then(compare_signed(one->message, other->message), compare_places(a, b));
 }
 
 static struct place *collect_places(const struct cluster *cluster, const struct history *history, uint16_t workload,

@@ -1,6 +1,7 @@
 #include "sim/check/exactly_once.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -8,7 +9,6 @@
 
 struct count {
     uint64_t key;
-    uint32_t operation;
     int64_t amount; /* amount of an increment that may have happened; 0 for one that did not, and for a read */
     int64_t sure;   /* acknowledged part of the amount */
     bool is_other;  /* an operation that shows that the key is not a counter */
@@ -16,10 +16,7 @@ struct count {
 
 static int by_key(const void *a, const void *b) {
     const struct count *one = a, *other = b;
-    if (one->key != other->key) {
-        return one->key < other->key ? -1 : 1;
-    }
-    return one->operation < other->operation ? -1 : one->operation > other->operation;
+    return compare_unsigned(one->key, other->key);
 }
 
 static struct count *list_counts(const struct history *history, uint16_t workload, uint32_t *count) {
@@ -31,7 +28,6 @@ static struct count *list_counts(const struct history *history, uint16_t workloa
             bool is_increment = operation->kind == OP_INCREMENT;
             counts[(*count)++] = (struct count){
                 .key = operation->key,
-                .operation = i,
                 .amount = is_increment && operation->outcome != OUTCOME_FAIL ? operation->value : 0,
                 .sure = is_increment && operation->outcome == OUTCOME_OK ? operation->value : 0,
                 .is_other = !is_increment && operation->kind != OP_READ,

@@ -83,7 +83,7 @@ static void follow(struct invariants *invariants, const struct probe *probe) {
     switch (probe->kind) {
     case PROBE_ROLE:
         if (probe->a == ROLE_LEADER) {
-            mirror_lead(invariants, mirror, probe->b, probe->at);
+            mirror_lead(invariants, mirror, probe->b);
         } else {
             mirror_stop_leading(invariants, mirror);
         }

@@ -124,7 +124,6 @@ void judge_log_matching(struct invariants *invariants, const struct probe *probe
     if (is_new) {
         first->value = chain;
         first->node = probe->node;
-        first->at = probe->at;
     } else if (first->value != chain) {
         break_log_matching(invariants, probe, first);
     }

@@ -117,16 +117,12 @@ void mirror_rebase(struct invariants *invariants, struct log_mirror *mirror, uin
     }
 }
 
-void mirror_lead(struct invariants *invariants, struct log_mirror *mirror, uint64_t term, sim_time at) {
-    if (mirror->leads && mirror->term == term) {
-        return;
-    }
+void mirror_lead(struct invariants *invariants, struct log_mirror *mirror, uint64_t term) {
     if (!mirror->leads) {
         invariants->leaders[invariants->leader_count++] = (uint32_t)(mirror - invariants->mirrors);
     }
     mirror->leads = true;
     mirror->term = term;
-    mirror->since = at;
 }
 
 void mirror_stop_leading(struct invariants *invariants, struct log_mirror *mirror) {

@@ -21,7 +21,6 @@ struct log_mirror {
     uint32_t applied; /* entries applied since the log was last empty */
     bool leads;
     uint64_t term; /* the term in which it leads */
-    sim_time since;
 };
 
 /* A fact about a pair of numbers. */
@@ -116,7 +115,7 @@ void mirror_empty(struct log_mirror *mirror);
 void mirror_rebase(struct invariants *invariants, struct log_mirror *mirror, uint32_t base);
 
 /* Records that the node is now leader of the term, or is no longer leader. */
-void mirror_lead(struct invariants *invariants, struct log_mirror *mirror, uint64_t term, sim_time at);
+void mirror_lead(struct invariants *invariants, struct log_mirror *mirror, uint64_t term);
 void mirror_stop_leading(struct invariants *invariants, struct log_mirror *mirror);
 
 /* Records a violation, unless the invariant was violated before. */

@@ -3,6 +3,7 @@
  * pending. */
 #include "sim/check/linear_explain.h"
 
+#include "sim/check/compare.h"
 #include "sim/check/linear_search.h"
 
 #include <inttypes.h>
@@ -39,10 +40,7 @@ static const struct operation *operation_at(const struct explanation *explanatio
 
 static int compare_closings(const void *left, const void *right) {
     const struct closing *a = left, *b = right;
-    if (a->completed != b->completed) {
-        return a->completed < b->completed ? -1 : 1;
-    }
-    return (a->operation > b->operation) - (a->operation < b->operation);
+    return compare_then(compare_signed(a->completed, b->completed), compare_unsigned(a->operation, b->operation));
 }
 
 static bool order_closings(struct explanation *explanation) {

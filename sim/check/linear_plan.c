@@ -3,16 +3,10 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/sort.h"
+#include "sim/check/compare.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-int linear_completion_order(const struct operation *a, uint32_t index_a, const struct operation *b, uint32_t index_b) {
-    if (a->completed != b->completed) {
-        return a->completed < b->completed ? -1 : 1;
-    }
-    return (index_a > index_b) - (index_a < index_b);
-}
 
 static int64_t wrapped_difference(int64_t a, int64_t b) {
     return (int64_t)((uint64_t)a - (uint64_t)b);
@@ -75,8 +69,8 @@ static void see_growth(struct linear_plan *plan, const struct history *history, 
 /* ---- Sorting with context: qsort has none, so the sort keys are copied into the elements. --------------------- */
 
 static int compare_values(const void *left, const void *right) {
-    int64_t a = ((const struct linear_interest *)left)->value, b = ((const struct linear_interest *)right)->value;
-    return (a > b) - (a < b);
+    const struct linear_interest *a = left, *b = right;
+    return compare_signed(a->value, b->value);
 }
 
 struct member_key {
@@ -90,16 +84,9 @@ static bool is_same_class(const struct member_key *a, const struct member_key *b
 
 static int compare_members(const void *left, const void *right) {
     const struct member_key *a = left, *b = right;
-    if (a->kind != b->kind) {
-        return a->kind < b->kind ? -1 : 1;
-    }
-    if (a->value != b->value) {
-        return a->value < b->value ? -1 : 1;
-    }
-    if (a->expected != b->expected) {
-        return a->expected < b->expected ? -1 : 1;
-    }
-    return (a->pending > b->pending) - (a->pending < b->pending);
+    int order = compare_then(compare_unsigned(a->kind, b->kind), compare_signed(a->value, b->value));
+    return compare_then(
+        order, compare_then(compare_signed(a->expected, b->expected), compare_unsigned(a->pending, b->pending)));
 }
 
 /* ---- The parts of a plan ----------------------------------------------------------------------------------- */
@@ -303,18 +290,15 @@ bool linear_plan_build(struct linear_plan *plan, const struct history *history, 
     plan->values = malloc(2 * room * sizeof *plan->values);
     if (plan->steps == NULL || plan->closing == NULL || plan->pending == NULL || plan->classes == NULL ||
         plan->members == NULL || plan->values == NULL) {
-        linear_plan_free(plan);
         return false;
     }
     sort_operations(plan, history, operations, count, relaxed);
     see_growth(plan, history, operations, count);
     if (!order_completions(plan, history) || !give_slots(plan) || !group_pending(plan, history)) {
-        linear_plan_free(plan);
         return false;
     }
     collect_values(plan);
     if (!place_values(plan)) {
-        linear_plan_free(plan);
         return false;
     }
     for (uint32_t i = 0; i < plan->step_count; i++) {
@@ -338,5 +322,4 @@ void linear_plan_free(struct linear_plan *plan) {
     free(plan->members);
     free(plan->values);
     free(plan->places);
-    memset(plan, 0, sizeof *plan);
 }

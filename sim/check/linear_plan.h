@@ -84,16 +84,13 @@ struct linear_plan {
 };
 
 /* Builds the plan of `count` operations of one key; `operations` are their indices in order of invocation. Operations
- * with relaxed[i] (NULL: none) count as pending though they completed. False when memory is exhausted; the plan is then
- * empty. */
+ * with relaxed[i] (NULL: none) count as pending though they completed. False when memory is exhausted. Free the plan in
+ * either case. */
 bool linear_plan_build(struct linear_plan *plan, const struct history *history, const uint32_t *operations,
                        uint32_t count, const bool *relaxed, int64_t initial);
 void linear_plan_free(struct linear_plan *plan);
 
 /* The value with its number. */
 struct linear_value linear_plan_value(const struct linear_plan *plan, int64_t value);
-
-/* Order of completions: by time, then by index in the history. */
-int linear_completion_order(const struct operation *a, uint32_t index_a, const struct operation *b, uint32_t index_b);
 
 #endif

@@ -231,7 +231,7 @@ struct linear_search *linear_search_new(const struct history *history, const uin
                                         const bool *relaxed, int64_t initial) {
     struct linear_search *search = calloc(1, sizeof *search);
     if (search == NULL || !linear_plan_build(&search->plan, history, operations, count, relaxed, initial)) {
-        free(search);
+        linear_search_free(search);
         return NULL;
     }
     const struct linear_plan *plan = &search->plan;

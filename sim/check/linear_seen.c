@@ -120,5 +120,4 @@ size_t linear_seen_bytes(const struct linear_seen *seen) {
 void linear_seen_free(struct linear_seen *seen) {
     free(seen->words);
     free(seen->buckets);
-    memset(seen, 0, sizeof *seen);
 }

@@ -1,5 +1,6 @@
 /* The operations in conflict: a set from which no operation can be left out (Zeller and Hildebrandt's delta debugging,
  * 2002, by halves), found among the last completions first, since that is where the conflict nearly always is. */
+#include "sim/check/compare.h"
 #include "sim/check/linear_explain.h"
 #include "sim/check/linear_search.h"
 
@@ -16,13 +17,8 @@ struct candidate {
 
 static int compare_candidates(const void *left, const void *right) {
     const struct candidate *a = left, *b = right;
-    if (a->order != b->order) {
-        return a->order < b->order ? -1 : 1;
-    }
-    if (a->completed != b->completed) {
-        return a->completed < b->completed ? -1 : 1;
-    }
-    return (a->at > b->at) - (a->at < b->at);
+    int order = compare_then(compare_unsigned(a->order, b->order), compare_signed(a->completed, b->completed));
+    return compare_then(order, compare_unsigned(a->at, b->at));
 }
 
 struct shrink {

@@ -1,6 +1,7 @@
 #include "sim/check/message_transactions.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 #include "sim/measure/messages.h"
 
 #include <inttypes.h>
@@ -72,16 +73,9 @@ struct made {
 
 static int compare_made(const void *a, const void *b) {
     const struct made *one = a, *other = b;
-    if (one->group != other->group) {
-        return one->group < other->group ? -1 : 1;
-    }
-    if (one->by != other->by) {
-        return one->by < other->by ? -1 : 1;
-    }
-    if (one->of != other->of) {
-        return one->of < other->of ? -1 : 1;
-    }
-    return (one->sent > other->sent) - (one->sent < other->sent);
+    int order = compare_then(compare_unsigned(one->group, other->group), compare_unsigned(one->by, other->by));
+    return compare_then(order,
+                        compare_then(compare_signed(one->of, other->of), compare_unsigned(one->sent, other->sent)));
 }
 
 static uint32_t find_group(const struct messages *messages, uint32_t system, const struct operation *receipt) {

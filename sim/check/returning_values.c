@@ -1,6 +1,7 @@
 #include "sim/check/returning_values.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -22,23 +23,17 @@ struct deeds {
     uint32_t count;
 };
 
-static int compare(int64_t one, int64_t other) {
-    return (one > other) - (one < other);
+static int by_node(const void *left, const void *right) {
+    const struct deed *a = left, *b = right;
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->node, b->node));
+    return compare_then(
+        order, compare_then(compare_signed(a->completed, b->completed), compare_unsigned(a->operation, b->operation)));
 }
 
 static int by_value(const void *left, const void *right) {
     const struct deed *a = left, *b = right;
-    int order = a->key != b->key ? (a->key < b->key ? -1 : 1) : compare(a->value, b->value);
-    order = order != 0 ? order : compare(a->node, b->node);
-    order = order != 0 ? order : compare(a->completed, b->completed);
-    return order != 0 ? order : compare(a->operation, b->operation);
-}
-
-static int by_node(const void *left, const void *right) {
-    const struct deed *a = left, *b = right;
-    int order = a->key != b->key ? (a->key < b->key ? -1 : 1) : compare(a->node, b->node);
-    order = order != 0 ? order : compare(a->completed, b->completed);
-    return order != 0 ? order : compare(a->operation, b->operation);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_signed(a->value, b->value));
+    return order != 0 ? order : by_node(left, right);
 }
 
 static struct deeds collect(const struct history *history, uint16_t workload, enum operation_kind kind) {

@@ -34,7 +34,6 @@ struct sequential {
     uint32_t *readers;      /* by node: sure readers that are not placed */
     uint32_t *first_reader; /* by key: sure readers of the initial value that are not placed */
     uint32_t *outgoing, *first_outgoing;
-    bool *is_placed;
     uint32_t *ready; /* unplaced nodes whose predecessors are all placed, in no order */
     uint32_t *place_in_ready;
     uint32_t ready_count;
@@ -140,7 +139,6 @@ static void place(struct sequential *search, uint32_t index, bool is_forced) {
     const struct causal_order_node *node = &order->nodes[index];
     struct wait_kind *held = &search->held[node->key];
     search->steps[search->placed++] = (struct step){index, *held, is_forced};
-    search->is_placed[index] = true;
     search->sure_left -= node->is_sure;
     leave_ready(search, index);
     count_reader(search, node, UINT32_MAX);
@@ -178,7 +176,6 @@ static void take_back(struct sequential *search) {
     count_reader(search, node, 1);
     enter_ready(search, step.node);
     search->sure_left += node->is_sure;
-    search->is_placed[step.node] = false;
 }
 
 static void place_keepers(struct sequential *search, uint64_t *steps) {
@@ -274,13 +271,12 @@ static bool prepare(struct sequential *search) {
     search->readers = calloc(room, sizeof *search->readers);
     search->first_outgoing = calloc(room, sizeof *search->first_outgoing);
     search->outgoing = malloc(((size_t)order->edge_count + 1) * sizeof *search->outgoing);
-    search->is_placed = calloc(room, sizeof *search->is_placed);
     search->ready = malloc(room * sizeof *search->ready);
     search->place_in_ready = calloc(room, sizeof *search->place_in_ready);
     search->steps = malloc(room * sizeof *search->steps);
     if (search->held == NULL || search->first_reader == NULL || search->missing == NULL || search->readers == NULL ||
-        search->first_outgoing == NULL || search->outgoing == NULL || search->is_placed == NULL ||
-        search->ready == NULL || search->place_in_ready == NULL || search->steps == NULL) {
+        search->first_outgoing == NULL || search->outgoing == NULL || search->ready == NULL ||
+        search->place_in_ready == NULL || search->steps == NULL) {
         return false;
     }
     for (uint32_t k = 0; k < order->key_count; k++) {
@@ -317,7 +313,6 @@ enum sequential_answer sequential_search(const struct causal_order *order, uint6
     free(search.readers);
     free(search.first_outgoing);
     free(search.outgoing);
-    free(search.is_placed);
     free(search.ready);
     free(search.place_in_ready);
     free(search.steps);

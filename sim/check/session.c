@@ -4,6 +4,7 @@
 
 #include "sim/base/sort.h"
 #include "sim/check/client_order.h"
+#include "sim/check/compare.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -86,13 +87,7 @@ static int64_t written_value(const struct operation *operation) {
 
 static int compare_versions(const void *left, const void *right) {
     const struct version *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    if (a->value != b->value) {
-        return a->value < b->value ? -1 : 1;
-    }
-    return (a->writer > b->writer) - (a->writer < b->writer);
+    return compare_then(compare_unsigned(a->key, b->key), compare_signed(a->value, b->value));
 }
 
 static uint32_t first_version_of(const struct session_check *check, uint64_t key) {
@@ -181,13 +176,11 @@ static void find_versions(struct session_check *check, uint16_t workload) {
 }
 
 static uint32_t version_of(const struct session_check *check, uint64_t key, int64_t value) {
-    struct version goal = {.key = key, .value = value, .writer = 0};
+    struct version goal = {.key = key, .value = value};
     uint32_t low = 0, high = check->version_count;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
-        struct version other = check->versions[middle];
-        other.writer = 0;
-        if (compare_versions(&other, &goal) < 0) {
+        if (compare_versions(&check->versions[middle], &goal) < 0) {
             low = middle + 1;
         } else {
             high = middle;
@@ -206,24 +199,14 @@ static uint32_t writer_of(const struct session_check *check, uint32_t version) {
 
 static int compare_contacts(const void *left, const void *right) {
     const struct contact *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    if (a->process != b->process) {
-        return a->process < b->process ? -1 : 1;
-    }
-    return (a->operation > b->operation) - (a->operation < b->operation);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->process, b->process));
+    return compare_then(order, compare_unsigned(a->operation, b->operation));
 }
 
 static int compare_first_reads(const void *left, const void *right) {
     const struct first_read *a = left, *b = right;
-    if (a->version != b->version) {
-        return a->version < b->version ? -1 : 1;
-    }
-    if (a->process != b->process) {
-        return a->process < b->process ? -1 : 1;
-    }
-    return (a->operation > b->operation) - (a->operation < b->operation);
+    int order = compare_then(compare_unsigned(a->version, b->version), compare_unsigned(a->process, b->process));
+    return compare_then(order, compare_unsigned(a->operation, b->operation));
 }
 
 static void find_contacts(struct session_check *check, uint16_t workload) {

@@ -7,6 +7,7 @@
 #include "sim/check/state_machine.h"
 
 #include "sim/base/hash.h"
+#include "sim/base/sort.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -41,7 +42,7 @@ struct state_machine_search {
     uint32_t *longest; /* the order that first passed the most completions */
     uint32_t longest_count, furthest;
     struct digest applied; /* digest of the set of applied operations */
-    struct digest *seen;   /* open addressing; {0, 0} is free */
+    struct digest *seen;   /* open addressing; `a` is odd, or 0 if the place is free */
     size_t seen_count, seen_capacity;
     int64_t candidate; /* the move to try next: an operation, or count + class; NO_OPERATION: none is left */
     uint64_t steps;
@@ -60,7 +61,7 @@ static void *allocate(size_t count, size_t size) {
 
 static struct digest *find_seen(struct digest *seen, size_t capacity, struct digest digest) {
     size_t at = (size_t)digest.a & (capacity - 1);
-    while ((seen[at].a != 0 || seen[at].b != 0) && (seen[at].a != digest.a || seen[at].b != digest.b)) {
+    while (seen[at].a != 0 && (seen[at].a != digest.a || seen[at].b != digest.b)) {
         at = (at + 1) & (capacity - 1);
     }
     return &seen[at];
@@ -70,7 +71,7 @@ static void grow_seen(struct state_machine_search *search) {
     size_t capacity = search->seen_capacity == 0 ? FIRST_SEEN : search->seen_capacity * 2;
     struct digest *seen = allocate(capacity, sizeof *seen);
     for (size_t i = 0; i < search->seen_capacity; i++) {
-        if (search->seen[i].a != 0 || search->seen[i].b != 0) {
+        if (search->seen[i].a != 0) {
             *find_seen(seen, capacity, search->seen[i]) = search->seen[i];
         }
     }
@@ -88,7 +89,7 @@ static bool see(struct state_machine_search *search) {
     struct digest digest = {hash_add(hash_add(1, search->applied.a), state.a) | 1,
                             hash_add(hash_add(2, search->applied.b), state.b)};
     struct digest *place = find_seen(search->seen, search->seen_capacity, digest);
-    if (place->a != 0 || place->b != 0) {
+    if (place->a != 0) {
         return false;
     }
     *place = digest;
@@ -289,29 +290,20 @@ enum state_machine_answer state_machine_search_advance(struct state_machine_sear
 
 /* ---- Beginning and end ------------------------------------------------------------------------------------------- */
 
-struct closing_key {
-    uint32_t completed, operation;
-};
-
-static int compare_closing(const void *left, const void *right) {
-    const struct closing_key *a = left, *b = right;
-    return (a->completed > b->completed) - (a->completed < b->completed);
-}
-
 static void order_completions(struct state_machine_search *search) {
-    struct closing_key *keys = allocate(search->count, sizeof *keys);
+    struct sort_entry *keys = allocate(search->count, 2 * sizeof *keys); /* half of it is scratch */
     for (uint32_t i = 0; i < search->count; i++) {
         if (!is_pending(search, i)) {
-            keys[search->step_count++] = (struct closing_key){search->operations[i].completed, i};
+            keys[search->step_count++] = (struct sort_entry){search->operations[i].completed, i};
         }
     }
-    qsort(keys, search->step_count, sizeof *keys, compare_closing);
+    sort_entries(keys, keys + search->count, search->step_count);
     uint32_t closed = 0;
     for (uint32_t i = 0; i < search->step_count; i++) {
-        search->closing[i] = keys[i].operation;
+        search->closing[i] = (uint32_t)keys[i].what;
     }
     for (uint32_t i = 0; i < search->count; i++) {
-        while (closed < search->step_count && keys[closed].completed < search->operations[i].invoked) {
+        while (closed < search->step_count && keys[closed].key < search->operations[i].invoked) {
             closed++;
         }
         search->opens[i] = closed;
@@ -319,37 +311,25 @@ static void order_completions(struct state_machine_search *search) {
     free(keys);
 }
 
-struct pending_key {
-    uint32_t class, operation;
-};
-
-static int compare_pending(const void *left, const void *right) {
-    const struct pending_key *a = left, *b = right;
-    if (a->class != b->class) {
-        return a->class < b->class ? -1 : 1;
-    }
-    return (a->operation > b->operation) - (a->operation < b->operation);
-}
-
 /* Sorts pending operations by class, and renumbers the classes from 0. */
 static void group_pending(struct state_machine_search *search) {
-    struct pending_key *keys = allocate(search->count, sizeof *keys);
+    struct sort_entry *keys = allocate(search->count, 2 * sizeof *keys); /* half of it is scratch */
     for (uint32_t i = 0; i < search->count; i++) {
         if (is_pending(search, i)) {
-            keys[search->pending_count++] = (struct pending_key){search->operations[i].class, i};
+            keys[search->pending_count++] = (struct sort_entry){search->operations[i].class, i};
         }
     }
-    qsort(keys, search->pending_count, sizeof *keys, compare_pending);
+    sort_entries(keys, keys + search->count, search->pending_count);
     search->pending = allocate(search->pending_count, sizeof *search->pending);
     search->class_of = allocate(search->count, sizeof *search->class_of);
     search->class_used = allocate(search->pending_count, sizeof *search->class_used);
     search->class_first = allocate((size_t)search->pending_count + 1, sizeof *search->class_first);
     for (uint32_t i = 0; i < search->pending_count; i++) {
-        if (i == 0 || keys[i].class != keys[i - 1].class) {
+        if (i == 0 || keys[i].key != keys[i - 1].key) {
             search->class_first[search->class_count++] = i;
         }
-        search->pending[i] = keys[i].operation;
-        search->class_of[keys[i].operation] = search->class_count - 1;
+        search->pending[i] = (uint32_t)keys[i].what;
+        search->class_of[keys[i].what] = search->class_count - 1;
     }
     search->class_first[search->class_count] = search->pending_count;
     free(keys);

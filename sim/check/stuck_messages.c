@@ -1,6 +1,7 @@
 #include "sim/check/stuck_messages.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 #include "sim/check/progress.h"
 #include "sim/measure/messages.h"
 
@@ -31,7 +32,7 @@ struct receipts {
 
 static int compare(const void *left, const void *right) {
     const struct known_message *a = left, *b = right;
-    return (a->message > b->message) - (a->message < b->message);
+    return compare_signed(a->message, b->message);
 }
 
 static struct known_message *find(const struct receipts *receipts, int64_t message) {

@@ -1,6 +1,7 @@
 #include "sim/check/timelines.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 #include "sim/inputs/graph.h"
 
 #include <inttypes.h>
@@ -37,26 +38,20 @@ struct feed_truth {
     sim_time settled; /* later events may be on the page being judged, or not */
 };
 
-static int compare(uint64_t a, uint64_t b) {
-    return (a > b) - (a < b);
-}
-
 static int compare_posts(const void *a, const void *b) {
     const struct post *one = a, *other = b;
-    int order = compare(one->author, other->author);
-    return order != 0 ? order : compare(one->index, other->index);
+    return compare_then(compare_unsigned(one->author, other->author), compare_unsigned(one->index, other->index));
 }
 
 static int compare_values(const void *a, const void *b) {
     const struct post *one = *(struct post *const *)a, *other = *(struct post *const *)b;
-    return (one->value > other->value) - (one->value < other->value);
+    return compare_signed(one->value, other->value);
 }
 
 static int compare_changes(const void *a, const void *b) {
     const struct change *one = a, *other = b;
-    int order = compare(one->user, other->user);
-    order = order != 0 ? order : compare(one->other, other->other);
-    return order != 0 ? order : compare(one->index, other->index);
+    int order = compare_then(compare_unsigned(one->user, other->user), compare_unsigned(one->other, other->other));
+    return compare_then(order, compare_unsigned(one->index, other->index));
 }
 
 static struct post *find_post(const struct feed_truth *truth, int64_t value) {

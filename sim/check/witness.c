@@ -1,5 +1,7 @@
 #include "sim/check/witness.h"
 
+#include "sim/check/compare.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,24 +28,21 @@ struct rank {
 
 static int compare_ranks(const void *left, const void *right) {
     const struct rank *a = left, *b = right;
-    if (a->class != b->class) {
-        return a->class < b->class ? -1 : 1;
-    }
-    if (a->place != b->place) {
-        return a->place > b->place ? -1 : 1;
-    }
-    if (a->from != b->from) {
-        return a->from > b->from ? -1 : 1;
-    }
-    return (a->bar > b->bar) - (a->bar < b->bar);
+    int order = compare_then(compare_unsigned(a->class, b->class), compare_unsigned(b->place, a->place));
+    return compare_then(order, compare_then(compare_signed(b->from, a->from), compare_unsigned(a->bar, b->bar)));
 }
 
-static int compare_bars(const void *left, const void *right) {
-    const struct witness_bar *a = left, *b = right;
-    if (a->from != b->from) {
-        return a->from < b->from ? -1 : 1;
+static bool is_below(const struct witness_bar *a, const struct witness_bar *b) {
+    return compare_then(compare_signed(a->from, b->from), strcmp(a->client, b->client)) > 0;
+}
+
+/* Adds a bar to `count` sorted ones. Bars of one client that begin together stay in the order of their ranks; qsort
+ * would leave that to the C library. */
+static void insert_bar(struct witness_bar *bars, uint32_t count, const struct witness_bar *bar) {
+    for (; count > 0 && is_below(&bars[count - 1], bar); count--) {
+        bars[count] = bars[count - 1];
     }
-    return strcmp(a->client, b->client);
+    bars[count] = *bar;
 }
 
 void witness_choose(struct witness *witness, uint32_t most) {
@@ -68,12 +67,11 @@ void witness_choose(struct witness *witness, uint32_t most) {
         count--; /* never answered and in no conflict: not worth showing */
     }
     for (uint32_t i = 0; i < count; i++) {
-        kept[i] = witness->bars[ranks[i].bar];
+        insert_bar(kept, i, &witness->bars[ranks[i].bar]);
     }
     memcpy(witness->bars, kept, count * sizeof *kept);
     witness->left_out += witness->count - count;
     witness->count = count;
-    qsort(witness->bars, witness->count, sizeof *witness->bars, compare_bars);
 end:
     free(ranks);
     free(kept);
@@ -133,7 +131,7 @@ static void label(const struct operation *operation, bool is_own, char text[stat
 
 static int compare_pairs(const void *left, const void *right) {
     const uint32_t *a = left, *b = right;
-    return (*a > *b) - (*a < *b);
+    return compare_unsigned(*a, *b);
 }
 
 /* Whether the sorted numbers include this one. */
