@@ -34,12 +34,11 @@ static bool group_edges(struct causal_order *order) {
 
 /* Sorts the nodes so that every edge leads forwards: depth first from each node, along the edges backwards. `waiting`
  * holds the edge to continue with; UINT32_MAX: done. False when there is a cycle. */
-static bool sort_nodes(struct causal_order *order, uint32_t *stack) {
+static bool sort_nodes(struct causal_order *order, uint32_t *stack, bool *is_entered) {
     uint32_t sorted = 0;
     uint32_t *next = order->waiting;
-    bool *is_entered = calloc((size_t)order->count + 1, sizeof *is_entered);
-    bool has_cycle = is_entered == NULL;
-    for (uint32_t i = 0; i < order->count && !has_cycle; i++) {
+    bool has_cycle = false;
+    for (uint32_t i = 0; i < order->count; i++) {
         next[i] = order->first_incoming[i];
     }
     for (uint32_t root = 0; root < order->count && !has_cycle; root++) {
@@ -66,7 +65,6 @@ static bool sort_nodes(struct causal_order *order, uint32_t *stack) {
             }
         }
     }
-    free(is_entered);
     return !has_cycle;
 }
 
@@ -78,12 +76,14 @@ static void merge(uint32_t *restrict into, const uint32_t *restrict from, uint32
 
 enum causal_order_answer causal_order_close(struct causal_order *order) {
     uint32_t *stack = malloc(((size_t)order->count + 1) * sizeof *stack);
-    if (stack == NULL || !group_edges(order)) {
-        free(stack);
+    bool *is_entered = calloc((size_t)order->count + 1, sizeof *is_entered);
+    bool has_memory = stack != NULL && is_entered != NULL && group_edges(order);
+    bool is_sorted = has_memory && sort_nodes(order, stack, is_entered);
+    free(stack);
+    free(is_entered);
+    if (!has_memory) {
         return ORDER_FULL;
     }
-    bool is_sorted = sort_nodes(order, stack);
-    free(stack);
     order->steps += order->count + order->edge_count;
     if (!is_sorted) {
         return ORDER_CYCLE;

@@ -9,6 +9,9 @@
 #include "tests/check/histories.h"
 #include "tests/check/random_registers.h"
 #include "tests/check/stored.h"
+
+#include <string.h>
+
 #include "tests/check_main.h"
 
 void *__real_malloc(size_t bytes);
@@ -123,26 +126,37 @@ START_TEST(no_check_decides_what_it_lacks_the_memory_for) {
 }
 END_TEST
 
-/* What is left of the verdict and its explanation, for many kinds of histories. */
-START_TEST(results_without_memory_are_the_stored_ones) {
-    for (uint64_t round = 0; round < 25; round++) {
+/* Fails each allocation in turn. A result is stored if it differs from the one before, so the number of allocations
+ * does not matter. */
+static void store_without(const struct history *history, int check, const char *row) {
+    requests = failing = 0;
+    struct check_result plain = judge(history, check), before = plain;
+    for (uint32_t i = 1, count = requests; i <= count; i++) {
+        requests = 0;
+        failing = i;
+        struct check_result result = judge(history, check);
+        failing = 0;
+        if (result.verdict != plain.verdict && result.verdict != VERDICT_INCONCLUSIVE) {
+            ck_abort_msg("%s is %s if allocation %u fails: %s", row, verdict_name(result.verdict), i, result.detail);
+        }
+        if (result.looked_at != before.looked_at || strcmp(result.detail, before.detail) != 0) {
+            stored_result(row, &result);
+        }
+        before = result;
+    }
+}
+
+/* Among these histories are some that satisfy a weaker level without being linearizable. */
+START_TEST(a_lack_of_memory_changes_no_verdict_to_its_opposite) {
+    for (uint64_t round = 0; round < 40; round++) {
         struct draw draw = stored_round(round);
-        struct register_shape shape = random_register_shape(&draw, 10);
+        struct register_shape shape = random_register_shape(&draw, 7);
         shape.initial = 0;
         const struct history *history = random_registers(&draw, &shape);
-        for (int check = 0; check < 2 + CONSISTENCY_MODEL_COUNT; check++) {
-            const char *row = check == 0   ? "linearizable"
-                              : check == 1 ? "sessions"
-                                           : consistency_model_name((enum consistency_model)(check - 2));
-            bool has_failed = true;
-            for (uint32_t i = 1; has_failed; i += check < 2 ? 1 : 1 + number_below(&draw, 8)) {
-                requests = 0;
-                failing = i;
-                struct check_result result = judge(history, check);
-                has_failed = requests >= i;
-                failing = 0;
-                stored_result(row, &result);
-            }
+        store_without(history, 0, "linearizable");
+        store_without(history, 1, "sessions");
+        for (enum consistency_model level = 0; level < CONSISTENCY_MODEL_COUNT; level++) {
+            store_without(history, 2 + (int)level, consistency_model_name(level));
         }
     }
     stored_compare("exhausted");
@@ -153,7 +167,7 @@ static Suite *make_suite(void) {
     Suite *suite = suite_create("exhausted");
     TCase *tcase = tcase_create("exhausted");
     tcase_add_loop_test(tcase, no_check_decides_what_it_lacks_the_memory_for, 0, 2 + CONSISTENCY_MODEL_COUNT);
-    tcase_add_test(tcase, results_without_memory_are_the_stored_ones);
+    tcase_add_test(tcase, a_lack_of_memory_changes_no_verdict_to_its_opposite);
     suite_add_tcase(suite, tcase);
     return suite;
 }
