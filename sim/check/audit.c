@@ -32,7 +32,7 @@ bool audit_was_fair(const struct cluster *cluster, const struct history *history
     for (uint32_t i = 0; i < history->count && first == NULL; i++) {
         first = audit_has(&history->operations[i], workload) ? &history->operations[i] : NULL;
     }
-    sim_time healed = 0;
+    sim_time healed;
     char until[VERDICT_TIME_BYTES], at[VERDICT_TIME_BYTES], calm[VERDICT_TIME_BYTES];
     result->verdict = VERDICT_INCONCLUSIVE;
     if (first == NULL) {

@@ -194,17 +194,17 @@ static void tell_objections(const struct causal *causal) {
     bool is_both = causal->convergence.is_raised && causal->memory.is_raised;
     result->verdict = VERDICT_VIOLATED;
     if (causal->open_count > 0) {
-        causal_order_say(result, "Some values were written several times. Whichever of these writes was read, no order "
-                                 "explains the results. If it was always the latest:\n");
+        verdict_add(result, "Some values were written several times. Whichever of these writes was read, no order "
+                            "explains the results. If it was always the latest:\n");
     }
     if (!causal->convergence.is_raised && !causal->memory.is_raised) {
-        causal_order_say(result, "Causes and effects form a cycle:%s", causal->common.told.detail);
+        verdict_add(result, "Causes and effects form a cycle:%s", causal->common.told.detail);
         result->at = causal->common.told.at;
     }
     for (int i = 0; i < 2; i++) {
         if (told[i]->is_raised) {
-            causal_order_say(result, "%s%s%.*s", i == 1 && is_both ? "\n" : "", sentences[i], is_both ? 900 : 1900,
-                             told[i]->told.detail);
+            verdict_add(result, "%s%s%.*s", i == 1 && is_both ? "\n" : "", sentences[i], is_both ? 900 : 1900,
+                        told[i]->told.detail);
             result->at = result->at > told[i]->told.at ? result->at : told[i]->told.at;
         }
     }

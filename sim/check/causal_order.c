@@ -88,16 +88,8 @@ static void list_values(struct causal_order *order) {
 
 uint32_t causal_order_candidates(const struct causal_order *order, const struct causal_order_node *node,
                                  uint32_t *first) {
-    uint32_t low = 0, high = order->value_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        const struct causal_order_value *value = &order->values[middle];
-        if (value->key < node->key || (value->key == node->key && value->value < node->found)) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    const struct causal_order_value wanted = {.key = node->key, .value = node->found};
+    uint32_t low = compare_find_first(&wanted, order->values, order->value_count, sizeof wanted, compare_values);
     uint32_t count = 0;
     while (low + count < order->value_count && order->values[low + count].key == node->key &&
            order->values[low + count].value == node->found) {

@@ -140,7 +140,4 @@ causal_order_speaker_of(const struct history *history); /* describes as above; t
 void causal_order_tell(const struct causal_order *order, const struct causal_order_conflict *conflict,
                        const struct causal_order_speaker *speaker, struct check_result *result);
 
-/* Adds a sentence to the detail, truncated if there is no room. */
-void causal_order_say(struct check_result *result, const char *format, ...) __attribute__((format(printf, 2, 3)));
-
 #endif

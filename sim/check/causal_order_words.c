@@ -3,7 +3,6 @@
 #include "sim/check/causal_order.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,14 +12,6 @@ enum { MOST_STARTS = 64, OPERATION_BYTES = 200 };
 /* Edges that the searches for a cycle may look at. In a history of some ten thousand operations all starts are tried,
  * in a larger one fewer, so that explaining takes no longer than judging. */
 enum { MOST_EDGES = 1 << 25 };
-
-void causal_order_say(struct check_result *result, const char *format, ...) {
-    size_t length = strlen(result->detail);
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(result->detail + length, sizeof result->detail - length, format, arguments);
-    va_end(arguments);
-}
 
 /* ---- Operations ----------------------------------------------------------------------------------------------------
  */
@@ -160,17 +151,17 @@ static void tell_reason(const struct telling *telling, const struct causal_order
     char text[OPERATION_BYTES];
     switch (edge->link) {
     case LINK_PROGRAM:
-        causal_order_say(telling->result, "by the same client after (%" PRIu32 ")", number);
+        verdict_add(telling->result, "by the same client after (%" PRIu32 ")", number);
         break;
     case LINK_READS:
-        causal_order_say(telling->result, "it read the value of (%" PRIu32 ")", number);
+        verdict_add(telling->result, "it read the value of (%" PRIu32 ")", number);
         break;
     case LINK_REPLACED:
-        causal_order_say(telling->result, "it replaced the value of (%" PRIu32 "), as this operation saw: %s", number,
-                         describe(telling, edge->witness, text));
+        verdict_add(telling->result, "it replaced the value of (%" PRIu32 "), as this operation saw: %s", number,
+                    describe(telling, edge->witness, text));
         break;
     case LINK_UNSEEN:
-        causal_order_say(telling->result, "(%" PRIu32 ") still read the value that this replaced", number);
+        verdict_add(telling->result, "(%" PRIu32 ") still read the value that this replaced", number);
         break;
     }
 }
@@ -179,7 +170,7 @@ static void tell_path(const struct telling *telling, const struct path *path, bo
     const struct causal_order *order = telling->order;
     char text[OPERATION_BYTES];
     uint32_t number = 1;
-    causal_order_say(telling->result, "\n  (1) %s", describe(telling, order->edges[path->edges[0]].from, text));
+    verdict_add(telling->result, "\n  (1) %s", describe(telling, order->edges[path->edges[0]].from, text));
     for (uint32_t i = 0; i < path->length; i++) {
         const struct causal_order_edge *edge = &order->edges[path->edges[i]];
         bool is_last = i + 1 == path->length;
@@ -187,9 +178,9 @@ static void tell_path(const struct telling *telling, const struct path *path, bo
             continue; /* the client's next operations continue the path */
         }
         if (is_last && is_circle) {
-            causal_order_say(telling->result, "\n  but (1) must come after (%" PRIu32 "): ", number);
+            verdict_add(telling->result, "\n  but (1) must come after (%" PRIu32 "): ", number);
         } else {
-            causal_order_say(telling->result, "\n  (%" PRIu32 ") %s: ", number + 1, describe(telling, edge->to, text));
+            verdict_add(telling->result, "\n  (%" PRIu32 ") %s: ", number + 1, describe(telling, edge->to, text));
         }
         tell_reason(telling, edge, number++);
     }
@@ -207,7 +198,7 @@ void causal_order_tell(const struct causal_order *order, const struct causal_ord
         if (conflict->is_initial) {
             if (find_path(order, conflict->write, conflict->read, UINT32_MAX, &walk, &path)) {
                 tell_path(&telling, &path, false);
-                causal_order_say(result, "\n  but the last one read the initial value.");
+                verdict_add(result, "\n  but the last one read the initial value.");
             }
         } else if (find_circle(order, &path, &walk, best)) {
             tell_path(&telling, &path, true);

@@ -35,7 +35,7 @@ bool consistency_finds_phantom(struct consistency *check, const struct causal_or
             check->options.speaker->describe(check->options.speaker->context, node->operation, text, sizeof text);
             check->result->verdict = VERDICT_VIOLATED;
             check->result->at = check->history->operations[node->operation].completed;
-            causal_order_say(check->result, "%s: this value was never written.", text);
+            verdict_add(check->result, "%s: this value was never written.", text);
             return true;
         }
     }

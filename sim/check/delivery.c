@@ -28,18 +28,16 @@ static void accuse(const struct cluster *cluster, const struct history *history,
     char at[VERDICT_TIME_BYTES];
     result->verdict = VERDICT_VIOLATED;
     result->at = fate->handled > 0 ? history->operations[fate->at].completed : world_now(cluster_world(cluster));
-    int length = snprintf(result->detail, sizeof result->detail,
-                          "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, was ", sent->value,
-                          verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked));
-    char *rest = result->detail + length;
-    size_t room = sizeof result->detail - (size_t)length;
+    snprintf(result->detail, sizeof result->detail,
+             "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, was ", sent->value,
+             verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked));
     if (promise == DELIVERY_AT_LEAST_ONCE) {
-        snprintf(rest, room, "acknowledged, but group %" PRIu64 " never handled it, and no node has it now", group);
+        verdict_add(result, "acknowledged, but group %" PRIu64 " never handled it, and no node has it now", group);
     } else if (promise == DELIVERY_AT_MOST_ONCE) {
-        snprintf(rest, room, "handled %u times by group %" PRIu64, fate->handled, group);
+        verdict_add(result, "handled %u times by group %" PRIu64, fate->handled, group);
     } else {
-        snprintf(rest, room, "handled by group %" PRIu64 " after a newer one from the same client, for the same key",
-                 group);
+        verdict_add(result, "handled by group %" PRIu64 " after a newer one from the same client, for the same key",
+                    group);
     }
 }
 
@@ -75,8 +73,7 @@ struct check_result delivery_check(const struct cluster *cluster, const struct h
         }
     }
     if (wrong > 1) {
-        size_t length = strlen(result.detail);
-        snprintf(result.detail + length, sizeof result.detail - length, "; %" PRIu64 " such messages in total", wrong);
+        verdict_add(&result, "; %" PRIu64 " such messages in total", wrong);
     }
     for (uint32_t g = 0; promise == DELIVERY_AT_MOST_ONCE && g < messages->group_count; g++) {
         const struct message_group *group = &messages->groups[g];

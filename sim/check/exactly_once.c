@@ -53,7 +53,7 @@ static void judge_most(const struct cluster *cluster, uint32_t system, const str
                        struct check_result *result) {
     const struct system_config *config = cluster_system(cluster, system);
     for (node_id node = config->first_node; node < config->first_node + config->nodes; node++) {
-        int64_t value = 0;
+        int64_t value;
         if (result->verdict != VERDICT_VIOLATED && cluster_peek(cluster, node, bounds->key, &value) &&
             value > bounds->most) {
             accuse(cluster, result);
@@ -67,7 +67,7 @@ static void judge_most(const struct cluster *cluster, uint32_t system, const str
 
 static void judge_least(const struct cluster *cluster, const struct measures *measures, uint32_t system,
                         const struct bounds *bounds, struct check_result *result) {
-    int64_t value = 0;
+    int64_t value;
     if (!measures_counter(measures, system, bounds->key, &value)) {
         if (result->verdict == VERDICT_HOLDS) {
             result->verdict = VERDICT_INCONCLUSIVE;
@@ -88,7 +88,7 @@ static void judge_least(const struct cluster *cluster, const struct measures *me
 struct check_result exactly_once_check(const struct cluster *cluster, const struct history *history,
                                        const struct measures *measures, uint16_t workload, uint32_t system) {
     struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
-    uint32_t count = 0;
+    uint32_t count;
     struct count *counts = list_counts(history, workload, &count);
     for (uint32_t i = 0; i < count;) {
         struct bounds bounds = {.key = counts[i].key};

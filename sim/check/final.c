@@ -27,13 +27,11 @@ static const char nobody_to_ask[] = "no leader or live replica could report the 
 static void tell_lost(const struct history *history, const struct remains *remains, struct check_result *result) {
     const struct operation *write = &history->operations[remains->write];
     char at[VERDICT_TIME_BYTES], value[VALUE_BYTES], left[VALUE_BYTES];
-    size_t length = strlen(result->detail);
     bool has_value = write->kind == OP_WRITE || write->kind == OP_CAS;
-    snprintf(result->detail + length, sizeof result->detail - length,
-             "; the first: %s%s%s of key %" PRIu64 ", acknowledged at %s; at the end, the key has %s",
-             operation_name((enum operation_kind)write->kind), has_value ? " " : "",
-             has_value ? value_text(value, write->value) : "", remains->key, verdict_time(at, write->completed),
-             value_text(left, remains->value));
+    verdict_add(result, "; the first: %s%s%s of key %" PRIu64 ", acknowledged at %s; at the end, the key has %s",
+                operation_name((enum operation_kind)write->kind), has_value ? " " : "",
+                has_value ? value_text(value, write->value) : "", remains->key, verdict_time(at, write->completed),
+                value_text(left, remains->value));
 }
 
 static void tell_count(const struct remains *remains, struct check_result *result) {
@@ -69,15 +67,14 @@ struct check_result final_check_writes(const struct cluster *cluster, const stru
 
 static void tell_difference(const struct cluster *cluster, const struct remains *remains, struct check_result *result) {
     const struct system_config *config = cluster_system(cluster, remains->system);
-    size_t at = strlen(result->detail);
-    at += (size_t)snprintf(result->detail + at, sizeof result->detail - at, "; key %" PRIu64 ":", remains->key);
+    verdict_add(result, "; key %" PRIu64 ":", remains->key);
     uint32_t told = 0;
     for (node_id node = config->first_node; node < config->first_node + config->nodes && told < MOST_REPLICAS; node++) {
         int64_t value;
         char text[VALUE_BYTES];
         if (cluster_is_member(cluster, node) && cluster_peek(cluster, node, remains->key, &value)) {
-            at += (size_t)snprintf(result->detail + at, sizeof result->detail - at, "%s %s has %s",
-                                   told++ > 0 ? "," : "", cluster_name(cluster, node), value_text(text, value));
+            verdict_add(result, "%s %s has %s", told++ > 0 ? "," : "", cluster_name(cluster, node),
+                        value_text(text, value));
         }
     }
 }
@@ -92,8 +89,8 @@ void final_tell_state(const struct cluster *cluster, const struct measures *meas
         result->detail[length] = '\0';
         tell_difference(cluster, &remains, result);
     } else if (is_known && remains.wrong == 0) {
-        snprintf(result->detail + length, sizeof result->detail - length,
-                 "; at the end of the run, all replicas have the same values");
+        result->detail[length] = '\0';
+        verdict_add(result, "; at the end of the run, all replicas have the same values");
     }
 }
 

@@ -7,7 +7,6 @@
 #include "sim/check/linear_search.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -142,54 +141,44 @@ static bool keep_path(struct explanation *explanation, uint32_t culprit, struct 
 
 /* ---- Words ----------------------------------------------------------------------------------------------------- */
 
-static void say(struct check_result *result, const char *format, ...) __attribute__((format(printf, 2, 3)));
-
-static void say(struct check_result *result, const char *format, ...) {
-    size_t length = strlen(result->detail);
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(result->detail + length, sizeof result->detail - length, format, arguments);
-    va_end(arguments);
-}
-
 static void say_operation(struct check_result *result, const struct operation *operation, bool has_result) {
     char invoked[VERDICT_TIME_BYTES], completed[VERDICT_TIME_BYTES];
     if (operation->is_expiry) {
-        say(result, "\n  the value %" PRId64 " may expire after %s", operation->expected,
-            verdict_time(invoked, operation->invoked));
+        verdict_add(result, "\n  the value %" PRId64 " may expire after %s", operation->expected,
+                    verdict_time(invoked, operation->invoked));
         return;
     }
-    say(result, "\n  client %" PRIu32 ": %s", operation->process + 1,
-        operation_name((enum operation_kind)operation->kind));
+    verdict_add(result, "\n  client %" PRIu32 ": %s", operation->process + 1,
+                operation_name((enum operation_kind)operation->kind));
     if (operation->kind == OP_CAS) {
-        say(result, " %" PRId64 " to %" PRId64, operation->expected, operation->value);
+        verdict_add(result, " %" PRId64 " to %" PRId64, operation->expected, operation->value);
     } else if (operation->kind != OP_READ) {
-        say(result, " %" PRId64, operation->value);
+        verdict_add(result, " %" PRId64, operation->value);
     }
     if (!has_result) {
-        say(result, ", from %s, without a reply", verdict_time(invoked, operation->invoked));
+        verdict_add(result, ", from %s, without a reply", verdict_time(invoked, operation->invoked));
         return;
     }
     if (operation->kind == OP_CAS) {
-        say(result, operation->result == 0 ? ", refused" : ", done");
+        verdict_add(result, operation->result == 0 ? ", refused" : ", done");
     } else if (operation->kind == OP_READ) {
-        say(result, " %" PRId64, operation->result);
+        verdict_add(result, " %" PRId64, operation->result);
     } else if (operation->kind != OP_WRITE) {
-        say(result, ", giving %" PRId64, operation->result);
+        verdict_add(result, ", giving %" PRId64, operation->result);
     }
-    say(result, ", from %s to %s", verdict_time(invoked, operation->invoked),
-        verdict_time(completed, operation->completed));
+    verdict_add(result, ", from %s to %s", verdict_time(invoked, operation->invoked),
+                verdict_time(completed, operation->completed));
 }
 
 static void say_what_fails(struct check_result *result, const struct operation *culprit) {
     char completed[VERDICT_TIME_BYTES];
     verdict_time(completed, culprit->completed);
-    say(result, "key %" PRIu64 ": no order of its operations explains ", culprit->key);
+    verdict_add(result, "key %" PRIu64 ": no order of its operations explains ", culprit->key);
     if (culprit->kind == OP_READ) {
-        say(result, "what client %" PRIu32 " read at %s", culprit->process + 1, completed);
+        verdict_add(result, "what client %" PRIu32 " read at %s", culprit->process + 1, completed);
     } else {
-        say(result, "the %s that client %" PRIu32 " completed at %s",
-            operation_name((enum operation_kind)culprit->kind), culprit->process + 1, completed);
+        verdict_add(result, "the %s that client %" PRIu32 " completed at %s",
+                    operation_name((enum operation_kind)culprit->kind), culprit->process + 1, completed);
     }
 }
 
@@ -266,17 +255,19 @@ static void say_conflict(struct explanation *explanation, const struct linear_wi
         }
     }
     if (left_out > 0) {
-        say(result, "\n  and %" PRIu32 " earlier operations", left_out);
+        verdict_add(result, "\n  and %" PRIu32 " earlier operations", left_out);
     }
     int64_t value;
     if (found_value(culprit, &value) && !is_made(explanation, value)) {
-        say(result, "\nNo operation that had started by then produces the value %" PRId64 ".", value);
+        verdict_add(result, "\nNo operation that had started by then produces the value %" PRId64 ".", value);
     } else {
-        say(result, "\nEach operation must take effect at one moment between its two times; without a reply, at any "
+        verdict_add(result,
+                    "\nEach operation must take effect at one moment between its two times; without a reply, at any "
                     "later moment or never. No choice of moments explains all results.");
     }
-    say(result, "\nThe operations that completed earlier do fit in an order, which ends with the value %" PRId64 ".",
-        witness->path_value);
+    verdict_add(result,
+                "\nThe operations that completed earlier do fit in an order, which ends with the value %" PRId64 ".",
+                witness->path_value);
 }
 
 bool linear_explain(const struct history *history, const uint32_t *operations, uint32_t count, int64_t initial,

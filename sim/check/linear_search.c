@@ -104,15 +104,12 @@ static void take_back_to(struct linear_search *search, uint32_t placed) {
  * the list. */
 static void place_keepers(struct linear_search *search) {
     const struct linear_plan *plan = &search->plan;
-    for (uint32_t at = search->next[plan->step_count];
-         at < plan->step_count && plan->steps[at].opens <= search->passed;) {
-        uint32_t after = search->next[at];
+    for (uint32_t at = search->next[plan->step_count]; at < plan->step_count && plan->steps[at].opens <= search->passed;
+         at = search->next[at]) {
         search->steps++;
         if (plan->steps[at].keeps && linear_fits(&plan->steps[at], search->value.value)) {
             place_step(search, at);
-            after = search->next[search->previous[at]];
         }
-        at = after;
     }
 }
 

@@ -29,17 +29,15 @@ static bool judge_transaction(const struct cluster *cluster, const struct histor
     char at[VERDICT_TIME_BYTES];
     result->verdict = VERDICT_VIOLATED;
     result->at = world_now(cluster_world(cluster));
-    int length = snprintf(result->detail, sizeof result->detail,
-                          "group %" PRIu64 " received message %" PRId64 " of the transaction that %s started at %s, ",
-                          messages->groups[first->group].number, sent->value, verdict_client(cluster, sent),
-                          verdict_time(at, sent->invoked));
-    char *rest = result->detail + length;
-    size_t room = sizeof result->detail - (size_t)length;
+    snprintf(result->detail, sizeof result->detail,
+             "group %" PRIu64 " received message %" PRId64 " of the transaction that %s started at %s, ",
+             messages->groups[first->group].number, sent->value, verdict_client(cluster, sent),
+             verdict_time(at, sent->invoked));
     if (has_failed) {
-        snprintf(rest, room, "which had failed");
+        verdict_add(result, "which had failed");
     } else {
-        snprintf(rest, room, "but never message %" PRId64 " of the same transaction, and no node has it now",
-                 operations[gone->sent].value);
+        verdict_add(result, "but never message %" PRId64 " of the same transaction, and no node has it now",
+                    operations[gone->sent].value);
     }
     return true;
 }

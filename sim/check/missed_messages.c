@@ -103,8 +103,7 @@ struct check_result missed_messages_check(const struct cluster *cluster, const s
         }
     }
     if (missed > 1) {
-        size_t length = strlen(result.detail);
-        snprintf(result.detail + length, sizeof result.detail - length, "; %" PRIu64 " such messages in total", missed);
+        verdict_add(&result, "; %" PRIu64 " such messages in total", missed);
     }
     return result;
 }

@@ -16,18 +16,16 @@ static void describe_order(const struct cluster *cluster, const struct measures 
     const char *told = order->outcome == OUTCOME_INFO                       ? "without a reply"
                        : order->outcome == OUTCOME_OK && order->result != 0 ? "acknowledged"
                                                                             : "refused";
-    size_t length = strlen(result->detail);
-    length += (size_t)snprintf(result->detail + length, sizeof result->detail - length,
-                               "; the first: order %" PRIu64 " for %" PRId64 " by %s, sent at %s and %s:", order->key,
-                               order->value, verdict_client(cluster, order), verdict_time(at, order->invoked), told);
-    for (uint32_t i = 0; i < count && length < sizeof result->detail; i++) {
+    verdict_add(result, "; the first: order %" PRIu64 " for %" PRId64 " by %s, sent at %s and %s:", order->key,
+                order->value, verdict_client(cluster, order), verdict_time(at, order->invoked), told);
+    for (uint32_t i = 0; i < count; i++) {
         const char *before = i == 0 ? "" : ",";
         const char *where = cluster_system(cluster, parts[i].system)->name;
-        length += parts[i].amount == 0
-                      ? (size_t)snprintf(result->detail + length, sizeof result->detail - length, "%s no %s in %s",
-                                         before, parts[i].name, where)
-                      : (size_t)snprintf(result->detail + length, sizeof result->detail - length,
-                                         "%s %s %" PRId64 " in %s", before, parts[i].name, parts[i].amount, where);
+        if (parts[i].amount == 0) {
+            verdict_add(result, "%s no %s in %s", before, parts[i].name, where);
+        } else {
+            verdict_add(result, "%s %s %" PRId64 " in %s", before, parts[i].name, parts[i].amount, where);
+        }
     }
 }
 

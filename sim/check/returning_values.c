@@ -62,32 +62,16 @@ static void accumulate(struct deeds *writes) {
 
 /* Invocation time of the last write that this node acknowledged before the read; -1: none. */
 static sim_time last_write_before(const struct deeds *writes, const struct deed *read) {
-    uint32_t low = 0, high = writes->count;
     struct deed wanted = {.key = read->key, .node = read->node, .completed = read->invoked, .operation = UINT32_MAX};
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (by_node(&writes->items[middle], &wanted) <= 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    uint32_t low = compare_find_first(&wanted, writes->items, writes->count, sizeof wanted, by_node);
     const struct deed *found = low > 0 ? &writes->items[low - 1] : NULL;
     return found != NULL && found->key == read->key && found->node == read->node ? found->invoked : -1;
 }
 
 /* `origins` are in the order by_value. */
 static bool has_one_origin(const struct deeds *origins, const struct deed *read) {
-    uint32_t low = 0, high = origins->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        const struct deed *at = &origins->items[middle];
-        if (at->key < read->key || (at->key == read->key && at->value < read->value)) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    struct deed wanted = {.key = read->key, .value = read->value, .completed = INT64_MIN};
+    uint32_t low = compare_find_first(&wanted, origins->items, origins->count, sizeof wanted, by_value);
     const struct deed *first = low < origins->count ? &origins->items[low] : NULL, *next = first + 1;
     bool is_found = first != NULL && first->key == read->key && first->value == read->value && first->is_single;
     return is_found && (low + 1 == origins->count || next->key != read->key || next->value != read->value);

@@ -17,8 +17,8 @@ static bool derive(struct consistency *check, struct causal_order *order) {
         }
         if (answer == ORDER_CYCLE) {
             check->result->verdict = VERDICT_VIOLATED;
-            causal_order_say(check->result,
-                             "No order of all operations explains the results and keeps each client's order:");
+            verdict_add(check->result,
+                        "No order of all operations explains the results and keeps each client's order:");
             consistency_tell(check, order, &conflict, check->result);
             return false;
         }
@@ -31,7 +31,7 @@ static bool derive(struct consistency *check, struct causal_order *order) {
 }
 
 void sequential_judge(struct consistency *check, struct causal_order *order) {
-    uint32_t stuck = 0;
+    uint32_t stuck;
     if (consistency_finds_phantom(check, order) || !derive(check, order)) {
         return;
     }
@@ -47,7 +47,7 @@ void sequential_judge(struct consistency *check, struct causal_order *order) {
         check->options.speaker->describe(check->options.speaker->context, node->operation, text, sizeof text);
         check->result->verdict = VERDICT_VIOLATED;
         check->result->at = check->history->operations[node->operation].completed;
-        causal_order_say(
+        verdict_add(
             check->result,
             "No order of all operations explains the results and keeps each client's order. None gets past\n  %s",
             text);

@@ -91,15 +91,8 @@ static int compare_versions(const void *left, const void *right) {
 }
 
 static uint32_t first_version_of(const struct session_check *check, uint64_t key) {
-    uint32_t low = 0, high = check->version_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (check->versions[middle].key < key) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    struct version goal = {.key = key, .value = INT64_MIN};
+    uint32_t low = compare_find_first(&goal, check->versions, check->version_count, sizeof goal, compare_versions);
     return low < check->version_count && check->versions[low].key == key ? low : NO_OPERATION;
 }
 
@@ -177,15 +170,7 @@ static void find_versions(struct session_check *check, uint16_t workload) {
 
 static uint32_t version_of(const struct session_check *check, uint64_t key, int64_t value) {
     struct version goal = {.key = key, .value = value};
-    uint32_t low = 0, high = check->version_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (compare_versions(&check->versions[middle], &goal) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    uint32_t low = compare_find_first(&goal, check->versions, check->version_count, sizeof goal, compare_versions);
     bool is_found =
         low < check->version_count && check->versions[low].key == key && check->versions[low].value == value;
     return is_found ? low : NO_OPERATION;
@@ -237,15 +222,8 @@ static void find_contacts(struct session_check *check, uint16_t workload) {
  * too; the search for what a write follows finds the others. */
 static bool has_read_before(const struct session_check *check, uint32_t version, uint32_t process, uint32_t write) {
     struct first_read goal = {version, process, 0};
-    uint32_t low = 0, high = check->first_read_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (compare_first_reads(&check->first_reads[middle], &goal) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    uint32_t low =
+        compare_find_first(&goal, check->first_reads, check->first_read_count, sizeof goal, compare_first_reads);
     bool is_found = low < check->first_read_count && check->first_reads[low].version == version &&
                     check->first_reads[low].process == process;
     return is_found && precedes(check, check->first_reads[low].operation, write);
@@ -254,16 +232,7 @@ static bool has_read_before(const struct session_check *check, uint32_t version,
 /* The session's first contact with a key from this operation on, or the place where it would be. */
 static uint32_t contact_from(const struct session_check *check, const struct operation *operation, uint32_t number) {
     struct contact goal = {.key = operation->key, .process = operation->process, .operation = number};
-    uint32_t low = 0, high = check->contact_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (compare_contacts(&check->contacts[middle], &goal) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    return compare_find_first(&goal, check->contacts, check->contact_count, sizeof goal, compare_contacts);
 }
 
 /* Whether the writer's session had read the version before it wrote, or had read a write of another session that had,
@@ -319,11 +288,11 @@ static void tell_example(const struct session_check *check, enum session_guarant
     const struct example *example = &check->examples[guarantee];
     char text[200];
     check->speaker->describe(check->speaker->context, example->read, text, sizeof text);
-    causal_order_say(&result->check, "%s: %s", text, example->relation);
+    verdict_add(&result->check, "%s: %s", text, example->relation);
     check->speaker->describe(check->speaker->context, example->newer, text, sizeof text);
-    causal_order_say(&result->check, "\nThe newer one is: %s.", text);
+    verdict_add(&result->check, "\nThe newer one is: %s.", text);
     if (result->violations > 1) {
-        causal_order_say(&result->check, "\nThis is the first of %" PRIu64 " such reads.", result->violations);
+        verdict_add(&result->check, "\nThis is the first of %" PRIu64 " such reads.", result->violations);
     }
 }
 

@@ -14,7 +14,7 @@ static void tell_element(const struct cluster *cluster, const struct history *hi
                          char *text, size_t size) {
     char at[VERDICT_TIME_BYTES];
     int length = snprintf(text, size, "%" PRId64, wrong->value);
-    if (wrong->put != UINT32_MAX && length > 0) {
+    if (wrong->put != UINT32_MAX) {
         const struct operation *put = &history->operations[wrong->put];
         snprintf(text + length, size - (size_t)length, ", which %s put into the set at %s",
                  verdict_client(cluster, put), verdict_time(at, put->invoked));
@@ -36,15 +36,14 @@ static void tell_wrong(const struct cluster *cluster, const struct history *hist
     tell_element(cluster, history, wrong, element, sizeof element);
     result->verdict = VERDICT_VIOLATED;
     result->at = read->completed;
-    int length =
-        snprintf(result->detail, sizeof result->detail, "the %s of set %" PRIu64 " from %s at %s %s %s",
-                 read->offset == PAGE_AUDITED ? "final read" : "read", read->key,
-                 cluster_name(cluster, read->served_by), verdict_time(at, read->invoked), what[error], element);
-    if (length > 0 && error == SET_LACKS) {
+    snprintf(result->detail, sizeof result->detail, "the %s of set %" PRIu64 " from %s at %s %s %s",
+             read->offset == PAGE_AUDITED ? "final read" : "read", read->key, cluster_name(cluster, read->served_by),
+             verdict_time(at, read->invoked), what[error], element);
+    if (error == SET_LACKS) {
         const struct operation *put = &history->operations[wrong->put];
-        snprintf(result->detail + length, sizeof result->detail - (size_t)length,
-                 "; %s acknowledged it at %s. %u of %u acknowledged elements are missing from a final read",
-                 cluster_name(cluster, put->served_by), verdict_time(known, put->completed), wrong->count, seen->known);
+        verdict_add(result, "; %s acknowledged it at %s. %u of %u acknowledged elements are missing from a final read",
+                    cluster_name(cluster, put->served_by), verdict_time(known, put->completed), wrong->count,
+                    seen->known);
     }
 }
 

@@ -158,14 +158,11 @@ static bool is_same(struct digest a, struct digest b) {
 
 /* Applies the open operations that fit and never change the state. */
 static void apply_keepers(struct state_machine_search *search) {
-    for (uint32_t at = search->next[search->count]; is_open(search, at);) {
-        uint32_t after = search->next[at];
+    for (uint32_t at = search->next[search->count]; is_open(search, at); at = search->next[at]) {
         search->steps++;
         if (search->operations[at].is_read_only && search->machine.apply(search->machine.state, at)) {
             enter(search, at, true);
-            after = search->next[search->previous[at]];
         }
-        at = after;
     }
 }
 

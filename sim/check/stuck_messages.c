@@ -117,9 +117,7 @@ static void judge(const struct receipts *receipts, uint32_t system, sim_time hea
         }
     }
     if (stuck > 1) {
-        size_t length = strlen(result->detail);
-        snprintf(result->detail + length, sizeof result->detail - length, "; %" PRIu64 " such messages in total",
-                 stuck);
+        verdict_add(result, "; %" PRIu64 " such messages in total", stuck);
     }
 }
 

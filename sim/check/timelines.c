@@ -111,15 +111,8 @@ static void collect(struct feed_truth *truth, uint16_t workload) {
 
 /* The user's first change about the other user, or the place where it would be. */
 static uint32_t first_change(const struct feed_truth *truth, uint64_t user, uint64_t other) {
-    uint32_t low = 0, high = truth->change_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        const struct change *change = &truth->changes[middle];
-        bool is_before = change->user < user || (change->user == user && change->other < other);
-        low = is_before ? middle + 1 : low;
-        high = is_before ? high : middle;
-    }
-    return low;
+    const struct change wanted = {.user = user, .other = other};
+    return compare_find_first(&wanted, truth->changes, truth->change_count, sizeof wanted, compare_changes);
 }
 
 static bool follows_at_first(const struct feed_truth *truth, uint64_t user, uint64_t other) {
@@ -245,12 +238,8 @@ static void tell_missing(const struct feed_truth *truth, const struct page_of *p
 /* Whether the page lacks a post of that author. */
 static bool lacks_one_of(const struct feed_truth *truth, const struct page_of *page, uint64_t author, int64_t oldest,
                          struct check_result *result) {
-    uint32_t low = 0, high = truth->post_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        low = truth->posts[middle].author < author ? middle + 1 : low;
-        high = truth->posts[middle].author < author ? high : middle;
-    }
+    const struct post wanted = {.author = author};
+    uint32_t low = compare_find_first(&wanted, truth->posts, truth->post_count, sizeof wanted, compare_posts);
     for (; low < truth->post_count && truth->posts[low].author == author; low++) {
         const struct post *post = &truth->posts[low];
         if (is_there(truth, post) == SURELY && post->number > oldest && !is_on(page, post->value)) {
@@ -306,9 +295,8 @@ static void judge_pages(struct feed_truth *truth, uint16_t workload, sim_time se
                  (load->offset == PAGE_AUDITED &&
                   (!has_nothing_else(truth, &page, result) || !is_complete(truth, &page, result)));
     }
-    size_t length = strlen(result->detail);
     if (wrong > 1) {
-        snprintf(result->detail + length, sizeof result->detail - length, "; %" PRIu64 " such pages in total", wrong);
+        verdict_add(result, "; %" PRIu64 " such pages in total", wrong);
     } else if (wrong == 0 && audited == 0) {
         result->verdict = VERDICT_INCONCLUSIVE;
         snprintf(result->detail, sizeof result->detail,

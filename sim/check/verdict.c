@@ -5,12 +5,21 @@
 #include "sim/machine/cluster.h"
 
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 const char *verdict_name(enum verdict verdict) {
     static const char *const names[] = {"holds", "violated", "inconclusive"};
     return verdict <= VERDICT_INCONCLUSIVE ? names[verdict] : "unknown";
+}
+
+void verdict_add(struct check_result *result, const char *format, ...) {
+    size_t length = strlen(result->detail);
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(result->detail + length, sizeof result->detail - length, format, arguments);
+    va_end(arguments);
 }
 
 const char *verdict_time(char text[static VERDICT_TIME_BYTES], sim_time time) {
