@@ -118,6 +118,7 @@ foreach name, dependencies : {
   'load/test_arrivals': [load, fit],
   'load/test_clients': [rig, fit],
   'load/test_ycsb': [study, models],
+  'check/test_answers': [stored],
   'check/test_checks': [histories, lab],
   'check/test_consistency': [histories],
   'check/test_delivery': [ended],

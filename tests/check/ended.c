@@ -63,7 +63,7 @@ static struct operation operations[ENDED_MOST];
 
 struct ended_setup ended_usual(void) {
     return (struct ended_setup){
-        .nodes = {ENDED_NODES, ENDED_NODES}, .network = {.base = {.given = PATH_LATENCY}}, .model = model};
+        .nodes = {ENDED_NODES, ENDED_NODES}, .network = {.base = {.given = PATH_LATENCY}}, .models = {model, model}};
 }
 
 void ended_begin(const struct fault_config *fault) {
@@ -84,7 +84,7 @@ void ended_begin_with(const struct ended_setup *given) {
     setup = *given;
     for (uint32_t i = 0; i < ENDED_SYSTEMS; i++) {
         systems[i] = (struct system_config){.name = workloads[i].name,
-                                            .model = &setup.model,
+                                            .model = &setup.models[i],
                                             .nodes = setup.nodes[i],
                                             .first_node = i * setup.nodes[0],
                                             .cores = 1,

@@ -38,7 +38,7 @@ struct ended_setup {
     uint32_t fault_count;
     uint32_t nodes[ENDED_SYSTEMS];
     struct network_config network;
-    struct model model;
+    struct model models[ENDED_SYSTEMS];
 };
 struct ended_setup ended_usual(void);
 void ended_begin_with(const struct ended_setup *setup);

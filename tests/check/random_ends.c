@@ -32,6 +32,18 @@ static const char *id_text(int64_t id) {
     return text;
 }
 
+/* A node has all writes except one in eight. */
+static void tell_writes(const void *state, void (*tell)(void *context, uint64_t session, uint64_t sequence),
+                        void *context) {
+    (void)state;
+    for (const struct operation *it = ended.history.operations; it < ended.history.operations + ended.history.count;
+         it++) {
+        if (it->sequence % 8 != 7) {
+            tell(context, cluster_node_count(ended.cluster) + it->process, it->sequence);
+        }
+    }
+}
+
 static bool claim_stands(const struct claim *claim, const void *params, size_t nodes) {
     (void)params;
     return claim->unless == NULL || nodes > 2;
@@ -66,7 +78,7 @@ static node_id draw_node(struct draw *draw, uint32_t system) {
 }
 
 /* Elections are frequent in the first seconds, or all the time. */
-static void act(struct draw *draw, bool has_leader) {
+static void act(struct draw *draw) {
     uint32_t elections_until = one_in(draw, 3) ? ENDED_S : number_below(draw, 20);
     bool suspects = one_in(draw, 2), crashes = one_in(draw, 3);
     for (uint32_t second = 0; second < ENDED_S; second++) {
@@ -75,7 +87,7 @@ static void act(struct draw *draw, bool has_leader) {
         if (!cluster_is_up(ended.cluster, node) || cluster_is_paused(ended.cluster, node)) {
             continue;
         }
-        if (has_leader && second < elections_until && one_in(draw, 2)) {
+        if (system_of(node)->model->has_leader && second < elections_until && one_in(draw, 2)) {
             node_probe(ended.nodes[node], PROBE_ROLE, ROLE_LEADER, second + 1, 0);
         } else if (suspects && one_in(draw, 15)) {
             node_id about = draw_node(draw, cluster_system_of(ended.cluster, node));
@@ -87,9 +99,19 @@ static void act(struct draw *draw, bool has_leader) {
     }
 }
 
-void random_end(struct draw *draw) {
+static void vary_model(struct draw *draw, struct model *model) {
     static const struct claim claims[] = {
         {"detection", "*", "there are only two nodes"}, {"membership", "*", NULL}, {.check = NULL}};
+    model->has_leader = one_in(draw, 2);
+    model->inspect = inspect;
+    model->holds = one_in(draw, 4) ? NULL : model->holds;
+    model->writes = one_in(draw, 4) ? tell_writes : NULL;
+    model->id_text = one_in(draw, 3) ? id_text : NULL;
+    model->claims = one_in(draw, 4) ? NULL : claims + number_below(draw, 3);
+    model->claim_stands = one_in(draw, 2) ? claim_stands : NULL;
+}
+
+void random_end(struct draw *draw) {
     static struct fault_config faults[MOST_FAULTS];
     static struct selector targets[MOST_FAULTS][2];
     struct ended_setup setup = ended_usual();
@@ -102,17 +124,13 @@ void random_end(struct draw *draw) {
     }
     setup.network.base.loss = one_in(draw, 12) ? 0.5 : 0;
     setup.network.base.duplicate = one_in(draw, 12) ? 0.5 : 0;
-    setup.model.has_leader = one_in(draw, 2);
-    setup.model.inspect = inspect;
-    setup.model.holds = one_in(draw, 4) ? NULL : setup.model.holds;
-    setup.model.id_text = one_in(draw, 3) ? id_text : NULL;
-    setup.model.claims = one_in(draw, 4) ? NULL : claims + number_below(draw, 3);
-    setup.model.claim_stands = one_in(draw, 2) ? claim_stands : NULL;
+    vary_model(draw, &setup.models[0]);
+    vary_model(draw, &setup.models[1]);
     facts_shown = number_below(draw, 6);
     ended_begin_with(&setup);
     ended_limit(1, one_in(draw, 2) ? 0 : (5 + number_below(draw, 20)) * S);
     ended.is_removed[number_below(draw, 8)] = true;
-    act(draw, setup.model.has_leader);
+    act(draw);
     ended_finish();
 }
 
@@ -128,6 +146,7 @@ static struct operation *add(struct draw *draw, uint32_t client, enum operation_
     operation->served_by = outcome == OUTCOME_INFO ? NODE_NONE : draw_node(draw, operation->workload);
     operation->attempts = one_in(draw, 3 * trouble) ? 2 : 1;
     operation->key = number_below(draw, KEYS);
+    operation->sequence = ended.history.count;
     return operation;
 }
 
@@ -263,14 +282,14 @@ static void consume(struct draw *draw, uint32_t client, uint32_t second) {
 }
 
 void random_end_messages(struct draw *draw) {
-    uint32_t system = one_in(draw, 2), pause = 2 + number_below(draw, 12);
+    uint32_t system = one_in(draw, 2), pause = 2 + number_below(draw, 12), most = one_in(draw, 8) ? 4 : 70;
     mail = (struct mail){.trouble = 3 + number_below(draw, 20)};
     mail.errors = one_in(draw, 2) ? 6 : 40;
     for (uint32_t client = 0; client < CLIENTS; client++) {
         mail.consumers[client].topic = client % ENDED_CLIENTS == 1 ? 1 : 1 + number_below(draw, TOPICS);
         mail.consumers[client].group = 1 + one_in(draw, 3);
     }
-    for (uint32_t second = 0; second < ENDED_S - 3 && ended.history.count < 70 && mail.count < MOST_MESSAGES - 3;) {
+    for (uint32_t second = 0; second < ENDED_S - 3 && ended.history.count < most && mail.count < MOST_MESSAGES - 3;) {
         uint32_t client = draw_client(draw, system);
         (client % ENDED_CLIENTS == 0 ? produce : consume)(draw, client, second);
         second += second > 15 && second < 50 && pause % 2 == 0 ? 45 : number_below(draw, pause);
@@ -316,7 +335,7 @@ void random_end_transactions(struct draw *draw) {
             asked[i] = (struct operation_part){.kind = OP_READ, .key = 1 + number_below(draw, KEYS)};
             if (one_in(draw, 2)) {
                 asked[i].kind = has_rows ? OP_WRITE : OP_APPEND;
-                asked[i].value = ++written;
+                asked[i].value = written += !one_in(draw, 60); /* a repeated value cannot be judged */
             } else if (has_rows && one_in(draw, 3)) {
                 asked[i] = (struct operation_part){OP_LOWER, 3 + asked[i].key % 2, 0, (int64_t)asked[i].key / 3};
             }
@@ -350,7 +369,7 @@ void random_end_replicated(struct draw *draw) {
         uint32_t client = draw_client(draw, system);
         enum operation_kind kind = one_in(draw, 10) ? OP_READ : one_in(draw, 4) ? reads : changes;
         struct operation *operation = add(draw, client, kind, second, 4);
-        operation->key %= 2;
+        operation->key = operation->key == 2 && one_in(draw, 2) ? 2 + number_below(draw, 4) : operation->key % 2;
         operation->value = is_set ? ended.history.count : draw_between(draw, -2, 4);
         operation->offset = kind == OP_READ ? PAGE_AUDITED : PAGE_KEPT;
         if (kind == reads) {

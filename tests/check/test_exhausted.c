@@ -148,11 +148,14 @@ static void store_without(const struct history *history, int check, const char *
 
 /* Among these histories are some that satisfy a weaker level without being linearizable. */
 START_TEST(a_lack_of_memory_changes_no_verdict_to_its_opposite) {
-    for (uint64_t round = 0; round < 40; round++) {
+    for (uint64_t round = 0; round < 60; round++) {
         struct draw draw = stored_round(round);
         struct register_shape shape = random_register_shape(&draw, 7);
         shape.initial = 0;
-        const struct history *history = random_registers(&draw, &shape);
+        struct history *history = random_registers(&draw, &shape);
+        for (uint32_t i = 0; i < history->count; i++) { /* the checks differ on operations that touch, so none do */
+            history->operations[i].completed += history->operations[i].completed != SIM_NEVER;
+        }
         store_without(history, 0, "linearizable");
         store_without(history, 1, "sessions");
         for (enum consistency_model level = 0; level < CONSISTENCY_MODEL_COUNT; level++) {

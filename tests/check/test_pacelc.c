@@ -421,6 +421,15 @@ START_TEST(labels_and_reasons_are_the_stored_ones) {
             STORED("expected labels", has_it, is_open);
         }
     }
+    for (uint32_t i = 0; i < 8 * 8 * 8 * 8 * 8; i++) { /* all texts of up to five of these characters */
+        char text[6] = "";
+        for (uint32_t k = 0; k < 5; k++) {
+            text[k] = "PAE/L?x"[i >> 3 * k & 7];
+        }
+        if (pacelc_is_label(text)) {
+            stored_text("valid labels", text);
+        }
+    }
     stored_compare("pacelc");
 }
 END_TEST

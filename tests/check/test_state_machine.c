@@ -260,8 +260,10 @@ END_TEST
 /* ---- Steps ---- */
 
 /* Most reads return the value of the write that began last. */
-static void make_medium(struct draw *draw) {
+static void make_medium(struct draw *draw, bool is_hard) {
     uint32_t wanted = number_below(draw, one_in(draw, 10) ? LONG : 20), reach = 1 + number_below(draw, 12);
+    wanted = is_hard ? LONG : wanted;
+    reach += is_hard ? 10 : 0;
     int value = 0;
     count = 0;
     while (count < wanted) {
@@ -278,12 +280,12 @@ static void make_medium(struct draw *draw) {
 START_TEST(steps_and_orders_are_the_stored_ones) {
     for (uint64_t round = 0; round < 1500; round++) {
         struct draw draw = stored_round(round);
-        make_medium(&draw);
+        make_medium(&draw, round % 25 == 0);
         same_half = number_below(&draw, 3);
         struct state_machine_search *search = search_new(one_in(&draw, 2));
         size_t max_bytes = one_in(&draw, 2) ? 16384 * number_below(&draw, 7) : ENOUGH;
         enum state_machine_answer answer = MACHINE_RUNNING;
-        for (uint64_t steps = 1; answer == MACHINE_RUNNING && steps < 10000; steps *= 3) {
+        for (uint64_t steps = 1; answer == MACHINE_RUNNING && steps < (round % 25 == 0 ? 50000 : 3000); steps *= 3) {
             answer = state_machine_search_advance(search, steps, max_bytes);
             STORED("search", answer, state_machine_search_steps(search), state_machine_search_bytes(search));
         }

@@ -63,7 +63,7 @@ static const struct family {
     const char *checks;
     void (*judge_more)(uint32_t system);
 } families[] = {
-    {"nodes", NULL, 1000, 1, "stable-leader membership detection no-exits", NULL},
+    {"nodes", NULL, 1000, 1, "stable-leader membership detection littles-law no-exits", NULL},
     {"registers", random_end_registers, 300, 10,
      "no-lost-writes convergence expiry fresh-reads exactly-once no-returning-values", tell_state},
     {"register-rows", random_end_registers, 10, 10, "linearizable sequential read-your-writes monotonic-reads", NULL},
@@ -132,7 +132,7 @@ START_TEST(shared_data_is_the_stored_one) {
     static const enum workload_kind kinds[] = {WORKLOAD_KV,   WORKLOAD_KV,     WORKLOAD_REGISTER, WORKLOAD_REQUESTS,
                                                WORKLOAD_FEED, WORKLOAD_APPEND, WORKLOAD_ROWS,     WORKLOAD_SET};
     struct ended_setup setup = ended_usual();
-    setup.model.uses = passing;
+    setup.models[0].uses = passing;
     for (uint64_t round = 0; round < 300; round++) {
         struct draw draw = stored_round(round);
         struct use_config uses[SYSTEMS][2];
@@ -145,7 +145,7 @@ START_TEST(shared_data_is_the_stored_one) {
                 uses[i][k] = (struct use_config){.name = passing[k].name, .system = used < SYSTEMS ? used : UINT32_MAX};
             }
             systems[i] = (struct system_config){.name = "part",
-                                                .model = &setup.model,
+                                                .model = &setup.models[0],
                                                 .nodes = 1,
                                                 .first_node = i,
                                                 .cores = 1,

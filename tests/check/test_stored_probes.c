@@ -1,7 +1,7 @@
 /* The whole results of the invariants on random probes, compared with stored ones (stored.h). The nodes keep a
  * replicated log, decide slots and hold locks; now and then one of them makes a mistake. */
 #include "sim/check/checks.h"
-#include "sim/check/invariant.h"
+#include "sim/check/invariant_state.h"
 #include "tests/check/stored.h"
 
 #include "tests/check_main.h"
@@ -22,7 +22,7 @@ static struct run {
     sim_time now;
     struct replica replicas[NODES];
     uint32_t leader;
-    uint64_t term, contents;
+    uint64_t term, contents, shortcuts;
     uint32_t holders[LOCKS]; /* 1 + the node; 0: free */
 } run;
 
@@ -46,7 +46,9 @@ static void report(uint32_t node, enum probe_kind kind, uint64_t a, uint64_t b, 
         probe.b = blur(b);
         probe.c = blur(c);
     }
+    run.invariants->broke = UINT32_MAX; /* it stays so if the probe is not shown to the judges */
     uint32_t broke = invariants_judge(run.invariants, &probe);
+    run.shortcuts += run.invariants->broke == UINT32_MAX;
     if (broke != 0) {
         STORED("violating probes", (uint64_t)probe.at, broke);
     }
@@ -220,6 +222,8 @@ START_TEST(invariants_of_logs_slots_and_locks) {
             struct check_result result = invariants_result(run.invariants, kind);
             stored_result(invariant_name(kind), &result);
         }
+        const struct fact_table *facts = round % 4 < 3 ? &run.invariants->chain_of : &run.invariants->proposed;
+        STORED("speed", run.shortcuts, facts->listed_count, facts->count, facts->capacity);
         arena_free_all(&arena);
     }
     stored_compare("invariants");

@@ -81,6 +81,12 @@ START_TEST(linearizability_and_its_witnesses) {
     for (uint64_t round = 0; round < 4000; round++) {
         struct draw draw = stored_round(round);
         struct register_shape shape = draw_shape(&draw, 120);
+        if (round % 20 == 0) { /* the conflict is one of many operations before it */
+            shape = random_register_shape(&draw, 50 + number_below(&draw, 150));
+            shape.keys = shape.damages = 1;
+            shape.store = STORE_SINGLE;
+            shape.info_percent /= 8;
+        }
         struct linear_options options = {.initial = shape.initial};
         options.max_steps = one_in(&draw, 4) ? 1 + number_below(&draw, 5 * shape.operations + 1) : 30000;
         options.max_bytes = one_in(&draw, 8) ? 1024 * number_below(&draw, 20) : 0;
@@ -158,7 +164,9 @@ START_TEST(sequential_and_causal_consistency) {
         const struct history *history = random_registers(&draw, &shape);
         uint16_t workload = draw_workload(&draw);
         struct consistency_options options = {.initial = shape.initial};
-        options.max_steps = one_in(&draw, 3) ? 1 + number_below(&draw, 20 * shape.operations + 1) : 5000;
+        options.max_steps = one_in(&draw, 3)       ? 1 + number_below(&draw, 20 * shape.operations + 1)
+                            : shape.operations < 8 ? 0
+                                                   : 5000;
         options.max_bytes = one_in(&draw, 8) ? 4 * number_below(&draw, one_in(&draw, 2) ? 100 : 6000) : 0;
         options.speaker = one_in(&draw, 4) ? &brief : NULL;
         options.only_verdict = one_in(&draw, 4);
