@@ -15,7 +15,7 @@ ended = declare_dependency(link_with: ended_lib, dependencies: checks)
 # Random inputs for checks, and their stored results.
 stored_lib = static_library('stored', ['check/stored.c', 'check/random_registers.c', 'check/random_ends.c'],
   include_directories: root_includes, dependencies: [checks, check_dep], override_options: ['optimization=1'])
-stored = declare_dependency(link_with: stored_lib, dependencies: ended)
+stored = declare_dependency(link_with: stored_lib, dependencies: ended, link_args: '-Wl,--wrap=qsort')
 # Histories made by hand, for tests of metrics.
 made_lib = static_library('made', ['measure/made.c', 'measure/scripted.c'], include_directories: root_includes,
   dependencies: [measure, check_dep])

@@ -107,13 +107,14 @@ struct check_result delivery_check(const struct cluster *cluster, const struct h
 struct place {
     uint64_t log;
     int64_t number, message;
-    uint32_t receipt; /* index in the history */
+    uint32_t receipt, part; /* index in the history, and among its parts */
 };
 
 static int compare_places(const void *a, const void *b) {
     const struct place *one = a, *other = b;
     int order = compare_then(compare_unsigned(one->log, other->log), compare_signed(one->number, other->number));
-    return compare_then(order, compare_unsigned(one->receipt, other->receipt));
+    order = compare_then(order, compare_unsigned(one->receipt, other->receipt));
+    return compare_then(order, compare_unsigned(one->part, other->part));
 }
 
 static int compare_messages(const void *a, const void *b) {
@@ -135,7 +136,7 @@ static struct place *collect_places(const struct cluster *cluster, const struct 
         for (uint32_t k = 0; k < parts; k++) {
             if (part[k].expected != 0) {
                 places = memory_grow(places, *count, sizeof *places);
-                places[(*count)++] = (struct place){part[k].key, part[k].expected, part[k].value, i};
+                places[(*count)++] = (struct place){part[k].key, part[k].expected, part[k].value, i, k};
             }
         }
     }

@@ -190,7 +190,7 @@ __attribute__((noinline)) uint32_t invariants_judge_fully(struct invariants *inv
 }
 
 uint32_t invariants_judge(struct invariants *invariants, const struct probe *probe) {
-    if (probe->node < invariants->first || probe->node - invariants->first >= invariants->count) {
+    if (probe->node - invariants->first >= invariants->count) { /* smaller numbers wrap around */
         return 0;
     }
     struct log_mirror *mirror = mirror_of(invariants, probe->node);
@@ -202,7 +202,7 @@ uint32_t invariants_judge(struct invariants *invariants, const struct probe *pro
 }
 
 void invariants_crashed(struct invariants *invariants, node_id node) {
-    if (node < invariants->first || node - invariants->first >= invariants->count) {
+    if (node - invariants->first >= invariants->count) {
         return;
     }
     struct log_mirror *mirror = mirror_of(invariants, node);

@@ -172,7 +172,6 @@ static bool group_pending(struct linear_plan *plan, const struct history *histor
         if (i == 0 || !is_same_class(&keys[i - 1], &keys[i])) {
             plan->classes[plan->class_count++] = (struct linear_class){.kind = (enum operation_kind)keys[i].kind,
                                                                        .value = keys[i].value,
-                                                                       .makes.value = keys[i].value,
                                                                        .expected.value = keys[i].expected,
                                                                        .first = i,
                                                                        .next_maker = -1};

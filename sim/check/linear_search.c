@@ -168,11 +168,9 @@ static void push_frame(struct linear_search *search) {
                                                             .first_chain = search->chain_count};
 }
 
+/* The frame has no moves left, so the lists of moves and chains end where they did before it. */
 static void pop_frame(struct linear_search *search) {
-    const struct linear_frame *frame = &search->frames[--search->depth];
-    search->move_count = frame->first_move;
-    search->chain_count = frame->first_chain;
-    if (search->depth > 0) {
+    if (--search->depth > 0) {
         take_back_to(search, search->frames[search->depth - 1].placed);
     }
 }

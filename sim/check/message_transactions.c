@@ -136,9 +136,7 @@ struct check_result message_transactions_check_outcomes(const struct cluster *cl
         }
     }
     result.looked_at = count;
-    if (count > 0) {
-        qsort(made, count, sizeof *made, compare_made);
-    }
+    qsort(made, count, sizeof *made, compare_made);
     for (uint32_t i = 1; i < count && result.verdict == VERDICT_HOLDS; i++) {
         if (made[i].group == made[i - 1].group && made[i].by == made[i - 1].by && made[i].of == made[i - 1].of) {
             accuse_twice(cluster, history, messages, &made[i - 1], &made[i], &result);

@@ -20,6 +20,22 @@ static uint32_t row_count;
 static uint64_t present_round;
 static FILE *printed; /* NULL: nothing is printed */
 
+void __real_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *));
+void __wrap_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *));
+
+/* Most C libraries keep equal items in their order, but not all. Here they are reversed, so that the stored results
+ * show it if a comparison leaves a tie that matters. */
+void __wrap_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *)) {
+    char *bytes = items, spare[256];
+    assert(size <= sizeof spare);
+    for (size_t i = 0; i < count / 2; i++) {
+        memcpy(spare, bytes + i * size, size);
+        memcpy(bytes + i * size, bytes + (count - 1 - i) * size, size);
+        memcpy(bytes + (count - 1 - i) * size, spare, size);
+    }
+    __real_qsort(items, count, size, compare);
+}
+
 struct draw stored_round(uint64_t round) {
     if (round == 0 && printed == NULL && getenv("SPACELIKE_PRINT") != NULL) {
         printed = fopen(getenv("SPACELIKE_PRINT"), "a");
