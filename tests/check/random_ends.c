@@ -21,7 +21,7 @@ static void inspect(const void *state, struct inspector *to) {
         } else if (i % 3 == 1) {
             to->node(to, "leader", i == 1 ? 0 : NODE_NONE);
         } else {
-            to->text(to, i == 2 ? "ballot" : "role", "first");
+            to->text(to, facts_shown == 4 ? "ballot" : "role", "first");
         }
     }
 }
@@ -171,6 +171,7 @@ void random_end_registers(struct draw *draw) {
         int64_t *value = &values[operation->workload][operation->key],
                 *old = &older[operation->workload][operation->key];
         if (operation->kind == OP_READ) {
+            operation->value = 1; /* it means nothing */
             operation->result = one_in(draw, 2) ? *old : *value;
             continue;
         }
@@ -264,6 +265,8 @@ static void consume(struct draw *draw, uint32_t client, uint32_t second) {
             int64_t place = one_in(draw, mail.errors) ? number_below(draw, mail.count + 1) : sent->result;
             parts[count++] = (struct operation_part){OP_SEND, sent->key, sent->value, place};
             mail.is_taken[i][taker] = true;
+            parts[count - 1].key += one_in(draw, 4 * mail.errors);
+            parts[count - 1].value += one_in(draw, 4 * mail.errors);
         }
     }
     receipt->result = count > 0 ? cluster_parts_add(ended.cluster, parts, count) : 0;
@@ -334,7 +337,7 @@ void random_end_transactions(struct draw *draw) {
         for (uint32_t i = 0; i < count; i++) {
             asked[i] = (struct operation_part){.kind = OP_READ, .key = 1 + number_below(draw, KEYS)};
             if (one_in(draw, 2)) {
-                asked[i].kind = has_rows ? OP_WRITE : OP_APPEND;
+                asked[i].kind = has_rows != one_in(draw, 100) ? OP_WRITE : OP_APPEND;
                 asked[i].value = written += !one_in(draw, 60); /* a repeated value cannot be judged */
             } else if (has_rows && one_in(draw, 3)) {
                 asked[i] = (struct operation_part){OP_LOWER, 3 + asked[i].key % 2, 0, (int64_t)asked[i].key / 3};

@@ -131,6 +131,9 @@ static struct operation draw_operation(struct draw *draw, const struct register_
     int64_t *value = &find_copy(draw, shape, &operation)->values[operation.key];
     operation.expected =
         one_in(draw, 2) || history.count == 0 ? *value : operations[number_below(draw, history.count)].value;
+    if (shape->store == STORE_SINGLE && history.count > 3 && one_in(draw, 3)) { /* a value that was just replaced */
+        operation.expected = store.log[history.count - number_below(draw, 4)].values[operation.key];
+    }
     uint32_t luck = number_below(draw, 100);
     if (shape->has_others && one_in(draw, 6)) {
         operation.workload = one_in(draw, 2);

@@ -283,7 +283,7 @@ START_TEST(steps_and_orders_are_the_stored_ones) {
         make_medium(&draw, round % 25 == 0);
         same_half = number_below(&draw, 3);
         struct state_machine_search *search = search_new(one_in(&draw, 2));
-        size_t max_bytes = one_in(&draw, 2) ? 16384 * number_below(&draw, 7) : ENOUGH;
+        size_t max_bytes = one_in(&draw, 2) ? 8192 * number_below(&draw, 15) : ENOUGH;
         enum state_machine_answer answer = MACHINE_RUNNING;
         for (uint64_t steps = 1; answer == MACHINE_RUNNING && steps < (round % 25 == 0 ? 50000 : 3000); steps *= 3) {
             answer = state_machine_search_advance(search, steps, max_bytes);

@@ -73,8 +73,10 @@ static void store_linear(struct draw *draw, const struct history *history, const
         witness_choose(&picture, 1 + number_below(draw, 8));
         store_picture(&picture);
         witness_free(&picture);
+        ck_assert(picture.bars == NULL && picture.count == 0);
     }
     linear_witness_free(&witness);
+    ck_assert(witness.path == NULL && witness.path_count == 0);
 }
 
 START_TEST(linearizability_and_its_witnesses) {
@@ -86,6 +88,7 @@ START_TEST(linearizability_and_its_witnesses) {
             shape.keys = shape.damages = 1;
             shape.store = STORE_SINGLE;
             shape.info_percent /= 8;
+            shape.overlap *= 3;
         }
         struct linear_options options = {.initial = shape.initial};
         options.max_steps = one_in(&draw, 4) ? 1 + number_below(&draw, 5 * shape.operations + 1) : 30000;
@@ -104,6 +107,7 @@ START_TEST(hard_keys_share_one_budget) {
         shape.kinds = 1 << OP_READ | 1 << OP_WRITE | 1 << OP_CAS;
         struct linear_options options = {.max_steps = 20000 + number_below(&draw, 150000)};
         options.max_bytes = one_in(&draw, 2) ? 1024 * number_below(&draw, 200) : 0;
+        shape.overlap = 15 + number_below(&draw, 40);
         struct check_result result = linear_check(random_registers(&draw, &shape), 0, &options, NULL);
         stored_result("linearizable", &result);
     }
@@ -138,7 +142,12 @@ START_TEST(steps_of_the_search_for_a_linearization) {
         shape.keys = 1;
         shape.store = one_in(&draw, 5) ? shape.store : STORE_SINGLE;
         shape.overlap += number_below(&draw, 6);
-        if (round % 50 == 0) { /* more than 64 operations are open, or pending */
+        if (round % 5 == 1) { /* only unanswered writes can explain why a cas was refused */
+            shape.kinds = 1 << OP_WRITE | 1 << OP_CAS;
+            shape.info_percent = 60;
+            shape.overlap /= 4;
+            shape.values *= 8;
+        } else if (round % 50 == 0) { /* more than 64 operations are open, or pending */
             shape.operations = 400;
             shape.overlap = one_in(&draw, 2) ? 100 : shape.overlap;
         }
