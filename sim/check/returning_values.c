@@ -72,9 +72,12 @@ static sim_time last_write_before(const struct deeds *writes, const struct deed 
 static bool has_one_origin(const struct deeds *origins, const struct deed *read) {
     struct deed wanted = {.key = read->key, .value = read->value, .completed = INT64_MIN};
     uint32_t low = compare_find_first(&wanted, origins->items, origins->count, sizeof wanted, by_value);
-    const struct deed *first = low < origins->count ? &origins->items[low] : NULL, *next = first + 1;
-    bool is_found = first != NULL && first->key == read->key && first->value == read->value && first->is_single;
-    return is_found && (low + 1 == origins->count || next->key != read->key || next->value != read->value);
+    uint32_t end = low;
+    while (end < origins->count && end < low + 2 && origins->items[end].key == read->key &&
+           origins->items[end].value == read->value) {
+        end++;
+    }
+    return end == low + 1 && origins->items[low].is_single;
 }
 
 static void accuse(const struct cluster *cluster, const struct history *history, const struct deed *first,
