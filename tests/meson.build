@@ -17,6 +17,10 @@ recorded_drawn_lib = static_library('recorded_drawn', ['check/recorded_drawn.c',
   'check/recorded_drawn_models.c', 'check/recorded_strict.c'], include_directories: root_includes, override_options: ['optimization=1'])
 recorded_drawn = declare_dependency(link_whole: recorded_drawn_lib, dependencies: checks,
   link_args: '-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free,--wrap=qsort')
+# Random inputs for checks, and their stored results.
+stored_lib = static_library('stored', ['check/stored.c', 'check/random_registers.c', 'check/random_ends.c'],
+  include_directories: root_includes, dependencies: [checks, check_dep], override_options: ['optimization=1'])
+stored = declare_dependency(link_with: stored_lib, dependencies: ended, link_args: '-Wl,--wrap=qsort')
 # Histories made by hand, for tests of metrics.
 made_lib = static_library('made', ['measure/made.c', 'measure/scripted.c'], include_directories: root_includes,
   dependencies: [measure, check_dep])
@@ -119,6 +123,7 @@ foreach name, dependencies : {
   'load/test_arrivals': [load, fit],
   'load/test_clients': [rig, fit],
   'load/test_ycsb': [study, models],
+  'check/test_answers': [stored],
   'check/test_checks': [histories, lab],
   'check/test_consistency': [histories],
   'check/test_delivery': [ended],
@@ -134,13 +139,16 @@ foreach name, dependencies : {
   'check/test_recorded_drawn': [recorded_drawn],
   'check/test_transaction_orders': [checks],
   'check/test_session': [histories],
-  'check/test_state_machine': [checks],
+  'check/test_state_machine': [stored],
+  'check/test_stored_ends': [stored],
+  'check/test_stored_probes': [stored],
+  'check/test_stored_registers': [stored],
   'check/test_stuck_messages': [ended],
   'check/test_timelines': [ended],
   'check/test_two_systems': [ended],
   'check/test_judges': [checks],
   'check/test_level': [histories],
-  'check/test_pacelc': [checks],
+  'check/test_pacelc': [stored],
   'measure/test_windows': [made],
   'measure/test_budget': [made],
   'measure/test_quantile': [made],
@@ -344,8 +352,12 @@ test('models-transactions-test_values',
   protocol: 'tap', suite: 'quick', timeout: 120)
 
 test('check-test_exhausted',
-  executable('check_test_exhausted', 'check/test_exhausted.c', dependencies: [histories, check_dep],
+  executable('check_test_exhausted', 'check/test_exhausted.c', dependencies: [histories, stored, check_dep],
     link_args: quick_link + ['-Wl,--wrap=malloc', '-Wl,--wrap=calloc', '-Wl,--wrap=realloc']),
+  protocol: 'tap', suite: 'quick', timeout: 120, env: {'TEST_ROOT': meson.current_source_dir()})
+test('check-test_little',
+  executable('check_test_little', 'check/test_little.c', dependencies: [ended, check_dep],
+    link_args: quick_link + ['-Wl,--wrap=cluster_queue_balance']),
   protocol: 'tap', suite: 'quick', timeout: 120)
 
 # Parameters and dependencies that users may set.

@@ -1,6 +1,7 @@
 #include "sim/check/delivery.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 #include "sim/measure/messages.h"
 
 #include <inttypes.h>
@@ -27,18 +28,16 @@ static void accuse(const struct cluster *cluster, const struct history *history,
     char at[VERDICT_TIME_BYTES];
     result->verdict = VERDICT_VIOLATED;
     result->at = fate->handled > 0 ? history->operations[fate->at].completed : world_now(cluster_world(cluster));
-    int length = snprintf(result->detail, sizeof result->detail,
-                          "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, was ", sent->value,
-                          verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked));
-    char *rest = result->detail + length;
-    size_t room = sizeof result->detail - (size_t)length;
+    snprintf(result->detail, sizeof result->detail,
+             "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, was ", sent->value,
+             verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked));
     if (promise == DELIVERY_AT_LEAST_ONCE) {
-        snprintf(rest, room, "acknowledged, but group %" PRIu64 " never handled it, and no node has it now", group);
+        verdict_add(result, "acknowledged, but group %" PRIu64 " never handled it, and no node has it now", group);
     } else if (promise == DELIVERY_AT_MOST_ONCE) {
-        snprintf(rest, room, "handled %u times by group %" PRIu64, fate->handled, group);
+        verdict_add(result, "handled %u times by group %" PRIu64, fate->handled, group);
     } else {
-        snprintf(rest, room, "handled by group %" PRIu64 " after a newer one from the same client, for the same key",
-                 group);
+        verdict_add(result, "handled by group %" PRIu64 " after a newer one from the same client, for the same key",
+                    group);
     }
 }
 
@@ -74,8 +73,7 @@ struct check_result delivery_check(const struct cluster *cluster, const struct h
         }
     }
     if (wrong > 1) {
-        size_t length = strlen(result.detail);
-        snprintf(result.detail + length, sizeof result.detail - length, "; %" PRIu64 " such messages in total", wrong);
+        verdict_add(&result, "; %" PRIu64 " such messages in total", wrong);
     }
     for (uint32_t g = 0; promise == DELIVERY_AT_MOST_ONCE && g < messages->group_count; g++) {
         const struct message_group *group = &messages->groups[g];
@@ -109,23 +107,19 @@ struct check_result delivery_check(const struct cluster *cluster, const struct h
 struct place {
     uint64_t log;
     int64_t number, message;
-    uint32_t receipt; /* index in the history */
+    uint32_t receipt, part; /* index in the history, and among its parts */
 };
-
-static int compare(int64_t one, int64_t other) {
-    return (one > other) - (one < other);
-}
 
 static int compare_places(const void *a, const void *b) {
     const struct place *one = a, *other = b;
-    int order = one->log != other->log ? (one->log < other->log ? -1 : 1) : compare(one->number, other->number);
-    return order != 0 ? order : compare(one->receipt, other->receipt);
+    int order = compare_then(compare_unsigned(one->log, other->log), compare_signed(one->number, other->number));
+    order = compare_then(order, compare_unsigned(one->receipt, other->receipt));
+    return compare_then(order, compare_unsigned(one->part, other->part));
 }
 
 static int compare_messages(const void *a, const void *b) {
     const struct place *one = a, *other = b;
-    int order = compare(one->message, other->message);
-    return order != 0 ? order : compare_places(a, b);
+    return compare_then(compare_signed(one->message, other->message), compare_places(a, b));
 }
 
 static struct place *collect_places(const struct cluster *cluster, const struct history *history, uint16_t workload,
@@ -142,7 +136,7 @@ static struct place *collect_places(const struct cluster *cluster, const struct 
         for (uint32_t k = 0; k < parts; k++) {
             if (part[k].expected != 0) {
                 places = memory_grow(places, *count, sizeof *places);
-                places[(*count)++] = (struct place){part[k].key, part[k].expected, part[k].value, i};
+                places[(*count)++] = (struct place){part[k].key, part[k].expected, part[k].value, i, k};
             }
         }
     }

@@ -104,15 +104,12 @@ static void take_back_to(struct linear_search *search, uint32_t placed) {
  * the list. */
 static void place_keepers(struct linear_search *search) {
     const struct linear_plan *plan = &search->plan;
-    for (uint32_t at = search->next[plan->step_count];
-         at < plan->step_count && plan->steps[at].opens <= search->passed;) {
-        uint32_t after = search->next[at];
+    for (uint32_t at = search->next[plan->step_count]; at < plan->step_count && plan->steps[at].opens <= search->passed;
+         at = search->next[at]) {
         search->steps++;
         if (plan->steps[at].keeps && linear_fits(&plan->steps[at], search->value.value)) {
             place_step(search, at);
-            after = search->next[search->previous[at]];
         }
-        at = after;
     }
 }
 
@@ -171,11 +168,9 @@ static void push_frame(struct linear_search *search) {
                                                             .first_chain = search->chain_count};
 }
 
+/* The frame has no moves left, so the lists of moves and chains end where they did before it. */
 static void pop_frame(struct linear_search *search) {
-    const struct linear_frame *frame = &search->frames[--search->depth];
-    search->move_count = frame->first_move;
-    search->chain_count = frame->first_chain;
-    if (search->depth > 0) {
+    if (--search->depth > 0) {
         take_back_to(search, search->frames[search->depth - 1].placed);
     }
 }
@@ -231,7 +226,7 @@ struct linear_search *linear_search_new(const struct history *history, const uin
                                         const bool *relaxed, int64_t initial) {
     struct linear_search *search = calloc(1, sizeof *search);
     if (search == NULL || !linear_plan_build(&search->plan, history, operations, count, relaxed, initial)) {
-        free(search);
+        linear_search_free(search);
         return NULL;
     }
     const struct linear_plan *plan = &search->plan;

@@ -1,6 +1,7 @@
 #include "sim/check/message_transactions.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 #include "sim/measure/messages.h"
 
 #include <inttypes.h>
@@ -28,17 +29,15 @@ static bool judge_transaction(const struct cluster *cluster, const struct histor
     char at[VERDICT_TIME_BYTES];
     result->verdict = VERDICT_VIOLATED;
     result->at = world_now(cluster_world(cluster));
-    int length = snprintf(result->detail, sizeof result->detail,
-                          "group %" PRIu64 " received message %" PRId64 " of the transaction that %s started at %s, ",
-                          messages->groups[first->group].number, sent->value, verdict_client(cluster, sent),
-                          verdict_time(at, sent->invoked));
-    char *rest = result->detail + length;
-    size_t room = sizeof result->detail - (size_t)length;
+    snprintf(result->detail, sizeof result->detail,
+             "group %" PRIu64 " received message %" PRId64 " of the transaction that %s started at %s, ",
+             messages->groups[first->group].number, sent->value, verdict_client(cluster, sent),
+             verdict_time(at, sent->invoked));
     if (has_failed) {
-        snprintf(rest, room, "which had failed");
+        verdict_add(result, "which had failed");
     } else {
-        snprintf(rest, room, "but never message %" PRId64 " of the same transaction, and no node has it now",
-                 operations[gone->sent].value);
+        verdict_add(result, "but never message %" PRId64 " of the same transaction, and no node has it now",
+                    operations[gone->sent].value);
     }
     return true;
 }
@@ -72,16 +71,9 @@ struct made {
 
 static int compare_made(const void *a, const void *b) {
     const struct made *one = a, *other = b;
-    if (one->group != other->group) {
-        return one->group < other->group ? -1 : 1;
-    }
-    if (one->by != other->by) {
-        return one->by < other->by ? -1 : 1;
-    }
-    if (one->of != other->of) {
-        return one->of < other->of ? -1 : 1;
-    }
-    return (one->sent > other->sent) - (one->sent < other->sent);
+    int order = compare_then(compare_unsigned(one->group, other->group), compare_unsigned(one->by, other->by));
+    return compare_then(order,
+                        compare_then(compare_signed(one->of, other->of), compare_unsigned(one->sent, other->sent)));
 }
 
 static uint32_t find_group(const struct messages *messages, uint32_t system, const struct operation *receipt) {
@@ -144,9 +136,7 @@ struct check_result message_transactions_check_outcomes(const struct cluster *cl
         }
     }
     result.looked_at = count;
-    if (count > 0) {
-        qsort(made, count, sizeof *made, compare_made);
-    }
+    qsort(made, count, sizeof *made, compare_made);
     for (uint32_t i = 1; i < count && result.verdict == VERDICT_HOLDS; i++) {
         if (made[i].group == made[i - 1].group && made[i].by == made[i - 1].by && made[i].of == made[i - 1].of) {
             accuse_twice(cluster, history, messages, &made[i - 1], &made[i], &result);

@@ -1,6 +1,7 @@
 #include "sim/check/returning_values.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -22,23 +23,17 @@ struct deeds {
     uint32_t count;
 };
 
-static int compare(int64_t one, int64_t other) {
-    return (one > other) - (one < other);
+static int by_node(const void *left, const void *right) {
+    const struct deed *a = left, *b = right;
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->node, b->node));
+    return compare_then(
+        order, compare_then(compare_signed(a->completed, b->completed), compare_unsigned(a->operation, b->operation)));
 }
 
 static int by_value(const void *left, const void *right) {
     const struct deed *a = left, *b = right;
-    int order = a->key != b->key ? (a->key < b->key ? -1 : 1) : compare(a->value, b->value);
-    order = order != 0 ? order : compare(a->node, b->node);
-    order = order != 0 ? order : compare(a->completed, b->completed);
-    return order != 0 ? order : compare(a->operation, b->operation);
-}
-
-static int by_node(const void *left, const void *right) {
-    const struct deed *a = left, *b = right;
-    int order = a->key != b->key ? (a->key < b->key ? -1 : 1) : compare(a->node, b->node);
-    order = order != 0 ? order : compare(a->completed, b->completed);
-    return order != 0 ? order : compare(a->operation, b->operation);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_signed(a->value, b->value));
+    return order != 0 ? order : by_node(left, right);
 }
 
 static struct deeds collect(const struct history *history, uint16_t workload, enum operation_kind kind) {
@@ -67,35 +62,22 @@ static void accumulate(struct deeds *writes) {
 
 /* Invocation time of the last write that this node acknowledged before the read; -1: none. */
 static sim_time last_write_before(const struct deeds *writes, const struct deed *read) {
-    uint32_t low = 0, high = writes->count;
     struct deed wanted = {.key = read->key, .node = read->node, .completed = read->invoked, .operation = UINT32_MAX};
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (by_node(&writes->items[middle], &wanted) <= 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    uint32_t low = compare_find_first(&wanted, writes->items, writes->count, sizeof wanted, by_node);
     const struct deed *found = low > 0 ? &writes->items[low - 1] : NULL;
     return found != NULL && found->key == read->key && found->node == read->node ? found->invoked : -1;
 }
 
 /* `origins` are in the order by_value. */
 static bool has_one_origin(const struct deeds *origins, const struct deed *read) {
-    uint32_t low = 0, high = origins->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        const struct deed *at = &origins->items[middle];
-        if (at->key < read->key || (at->key == read->key && at->value < read->value)) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
+    struct deed wanted = {.key = read->key, .value = read->value, .completed = INT64_MIN};
+    uint32_t low = compare_find_first(&wanted, origins->items, origins->count, sizeof wanted, by_value);
+    uint32_t end = low;
+    while (end < origins->count && end < low + 2 && origins->items[end].key == read->key &&
+           origins->items[end].value == read->value) {
+        end++;
     }
-    const struct deed *first = low < origins->count ? &origins->items[low] : NULL, *next = first + 1;
-    bool is_found = first != NULL && first->key == read->key && first->value == read->value && first->is_single;
-    return is_found && (low + 1 == origins->count || next->key != read->key || next->value != read->value);
+    return end == low + 1 && origins->items[low].is_single;
 }
 
 static void accuse(const struct cluster *cluster, const struct history *history, const struct deed *first,

@@ -1,6 +1,7 @@
 #include "sim/check/stuck_messages.h"
 
 #include "sim/base/memory.h"
+#include "sim/check/compare.h"
 #include "sim/check/progress.h"
 #include "sim/measure/messages.h"
 
@@ -31,7 +32,7 @@ struct receipts {
 
 static int compare(const void *left, const void *right) {
     const struct known_message *a = left, *b = right;
-    return (a->message > b->message) - (a->message < b->message);
+    return compare_signed(a->message, b->message);
 }
 
 static struct known_message *find(const struct receipts *receipts, int64_t message) {
@@ -116,9 +117,7 @@ static void judge(const struct receipts *receipts, uint32_t system, sim_time hea
         }
     }
     if (stuck > 1) {
-        size_t length = strlen(result->detail);
-        snprintf(result->detail + length, sizeof result->detail - length, "; %" PRIu64 " such messages in total",
-                 stuck);
+        verdict_add(result, "; %" PRIu64 " such messages in total", stuck);
     }
 }
 

@@ -3,8 +3,15 @@
 #include "sim/check/consistency.h"
 #include "sim/check/linear.h"
 #include "sim/check/session.h"
+#include "sim/check/witness.h"
 
+#include "sim/check/checks.h"
 #include "tests/check/histories.h"
+#include "tests/check/random_registers.h"
+#include "tests/check/stored.h"
+
+#include <string.h>
+
 #include "tests/check_main.h"
 
 void *__real_malloc(size_t bytes);
@@ -36,6 +43,12 @@ static struct check_result judge(const struct history *history, int check) {
     if (check == 0) {
         struct linear_witness witness;
         struct check_result result = linear_check(history, UINT16_MAX, &(struct linear_options){0}, &witness);
+        struct witness picture = {0};
+        if (witness.conflict_count > 0 && !witness_of_history(&picture, history, &witness)) {
+            snprintf(result.detail, sizeof result.detail, "no picture");
+        }
+        result.looked_at += 1000 * picture.count;
+        witness_free(&picture);
         linear_witness_free(&witness);
         return result;
     }
@@ -113,10 +126,51 @@ START_TEST(no_check_decides_what_it_lacks_the_memory_for) {
 }
 END_TEST
 
+/* Fails each allocation in turn. A result is stored if it differs from the one before, so the number of allocations
+ * does not matter. */
+static void store_without(const struct history *history, int check, const char *row) {
+    requests = failing = 0;
+    struct check_result plain = judge(history, check), before = plain;
+    for (uint32_t i = 1, count = requests; i <= count; i++) {
+        requests = 0;
+        failing = i;
+        struct check_result result = judge(history, check);
+        failing = 0;
+        if (result.verdict != plain.verdict && result.verdict != VERDICT_INCONCLUSIVE) {
+            ck_abort_msg("%s is %s if allocation %u fails: %s", row, verdict_name(result.verdict), i, result.detail);
+        }
+        if (result.looked_at != before.looked_at || strcmp(result.detail, before.detail) != 0) {
+            stored_result(row, &result);
+        }
+        before = result;
+    }
+}
+
+/* Among these histories are some that satisfy a weaker level without being linearizable. */
+START_TEST(a_lack_of_memory_changes_no_verdict_to_its_opposite) {
+    for (uint64_t round = 0; round < 60; round++) {
+        struct draw draw = stored_round(round);
+        struct register_shape shape = random_register_shape(&draw, 7);
+        shape.initial = 0;
+        struct history *history = random_registers(&draw, &shape);
+        for (uint32_t i = 0; i < history->count; i++) { /* the checks differ on operations that touch, so none do */
+            history->operations[i].completed += history->operations[i].completed != SIM_NEVER;
+        }
+        store_without(history, 0, "linearizable");
+        store_without(history, 1, "sessions");
+        for (enum consistency_model level = 0; level < CONSISTENCY_MODEL_COUNT; level++) {
+            store_without(history, 2 + (int)level, consistency_model_name(level));
+        }
+    }
+    stored_compare("exhausted");
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("exhausted");
     TCase *tcase = tcase_create("exhausted");
     tcase_add_loop_test(tcase, no_check_decides_what_it_lacks_the_memory_for, 0, 2 + CONSISTENCY_MODEL_COUNT);
+    tcase_add_test(tcase, a_lack_of_memory_changes_no_verdict_to_its_opposite);
     suite_add_tcase(suite, tcase);
     return suite;
 }
