@@ -37,3 +37,24 @@ bool *client_order_find(const struct history *history) {
     free(entries);
     return takes_turns;
 }
+
+bool client_order_has_ties(const struct history *history) {
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *earlier = &history->operations[i];
+        uint32_t low = i + 1, high = history->count;
+        while (low < high) {
+            uint32_t middle = low + (high - low) / 2;
+            if (history->operations[middle].invoked < earlier->completed) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        for (; low < history->count && history->operations[low].invoked == earlier->completed; low++) {
+            if (history->operations[low].process == earlier->process) {
+                return true;
+            }
+        }
+    }
+    return false;
+}

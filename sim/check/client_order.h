@@ -10,6 +10,9 @@
 /* For each operation, whether its client has only one open at a time. Free the result; NULL: memory is exhausted. */
 bool *client_order_find(const struct history *history);
 
+/* Whether any client begins an operation at the instant at which one of its earlier operations completes. */
+bool client_order_has_ties(const struct history *history);
+
 /* `takes_turns` is what client_order_find returned. */
 static inline bool client_order_precedes(const struct history *history, const bool *takes_turns, uint32_t first,
                                          uint32_t next) {

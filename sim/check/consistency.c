@@ -137,14 +137,18 @@ struct check_result consistency_check(const struct history *history, uint16_t wo
             entries[count++] = (struct entry){operation->key, i};
         }
     }
-    /* A linearizable history satisfies every level, and that is usually quick to see. */
+    /* A linearizable history satisfies every level, and that is usually quick to see. But that check takes a client's
+     * operations for concurrent if one begins when the other completes. Then the search gets a chance to object. */
     struct linear_options linear = {.max_steps = check.options.max_steps / 4 + 1,
                                     .max_bytes = check.options.max_bytes,
                                     .initial = check.options.initial};
-    if (linear_check(history, workload, &linear, NULL).verdict != VERDICT_HOLDS) {
+    bool is_linearizable = linear_check(history, workload, &linear, NULL).verdict == VERDICT_HOLDS;
+    if (!is_linearizable || client_order_has_ties(history)) {
         judge_all(&check, entries, count);
     }
-    if (result.verdict == VERDICT_INCONCLUSIVE && level > CONSISTENCY_SEQUENTIAL_PER_KEY) {
+    if (result.verdict == VERDICT_INCONCLUSIVE && is_linearizable) {
+        result = (struct check_result){.verdict = VERDICT_HOLDS, .at = -1};
+    } else if (result.verdict == VERDICT_INCONCLUSIVE && level > CONSISTENCY_SEQUENTIAL_PER_KEY) {
         try_sequential(&check, entries, count);
     }
     result.looked_at = count;

@@ -75,6 +75,17 @@ START_TEST(stale_reads_in_order_are_sequential) {
 }
 END_TEST
 
+START_TEST(client_without_think_time_misses_its_own_write) {
+    writes(0, X, 1);
+    reads(1, Y, 0);
+    reads(0, X, 0);
+    history.operations[0].completed = history.operations[1].invoked = history.operations[2].invoked;
+    ck_assert_str_eq(verdicts(), "vvvvv");
+    history.operations[2].process = 2;
+    ck_assert_str_eq(verdicts(), "hhhhh");
+}
+END_TEST
+
 START_TEST(two_readers_that_see_writes_in_opposite_orders) {
     writes(0, X, 1);
     writes(1, X, 2);
@@ -634,6 +645,7 @@ static Suite *make_suite(void) {
     tcase_add_checked_fixture(levels, open_history, close_history);
     tcase_set_timeout(levels, 60);
     tcase_add_test(levels, stale_reads_in_order_are_sequential);
+    tcase_add_test(levels, client_without_think_time_misses_its_own_write);
     tcase_add_test(levels, two_readers_that_see_writes_in_opposite_orders);
     tcase_add_test(levels, store_buffering_is_sequential_only_key_by_key);
     tcase_add_test(levels, answer_without_its_question_breaks_causality);
