@@ -8,9 +8,10 @@ cc = meson.get_compiler('c')
 add_project_arguments(cc.get_supported_arguments(
     '-Wconversion', '-Wshadow', '-Wstrict-prototypes', '-Wmissing-prototypes', '-Wvla', '-fno-math-errno'),
   language: 'c')
-# The same bits everywhere: no fused multiply-add, no excess precision, no reassociation.
+# Floating-point results must be identical on every machine: no fused multiply-add, no excess precision, no
+# reassociation.
 add_project_arguments(cc.get_supported_arguments('-ffp-contract=off', '-fno-fast-math', '-fno-strict-aliasing'), language: 'c')
-# No function is replaced from outside: those of one file may be inlined.
+# No function is interposed from outside, so the compiler may inline calls within a file.
 add_project_arguments(cc.get_supported_arguments('-fno-semantic-interposition'), language: 'c')
 if get_option('werror')
   add_project_arguments('-Werror', language: 'c')
@@ -18,7 +19,7 @@ endif
 add_project_arguments('-DSPACELIKE_VERSION="@0@"'.format(meson.project_version()), language: 'c')
 
 root_includes = include_directories('.')
-# A module for web pages instead of a program: viz/web/build makes it.
+# Whether to build a module for web pages instead of a program, as viz/web/build does.
 is_web = host_machine.system() == 'wasi'
 if is_web
   add_project_arguments('-include', meson.project_source_root() / 'viz/web_libraries/missing.h', language: 'c')
@@ -27,7 +28,8 @@ endif
 libm = cc.find_library('m', required: false)
 dl = dependency('dl', required: not is_web)
 
-# Each folder is its own static library and names the libraries it may stand on; tests/include_direction checks the includes.
+# Each folder is its own static library and names the libraries it may depend on; tests/include_direction checks the
+# includes.
 subdir('sim')
 subdir('models')
 subdir('viz')

@@ -7,7 +7,8 @@ say() {
     printf 'spacelike: %s\n' "$*" >&2
 }
 
-# Packages of the groups named that dpkg does not report as installed, one a line. It knows some for several processors.
+# Prints the packages of the named groups that dpkg does not report as installed, one per line. dpkg may list a package
+# for several architectures.
 missing_packages() {
     native=$(dpkg --print-architecture)
     for group in "$@"; do
@@ -19,8 +20,8 @@ missing_packages() {
     done
 }
 
-# Packages of the group "more" that are missing and that apt-get knows: other systems lack some of them. Meson looks for them
-# when it sets the build up, so later they are of no use.
+# Prints the missing packages of the group "more" that apt-get knows; other distributions lack some of them. Meson looks
+# for them only when it sets up the build, so installing them later has no effect.
 missing_extras() {
     ! is_of_here "$root/build" || return 0
     missing_packages more | while read -r package; do
@@ -34,8 +35,8 @@ apt() {
     $as_root env DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 "$@" </dev/null
 }
 
-# Installs what is missing of the groups named, and what a build can do without if that is possible, too; ends the program
-# with status 2 if something that is needed cannot be installed.
+# Installs the missing packages of the named groups and, if possible, the optional ones. Exits with status 2 if a
+# required package cannot be installed.
 install_packages() {
     if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
         for tool in cc meson ninja pkg-config; do
@@ -53,7 +54,7 @@ install_packages() {
     as_root=
     if [ "$(id -u)" -ne 0 ]; then
         as_root=sudo
-        [ -t 0 ] || as_root='sudo -n' # nobody is there to type a password
+        [ -t 0 ] || as_root='sudo -n' # without a terminal, sudo cannot ask for a password
         if ! command -v sudo >/dev/null || ! $as_root true 2>/dev/null; then
             [ -n "$missing" ] || return 0
             say "missing packages: $missing"
@@ -95,7 +96,8 @@ quietly() {
     return 1
 }
 
-# Whether a build directory was made for this source tree: Meson notes whole paths, so a moved or copied one serves no more.
+# Whether a build directory was made for this source tree. Meson stores absolute paths, so a moved or copied directory
+# no longer works.
 is_of_here() {
     grep -qxF "Source dir: $(cd "$root" && pwd -P)" "$1/meson-logs/meson-log.txt" 2>/dev/null
 }
@@ -115,7 +117,8 @@ configure() {
     fi
 }
 
-# build DIRECTORY [TARGET...]: on a terminal, ninja's line of progress; else nothing, unless it fails.
+# build DIRECTORY [TARGET...]: shows ninja's progress line on a terminal; otherwise prints nothing unless the build
+# fails.
 build() {
     directory=$1
     shift

@@ -1,4 +1,4 @@
-# A static library a model. Models call the node_* functions of sim/spacelike.h, which the final link provides.
+# Each model is one static library. Models call the node_* functions of sim/spacelike.h, which the final link provides.
 model_libs = []
 subdir('balancer')
 subdir('ids')

@@ -1,4 +1,4 @@
-# In the order in which they may include one another.
+# Each folder may include only the folders listed before it.
 subdir('base')
 subdir('inputs')
 subdir('process')
@@ -11,7 +11,7 @@ subdir('check')
 subdir('scenario')
 subdir('study')
 
-# What a model outside of this tree needs.
+# Files needed to build a model outside this tree.
 install_headers('spacelike.h')
 # From a checkout: PKG_CONFIG_PATH=build/meson-uninstalled
 import('pkgconfig').generate(name: 'spacelike', description: 'Models for Spacelike, a laboratory for distributed systems',

@@ -3,7 +3,7 @@ gsl = dependency('gsl')
 # There are many test programs: gold links one in half the time.
 quick_link = cc.get_supported_link_arguments('-fuse-ld=gold')
 
-# Tests of fit (Kolmogorov-Smirnov, chi-square) for tests of samplers.
+# Goodness-of-fit tests (Kolmogorov-Smirnov, chi-square) for tests of samplers.
 fit_lib = static_library('fit', 'base/fit.c', include_directories: root_includes, dependencies: gsl)
 fit = declare_dependency(link_with: fit_lib, include_directories: root_includes, dependencies: gsl)
 
@@ -41,7 +41,7 @@ lab = declare_dependency(link_with: lab_lib, dependencies: machine)
 toy_lib = static_library('toy', ['study/toy.c', 'study/toy_feed.c', 'study/toy_giver.c', 'study/toy_queue.c'], include_directories: root_includes, dependencies: [study, models, check_dep])
 toy = declare_dependency(link_with: toy_lib, dependencies: [study, models])
 
-# Models for which scenarios are drawn, and a table of the results.
+# Models for which random scenarios are drawn, and a table of the results.
 drawn_lib = static_library('drawn', ['study/hunt/drawn_models.c', 'study/hunt/drawn_table.c'],
   include_directories: root_includes, dependencies: study)
 drawn = declare_dependency(link_with: drawn_lib, dependencies: [study, models])
@@ -308,7 +308,8 @@ endforeach
 
 # Real programs in simulated time.
 if has_processes
-  # They stand for users' programs: a sanitizer in them would add threads and system calls of its own.
+  # These programs play the role of users' programs. They have no sanitizer, because it would add threads and system
+  # calls of its own.
   programs = executable('process_programs', 'process/programs.c', dependencies: dependency('threads'),
     override_options: ['b_sanitize=none'])
   test('process-test_process',
@@ -375,7 +376,7 @@ test_claims = executable('study_hunt_test_claims', 'study/hunt/test_claims.c', d
 test('study-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', timeout: 300)
 test('study-hunt-test_claims-long', test_claims, protocol: 'tap', suite: 'full', timeout: 3600, env: {'CLAIMS_SEEDS': '200'})
 
-# Every order of events: the shortcuts must not miss any state. The full suite also has larger limits.
+# Exploration of all event orders: its shortcuts must not miss any state. The full suite also has larger limits.
 test_explore = executable('study_hunt_test_explore', 'study/hunt/test_explore.c', dependencies: [study, models, check_dep])
 test('study-hunt-test_explore', test_explore, protocol: 'tap', suite: 'quick', timeout: 120)
 test('study-hunt-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', timeout: 1200, env: {'EXPLORE_ALL': '1'})
@@ -472,11 +473,11 @@ test('models-program_templates-all', find_program('models/program_templates'), a
   protocol: 'tap', suite: 'full', timeout: 600)
 test('models-program_walk', find_program('models/program_walk'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 
-# Scenarios that crash libraft, and names that exist both in the library and here.
+# Scenarios that crash libraft, and a check for name clashes with the library.
 test('models-libraft_crashes', find_program('models/libraft_crashes'), args: [spacelike, meson.project_build_root()], protocol: 'tap',
   suite: 'quick', timeout: 120)
 
-# The same long commands at many more moments.
+# Interrupts the same long commands at many more moments.
 test('command-interrupted-often', find_program('command/interrupted'), args: [spacelike, '20'], protocol: 'tap', suite: 'full',
   timeout: 3600)
 
@@ -488,19 +489,20 @@ test('command-learn-walk', find_program('command/learn/walk'), args: [spacelike]
 test('study-hunt-explore_counts-all', find_program('study/hunt/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
   suite: 'full', timeout: 600)
 test('command-run-course-all', find_program('command/run/course'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 1800)
-# No design of a challenge holds that its solutions do not explain.
+# Every design that solves a challenge must be explained by the challenge's solutions.
 test('scenarios-all-designs', spacelike, args: ['test', meson.project_source_root() / 'scenarios/practice', '--all-designs'],
   protocol: 'tap', suite: 'full', timeout: 3600)
 test('readme_commands', find_program('readme_commands'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 1800)
 test('container', find_program('container'), protocol: 'tap', suite: 'full', timeout: 3600)
 
-# The program without its sources. The full suite builds a copy of the sources, and deletes it afterwards.
+# Tests the installed program without its sources. The full suite builds a copy of the sources, and deletes it
+# afterwards.
 foreach which : ['quick', 'full']
   test('command-base-installed-' + which, find_program('command/base/installed'), args: [spacelike, which], protocol: 'tap', suite: which,
     timeout: which == 'quick' ? 300 : 3600)
 endforeach
 
-# The same random histories, and many more.
+# The same tests of random histories, with many more rounds.
 foreach name : ['evidence', 'levels', 'objects', 'random', 'rules']
   test('check-recorded_' + name + '-long', find_program('check/recorded_' + name), args: [spacelike, '5000'], protocol: 'tap',
     suite: 'full', timeout: 3600)
@@ -529,7 +531,7 @@ test('viz-web-scripts', find_program('viz/web/scripts'), args: meson.project_bui
 test('viz-web-package', find_program('viz/web/package'), args: [spacelike, meson.project_build_root()], protocol: 'tap', suite: 'full',
   timeout: 3600, priority: -10, is_parallel: false) # builds the module, too
 
-# What results/ holds: a few figures, and in the full suite all of it, byte for byte.
+# Reproduces results/: a few figures in the quick suite, and everything byte for byte in the full suite.
 foreach which : ['quick', 'full']
   test('study-reproduce-' + which, find_program('study/reproduction/reproduce'), args: [spacelike, which], protocol: 'tap', suite: which,
     timeout: which == 'quick' ? 300 : 7200)
@@ -552,7 +554,7 @@ test('study-stored_baseline', find_program('study/sweep/stored_baseline'), args:
 test('scenarios', find_program('study/run/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('scenarios-seeds', find_program('study/run/other_seeds'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 7200)
 
-# The core alone, whose trace is the same everywhere; the script compiles it in other ways.
+# The core alone. Its trace must be the same everywhere; the script also compiles it in other ways.
 core = executable('portability_core', 'portability/core.c', dependencies: [models, checks, load])
 foreach which : ['quick', 'full']
   test('portability-' + which, find_program('portability/run'), args: [which, core], protocol: 'tap', suite: which,

@@ -94,7 +94,7 @@ viz_sources = [
   'window/visible_range.c',
   'window/why.c',
 ]
-# A web page draws by itself, shows no results of many runs, and has no processes.
+# Sources that a web page does not need: it draws by itself, shows no results of many runs, and has no processes.
 viz_many_sources = [
   'charts_many/designs.c',
   'charts_many/heat_map.c',

@@ -1,9 +1,9 @@
-# The model wraps a library; without it, the model is described, and refuses to run. Linked statically, the library brings
-# along nothing of what its own transport needs.
+# The model wraps a library; without it, the model is described, and refuses to run. Static linking avoids the
+# dependencies of the library's own transport.
 libraft = cc.find_library('raft', has_headers: 'raft.h', static: true, required: get_option('libraft'))
 adapter = files('libraft.c', 'library.c', 'queue.c', 'disk.c', 'log.c', 'snapshot.c', 'network.c', 'entry.c', 'machine.c',
   'observe.c', 'request.c', 'change.c')
-# Later versions of the library have another interface.
+# Later versions of the library have a different interface.
 foreach source : libraft.found() ? adapter : []
   if libraft.found() and not cc.compiles(source, include_directories: root_includes, name: 'libraft fits',
       args: ['-std=gnu11', '-Werror=incompatible-pointer-types', '-Werror=implicit-function-declaration'])

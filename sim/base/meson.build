@@ -15,7 +15,8 @@ base_lib = static_library('base',
     'ziggurat.c',
   ],
   include_directories: root_includes)
-# Of libm only sqrt, where the compiler does not make it an instruction: IEEE 754 fixes its bits.
+# libm is needed only for sqrt, if the compiler does not emit an instruction for it. IEEE 754 defines its result
+# exactly.
 base = declare_dependency(link_with: base_lib, include_directories: root_includes, dependencies: libm)
 if is_web
   base_package_lib = static_library('base_package', 'wasi/missing.c', include_directories: root_includes, build_by_default: false)

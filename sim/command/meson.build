@@ -103,7 +103,8 @@ command_sources = [
   'view/web_page.c',
   commit,
 ]
-# The npm package has the same command line in a module, without what starts other programs, loads libraries or opens windows.
+# The npm package has the same command line in a module, without the code that starts other programs, loads libraries or
+# opens windows.
 if is_web
   command_lib = static_library('command', command_sources + ['wasi/absent.c', 'wasi/inflate.c', 'wasi/plugin.c',
     'wasi/program.c', 'wasi/terminal_stream.c'], c_args: command_args, dependencies: [study, models, viz, cjson], build_by_default: false)
@@ -134,7 +135,7 @@ command_sources += [
 spacelike = executable('spacelike',
   command_sources,
   c_args: command_args,
-  # Plug-ins find the functions of spacelike.h in the program; nothing else is shown, so that no name of theirs meets ours.
+  # The program exports only the functions of spacelike.h, so that a plug-in's names cannot clash with ours.
   link_args: '-Wl,--dynamic-list=' + meson.project_source_root() / 'sim/spacelike.list',
   link_depends: files('../spacelike.list'),
   dependencies: [study, models, viz, window, dl, cjson],
@@ -145,7 +146,7 @@ if meson.can_run_host_binaries()
   meson.add_install_script(files('../../.ci/install-words'), spacelike, get_option('datadir'), get_option('mandir'))
 endif
 
-# Only if it was built, because that needs other tools (viz/web/build).
+# Installs the web page only if it was built, because building it needs other tools (viz/web/build).
 meson.add_install_script('sh', '-c', '[ ! -f "$1" ] || install -D -m 644 "$1" "$MESON_INSTALL_DESTDIR_PREFIX/$2"', 'sh',
   meson.project_build_root() / 'web/page.html', get_option('datadir') / 'spacelike/web/page.html')
 

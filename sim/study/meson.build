@@ -134,7 +134,7 @@ study_sources = [
   'trace/trace_otlp.c',
   'trace/where.c',
 ]
-# What needs processes, signals or SQLite.
+# Sources that need processes, signals or SQLite.
 many_sources = [
   'reproduction/reproduction.c',
   'reproduction/reproduction_figures.c',
@@ -160,7 +160,8 @@ many_sources = [
 if is_web
   yaml = []
   study_sources += 'web/yaml_tree.c'
-  # A page has none of it; the command line of the npm package has threads instead of processes.
+  # A web page has no processes, signals or SQLite. The command line of the npm package uses threads instead of
+  # processes.
   study_page_lib = static_library('study_page', ['web/processes.c', 'web/workers.c'], include_directories: root_includes)
   study_package_lib = static_library('study_package', many_sources + ['wasi/processes.c', 'wasi/store_files.c',
     'wasi/worker_process.c'],

@@ -1,7 +1,7 @@
-# The module: everything but the command line, and what only programs have.
+# The module contains everything except the command line and the code that only native programs need.
 web_lib = static_library('web', ['challenge.c', 'language.c', 'question.c', 'window.c'], include_directories: root_includes, dependencies: [viz, models])
 
-# Meson's own way to link puts arguments first that wasm-ld does not know.
+# Links by hand, because Meson's own link command starts with arguments that wasm-ld does not know.
 custom_target('module', output: 'spacelike.wasm', build_by_default: true,
   input: [web_lib, viz_lib, viz_page_lib, registry_lib, templates_lib] + model_libs + [study_lib, study_page_lib, statistics_lib, scenario_lib, check_lib,
     measure_lib, load_lib, caller_lib, machine_lib, engine_lib, process_lib, process_page_lib, inputs_lib, base_lib, cjson_lib, gsl_lib, zlib_lib, missing_lib],

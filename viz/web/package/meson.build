@@ -1,4 +1,5 @@
-# The command line as a module, from the same objects as the page's. viz/web/package/pack puts it into an npm package.
+# The command line as a module, from the same objects as the page's module. viz/web/package/pack puts it into an npm
+# package.
 custom_target('command_module', output: 'command.wasm', build_by_default: false,
   input: [command_lib, viz_lib, viz_package_lib, registry_lib, templates_lib] + model_libs + [study_lib, study_package_lib,
     statistics_lib, scenario_lib, check_lib, measure_lib, load_lib, caller_lib, machine_lib, engine_lib, process_lib, process_package_lib, inputs_lib, base_lib,
