@@ -14,10 +14,11 @@ struct leader_params leader_lab_params(enum leader_replication replication);
 /* `params` and `fault` (NULL: none) must outlive the cluster. */
 struct test_cluster *leader_lab_make(uint32_t nodes, const struct leader_params *params,
                                      const struct fault_config *fault);
-node_id leader_lab_begin(struct test_cluster *test); /* runs until all nodes know the first leader, which is returned */
-void leader_lab_end(struct test_cluster *test);      /* no invariant was violated */
+/* Runs until all nodes know the first leader, and returns that leader. */
+node_id leader_lab_begin(struct test_cluster *test);
+void leader_lab_end(struct test_cluster *test); /* no invariant was violated */
 
-/* From 1 s to 2 s, the leader and the other nodes do not reach each other; clients reach all of them. */
+/* From 1 s to 2 s, the leader and the other nodes cannot reach each other; clients can reach all of them. */
 struct leader_lab_cut {
     struct selector target;
     struct selector_group group;

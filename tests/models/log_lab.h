@@ -15,8 +15,8 @@ struct lg_params log_lab_params(void); /* the defaults, with one topic of one pa
 /* `params` and `fault` (NULL: none) must outlive the cluster. Runs for half a second, until there is a controller. */
 struct test_cluster *log_lab_begin(const struct lg_params *params, uint32_t applications,
                                    const struct fault_config *fault);
-/* From 1 s on, for `length`, the brokers `apart` (as bits) and the others do not reach each other; applications
- * reach all of them. */
+/* From 1 s on, for `length`, the brokers in the bit set `apart` are partitioned from the others. Applications can reach
+ * all of them. */
 struct log_lab_cut {
     struct selector members[LOG_LAB_BROKERS];
     struct selector_group groups[2];

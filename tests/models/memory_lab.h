@@ -1,4 +1,4 @@
-/* A store in memory, step by step at exact virtual times: every message takes 1 ms, so a reply takes 2 ms. */
+/* An in-memory store, run step by step at exact virtual times: every message takes 1 ms, so a reply takes 2 ms. */
 #ifndef TESTS_MODELS_MEMORY_LAB_H
 #define TESTS_MODELS_MEMORY_LAB_H
 
@@ -14,12 +14,13 @@ struct memory_lab {
     uint64_t sequence;
 };
 
-/* Three nodes, no copies, nothing on disk. Change it before memory_begin. */
+/* Configures three nodes, no copies, and nothing on disk. Change the configuration before memory_begin. */
 void memory_prepare(struct memory_lab *lab);
 void memory_begin(struct memory_lab *lab); /* at 100 ms */
 void memory_end(struct memory_lab *lab);
 
-uint64_t memory_key(node_id home, uint64_t number); /* one of the keys that this node of three has */
+/* Returns a key that belongs to node `home` in a cluster of three. */
+uint64_t memory_key(node_id home, uint64_t number);
 
 struct reply memory_ask(struct memory_lab *lab, node_id to, struct request request, sim_time after);
 /* The reply must be REPLY_OK, after 2 ms. */

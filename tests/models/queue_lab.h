@@ -25,13 +25,13 @@ struct queue_lab queue_lab_begin(const struct model *model, uint32_t nodes, cons
 void queue_lab_end(struct queue_lab *lab); /* no invariant was violated */
 void queue_lab_pass(struct queue_lab *lab, sim_time time);
 
-/* Without mirrors: the node that has a queue, as the other nodes report it. */
+/* Returns the node that holds a queue, as the other nodes report it. Only for brokers without mirrors. */
 node_id queue_lab_home(struct queue_lab *lab, uint64_t key);
 
 /* Sends a request without waiting for the reply; returns the call. */
 uint64_t queue_lab_ask(struct queue_lab *lab, uint32_t client, enum operation_kind kind, int64_t value,
                        int64_t expected);
-/* These wait for the reply, which must come within two seconds. */
+/* These functions wait for the reply, which must come within two seconds. */
 const struct test_reply *queue_lab_wait(struct queue_lab *lab, uint64_t call);
 enum reply_status queue_lab_send(struct queue_lab *lab, int64_t message, int64_t order);
 /* Receives at most `most` messages, one at a time; returns their number. */
@@ -41,7 +41,7 @@ uint32_t queue_lab_parts(const struct queue_lab *lab, const struct test_reply *r
 enum reply_status queue_lab_acknowledge(struct queue_lab *lab, uint32_t client, const struct operation_part *parts,
                                         uint32_t count);
 
-/* The next message that a consumer gets; 0: none. Receives only this one. */
+/* Receives a single message for a consumer, and returns it; 0 if there is none. */
 int64_t queue_lab_next(struct queue_lab *lab, uint32_t client, uint64_t group);
 
 #endif

@@ -7,10 +7,10 @@
 
 struct quorum_params quorum_lab_params(void); /* the defaults with n 3, r 2, w 2, and without background work */
 
-/* Three nodes unless the options say otherwise, already started; `params` must outlive the cluster. */
+/* Starts a cluster, of three nodes unless the options say otherwise; `params` must outlive the cluster. */
 struct test_cluster *quorum_cluster(const struct quorum_params *params, const struct test_options *options);
 
-/* These send a request and wait for the reply, for a minute at most. NULL: no reply. */
+/* These functions send a request and wait up to a minute for the reply. They return NULL if there is none. */
 const struct test_reply *quorum_lab_write(struct test_cluster *test, uint32_t client, node_id to, uint64_t key,
                                           int64_t value);
 const struct test_reply *quorum_lab_read(struct test_cluster *test, uint32_t client, node_id to, uint64_t key);

@@ -78,7 +78,7 @@ sim_time committed_at(const struct test_cluster *test, node_id node, uint64_t in
     return -1;
 }
 
-/* First time from `since` on at which the node had this role, or -1. */
+/* The first time at or after `since` at which the node had this role, or -1. */
 sim_time took_role_at(const struct test_cluster *test, node_id node, enum node_role role, sim_time since) {
     for (uint32_t i = 0; i < test->probe_count; i++) {
         const struct probe *probe = &test->probes[i];

@@ -192,7 +192,7 @@ static void choose(struct schedule *schedule, const struct random_faults_options
 struct insisting_client {
     struct request request;
     int64_t floor;       /* value that the counter had certainly reached when the operation began */
-    uint64_t first_call; /* first attempt of this operation; a reply to any of its attempts will do */
+    uint64_t first_call; /* first attempt of this operation; a reply to any of its attempts counts */
     sim_time asked_at;
     node_id node;
     bool is_waiting;

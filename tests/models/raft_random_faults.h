@@ -7,14 +7,16 @@
 #include "models/raft/raft.h"
 #include "tests/cluster.h"
 
-/* The defaults of the model's table. */
+/* Returns the defaults from the model's table of parameters. */
 struct rf_params raft_defaults(void);
 
 struct random_faults_options {
     uint64_t seed;
     enum rf_bug bug;
-    sim_time stormy, calm; /* lengths of the two parts; 0: 8 s, and 6 s (40 s with late messages) */
-    /* Limits on the choices of the seed. */
+    /* Durations of the part with faults and the part without. 0 means 8 s for the first, and 6 s for the second (40 s
+     * with late messages). */
+    sim_time stormy, calm;
+    /* Limits on what the seed may choose. */
     uint32_t nodes;      /* 0: 3 or 5 */
     bool plain_protocol; /* no pre-vote, no check-quorum */
     bool one_by_one;     /* one entry per message, and one message at a time */
@@ -39,9 +41,9 @@ struct random_faults_result {
     int64_t counted;               /* sum of the counters at the end */
     bool made_progress;            /* an operation succeeded after the last fault */
     bool is_converged;             /* all nodes hold the same counters at the end */
-    uint32_t leaders, crashes;     /* if there were none, the faults proved nothing */
-    uint64_t spoilt_writes;        /* torn, lost in a crash, or failed because the disk was full */
-    uint32_t snapshots, installed; /* PROBE_SNAPSHOT, and how many of them a follower installed */
+    uint32_t leaders, crashes;     /* numbers of leaders and crashes; if there were none, the faults proved nothing */
+    uint64_t spoilt_writes;        /* writes that were torn, lost in a crash, or rejected by a full disk */
+    uint32_t snapshots, installed; /* number of snapshots (PROBE_SNAPSHOT), and how many of them a follower installed */
     uint32_t changes, transfers;   /* accepted by a leader */
 };
 

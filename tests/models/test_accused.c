@@ -1,9 +1,11 @@
-/* Correct systems that checks must not accuse, and the cost of reads, in whole runs of small scenarios. */
+/* Checks must not report correct systems as violated. Tests this, and the cost of reads, in whole runs of small
+ * scenarios. */
 #include "tests/models/whole_run.h"
 
 #include "tests/check_main.h"
 
-/* The fast queue has the same topic and group as the slow one, whose backlog grows: no message is stuck in it. */
+/* The fast queue has the same topic and group as the slow one, whose backlog grows. No message is stuck in the fast
+ * queue. */
 static const char two_queues[] =
     "{\"version\": 1, \"title\": \"t\", \"duration\": \"200s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": "
     "{\"slow\": {\"model\": \"queue\"}, \"fast\": {\"model\": \"queue\"}}, \"workloads\": {"
@@ -74,7 +76,8 @@ START_TEST(each_message_has_one_result) {
 }
 END_TEST
 
-/* The backlog serves replicas that return. One that is connected applies all changes that arrive, however many. */
+/* The backlog is only for replicas that reconnect. A connected replica applies all changes that arrive, however many
+ * there are. */
 static const char short_backlog[] =
     "{\"version\": 1, \"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {"
     "\"store\": {\"model\": \"memory\", \"nodes\": 3, \"params\": {\"copies\": 1, \"wait\": 1, \"backlog\": 1}}}, "
@@ -97,7 +100,7 @@ END_TEST
     "\"20ms\", "                                                                                                       \
     "\"lives\": \"100s\", \"absence\": \"1s\"}, \"expect\": [{\"check\": \"no-stuck-messages\"}]}"
 
-/* Both devices lose their connection for 15 s, and close it after ten. */
+/* Both devices lose their connection for 15 s, and close it after 10 s. */
 #define LOST_STREAMS(bug)                                                                                              \
     "{\"version\": 1, \"title\": \"t\", \"duration\": \"200s\", \"network\": {\"latency\": \"10ms\"}, \"systems\": {"  \
     "\"shop\": {\"model\": \"rpc\", \"nodes\": 3, \"uses\": {\"store\": \"store\"}, \"params\": {\"updates\": "        \
@@ -125,7 +128,7 @@ START_TEST(what_never_arrives_is_noticed) {
 }
 END_TEST
 
-/* Nobody has to read the queue of the dead letters, so that they may wait there forever. */
+/* No consumer has to read the dead-letter queue, so messages may wait there forever. */
 #define DEAD_LETTERS(params)                                                                                           \
     "{\"version\": 1, \"title\": \"t\", \"duration\": \"9s\", \"systems\": {\"queue\": {\"model\": \"queue\", "        \
     "\"params\": {" params "}}}, \"workload\": {\"kind\": \"queue\", \"clients\": 2, \"consumers\": 1, \"arrivals\": " \

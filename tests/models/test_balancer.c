@@ -46,7 +46,7 @@ START_TEST(every_policy_passes_requests_and_answers_on) {
     struct scenario *scenario;
     struct run *run = run_with(systems, "[]", &scenario);
     ck_assert(value_of(run, "request.availability") == 1);
-    /* To the front, to a desk, and back: four hops of a millisecond. */
+    /* A request goes to the front, to a desk, and back: four hops of 1 ms. */
     ck_assert_double_eq_tol(value_of(run, "request.latency.max"), 0.004, 1e-9);
     run_free(run);
     scenario_free(scenario);
@@ -78,7 +78,7 @@ START_TEST(calls_to_a_dead_server_end_as_unknown_and_are_avoided) {
 END_TEST
 
 START_TEST(a_fork_ends_with_its_slowest_server_or_its_first_failure) {
-    /* Each desk takes 30 ms, and both get every request, every 10 ms. So queues of length one are full at once. */
+    /* Each desk takes 30 ms, and both get every request, every 10 ms. So queues of length one fill up immediately. */
     const char *systems = "{" FRONT("\"params\": {\"policy\": \"all\"}") ", \"desks\": {\"model\": \"station\", "
                                                                          "\"nodes\": 2, \"cores\": 1, "
                                                                          "\"service\": {\"request\": \"30ms\"}, "

@@ -1,6 +1,6 @@
-/* DNS failover: each case is a window of one run, and what clients experience in it. The first of two regions fails
- * at 105 s. Health checks run every 10 s, and each counts as failed when the next one starts, so three failures in a
- * row are known at 140 s. From then on, clients switch when the address expires that they cache for a minute. */
+/* DNS failover: each case is a window of one run, and what clients experience in it. The first of two regions fails at
+ * 105 s. Health checks run every 10 s, and each counts as failed when the next one starts, so three failures in a row
+ * are known at 140 s. From then on, clients switch when their cached address expires; they cache it for a minute. */
 #include "tests/models/whole_run.h"
 
 #include <stdio.h>
@@ -10,7 +10,8 @@
 struct expected {
     const char *about, *params;
     const char *from, *until; /* limits of the window */
-    double served, off; /* off: tolerance, 3.3 standard deviations over 2000 clients; wrong by chance once in 1000 */
+    /* `off` is the tolerance: 3.3 standard deviations over 2000 clients, exceeded by chance once in 1000 times. */
+    double served, off;
 };
 
 #define FIRST "\"policy\": \"first\""

@@ -1,6 +1,6 @@
-/* What a balancer does in addition to choosing a server: connections, TLS, weights, health checks, rules, hashing
- * and scaling. Each case is a small scenario with the limits of one metric: clients call "front" 100 times a second
- * for 20 s, and one way takes 1 ms. The first 5 s do not count. */
+/* What a balancer does in addition to choosing a server: connections, TLS, weights, health checks, rules, hashing and
+ * scaling. Each case is a small scenario with limits for one metric: clients call "front" 100 times a second for 20 s,
+ * and a message takes 1 ms in each direction. The first 5 s do not count. */
 #include "models/registry.h"
 #include "tests/models/whole_run.h"
 
@@ -10,7 +10,7 @@
 #include "tests/check_main.h"
 
 struct expected {
-    const char *about, *params, *faults, *more; /* params of the balancer; more: settings of the workload */
+    const char *about, *params, *faults, *more; /* params: the balancer's parameters; more: settings of the workload */
     const char *metric;
     double low, high;
 };
@@ -164,7 +164,7 @@ START_TEST(a_server_that_is_too_slow_is_restarted) {
 END_TEST
 
 /* Two of six servers crash, and then the database. From then on, a deep check fails at all servers, so the balancer
- * uses all of them again. A shallow check fails only at the two. */
+ * uses all of them again. A shallow check fails only at the two crashed servers. */
 START_TEST(dead_servers_stay_out_when_a_shallow_check_ignores_the_database) {
     static const struct {
         const char *check;
@@ -187,7 +187,7 @@ START_TEST(dead_servers_stay_out_when_a_shallow_check_ignores_the_database) {
 }
 END_TEST
 
-/* In some systems, another node replies than the one that got the request. */
+/* In some systems, the reply comes from a different node than the one that got the request. */
 START_TEST(every_store_replies_to_calls_on_behalf_of_a_client) {
     for (uint32_t i = 0; i < model_registry_count; i++) {
         const struct model *model = model_registry[i];

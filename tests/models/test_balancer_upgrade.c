@@ -1,6 +1,6 @@
-/* Two versions behind a balancer. One way takes 1 ms, and so does serving a request. Requests come every 10 ms for
- * 20 s. A server boots in a second, and the upgrade is checked every second from the second one on. So all times are
- * known, except for the 1 or 2 ns by which a stage ends late. */
+/* Two versions behind a balancer. A message takes 1 ms, and so does serving a request. Requests come every 10 ms for 20
+ * s. A server boots in a second, and the upgrade is checked every second starting at 2 s. So all times are known,
+ * except for the 1 or 2 ns by which a stage ends late. */
 #include "models/registry.h"
 #include "tests/models/whole_run.h"
 
@@ -22,7 +22,7 @@ struct expected {
 #define OLD_DIE_AT(second) "{\"at\": \"" second "\", \"crash\": \"old\"}"
 
 static const struct expected cases[] = {
-    /* Four servers take a second each. At 6 s only the new version runs, and the old servers are not missed. */
+    /* Four servers take a second each. At 6 s only the new version runs, and the old servers are no longer needed. */
     {"a good version has replaced the old one at 6 s", ROLLING, "0", OLD_DIE_AT("6.1s"), "request.availability", 1, 1},
     {"but not earlier", ROLLING, "0", OLD_DIE_AT("5.9s"), "request.availability", 0, 0.9999},
     {"there is one additional server, and one that stops", ROLLING, "0", "", "balancer.upgrade.servers.max", 6, 6},
@@ -32,7 +32,7 @@ static const struct expected cases[] = {
     {"which switch at once", BLUE_GREEN, "0", OLD_DIE_AT("3.1s"), "request.availability", 1, 1},
     {"without failures there is no rollback", BLUE_GREEN, "0", "", "balancer.upgrade.notice.time.count", 0, 0},
 
-    /* If a version fails every request, the next check notices it. The upgrade is undone a second later, when the
+    /* If a version fails every request, the next check notices it. The upgrade is rolled back a second later, when the
      * replaced server is back; the other servers kept running. */
     {"a bad version is noticed", ROLLING, "1", "", "balancer.upgrade.notice.time.max", 0.7, 1},
     {"and replaced", ROLLING, "1", "", "balancer.upgrade.repair.time.max", 1, 1.00000001},

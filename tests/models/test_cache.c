@@ -1,5 +1,5 @@
-/* A cache in front of a store, in whole runs of small scenarios. A round trip to the cache takes 2 ms, one from
- * there to the store 2 ms more, and the store's work 10 ms. */
+/* A cache in front of a store, in whole runs of small scenarios. A round trip to the cache takes 2 ms, a round trip
+ * from there to the store takes 2 ms more, and the store's work takes 10 ms. */
 #include "models/registry.h"
 #include "sim/base/text.h"
 
@@ -18,7 +18,7 @@ struct plan {
     int nodes, existing_keys;
 };
 
-/* The metric after 20 s, in which clients read and write from the first second on. */
+/* Returns the metric after a run of 20 s. Clients read and write from 1 s on. */
 static double measure(struct plan plan, const char *metric) {
     struct text text = {0};
     text_add(&text,
@@ -68,8 +68,8 @@ START_TEST(what_the_store_holds_at_the_start_is_loaded_once) {
 }
 END_TEST
 
-/* Every second operation deletes a key. From then on it is empty, and each read loads it again. Before that, half a
- * read per key hits: 5 of 170. */
+/* Every second operation deletes a key. From then on the key is empty, and each read loads it again. Before that, each
+ * key has half a hit on average: 5 of 170 reads. */
 START_TEST(a_deleted_value_is_gone) {
     struct plan plan = {.params = "\"stampede\": \"lock\"", .keys = TEN, .existing_keys = 10, .rate = "20/s"};
     plan.mix = "{\"read\": 0.5, \"delete\": 0.5}";
@@ -111,7 +111,7 @@ END_TEST
 
 static const struct {
     const char *params;
-    double most_loads, most_together; /* loads of a key that expires three times */
+    double most_loads, most_together; /* limits on the loads of a key that expires three times */
 } cures[] = {
     {"\"stampede\": \"lock\"", 5, 1},    {"\"stampede\": \"lease\", \"lease\": \"1s\"", 5, 1},
     {"\"stampede\": \"early\"", 55, 40}, /* most of them at the start, when there is no value to refresh yet */
@@ -215,7 +215,7 @@ START_TEST(a_value_is_held_while_its_store_cannot_be_watched) {
 }
 END_TEST
 
-/* At a tenth of its capacity: the backlog from its downtime does not keep the store from serving new writes. */
+/* The store runs at a tenth of its capacity. The backlog from its downtime does not keep it from serving new writes. */
 START_TEST(a_store_that_was_down_serves_again_within_a_second) {
     static const char scenario[] =
         "{\"title\": \"t\", \"duration\": \"70s\", \"systems\": {\"redis\": {\"model\": \"cache\", \"uses\": "

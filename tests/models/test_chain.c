@@ -38,7 +38,7 @@ static struct request read_of_key(void) {
     return (struct request){.kind = OP_READ, .key = 5};
 }
 
-/* The reply must come after `after`, from `by`, with `value`. */
+/* The reply must arrive after the delay `after`, come from node `by`, and contain `value`. */
 static void expect_reply(node_id to, struct request request, sim_time after, node_id by, int64_t value) {
     sim_time began = cluster_now(chain);
     const struct test_reply *reply = cluster_call(chain, 0, to, request, began + SIM_SECOND);
@@ -53,7 +53,7 @@ static void expect_reply(node_id to, struct request request, sim_time after, nod
 
 START_TEST(a_write_goes_down_the_chain_and_the_tail_answers) {
     begin();
-    expect_reply(1, write_of(1, 7), 4 * MS, 3, 7); /* to the head, two hops, back */
+    expect_reply(1, write_of(1, 7), 4 * MS, 3, 7); /* one hop to the head, two along the chain, one back */
     expect_reply(3, read_of_key(), 2 * MS, 3, 7);
 }
 END_TEST
@@ -124,8 +124,9 @@ START_TEST(a_dead_middle_is_bridged_and_nothing_is_lost) {
     cluster_run_until(chain, 2 * SIM_SECOND);
     const struct test_reply *reply = cluster_reply_to(chain, call);
     ck_assert_ptr_nonnull(reply);
-    /* The new configuration arrives at 1351. The head asks whether the tail has update 1 (1352), and gets no (1353);
-     * whether it has none (1354), and gets yes (1355). Then come the update (1356) and the reply (1357). */
+    /* The new configuration arrives at 1351 ms. The head asks whether the tail has update 1 (1352), and the reply is no
+     * (1353). It then asks whether the tail has no updates (1354), and the reply is yes (1355). The update (1356) and
+     * the client's reply (1357) follow. */
     ck_assert_int_eq(reply->at, 1357 * MS);
     ck_assert_uint_eq(reply->reply.from, 3);
 }
@@ -200,7 +201,7 @@ static const struct fault_config cut = {.name = "cut",
                                         .groups = &isolated,
                                         .group_count = 1};
 
-/* Its last heartbeat left at 1000 ms, so its lease ends at 1300 ms. Clients still reach it. */
+/* The tail's last heartbeat left at 1000 ms, so its lease ends at 1300 ms. Clients still reach it. */
 START_TEST(a_tail_that_is_cut_off_stops_when_its_lease_ends) {
     options.faults = &cut;
     options.fault_count = 1;
@@ -298,8 +299,8 @@ static const struct fault_config two_are_cut_off_and_slow[] = {
 };
 
 /* Two nodes have an update from the same former configuration. One of them joins as the tail, and crashes before its
- * disk has dropped the update. The other node, which learns from it, must not take the update for one of the
- * chain's. */
+ * disk has dropped the update. The other node, which copies from it, must not mistake the update for one that belongs
+ * to the chain. */
 START_TEST(a_tail_that_has_not_caught_up_leads_no_learner_astray) {
     options.nodes = 5;
     options.sync_ns = MS;
@@ -376,9 +377,9 @@ START_TEST(any_node_answers_what_is_clean) {
 }
 END_TEST
 
-/* The update reaches node 1 after 1 ms, node 2 after 2, and the tail after 3. The read reaches node 2 after 2.5 ms,
- * and its version query the tail after 3.5 ms, which already has the new version. Node 2 learns of the commit only
- * after 4. */
+/* The update reaches node 1 after 1 ms, node 2 after 2, and the tail after 3. The read reaches node 2 after 2.5 ms. Its
+ * version query reaches the tail after 3.5 ms, when the tail already has the new version. Node 2 learns of the commit
+ * only after 4 ms. */
 START_TEST(a_node_asks_the_tail_about_what_is_dirty) {
     params.reads = CHAIN_READS_CRAQ;
     begin();
@@ -396,7 +397,7 @@ START_TEST(a_node_answers_the_version_that_the_tail_names) {
     expect_reply(1, write_of(1, 7), 6 * MS, 5, 7);
     cluster_run_until(chain, cluster_now(chain) + 10 * MS);
     cluster_ask(chain, 0, 1, write_of(2, 8));
-    expect_reply(1, read_of_key(), 4 * MS, 1, 7); /* dirty at the head, and not yet at the tail */
+    expect_reply(1, read_of_key(), 4 * MS, 1, 7); /* the write is dirty at the head, and has not reached the tail */
 }
 END_TEST
 
@@ -407,13 +408,13 @@ START_TEST(a_dirty_version_may_never_be) {
     begin();
     cluster_ask(chain, 0, 1, write_of(1, 7));
     expect_reply(1, read_of_key(), 2 * MS, 1, 7);
-    expect_reply(5, read_of_key(), 2 * MS, 5, 0); /* and then the one of the old version */
+    expect_reply(5, read_of_key(), 2 * MS, 5, 0); /* a later read returns the old version */
 }
 END_TEST
 
 /* ---- Retransmission ---- */
 
-/* Values of 1 MiB take 84 ms each, longer than a heartbeat: each passes the client's port and two links of the
+/* Values of 1 MiB take 84 ms each, longer than a heartbeat: each passes through the client's port and two links of the
  * chain. */
 START_TEST(what_is_under_way_is_not_sent_again_because_its_answer_is_late) {
     enum { LONG = 1 << 20, WRITES = 20 };

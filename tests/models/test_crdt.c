@@ -1,5 +1,5 @@
-/* Merging is commutative, associative and idempotent. Tested on states that replicas can really reach: a history of
- * random operations and merges of four replicas produces them, and the laws must hold for any three states. */
+/* Merging is commutative, associative and idempotent. The test uses states that replicas can really reach, produced by
+ * random operations and merges on four replicas. The laws must hold for any three states. */
 #include "models/multileader/crdt.h"
 #include "sim/base/draw.h"
 #include "tests/check_main.h"
@@ -173,7 +173,7 @@ START_TEST(writes_that_know_of_one_another_leave_no_siblings) {
     multileader_siblings_merge(&a, &b);
     ck_assert_uint_eq(multileader_siblings_count(&a), 2);
     ck_assert_int_eq(multileader_siblings_shown(&a)->value, 20);
-    multileader_siblings_write(&a, 0, 30, 0, 8); /* has seen both, although its clock is behind */
+    multileader_siblings_write(&a, 0, 30, 0, 8); /* this replica has seen both writes, although its clock is behind */
     multileader_siblings_merge(&b, &a);
     ck_assert_uint_eq(multileader_siblings_count(&b), 1);
     ck_assert_int_eq(multileader_siblings_shown(&b)->value, 30);

@@ -67,7 +67,8 @@ static void expect_value(struct test_cluster *test, node_id node, uint64_t key, 
 
 /* ---- Latency and messages ---- */
 
-/* To the leader and onto its disk, to the others and onto theirs, back, onto the leader's disk, and to the client. */
+/* The path of a command: to the leader, its sync, to the other replicas, their syncs, back to the leader, its sync, and
+ * to the client. */
 START_TEST(a_command_commits_after_one_round_trip) {
     struct ep_params params = defaults();
     struct counts counts = {0};
@@ -85,8 +86,8 @@ START_TEST(a_command_commits_after_one_round_trip) {
 }
 END_TEST
 
-/* Both take a second round trip. Then each waits for the other's commit, because they depend on one another. The
- * second one begins a little later, so that no disk has to write both at once. */
+/* Both commands take a second round trip. Then each waits for the other's commit, because they depend on one another.
+ * The second one begins a little later, so that no disk has to write both at once. */
 START_TEST(commands_that_interfere_take_two_round_trips) {
     struct ep_params params = defaults();
     struct counts counts = {0};
@@ -144,8 +145,8 @@ START_TEST(a_later_command_on_the_key_keeps_the_fast_path) {
 }
 END_TEST
 
-/* Round trips of ec2-five: within a region, and from it to the second nearest other one. The command's leader and
- * two other nodes form a fast quorum. Moraru 2013, 7.2, calls this optimal. */
+/* The round trips of ec2-five, within a region and to its second nearest region. The command's leader and two other
+ * nodes form a fast quorum. Moraru 2013, 7.2, calls this optimal. */
 START_TEST(clients_wait_for_the_nearest_fast_quorum) {
     static const struct {
         const char *region;
@@ -252,7 +253,7 @@ START_TEST(a_command_that_only_its_leader_has_becomes_a_no_op) {
 }
 END_TEST
 
-/* Its disk is slower than the timeout after which a leader sends a command again. */
+/* The leader's disk is slower than the timeout after which a leader sends a command again. */
 START_TEST(no_command_is_sent_before_it_is_durable) {
     struct ep_params params = defaults();
     struct counts counts = {0};
@@ -271,7 +272,7 @@ START_TEST(a_restarted_node_catches_up) {
     struct ep_params params = defaults();
     struct test_cluster *test = begin(&params, 3, NULL);
     cluster_crash(test->cluster, 2);
-    enum { COMMANDS = 300 }; /* more than fit into one message */
+    enum { COMMANDS = 300 }; /* more commands than fit into one message */
     for (uint64_t i = 1; i <= COMMANDS; i++) {
         cluster_ask(test, 0, i % 2, operation(OP_INCREMENT, i % 7, 1, i));
         cluster_run_until(test, cluster_now(test) + MS);
@@ -393,7 +394,8 @@ START_TEST(the_protocol_survives_random_faults) {
 }
 END_TEST
 
-/* Found by trying seeds from 1 on, because recoveries of the same command rarely collide like this. */
+/* These seeds were found by trying seeds from 1 upwards, because recoveries of the same command rarely collide like
+ * this. */
 START_TEST(a_broken_rule_makes_replicas_differ) {
     static const uint64_t seeds[] = {
         [EP_BUG_LOST_DEPENDENCY] = 240, [EP_BUG_ANY_ACCEPTED] = 6288, [EP_BUG_ONE_BALLOT] = 7870};

@@ -78,7 +78,7 @@ START_TEST(empty_pages_are_judged_too) {
                         .workload = "\"mix\": {\"load\": 1}, \"arrivals\": {\"uniform\": \"10/s\"}"};
     struct check_result result = judge(plan, 1);
     ck_assert_msg(result.verdict == VERDICT_HOLDS, "%s", result.detail);
-    ck_assert_uint_ge(result.looked_at, 120); /* within 12 s; and those at the end */
+    ck_assert_uint_ge(result.looked_at, 120); /* loads within 12 s, plus the final loads */
 }
 END_TEST
 
@@ -118,7 +118,7 @@ END_TEST
 
 /* ---- Cost ---- */
 
-/* User 1 alone posts, and has 150 followers. */
+/* Only user 1 posts. That user has 150 followers. */
 #define CELEBRITY "\"followers\": {\"power\": {\"least\": 5, \"most\": 20}}, \"celebrities\": [150]"
 #define HE_POSTS                                                                                                       \
     "\"mix\": {\"post\": 0.5, \"load\": 0.5}, \"posters\": {\"uniform\": {\"count\": 1}}, "                            \
@@ -144,7 +144,7 @@ START_TEST(no_more_batches_are_under_way_than_the_window_lets) {
 }
 END_TEST
 
-/* To the feed, for the lists, and for the posts. */
+/* One round trip goes to the feed, one fetches the lists, and one fetches the posts. */
 START_TEST(a_page_takes_three_round_trips) {
     struct plan plan = {.params = "\"fanout\": \"pull\"", .graph = CELEBRITY, .workload = HE_POSTS};
     ck_assert_double_eq_tol(measure(plan, "load.latency.max"), 0.006, 1e-9);

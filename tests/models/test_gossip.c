@@ -142,7 +142,7 @@ START_TEST(what_is_durable_is_known_after_a_restart) {
     cluster_restart(group->cluster, 0);
     ck_assert_int_eq(read_at(0), 7);
     cluster_run_until(group, 1500 * MS);
-    ck_assert_int_eq(read_at(1), 7); /* and spread it, so the value stays */
+    ck_assert_int_eq(read_at(1), 7); /* the node also spreads the value again, so it survives */
 }
 END_TEST
 
@@ -171,7 +171,7 @@ static double rounds_of_push(uint64_t replication) {
     return rounds;
 }
 
-/* 99.9% intervals: wrong by chance once in a thousand sets of seeds; these seeds are fixed. */
+/* The test uses 99.9% intervals, so one set of seeds in a thousand would fail by chance. The seeds are fixed. */
 START_TEST(push_takes_as_many_rounds_as_an_epidemic) {
     double found[RUNS], expected = 0;
     for (uint64_t i = 0; i < 20000; i++) {
@@ -193,7 +193,7 @@ START_TEST(push_takes_as_many_rounds_as_an_epidemic) {
 END_TEST
 
 /* Demers 1.4, table 1 (push, feedback, counter): the share of 1,000 nodes that hear of a rumor, and how often it is
- * sent. The paper gives two digits; 99.9% intervals, as above. */
+ * sent. The paper gives two digits. The test uses 99.9% intervals, as above. */
 START_TEST(rumors_die_out_as_published) {
     enum { SEEDS = 20 };
     static const struct {

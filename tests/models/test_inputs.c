@@ -27,7 +27,7 @@ enum { GOOD, REFUSED_BADLY, STANDS_STILL }; /* how a process ends */
 struct subject {
     const struct model *model;
     const char *path, *system;
-    uint32_t seen, one_of, tried, failed; /* number of cases; `one_of`: tries one case in this many; 0: all */
+    uint32_t seen, one_of, tried, failed; /* counts of cases; only one case in `one_of` is tried, or all if it is 0 */
 };
 
 /* ---- One case ---- */
@@ -61,8 +61,8 @@ static struct scenario *read_with(const char *path, const char *set, struct text
     return scenario_read(path, &options, errors);
 }
 
-/* "--set 6:1: systems.store.params.topics: found ...; expected ...": the place, and the key or what another key
- * expected. */
+/* Whether an error names its location, and either the key or what another key expected. Example: "--set 6:1:
+ * systems.store.params.topics: found ...; expected ...". */
 static bool is_helpful(const struct text *errors, const char *key) {
     return errors->bytes != NULL && strstr(errors->bytes, ": systems.") != NULL &&
            (strstr(errors->bytes, key) != NULL || strstr(errors->bytes, "expected") != NULL);
@@ -133,7 +133,7 @@ static void try_value(struct subject *subject, const struct parameter *parameter
     try_case(subject, set, key);
 }
 
-/* In the syntax of scenarios; "" if no valid number is that large. */
+/* Formats a value in the syntax of scenarios; returns "" if no valid number is that large. */
 static const char *write_number(const struct parameter *parameter, double value, char *text, size_t size) {
     char duration[64];
     text[0] = '\0';
@@ -195,7 +195,7 @@ static void try_uses(struct subject *subject) {
 
 /* ---- Models ---- */
 
-/* The first scenario with the model, and the name of the system there. */
+/* Finds the first scenario that uses the model, and the name of its system. */
 static bool find_scenario(struct subject *subject, const glob_t *paths, char *name, size_t size) {
     char model[128];
     snprintf(model, sizeof model, "\"%s\"", subject->model->name);

@@ -75,7 +75,8 @@ END_TEST
 
 /* ---- Failover ---- */
 
-/* The candidate's epoch on its disk, the vote request, the vote on the voter's disk, the reply. */
+/* An election takes four steps: the candidate syncs its epoch, it sends the vote request, the voter syncs its vote, and
+ * the voter replies. */
 START_TEST(a_successor_is_elected_when_the_leader_is_gone) {
     struct leader_params params = leader_lab_params(LEADER_SEMI_SYNC);
     struct test_cluster *test = leader_lab_make(3, &params, NULL);
@@ -147,8 +148,9 @@ START_TEST(a_former_leader_gives_up_its_divergent_tail_and_says_how_much) {
 }
 END_TEST
 
-/* Its tail has the same epoch as the entries that it shares with the new leader, so its hint points before what is
- * known to match. If the message with the first conflicting entry is lost, that hint is the reply to the next one. */
+/* The former leader's tail has the same epoch as the entries that it shares with the new leader, so its hint points to
+ * an index before the part that is known to match. If the message with the first conflicting entry is lost, that hint
+ * is the reply to the next one. */
 START_TEST(a_former_leader_catches_up_entry_by_entry_though_messages_are_lost) {
     struct leader_lab_cut isolation;
     struct leader_params params = leader_lab_params(LEADER_SEMI_SYNC);
@@ -203,8 +205,8 @@ START_TEST(a_network_that_doubles_messages_does_not_make_more_of_them_while_a_no
         cluster_run_until(test, cluster_now(test) + 10 * MS);
     }
     cluster_run_until(test, 6 * SIM_SECOND);
-    /* Each entry and its reply to and from two followers, a third more because of duplicates, heartbeats, and some
-     * retransmissions. */
+    /* The limit allows for each entry and its reply for two followers, a third more for duplicates, heartbeats, and
+     * some retransmissions. */
     ck_assert_uint_lt(cluster_traffic(test->cluster).messages_sent - before, 8000);
     leader_lab_end(test);
 }
@@ -285,7 +287,7 @@ START_TEST(a_token_sends_a_read_on_that_comes_too_early) {
 }
 END_TEST
 
-/* The leader does not know of its successor, but the client's token does. */
+/* The leader does not know of its successor, but the client's token reveals it. */
 START_TEST(a_former_leader_without_a_fence_answers_no_session_that_has_seen_more) {
     struct leader_lab_cut isolation;
     struct leader_params params = leader_lab_params(LEADER_SEMI_SYNC);

@@ -29,7 +29,7 @@ START_TEST(a_follower_applies_an_asynchronous_write_when_it_arrives) {
 }
 END_TEST
 
-/* The leader first has to hear of the copies, and then announces the commit at once. */
+/* The leader first waits for the followers' acknowledgements, and then announces the commit at once. */
 START_TEST(a_follower_applies_a_semi_synchronous_write_when_it_hears_that_it_is_committed) {
     ck_assert_int_eq(time_to_follower(LEADER_SEMI_SYNC), hop + 2 * hop + sync_time + hop);
 }

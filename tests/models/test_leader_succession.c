@@ -1,4 +1,4 @@
-/* From one leader to the next: who serves in between, how old replies may be, and planned switches. */
+/* Changes of leader: which node serves in between, how stale replies may be, and planned switches. */
 #include "tests/check_main.h"
 #include "tests/models/leader_lab.h"
 
@@ -22,7 +22,8 @@ static const struct fault_config two_do_not_hear_each_other = {.name = "cut",
                                                                .groups = first_and_second,
                                                                .group_count = 2};
 
-/* The third node hears both, so a majority replies to the former leader until the new one has promoted itself. */
+/* The third node can reach both leaders, so a majority replies to the former leader until the new one has promoted
+ * itself. */
 START_TEST(a_successor_that_promotes_itself_waits_until_its_predecessor_has_stopped) {
     struct leader_params params = leader_lab_params(LEADER_SEMI_SYNC);
     params.failover = LEADER_DETECTOR;
@@ -126,9 +127,9 @@ END_TEST
 static const struct fault_config to_the_second = {
     .name = "switch", .kind = FAULT_TRANSFER_LEADER, .at = SIM_SECOND, .length = SIM_SECOND, .targets = {&nodes[1], 1}};
 
-/* The write of 980 ms reaches the leader at 990 and the successor at 1000. It is on its disk at 1003 and
- * acknowledged at 1013. Then come one message to the successor, its epoch on its disk, a vote request, the vote on
- * disk, and the reply. */
+/* The write sent at 980 ms reaches the leader at 990 and the successor at 1000. It is on the successor's disk at 1003
+ * and acknowledged at 1013. Then come one message to the successor, the sync of its epoch, a vote request, the sync of
+ * the vote, and the reply. */
 START_TEST(a_successor_has_everything_before_it_leads) {
     struct leader_params params = leader_lab_params(LEADER_ASYNC);
     struct test_cluster *test = leader_lab_make(3, &params, &to_the_second);

@@ -56,7 +56,7 @@ static struct request operation(enum operation_kind kind, int64_t value, uint64_
                             .value = value};
 }
 
-/* How long the reply took; it is `ok`. */
+/* Sends a request, expects `ok`, and returns how long the reply took. */
 static sim_time ask(struct test_cluster *test, node_id to, struct request request, int64_t result) {
     sim_time from = cluster_now(test);
     const struct test_reply *answer = cluster_call(test, 0, to, request, from + 2 * SIM_SECOND);
@@ -66,7 +66,7 @@ static sim_time ask(struct test_cluster *test, node_id to, struct request reques
     return answer->at - from;
 }
 
-/* To the leader, to the others, onto their disks, and the same way back. */
+/* A write goes to the leader and on to the followers, which sync it. The replies take the same path back. */
 START_TEST(a_write_takes_one_round_and_one_sync) {
     struct lr_params params = defaults();
     struct test_cluster *test = begin(&params, 3);
@@ -163,7 +163,7 @@ START_TEST(a_lagging_node_gets_a_snapshot) {
 }
 END_TEST
 
-/* After a quiet period, an operator's request about one node. */
+/* An operator's request about one node, made after a quiet period. */
 static struct fault_config asked(enum fault_kind kind, const struct selector *node) {
     return (struct fault_config){
         .name = "asked", .kind = kind, .at = 2 * SIM_SECOND, .length = 2 * SIM_SECOND, .targets = {node, 1}};
@@ -209,7 +209,7 @@ START_TEST(a_world_that_goes_back_goes_on_as_before) {
     struct test_cluster *test = begin(&params, 3);
     node_id leader = cluster_current_leader(test);
     struct snapshot *now = world_save(test->world, NULL);
-    struct test_cluster notes = *test; /* the test's own notes, which are outside the world */
+    struct test_cluster notes = *test; /* the test's own records, which are outside the world */
     uint64_t hashes[2];
     for (int i = 0; i < 2; i++) {
         cluster_ask(test, 0, leader, operation(OP_WRITE, 8, 1));

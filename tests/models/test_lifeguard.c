@@ -46,7 +46,8 @@ static void tear_down(void) {
     cluster_end(group);
 }
 
-/* How often the late member reports this status of others up to `until`; `*when` is the first time. */
+/* Counts how often the late member reports this status for other members before `until`. Sets `*when` to the first such
+ * time. */
 static uint32_t opinions(enum suspicion status, sim_time until, sim_time *when) {
     const struct probe *probe;
     uint32_t count = 0;
@@ -58,16 +59,17 @@ static uint32_t opinions(enum suspicion status, sim_time until, sim_time *when) 
     return count;
 }
 
-/* Its ping of 2 s gets a reply in time, but the late member receives it too late. */
+/* The ping that the late member sends at 2 s gets a prompt reply, but the member receives it too late. */
 START_TEST(a_member_that_hears_late_buries_healthy_ones) {
     sim_time when = 0;
     begin();
     ck_assert_uint_gt(opinions(SUSPECT_FAILED, 13 * SIM_SECOND, &when), 0);
-    ck_assert_int_eq(when, 6 * SIM_SECOND); /* no reply at 3 s, and three periods */
+    ck_assert_int_eq(when, 6 * SIM_SECOND); /* no reply by 3 s, plus three periods of suspicion */
 }
 END_TEST
 
-/* No other node shares its suspicion, so it waits 18 periods for a sign that the suspect lives. That comes at 13 s. */
+/* No other node shares its suspicion, so it waits 18 periods for a sign that the suspect is alive. The sign comes at 13
+ * s. */
 START_TEST(a_suspicion_that_nobody_confirms_has_time_to_be_denied) {
     sim_time when = 0;
     swim.confirmations = 3;
@@ -76,7 +78,7 @@ START_TEST(a_suspicion_that_nobody_confirms_has_time_to_be_denied) {
 }
 END_TEST
 
-/* All four live members find it silent, one after another, and each of them shortens the suspicion. */
+/* One after another, all four live members get no reply from it, and each of them shortens the suspicion. */
 START_TEST(a_suspicion_that_others_confirm_is_short) {
     sim_time suspected, buried = 0;
     swim.confirmations = 3;
@@ -94,7 +96,7 @@ START_TEST(a_suspicion_that_others_confirm_is_short) {
 }
 END_TEST
 
-/* Neither its target nor the three helpers reply, so its confidence in itself drops by three. Its next period takes
+/* Neither the member's target nor the three helpers reply, so its local health drops by three. Its next period takes
  * four times as long, from 3 s to 7 s. */
 START_TEST(a_member_that_gets_no_replies_slows_down) {
     swim.awareness = 4;

@@ -7,7 +7,8 @@
 #include "tests/models/whole_run.h"
 
 struct plan {
-    const char *params, *locks, *faults, *work; /* parameters of the lock; the system that stores it; NULL: none */
+    /* params: the lock's parameters; locks: the system that stores it; NULL: none. */
+    const char *params, *locks, *faults, *work;
     int clients;
 };
 
@@ -94,7 +95,7 @@ START_TEST(lock_of_a_dead_holder_is_free_when_it_expires) {
                         .faults = MOST_DIE,
                         .clients = 5};
     double wait = measure(plan, "takeover.time.max");
-    ck_assert_double_ge(wait, 2); /* a third of it had passed at the last renewal */
+    ck_assert_double_ge(wait, 2); /* a third of the lease had passed at the last renewal */
     ck_assert_double_le(wait, 3.5);
 }
 END_TEST

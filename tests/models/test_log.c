@@ -5,8 +5,8 @@
 #define MS SIM_MILLISECOND
 static const sim_time hop = LOG_LAB_HOP, sync_time = LOG_LAB_SYNC;
 
-/* To the leader, to the followers whose fetches wait there, and back with their next fetches. The leader's own sync
- * happens during that time. */
+/* A message goes to the leader, and on to the followers, whose fetches are waiting. Their next fetches acknowledge it.
+ * The leader's own sync happens during that time. */
 START_TEST(acks_all_takes_a_round_to_the_followers) {
     struct lg_params params = log_lab_params();
     struct test_cluster *test = log_lab_begin(&params, 1, NULL);
@@ -70,7 +70,7 @@ START_TEST(the_next_leader_has_what_was_acknowledged) {
 }
 END_TEST
 
-/* The leader is cut off from the other brokers, but not from producers. It accepts messages until it hears of
+/* The leader is partitioned from the other brokers, but not from producers. It accepts messages until it hears of
  * another leader, and then drops them. */
 START_TEST(acks_leader_loses_what_only_a_deposed_leader_had) {
     struct lg_params params = log_lab_params();

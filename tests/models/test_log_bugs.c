@@ -1,4 +1,4 @@
-/* Rules of the log that fix a known bug: what happens with them, and what happened before. */
+/* Rules of the log that fix a known bug: what happens with and without each rule. */
 #include "tests/check_main.h"
 #include "tests/models/log_lab.h"
 
@@ -33,7 +33,7 @@ static uint32_t left_after_two_leaders(enum lg_bug bug) {
     while (cluster_number(test, 1, "partitions led") == led) {
         ck_assert(cluster_step(test, cluster_now(test) + SIM_SECOND));
     }
-    ck_assert_uint_eq(cluster_current_leader(test), 1); /* as the controller, it knows first */
+    ck_assert_uint_eq(cluster_current_leader(test), 1); /* this node is the controller, so it knows first */
     /* The third replica knows its leader, but the leader does not know what the replica has. */
     log_lab_pass(test, 15 * MS);
     cluster_crash(test->cluster, 1);
@@ -100,7 +100,8 @@ START_TEST(a_producer_starts_again_after_its_messages_are_lost) {
 }
 END_TEST
 
-/* A broker that restarts again and again changes the image faster than replies arrive, so they refer to old images. */
+/* A broker that restarts repeatedly changes the metadata image faster than replies arrive, so the replies refer to old
+ * images. */
 START_TEST(answers_about_old_images_make_no_storm) {
     struct lg_params params = log_lab_params();
     struct test_cluster *test = cluster_make(&(struct test_options){.model = &lg_model,
@@ -120,7 +121,7 @@ START_TEST(answers_about_old_images_make_no_storm) {
 }
 END_TEST
 
-/* For two seconds no message reaches the leader, and the producer gives up the first one. */
+/* For two seconds no message reaches the leader, and the producer gives up on its first message. */
 static struct test_cluster *give_up_the_first(struct lg_params *params, sim_time second_at, uint64_t *second) {
     static const struct fault_config deaf = {.name = "deaf",
                                              .kind = FAULT_DROP_MESSAGES,
@@ -149,9 +150,9 @@ static struct test_cluster *give_up_the_first(struct lg_params *params, sim_time
     return test;
 }
 
-/* The second message was sent, and may still be appended if the first one arrives after all. Until the producer
- * gives it up too, it resends the message now and then, but not after each rejection: if the network duplicates
- * messages, there are more and more of these. */
+/* The second message was sent, and may still be appended if the first one arrives after all. Until the producer gives
+ * up on it too, it resends the message periodically. It does not resend after each rejection, because a network that
+ * duplicates messages would multiply the rejections. */
 START_TEST(what_follows_a_missing_message_makes_no_storm) {
     struct lg_params params = log_lab_params();
     uint64_t second;
@@ -238,8 +239,8 @@ START_TEST(a_new_coordinator_knows_what_took_part_in_a_transaction) {
 }
 END_TEST
 
-/* Client 0 receives half of the messages, and is paused just before it acknowledges them. Client 1 takes over and
- * reads everything; then client 0 wakes up. How many messages does the group get after that? */
+/* Client 0 receives half of the messages, and is paused just before it acknowledges them. Client 1 takes over and reads
+ * everything; then client 0 wakes up. Returns how many messages the group gets after that. */
 static uint32_t read_again_after_zombie(enum lg_bug bug) {
     struct lg_params params = log_lab_params();
     params.bug = (int32_t)bug;

@@ -7,7 +7,7 @@
 
 enum { MESSAGES = 60, PARTITIONS = 6 };
 
-/* Messages 1 to 60 with different keys, over six partitions. */
+/* Starts a cluster with messages 1 to 60, which have different keys and are spread over six partitions. */
 static struct test_cluster *begin(struct lg_params *params, uint32_t applications) {
     params->partitions = PARTITIONS;
     struct test_cluster *test = log_lab_begin(params, applications, NULL);
@@ -77,7 +77,7 @@ START_TEST(groups_do_not_share_messages) {
 }
 END_TEST
 
-/* It has acknowledged ten messages, and holds ten more. */
+/* The consumer has acknowledged ten messages, and holds ten more. */
 START_TEST(what_a_dead_consumer_did_not_acknowledge_comes_again) {
     struct lg_params params = log_lab_params();
     struct operation_part parts[PARTS_MOST];
@@ -115,7 +115,8 @@ START_TEST(a_dead_coordinator_costs_a_newcomer_one_timeout) {
     params.request_timeout = SIM_SECOND;
     struct test_cluster *test = log_lab_begin(&params, 1, NULL);
     uint64_t group = 1;
-    while (lg_coordinating(&params, group) != 2) { /* led by the last broker, while the first one leads the topic */
+    /* Finds a group that the last broker coordinates; the first broker leads the topic. */
+    while (lg_coordinating(&params, group) != 2) {
         group++;
     }
     log_lab_send_time(test, 0, 1);
@@ -128,7 +129,7 @@ START_TEST(a_dead_coordinator_costs_a_newcomer_one_timeout) {
 }
 END_TEST
 
-/* The group has assigned its partitions to others while it was silent. */
+/* While the member was silent, the group assigned its partitions to other members. */
 START_TEST(a_member_that_was_replaced_cannot_acknowledge) {
     struct lg_params params = log_lab_params();
     params.poll_interval = SIM_SECOND;
@@ -142,7 +143,7 @@ START_TEST(a_member_that_was_replaced_cannot_acknowledge) {
 }
 END_TEST
 
-/* Client 0 has been processing a message when client 1 arrives, and needs two seconds for it. */
+/* Client 0 is processing a message when client 1 arrives, and needs two seconds for it. */
 static sim_time wait_of_newcomer(enum lg_rebalance rebalance, uint32_t *got_by_others) {
     struct lg_params params = log_lab_params();
     params.rebalance = (int32_t)rebalance;
@@ -188,7 +189,7 @@ static int64_t receive_one(struct test_cluster *test) {
     return part.value;
 }
 
-/* Another application replied first, or the client had given up: its next request does not carry the token. */
+/* Another application replied first, or the client had given up. So its next request does not carry the token. */
 START_TEST(what_a_client_has_not_seen_comes_again) {
     struct lg_params params = log_lab_params();
     struct test_cluster *test = log_lab_begin(&params, 1, NULL);
@@ -261,9 +262,9 @@ static uint32_t receive_through(struct test_cluster *test, node_id application, 
     return count;
 }
 
-/* Client 0 has all three messages when its group rebalances, because of a member that then dies. It acknowledges
- * message 1 through a second application, and returns to the first, which hands out all three while it joins again.
- * Then the coordinator tells it to continue after message 1, but it already waits for what follows message 3. */
+/* Client 0 has all three messages when its group rebalances, because of a member that then crashes. It acknowledges
+ * message 1 through a second application, and returns to the first, which delivers all three while it rejoins. Then the
+ * coordinator tells it to continue after message 1, but it already waits for what follows message 3. */
 START_TEST(a_late_reply_does_not_make_a_consumer_skip_messages) {
     struct lg_params params = log_lab_params();
     params.rebalance = LG_COOPERATIVE;

@@ -45,7 +45,7 @@ static struct test_cluster *make(const struct lg_params *params, uint64_t seed) 
 }
 
 struct outcome {
-    /* denied: read, although the producer was told that it failed. */
+    /* `denied` counts messages that were read although the producer was told that they failed. */
     uint32_t acknowledged, lost, doubled, disordered, denied;
 };
 

@@ -122,7 +122,7 @@ START_TEST(work_is_done_once_though_its_application_dies) {
 }
 END_TEST
 
-/* Until the coordinator aborts it, after transaction_timeout. */
+/* The messages stay hidden until the coordinator aborts the transaction, after transaction_timeout. */
 START_TEST(an_open_transaction_hides_what_follows_it) {
     struct lg_params params = two_topics();
     struct test_cluster *test = log_lab_begin(&params, 2, NULL);

@@ -1,4 +1,4 @@
-/* A store in memory without copies: the placement of keys, transactions, versions, expiry, a size limit, and the
+/* An in-memory store without copies: the placement of keys, transactions, versions, expiry, a size limit, and the
  * disk. */
 #include "tests/check_main.h"
 #include "tests/models/memory_lab.h"
@@ -123,8 +123,8 @@ START_TEST(full_store_refuses_more_keys_and_changes_those_it_has) {
 }
 END_TEST
 
-/* 10 keys are read all the time, among 200 of which 100 fit into memory. Five samples rarely miss all of the unused
- * ones. */
+/* There are 200 keys, and 100 fit into memory. Ten of them are read constantly. A sample of five keys nearly always
+ * contains an unused one. */
 START_TEST(keys_in_use_stay_and_others_are_evicted) {
     lab.params.most_keys = 100;
     lab.params.evict = MEMORY_EVICT_LRU;

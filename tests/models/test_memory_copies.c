@@ -1,4 +1,4 @@
-/* Copies of a store in memory. The keys belong to node 0, and node 1 has the first copy. Nodes send heartbeats every
+/* Replicas of an in-memory store. The keys belong to node 0, and node 1 has the first copy. Nodes send heartbeats every
  * 100 ms, and are considered down after 400 ms of silence. */
 #include "tests/check_main.h"
 #include "tests/models/memory_lab.h"
@@ -16,7 +16,7 @@ static void tear_down(void) {
     memory_end(&lab);
 }
 
-/* From 200 ms on, the others do not hear the node. */
+/* From 200 ms on, the node's messages do not reach the others. */
 static void cut_off(node_id node, sim_time length) {
     static struct selector target;
     static struct selector_group group;
@@ -74,8 +74,8 @@ START_TEST(copy_takes_over_and_the_former_primary_follows) {
     memory_put(&lab, 0, OP_WRITE, key, 7);
     cluster_run_until(lab.test, 110 * MS);
     cluster_crash(lab.test->cluster, 0);
-    /* Its last heartbeat arrived at 101 ms. It is considered down at 600 ms, and a copy waits for 100 ms at most
-     * before it asks for votes. */
+    /* The primary's last heartbeat arrived at 101 ms. It is considered down at 600 ms, and a copy waits for 100 ms at
+     * most before it asks for votes. */
     cluster_run_until(lab.test, 500 * MS);
     ck_assert_int_eq(cluster_number(lab.test, 1, "shards served"), 1);
     cluster_run_until(lab.test, 710 * MS);
@@ -87,7 +87,7 @@ START_TEST(copy_takes_over_and_the_former_primary_follows) {
     struct reply reply = memory_ask(&lab, 0, (struct request){.kind = OP_READ, .key = key}, 2 * MS);
     ck_assert_int_eq(reply.status, REPLY_REDIRECT);
     ck_assert_uint_eq(reply.hint, 1);
-    cluster_crash(lab.test->cluster, 1); /* and takes over again, with the writes it has received */
+    cluster_crash(lab.test->cluster, 1); /* node 0 takes over again, with the writes it has received */
     cluster_run_until(lab.test, 2 * SIM_SECOND);
     ck_assert_int_eq(memory_get(&lab, 0, key), 8);
 }

@@ -1,4 +1,4 @@
-/* Features of a store in memory that locks rely on: fencing tokens, clocks that jump, and restarts that wait. */
+/* Features of an in-memory store that locks rely on: fencing tokens, clocks that jump, and restarts that wait. */
 #include "tests/check_main.h"
 #include "tests/models/memory_lab.h"
 

@@ -57,8 +57,8 @@ START_TEST(a_write_waits_for_its_own_disk_only) {
 }
 END_TEST
 
-/* When nodes 2 and 0 know of a change at node 1. On a ring, node 1 tells 2, and 2 tells 0. On a star, node 0 is the
- * centre and tells 2. Each node syncs the change to disk before it passes it on. */
+/* Checks when nodes 2 and 0 learn of a change at node 1. On a ring, node 1 sends it to 2, and 2 sends it to 0. On a
+ * star, node 0 is the centre and sends it to 2. Each node syncs the change to disk before it passes it on. */
 static void expect_known(enum multileader_topology topology, sim_time at_second, sim_time at_first) {
     struct multileader_params params = params_of(MULTILEADER_LAST_WRITE, topology);
     struct test_cluster *test = begin(&params, NULL);

@@ -23,8 +23,8 @@ static double measure(const char *params, const char *nodes, const char *duratio
 #define HUNDRED_ORDERS                                                                                                 \
     "\"clients\": 100, \"from\": \"1s\", \"until\": \"1.01s\", \"arrivals\": {\"uniform\": \"10000/s\"}}"
 
-/* The relay gets the rows at 1024 ms. Sending a batch takes 2 ms, and recording that 2 ms. So it begins one every 4 ms:
- * 20 of them until 1101 ms. */
+/* The relay gets the rows at 1024 ms. Sending a batch takes 2 ms, and recording it as sent takes 2 ms. So the relay
+ * begins a batch every 4 ms: 20 of them until 1101 ms. */
 START_TEST(a_relay_sends_one_batch_after_the_other) {
     ck_assert_double_eq(measure("\"batch\": 1", "1", "1101ms", HUNDRED_ORDERS, "outbox.sent.count"), 20);
     ck_assert_double_eq(measure("\"batch\": 3", "1", "1101ms", HUNDRED_ORDERS, "outbox.sent.count"), 60);
@@ -32,8 +32,8 @@ START_TEST(a_relay_sends_one_batch_after_the_other) {
 }
 END_TEST
 
-/* The queue has all events at 1025 ms, and delivers the first one to the receiver that waits. It is shipped at 1028
- * ms. Acknowledging, receiving and shipping take 2 ms each, so the next batch follows every 6 ms. */
+/* The queue has all events at 1025 ms, and delivers the first one to the waiting receiver. It is shipped at 1028 ms.
+ * Acknowledging, receiving and shipping take 2 ms each, so the next batch follows every 6 ms. */
 START_TEST(a_receiver_ships_one_batch_after_the_other) {
     ck_assert_double_eq(measure("\"receive_batch\": 1", "1", "1041ms", HUNDRED_ORDERS, "outbox.known.count"), 3);
     ck_assert_double_eq(measure("\"receive_batch\": 10", "1", "1041ms", HUNDRED_ORDERS, "outbox.known.count"), 21);
@@ -53,10 +53,10 @@ END_TEST
     "\"from\": \"1s\", \"until\": \"1.001s\", \"arrivals\": {\"uniform\": \"1000/s\"}}, "                              \
     "\"faults\": [{\"at\": \"1023.5ms\", \"crash\": \"" crashed "\"}]"
 
-/* Both relays find the row of the order at 1022 ms, and try to lock it. That of shop/1 comes first, and crashes
- * before it sends the event. The other one looks again, finds the lock at 1026 ms, and reads the outbox every 102 ms
- * from then on. At 2046 ms the lock expires, after a second. The relay locks the row (2 ms) and sends the event to
- * the queue (1 ms), from which a receiver gets it (1 ms) and ships the order (2 ms). */
+/* Both relays find the row of the order at 1022 ms, and try to lock it. The relay of shop/1 gets the lock, and crashes
+ * before it sends the event. The other relay reads again, finds the lock at 1026 ms, and reads the outbox every 102 ms
+ * from then on. At 2046 ms the lock expires, after a second. The relay locks the row (2 ms) and sends the event to the
+ * queue (1 ms), from which a receiver gets it (1 ms) and ships the order (2 ms). */
 START_TEST(another_relay_sends_what_a_crashed_one_had_locked) {
     const char *locked = "\"relays\": \"locked\", \"lock_time\": \"1s\"", *load = ONE_ORDER("shop/1");
     ck_assert_double_eq_tol(measure(locked, "2", "5s", load, "outbox.delivery.time.max"), 1.052, 1e-9);

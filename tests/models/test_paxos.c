@@ -39,7 +39,7 @@ static struct request operation(enum operation_kind kind, int64_t value, uint64_
         .kind = kind, .session = 1, .sequence = sequence, .settled = sequence - 1, .key = 5, .value = value};
 }
 
-/* How long the reply took; it is `ok`. */
+/* Sends a request, expects `ok`, and returns how long the reply took. */
 static sim_time ask(struct test_cluster *test, node_id to, struct request request, int64_t result) {
     sim_time from = cluster_now(test);
     const struct test_reply *answer = cluster_call(test, 0, to, request, from + 2 * SIM_SECOND);
@@ -53,7 +53,7 @@ static sim_time write_one(struct test_cluster *test, node_id to, int64_t value, 
     return ask(test, to, operation(OP_INCREMENT, 1, sequence), value);
 }
 
-/* To the leader, to the others, onto their disks, and the same way back. */
+/* A write goes to the leader and on to the followers, which sync it. The replies take the same path back. */
 START_TEST(a_write_takes_one_round_and_one_sync) {
     struct px_params params = defaults();
     struct test_cluster *test = begin(&params, 3);
@@ -100,7 +100,7 @@ START_TEST(a_successor_decides_what_was_only_accepted) {
     struct test_cluster *test = begin(&params, 3);
     sim_time asked = cluster_now(test);
     cluster_ask(test, 0, 0, operation(OP_WRITE, 8, 1));
-    /* The others have it, but the leader does not know that yet. */
+    /* The other nodes have the value, but the leader does not know that yet. */
     cluster_run_until(test, asked + 2 * hop + sync_time + MS);
     cluster_crash(test->cluster, 0);
     node_id leader = cluster_run_until_other_leader(test, 0, 5 * SIM_SECOND);
@@ -151,8 +151,8 @@ START_TEST(any_node_reads_with_a_quorum) {
 }
 END_TEST
 
-/* Two of five accept: the leader and the nearest node. So four have to promise, and with two nodes down there can be
- * no leader. */
+/* A write needs two of five nodes to accept it: the leader and the nearest node. So an election needs four promises,
+ * and with two nodes down there can be no leader. */
 START_TEST(small_quorums_for_writes_take_large_ones_for_leaders) {
     struct px_params params = defaults();
     params.phase2_quorum = 2;

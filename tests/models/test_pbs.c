@@ -34,7 +34,8 @@ static double value_of(const struct run *run, const char *metric) {
     return value;
 }
 
-/* Two shares of independent trials differ by less than five standard deviations: wrong once in a million. */
+/* Asserts that two shares from independent trials differ by less than five standard deviations. This fails by chance
+ * once in a million. */
 static void ck_assert_same_share(double a, double n, double b, double m, const char *what) {
     double pooled = (a * n + b * m) / (n + m);
     double deviation = sqrt(pooled * (1 - pooled) * (1 / n + 1 / m));
@@ -94,7 +95,7 @@ START_TEST(the_store_follows_the_model_of_the_paper) {
 }
 END_TEST
 
-/* PBS, section 3.1: if writes reach w random replicas and no others, and reads ask r random ones, a read misses the
+/* PBS, section 3.1: if writes reach w random replicas and no others, and reads go to r random ones, a read misses the
  * last k writes with probability (C(n - w, r) / C(n, r))^k. One client writes and reads one key; its values grow. */
 static const struct quorum_sizes {
     int n, r, w;

@@ -10,7 +10,7 @@
     "\"nodes\": 3}},"                                                                                                  \
     " \"workload\": {\"kind\": \"requests\", \"target\": \"names\", \"arrivals\": {\"uniform\": \"10/s\"}, \"from\": " \
     "\"15s\"}," fault "}"
-/* The first enactor looks at 41.7 s and would write at 42.2 s. */
+/* The first enactor reads the plan at 41.7 s and would write at 42.2 s. */
 #define LATE "\"faults\": [{\"at\": \"42s\", \"for\": \"40s\", \"pause\": \"names/2\"}]"
 
 START_TEST(a_late_enactor_deletes_the_record_for_ever) {

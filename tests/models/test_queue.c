@@ -135,7 +135,8 @@ START_TEST(a_late_acknowledgement_counts_until_somebody_else_has_the_message) {
 }
 END_TEST
 
-/* Consumer 1 acknowledges a message that the queue has since given to consumer 2, which may hold only one. */
+/* Consumer 1 acknowledges a message that the queue has since given to consumer 2, which may hold only one message at a
+ * time. */
 START_TEST(a_late_acknowledgement_is_rejected_ignored_or_accepted) {
     static const struct {
         enum reply_status answer;

@@ -212,9 +212,9 @@ START_TEST(confirmed_messages_survive_random_faults) {
 }
 END_TEST
 
-/* A paused node wakes up, acknowledges the entries that waited for it, and then gets an older snapshot. If it
- * dropped the acknowledged entries for that snapshot, and the leader replied to each rejection at once, the two
- * would never stop. */
+/* A paused node wakes up, acknowledges the entries that waited for it, and then gets an older snapshot. If it dropped
+ * the acknowledged entries for that snapshot, and the leader replied to each rejection at once, the two would exchange
+ * messages forever. */
 START_TEST(a_node_that_wakes_up_to_late_messages_starts_no_storm) {
     static const char scenario[] =
         "{\"title\": \"t\", \"duration\": \"5s\", \"network\": {\"latency\": {\"lognormal\": {\"median\": \"220us\", "

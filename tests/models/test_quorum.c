@@ -4,8 +4,8 @@
 #include "tests/check_main.h"
 
 START_TEST(a_write_is_done_when_w_replicas_have_it_on_disk) {
-    static const sim_time expected_ms[] = {0, 3, 5,
-                                           5}; /* by w: client, own disk for 1 ms, client; or one more round trip */
+    /* By w: a hop from the client, 1 ms on the coordinator's disk, and a hop back. Other replicas add a round trip. */
+    static const sim_time expected_ms[] = {0, 3, 5, 5};
     struct quorum_params params = quorum_lab_params();
     params.w = _i;
     struct test_cluster *test = quorum_cluster(&params, &(struct test_options){.sync_ns = SIM_MILLISECOND});
@@ -73,7 +73,8 @@ START_TEST(a_late_answer_is_replaced_by_another_replica) {
         const struct test_reply *reply = quorum_lab_read(test, 0, 0, 7);
         sim_time took = reply->at - asked;
         ck_assert_int_eq(reply->reply.value, 70);
-        /* A round trip to node 2, or a timeout of 20 ms at node 1 first. From then on, node 1 is asked last. */
+        /* The request takes a round trip to node 2, possibly after a timeout of 20 ms at node 1. After that, node 1 is
+         * tried last. */
         ck_assert(took == 4 * SIM_MILLISECOND || took == 24 * SIM_MILLISECOND);
         late += took == 24 * SIM_MILLISECOND;
     }

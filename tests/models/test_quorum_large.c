@@ -1,5 +1,5 @@
 /* Leaderless stores with more than 64 nodes, so that a set of nodes does not fit into a word: nodes beyond 64 crash,
- * join, leave, get hints, and count. */
+ * join, leave, get hints, and count in version clocks. */
 #include "tests/models/quorum_lab.h"
 
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 
 enum { NODES = 300, VNODES = 16 };
 
-/* A key whose home replicas are all beyond node 64, and their indices. */
+/* Finds a key whose home replicas are all beyond node 64, and stores their indices in `homes`. */
 static uint64_t find_distant_key(uint32_t nodes, uint16_t homes[3]) {
     struct quorum_point *points = calloc((size_t)nodes * VNODES, sizeof *points);
     struct quorum_ring ring = quorum_ring_make(points, NULL, nodes, VNODES, QUORUM_RING_ALWAYS);
@@ -101,8 +101,8 @@ START_TEST(siblings_of_distant_nodes_are_kept_until_a_write_has_seen_them) {
 }
 END_TEST
 
-/* Only one of two nodes is up: a home replica and another node. The other node's index is smaller by 64 than that of
- * a home replica, so the bits of a cell would confuse the two. */
+/* Only a home replica and one other node are up. That node is a second home replica, or has an index 64 less than one,
+ * so that the bits of a cell would confuse the two. */
 START_TEST(hash_trees_compare_only_what_both_nodes_hold) {
     enum { FEWER = 130 };
     struct quorum_params params = quorum_lab_params();

@@ -6,7 +6,7 @@
 
 enum { NODES = 5, KEYS = 60 };
 
-/* An operator: a request of session ADDS or REMOVES is about the node `key`. */
+/* Requests of the sessions ADDS and REMOVES act as an operator's requests to add or remove node `key`. */
 enum { ADDS = 1, REMOVES = 2 };
 
 static void ask_or_operate(struct node *node, void *state, const struct request *request) {
@@ -81,7 +81,8 @@ static void expect_fresh(struct town *town, node_id to) {
     }
 }
 
-/* Until the member with the lowest number reports that it is done; writes continue. */
+/* Runs a membership change until the member with the lowest number reports that it is done. Writes continue
+ * meanwhile. */
 static bool change(struct town *town, uint64_t what, uint64_t target, node_id spokesman) {
     for (int i = 0; i < 3000; i++) {
         if (operate(town, what, spokesman, target) == ADMIN_DONE) {
@@ -230,7 +231,7 @@ static void garble_ring(struct node *node, void *state, const struct request *re
     node_reply(node, request, (struct reply){.status = REPLY_OK});
 }
 
-/* It names node 26 of 5. */
+/* The garbled ring names node 26, but there are only 5 nodes. */
 START_TEST(a_garbled_ring_is_not_believed) {
     struct town town;
     settle(&town, NODES, 1, 0);

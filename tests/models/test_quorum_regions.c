@@ -15,8 +15,8 @@ static double value_of(const struct run *run, const char *metric) {
     return value;
 }
 
-/* Three nodes in each of two regions, 40 ms apart and 1 ms wide, and clients in the first region. Every node has
- * every key. */
+/* Two regions have three nodes each. The round trip is 40 ms between regions, and 1 ms within one. Clients are in the
+ * first region. Every node has every key. */
 static struct run *run_with(int n, const char *params, const char *faults, struct scenario **scenario) {
     struct text text = {0}, errors = {0};
     text_add(
@@ -42,9 +42,9 @@ static struct run *run_with(int n, const char *params, const char *faults, struc
     return run;
 }
 
-/* In units of half a millisecond. The coordinator is a replica, half a millisecond from its client. It forwards a
- * write to the other region, where a second replica replies half a millisecond after the first. Reads are not
- * forwarded. */
+/* Times are in units of half a millisecond. The coordinator is a replica, half a millisecond from its client. It
+ * forwards a write to the other region, where a second replica replies half a millisecond after the first. Reads are
+ * not forwarded. */
 static const struct {
     const char *level;
     int write, read;
@@ -64,7 +64,7 @@ START_TEST(a_level_waits_for_the_replicas_that_it_names) {
 }
 END_TEST
 
-/* A read that asks only as many replicas as its level needs still finds all writes. */
+/* A read that contacts only as many replicas as its level needs still finds all writes. */
 START_TEST(a_level_asks_no_more_than_it_needs) {
     static const double messages[] = {
         2, 4, 8, 8, 12}; /* messages per read: two with the client, and two for each replica except the coordinator */
@@ -106,7 +106,8 @@ START_TEST(a_write_crosses_once_a_region_and_is_forwarded_there) {
     struct scenario *other;
     direct = run_with(6, "\"read_level\": \"one\", \"contact\": \"needed\", \"r\": 1, \"w\": 6, \"forwarding\": false",
                       "[]", &other);
-    /* Header, version and value; two node names; three acknowledgements. Reads stay in their region. */
+    /* The bytes are a header, a version and value, two node names, and three acknowledgements. Reads stay in their
+     * region. */
     double crossing = 24 + 8 + 24 + 10000, share = value_of(run, "cross_region_bytes_per_op") / (crossing + 16 + 72);
     ck_assert_double_eq_tol(value_of(direct, "cross_region_bytes_per_op") / (3 * crossing + 72), share, 1e-9);
     ck_assert_double_eq_tol(share, 0.5, 0.1); /* half of the operations are writes */
@@ -117,7 +118,8 @@ START_TEST(a_write_crosses_once_a_region_and_is_forwarded_there) {
 }
 END_TEST
 
-/* Three of six nodes, in both regions, have a key. All reply, though some only after the timeout of 10 ms. */
+/* Three of six nodes, in both regions, hold each key. All of them reply, though some only after the timeout of 10
+ * ms. */
 START_TEST(nobody_stands_in_for_a_replica_that_is_only_far_away) {
     struct scenario *scenario;
     struct run *run =

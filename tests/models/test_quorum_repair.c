@@ -20,8 +20,9 @@ static struct test_cluster *with_a_stale_replica(const struct quorum_params *par
 START_TEST(a_read_repairs_as_it_was_told) {
     static const struct {
         int32_t repair;
-        sim_time took;     /* at node 2, which reads its own copy at once, and another one after a round trip */
-        int64_t held_then; /* at node 2, when the reply arrives: it repairs its own copy at once */
+        /* Read latency at node 2, which reads its own copy at once and another one after a round trip. */
+        sim_time took;
+        int64_t held_then; /* value at node 2 when the reply arrives; the node repairs its own copy at once */
     } expected[] = {{QUORUM_REPAIR_NONE, 4, 70}, {QUORUM_REPAIR_BACKGROUND, 4, 71}, {QUORUM_REPAIR_BLOCKING, 4, 71}};
     struct quorum_params params = quorum_lab_params();
     params.handoff = QUORUM_HANDOFF_NONE;
@@ -57,7 +58,7 @@ START_TEST(a_hint_brings_what_a_replica_missed) {
     struct quorum_params params = quorum_lab_params();
     params.handoff = QUORUM_HANDOFF_HINTS;
     struct test_cluster *test = with_a_stale_replica(&params);
-    ck_assert_int_eq(quorum_lab_held(test, 2, 7), 71); /* stored at 2 s, sent every second */
+    ck_assert_int_eq(quorum_lab_held(test, 2, 7), 71); /* the hint is stored at 2 s, and sent every second */
     ck_assert_int_eq(cluster_number(test, 0, "hints"), 0);
     cluster_end(test);
 }
@@ -107,7 +108,7 @@ START_TEST(a_stand_in_counts_to_a_sloppy_quorum_and_hands_off) {
     quorum_ring_walk(&ring, QUORUM_PLACE_RING, 7, 2, nodes, 3); /* two home replicas, and the stand-in */
     cluster_crash(test->cluster, nodes[1]);
     const struct test_reply *reply = quorum_lab_write(test, 0, nodes[0], 7, 70);
-    /* 1 ms to the coordinator, a timeout of 50 ms, a round trip to the stand-in, 1 ms back. */
+    /* The write takes 1 ms to the coordinator, a timeout of 50 ms, a round trip to the stand-in, and 1 ms back. */
     ck_assert_int_eq(reply->reply.status, REPLY_OK);
     ck_assert_int_eq(reply->at, 54 * SIM_MILLISECOND);
     ck_assert_int_eq(cluster_number(test, nodes[2], "hints"), 1);
@@ -151,8 +152,8 @@ START_TEST(a_stand_in_shows_the_newest_of_its_hints) {
 }
 END_TEST
 
-/* The client is its own coordinator, so its write can get lost on the way to the nearest replica as well. That
- * replica then holds hints for the other two until it hands them on. A read there finds no value yet. */
+/* The client is its own coordinator, so its write can get lost on the way to the nearest replica as well. That replica
+ * then holds hints for the other two until it delivers them. A read there finds no value yet. */
 START_TEST(a_replica_of_a_strict_quorum_answers_with_what_it_holds_itself) {
     struct quorum_params params = quorum_lab_params();
     params.coordinator = QUORUM_COORDINATOR_CLIENT;

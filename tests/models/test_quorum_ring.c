@@ -20,13 +20,13 @@ static double variation_of_shares(uint32_t nodes, uint32_t vnodes) {
     return sqrt(sum / nodes);
 }
 
-/* With this many nodes, one ring is enough to test the closed form, because its mean square averages over them. */
+/* With this many nodes, one ring is enough to test the closed form, because its mean square averages over all nodes. */
 START_TEST(shares_of_the_ring_vary_as_the_closed_form_says) {
     static const uint32_t vnodes[] = {1, 4, 16, 64, 256};
     double n = 2000, v = vnodes[_i], expected = sqrt((n - 1) / (n * v + 1));
     double measured = variation_of_shares((uint32_t)n, vnodes[_i]);
-    /* The standard deviation of a squared share is at most sqrt(8) times its mean. Allows five of them, over 2000
-     * nodes. */
+    /* The standard deviation of a squared share is at most sqrt(8) times its mean. The test allows five standard
+     * errors, over 2000 nodes. */
     ck_assert_double_eq_tol(measured * measured / (expected * expected), 1, 5 * sqrt(8.0 / n));
 }
 END_TEST
@@ -45,7 +45,7 @@ START_TEST(a_node_that_joins_takes_its_share_and_nothing_else_moves) {
         moved += was != is;
         ck_assert(was == is || is == NODES);
     }
-    /* 1 / (n + 1) of the keys, within five times the variation of one node's share, which is 6%. */
+    /* 1 / (n + 1) of the keys move, give or take five times the variation of one node's share, which is 6%. */
     ck_assert_double_eq_tol((double)moved / KEYS, 1.0 / (NODES + 1), 5 * 0.06 / (NODES + 1));
     ck_assert_double_eq_tol((double)moved / KEYS, quorum_ring_moved(&old, &new), 0.005); /* five standard deviations */
     free(before);
@@ -66,8 +66,8 @@ START_TEST(a_ring_of_one_point_is_a_whole_circle) {
 }
 END_TEST
 
-/* The points of the ring depend on the system's number: nodes agree on the home replicas of a key, and report what
- * they own. */
+/* The points of the ring depend on the system's number. The nodes must agree on the home replicas of a key, and report
+ * what they own. */
 START_TEST(a_drawn_ring_is_one_ring_for_all_nodes) {
     struct quorum_params params = quorum_lab_params();
     params.ring = QUORUM_RING_DRAWN;

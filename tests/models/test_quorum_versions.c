@@ -1,4 +1,4 @@
-/* Versions of a key in the leaderless store: which one wins, siblings, and the fate of deletions. */
+/* Versions of a key in the leaderless store: which one wins, siblings, and what happens to deletions. */
 #include "tests/models/quorum_lab.h"
 
 #include <string.h>
@@ -113,7 +113,7 @@ START_TEST(a_tombstone_is_purged_after_its_grace) {
 }
 END_TEST
 
-/* Node 2 purges at other times than the others, because it boots again in the middle of their interval. */
+/* Node 2 purges at other times than the others, because it restarts in the middle of their interval. */
 static struct test_cluster *with_another_beat(const struct quorum_params *params) {
     struct test_cluster *test = quorum_cluster(params, &(struct test_options){0});
     cluster_run_until(test, SIM_SECOND / 2);

@@ -75,7 +75,7 @@ static node_id begin_and_elect(struct test_cluster *test) {
     cluster_begin(test);
     node_id leader = cluster_run_until_leader(test, SIM_SECOND);
     ck_assert_uint_ne(leader, NODE_NONE);
-    /* Until its no-op is committed, and all nodes know that. */
+    /* Runs until the leader's no-op is committed, and all nodes know that. */
     ck_assert(cluster_run_until_applied(test, 1, SIM_SECOND));
     return leader;
 }
@@ -105,8 +105,8 @@ static sim_time shortest_first_timeout(const struct rf_params *params) {
     return first_timeout(node_names[first_candidate(params)], params);
 }
 
-/* The shortest timeout, a round trip for the pre-votes, a sync of its own vote, and a round trip that includes a
- * sync. */
+/* The first election takes the shortest timeout, a round trip for the pre-votes, a sync of the candidate's own vote,
+ * and a round trip that includes a sync. */
 START_TEST(exact_time_of_first_leader_with_fixed_latency) {
     struct rf_params params = raft_defaults();
     struct test_cluster *test = make(3, &params, NULL);
@@ -168,8 +168,8 @@ START_TEST(vote_is_durable_before_it_is_sent) {
 }
 END_TEST
 
-/* Two nodes hear only the third one. It votes for one of them, crashes at that moment, and gets a vote request from
- * the other after its restart. */
+/* Two nodes can reach only the third one. It votes for one of them, crashes at that moment, and gets a vote request
+ * from the other after its restart. */
 static uint32_t broken_when_a_voter_crashes(enum rf_bug bug) {
     struct rf_params params = raft_defaults();
     params.pre_vote = params.check_quorum = false;
@@ -192,7 +192,7 @@ static uint32_t broken_when_a_voter_crashes(enum rf_bug bug) {
     } while (vote->node != voter);
     ck_assert_uint_eq(vote->a, first);
     cluster_crash(test->cluster, voter);
-    /* Back in time for the second candidate's vote request, but not for a message of the first one. */
+    /* The voter restarts in time for the second candidate's vote request, but not for a message of the first one. */
     sim_time question = first_timeout(node_names[second], &params) + sync_time + latency;
     ck_assert_int_gt(question, cluster_now(test));
     cluster_run_until(test, question - 1);
@@ -250,7 +250,8 @@ END_TEST
 
 /* ---- Writes ---- */
 
-/* To the leader, to a follower, its sync, and the same way back. The leader's own sync is shorter than that. */
+/* A write goes to the leader and on to a follower, which syncs it. The replies take the same path back. The leader's
+ * own sync is shorter than that. */
 START_TEST(write_takes_two_round_trips_and_one_sync) {
     struct rf_params params = raft_defaults();
     struct test_cluster *test = make(3, &params, NULL);
@@ -361,7 +362,7 @@ START_TEST(retry_is_applied_once) {
     ck_assert_int_eq(time_of(test, increment_of(7, 1), &value), 2 * latency);
     ck_assert_int_eq(value, 1);
 
-    /* The table is replicated: the next leader has it too. */
+    /* The session table is replicated: the next leader has it too. */
     ck_assert(cluster_run_until_applied(test, 2, 3 * SIM_SECOND));
     cluster_crash(test->cluster, leader);
     ck_assert_uint_ne(cluster_run_until_other_leader(test, leader, 5 * SIM_SECOND), NODE_NONE);
@@ -382,7 +383,8 @@ START_TEST(deposed_leader_rejects_write) {
     struct test_cluster *test = make(3, &params, isolate(&isolation, SELECT_LEADER, 4 * SIM_SECOND));
     node_id former = begin_and_elect(test);
     cluster_run_until(test, SIM_SECOND + SIM_MILLISECOND);
-    uint64_t stranded = cluster_ask(test, 0, former, write_of(7, 1, 1)); /* it does not know that yet */
+    /* The former leader does not know yet that it is isolated. */
+    uint64_t stranded = cluster_ask(test, 0, former, write_of(7, 1, 1));
     node_id leader = cluster_run_until_other_leader(test, former, 3 * SIM_SECOND);
     ck_assert_uint_ne(leader, NODE_NONE);
     const struct test_reply *reply = cluster_call(test, 1, former, write_of(7, 2, 2), 4 * SIM_SECOND);
@@ -402,7 +404,7 @@ START_TEST(deposed_leader_rejects_write) {
 }
 END_TEST
 
-/* Dissertation 6.2: within an election timeout and a heartbeat after the last reply. */
+/* Dissertation 6.2: the leader steps down within an election timeout and a heartbeat after the last reply. */
 START_TEST(leader_without_majority_steps_down) {
     struct rf_params params = raft_defaults();
     struct test_cluster *test = make(3, &params, NULL);
@@ -485,7 +487,7 @@ static sim_time time_of_read(int32_t reads) {
     node_id leader = begin_and_elect(test);
     int64_t value;
     time_of(test, write_of(7, 42, 1), &value);
-    /* Right after the reply to a heartbeat, so that no round is in progress when the read arrives. */
+    /* This is right after the reply to a heartbeat, so that no round is in progress when the read arrives. */
     int64_t round = cluster_number(test, leader, "round");
     while (cluster_number(test, leader, "confirmed round") == round) {
         ck_assert(cluster_step(test, SIM_SECOND));
@@ -528,7 +530,7 @@ START_TEST(reads_that_arrive_during_a_round_share_the_next) {
         ck_assert_ptr_nonnull(reply);
         ck_assert_int_le(reply->at - asked, 6 * latency);
     }
-    /* Two for the reads; the others are heartbeats. */
+    /* Two rounds are for the reads; the others are heartbeats. */
     ck_assert_int_le(cluster_number(test, leader, "round") - before, 4);
     end(test);
 }
@@ -559,7 +561,7 @@ START_TEST(slow_disks_of_followers_do_not_delay_reads) {
 }
 END_TEST
 
-/* Dissertation 6.4.1: the lease is a promise of the followers, which they keep across restarts. */
+/* Dissertation 6.4.1: the lease is a promise by the followers, which they keep across restarts. */
 START_TEST(restarted_follower_does_not_break_a_lease) {
     struct rf_params params = raft_defaults();
     params.reads = RF_READS_LEASE;

@@ -3,7 +3,7 @@
 #include "tests/check_main.h"
 #include "tests/models/raft_plan.h"
 
-/* A message to the followers, their sync, and its reply. */
+/* One round: a message to the followers, their sync, and their reply. */
 static const sim_time round_time = 2 * plan_latency + plan_sync;
 
 /* ---- One server at a time ---- */
@@ -23,8 +23,8 @@ START_TEST(removal_of_a_follower_takes_one_round) {
 }
 END_TEST
 
-/* One round trip after the sync of the leader's term, in which the new server reports that it has nothing; one in
- * which an empty message finds where the logs match; one for the entries. Then it has caught up. */
+/* After the sync of the leader's term, joining takes three round trips. In the first, the new server reports that its
+ * log is empty. In the second, an empty message finds where the logs match. The third carries the entries. */
 static const sim_time joining_time = 2 * plan_latency + plan_sync + 2 * plan_latency + round_time;
 
 START_TEST(server_catches_up_before_it_gets_a_vote) {
@@ -44,7 +44,7 @@ START_TEST(server_catches_up_before_it_gets_a_vote) {
 }
 END_TEST
 
-/* Dissertation 4.2.1: otherwise it would delay every commit. */
+/* Dissertation 4.2.1: if an unresponsive server got a vote, it would delay every commit. */
 START_TEST(server_that_does_not_answer_gets_no_vote) {
     struct plan plan = plan_of(5);
     plan.params.voters = 4;
@@ -75,7 +75,7 @@ START_TEST(two_servers_are_added_one_after_the_other) {
 }
 END_TEST
 
-/* Dissertation 4.2.2: the leader stops when its successors have the entry that removes it, and one of them takes
+/* Dissertation 4.2.2: the leader steps down when its successors have the entry that removes it, and one of them takes
  * over. */
 START_TEST(leader_that_is_removed_steps_down_when_that_is_committed) {
     struct plan plan = plan_of(4);
@@ -86,7 +86,8 @@ START_TEST(leader_that_is_removed_steps_down_when_that_is_committed) {
     ck_assert_int_eq(took_role_at(test, leader, ROLE_LEARNER, plan_asked + 1), plan_asked + round_time);
     ck_assert_uint_ne(cluster_current_leader(test), leader);
     ck_assert_uint_ne(cluster_current_leader(test), NODE_NONE);
-    ck_assert_uint_eq(cluster_count_probes(test, PROBE_VOTE, leader), 1); /* for itself, in the first election */
+    /* Its only vote was for itself, in the first election. */
+    ck_assert_uint_eq(cluster_count_probes(test, PROBE_VOTE, leader), 1);
     plan_end(test);
 }
 END_TEST
@@ -110,7 +111,7 @@ START_TEST(leader_that_is_removed_does_not_count_itself) {
 }
 END_TEST
 
-/* R24: the latest entry in the log applies, committed or not, also after a restart. */
+/* R24: the latest membership entry in the log applies, committed or not, even after a restart. */
 START_TEST(membership_survives_a_restart) {
     struct plan plan = plan_of(5);
     node_id leader = plan_leader(&plan), gone = plan_follower(&plan), witness = (gone + 1) % 5;
@@ -145,7 +146,7 @@ START_TEST(joint_consensus_takes_two_rounds) {
 }
 END_TEST
 
-/* A majority of the old voters is down. The new voters are all up, but must not decide alone. R22 lets them. */
+/* A majority of the old voters is down. The new voters are all up, but must not decide alone. With bug R22, they do. */
 static sim_time joint_commit(enum rf_bug bug) {
     struct plan plan = plan_of(6);
     plan.params.voters = 3;
@@ -220,7 +221,7 @@ START_TEST(learner_gets_the_log_and_has_no_say) {
 }
 END_TEST
 
-/* A removed server no longer hears a leader, and does not know why (dissertation 4.2.3). */
+/* A removed server no longer hears from a leader, and does not know why (dissertation 4.2.3). */
 static uint32_t elections_after_a_removal(bool check_quorum, bool pre_vote) {
     struct plan plan = plan_of(4);
     plan.params.pre_vote = pre_vote;
@@ -244,7 +245,7 @@ END_TEST
 
 /* ---- Leadership transfer ---- */
 
-/* TimeoutNow, the successor's own vote, the others' votes. */
+/* A transfer takes TimeoutNow, the sync of the successor's own vote, and the round for the others' votes. */
 static const sim_time transfer_time = plan_latency + plan_sync + plan_latency + plan_sync + plan_latency;
 
 START_TEST(transfer_takes_three_messages_and_two_syncs) {
@@ -300,8 +301,8 @@ END_TEST
 
 /* ---- Reads and replies that a broken rule makes wrong ---- */
 
-/* A leader is cut off from the others. Their clocks run on while its own wall clock is set back, but its lease must
- * end all the same. R14 measures the lease by the wall clock. */
+/* A leader is isolated from the others. Their clocks keep running while its own wall clock is set back, but its lease
+ * must end all the same. R14 measures the lease by the wall clock. */
 static int64_t read_after_a_clock_jump(enum rf_bug bug) {
     struct plan plan = plan_of(3);
     plan.params.reads = RF_READS_LEASE;
@@ -331,7 +332,7 @@ START_TEST(lease_does_not_follow_the_wall_clock) {
 }
 END_TEST
 
-/* A leader asks another node to take over, and is cut off once that request has arrived. That election does not wait
+/* A leader asks another node to take over, and is isolated once that request has arrived. That election does not wait
  * for the followers' lease promises, so the lease must be void. With R15, the leader still uses it for reads. */
 static int64_t read_after_asking_for_another_leader(enum rf_bug bug) {
     struct plan plan = plan_of(3);
@@ -360,7 +361,7 @@ START_TEST(lease_ends_with_the_request_for_another_leader) {
 }
 END_TEST
 
-/* One follower hears no other node, but the others hear it. Without pre-vote and check-quorum (R21), it deposes
+/* One follower receives no messages, but its own messages arrive. Without pre-vote and check-quorum (R21), it deposes
  * every leader. */
 static uint32_t elections_with_a_deaf_server(enum rf_bug bug) {
     struct plan plan = plan_of(3);

@@ -1,5 +1,5 @@
-/* What a store of Raft offers in addition to reads and writes: versions, expiring keys, watches, and transactions. A
- * hop takes 10 ms and a sync 3 ms, so a write gets its reply after 43 ms, and takes effect after 33 ms. */
+/* What a Raft store offers in addition to reads and writes: versions, expiring keys, watches, and transactions. A hop
+ * takes 10 ms and a sync 3 ms, so a write gets its reply after 43 ms, and takes effect after 33 ms. */
 #include "tests/check_main.h"
 #include "tests/models/raft_plan.h"
 
@@ -58,7 +58,7 @@ START_TEST(key_expires_after_its_lifetime_and_not_before) {
     struct test_cluster *test = plan_begin(&plan);
     sim_time asked = cluster_now(test);
     write_for(test, 5, SIM_SECOND);
-    /* Then an ordinary operation expires it, which starts at the leader itself. */
+    /* Then the key expires through an ordinary operation, which the leader itself starts. */
     sim_time gone = asked + effect + SIM_SECOND + effect - hop;
     int64_t value = 0;
     cluster_run_until(test, gone - 1);
@@ -82,7 +82,7 @@ START_TEST(key_that_is_renewed_stays_and_one_that_is_counted_on_does_not) {
         ck_assert_int_eq(ask(test, renewal).value, 1);
     }
     ck_assert_int_eq(read(test), 5);
-    for (int i = 1; i <= 5; i++) { /* counts increments within a second of the last renewal */
+    for (int i = 1; i <= 5; i++) { /* these increments come within a second of the last renewal */
         ck_assert_int_eq(ask(test, operation(OP_INCREMENT, 1, 0)).value, 5 + i);
     }
     cluster_run_until(test, cluster_now(test) + SIM_SECOND);
@@ -152,7 +152,7 @@ START_TEST(watch_is_answered_when_its_key_changes) {
     ck_assert_int_eq(told->reply.value, 6);
     ck_assert_uint_eq(told->reply.version, version + 1);
     ck_assert_int_eq(told->at, asked + effect + hop);
-    watch.version = version; /* outdated, so there is nothing to wait for */
+    watch.version = version; /* the version is outdated, so the watch returns at once */
     ck_assert_int_eq(ask(test, watch).value, 6);
     plan_end(test);
 }

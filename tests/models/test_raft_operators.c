@@ -2,8 +2,8 @@
 #include "tests/check_main.h"
 #include "tests/models/raft_plan.h"
 
-/* 1 MiB takes 8.4 ms at 1 Gbit/s. With 15 servers the seventh copy decides, and the last one leaves after 117 ms:
- * several heartbeats overtake it on the way. */
+/* 1 MiB takes 8.4 ms at 1 Gbit/s. With 15 servers the seventh copy completes the majority, and the last one leaves
+ * after 117 ms: several heartbeats overtake it on the way. */
 START_TEST(copies_that_wait_for_the_port_are_not_repeated) {
     struct plan plan = plan_of(15);
     struct test_cluster *test = plan_begin(&plan);
@@ -89,7 +89,7 @@ START_TEST(replaced_machine_catches_up) {
 }
 END_TEST
 
-/* Both wait for the removal, and only one of them can boot the new machine. */
+/* Both replacements wait for the removal, and only one of them can boot the new machine. */
 START_TEST(machine_that_is_replaced_twice_boots_once) {
     struct plan plan = plan_of(3);
     node_id lost = plan_follower(&plan);
@@ -123,7 +123,7 @@ START_TEST(silent_server_counts_at_once_if_it_is_told_so) {
 }
 END_TEST
 
-/* The request to the leader, its round trip to the others, and the reply. */
+/* The read takes a request to the leader, the leader's round trip to the others, and the reply. */
 START_TEST(follower_answers_a_read_after_two_round_trips) {
     struct plan plan = plan_of(3);
     plan.params.follower_reads = true;

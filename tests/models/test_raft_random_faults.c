@@ -1,5 +1,5 @@
-/* Raft under random faults: the correct protocol is never reported, and each broken rule is caught by the invariant
- * that stands for it. */
+/* Raft under random faults: the correct protocol is never reported, and each broken rule is caught by the corresponding
+ * invariant. */
 #include "sim/check/checks.h"
 #include "tests/check_main.h"
 #include "tests/models/raft_random_faults.h"
@@ -108,8 +108,8 @@ static const char *symptom_name(uint32_t symptom) {
                                            : invariant_name((enum invariant_kind)symptom);
 }
 
-/* A broken rule, the faults that reveal it, and the invariant that it violates. `within` seeds, counted from 1, are
- * enough. Rules that random faults rarely reveal have their own tests: R02 in test_raft.c; R14, R21 and R22 in
+/* A broken rule, the faults that reveal it, and the invariant that it violates. One of the seeds 1 to `within` must
+ * reveal it. Rules that random faults rarely reveal have their own tests: R02 in test_raft.c; R14, R21 and R22 in
  * test_raft_changes.c; R11 as a scenario. */
 static const struct {
     struct random_faults_options options;
@@ -154,7 +154,7 @@ START_TEST(broken_rule_is_caught) {
     ck_assert_msg(broken & wanted, "no violation of %s in %llu seeds", symptom_name(broken_rules[_i].breaks),
                   (unsigned long long)seed);
 
-    /* The same faults with the correct rule: nothing is found. */
+    /* With the same faults and the correct rule, nothing is found. */
     options.bug = RF_BUG_NONE;
     struct random_faults_result result = random_faults_run(&options);
     ck_assert_uint_eq(symptoms_of(&result), 0);

@@ -39,7 +39,7 @@ static const struct {
     /* a round trip for each step, and one for the client */
     {"\"refuses\": 0, \"protocol\": \"orchestrated\"", 0.008, 0.006},
     {"\"refuses\": 0, \"protocol\": \"none\"", 0.008, 0.006},
-    /* all at the same time, and the client hears of the decision before the systems do */
+    /* all steps run at once, and the client hears of the decision before the systems do */
     {"\"refuses\": 0, \"protocol\": \"two-phase\"", 0.004, 0.004},
     /* before each step, an event goes to the queue and comes back */
     {"\"refuses\": 0, \"protocol\": \"choreographed\"", 0.014, 0.012},
@@ -74,8 +74,8 @@ START_TEST(order_that_takes_too_long_is_given_up) {
 }
 END_TEST
 
-/* Orders that did not reach the stock are cancelled. Each is retried until the stock knows of it, and all these
- * retries together leave the stock time for new orders. */
+/* Orders that did not reach the stock are cancelled. Each is retried until the stock knows of it. Together, these
+ * retries must leave the stock enough time for new orders. */
 START_TEST(system_that_was_down_serves_again) {
     static const char *const protocols[] = {"orchestrated", "two-phase", "choreographed"};
     char scenario[1024];
@@ -94,7 +94,7 @@ END_TEST
 
 /* ---- Any number of steps ---- */
 
-/* The same client, but orders take five steps with names from the scenario. */
+/* Like `measure`, but orders take five steps that the scenario names. */
 static double measure_trip(const char *params, const char *metric) {
     struct text text = {0};
     text_add(&text,
@@ -123,7 +123,7 @@ START_TEST(order_takes_as_many_steps_as_the_scenario_names) {
 }
 END_TEST
 
-/* 18 orders: the fifth step leaves four to compensate, and the third one two. */
+/* There are 18 orders. If the fifth step is rejected, four steps are compensated; if the third is rejected, two are. */
 START_TEST(rejected_step_compensates_those_before_it) {
     ck_assert_double_eq(measure_trip("\"refuses\": 1", "saga.steps_back.count"), 72);
     ck_assert_double_eq(measure_trip("\"refuses\": 1, \"refused_step\": 3", "saga.steps_back.count"), 36);

@@ -52,7 +52,7 @@ START_TEST(a_timestamp_oracle_only_counts_up) {
 }
 END_TEST
 
-/* One write of 200 ms is under way when the node crashes. */
+/* One write of 200 ms is in progress when the node crashes. */
 #define CRASHED(bug)                                                                                                   \
     "{\"title\": \"crash\", \"duration\": \"10s\", \"systems\": {\"store\": {\"model\": \"maelstrom\", "               \
     "\"nodes\": 1, \"params\": {\"bug\": \"" bug                                                                       \
@@ -84,8 +84,8 @@ START_TEST(broken_crdts_are_found) {
 }
 END_TEST
 
-/* The node restarts while its disk is full, and cannot remove the torn record yet. Later changes must not lie behind
- * it, because the next restart would not find them. */
+/* The node restarts while its disk is full, and cannot remove the torn record yet. Later changes must not be appended
+ * after it, because the next restart would not find them. */
 START_TEST(a_torn_record_on_a_full_disk_hides_nothing) {
     expect(
         "{\"title\": \"torn\", \"duration\": \"20s\", \"systems\": {\"store\": {\"model\": \"crdt\", \"nodes\": 2, "

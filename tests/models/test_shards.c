@@ -14,7 +14,7 @@ enum { SLOTS = 65536, POINTS = 200, FEW = 8 };
 
 struct cut {
     double moved;  /* share of the slots with a new owner */
-    double astray; /* the same, without slots of removed or added shards */
+    double astray; /* like `moved`, but without slots of removed or added shards */
     double most;   /* load of the fullest shard, relative to the mean */
 };
 
@@ -146,7 +146,7 @@ START_TEST(waiting_routers_move_the_slots_of_a_crashed_one) {
 }
 END_TEST
 
-/* ---- Three ways to move ---- */
+/* ---- Three ways to move a slot ---- */
 
 /* One slot of four moves, with about 140 keys in three batches. While the slot is locked, each batch takes 2 ms to
  * read and 2 ms to write. */
@@ -192,7 +192,8 @@ START_TEST(hot_range_is_cut_until_shards_have_alike_much) {
 }
 END_TEST
 
-/* A read sends a request to four shards, and an increment to one: one message there, and one back. */
+/* A read sends a request to four shards, and an increment sends one to a single shard. Each request costs two
+ * messages. */
 START_TEST(salted_key_costs_readers_a_request_a_shard) {
     const char *params = "\"salted\": 1";
     const char *reads = "\"kind\": \"kv\", \"mix\": {\"read\": 1}, \"keys\": {\"uniform\": {\"count\": 1}}";

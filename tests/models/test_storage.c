@@ -147,7 +147,7 @@ START_TEST(the_torn_end_of_the_log_goes_before_anything_is_appended) {
 }
 END_TEST
 
-/* Two rows fit on a page, and one page into the cache. The third row's log record is durable at 20 ms. The row
+/* Two rows fit on a page, and one page fits into the cache. The third row's log record is durable at 20 ms. The row
  * evicts the first page, but the disk is full then. The checkpoint after the fifth row has to write that page again. */
 START_TEST(an_evicted_page_that_the_disk_rejects_is_written_by_the_next_checkpoint) {
     static const struct selector node = {.kind = SELECT_NODE, .system = UINT32_MAX};
@@ -177,7 +177,7 @@ START_TEST(an_evicted_page_that_the_disk_rejects_is_written_by_the_next_checkpoi
 }
 END_TEST
 
-/* Fifty times, one byte of every record changes. Replies may be wrong, but there must be some. */
+/* In each of fifty rounds, one byte of every record changes. Replies may be wrong, but the database must reply. */
 START_TEST(a_database_starts_from_a_garbled_disk) {
     static const struct selector node = {.kind = SELECT_NODE, .system = UINT32_MAX};
     const struct fault_config fault = {.name = "garble",
@@ -235,13 +235,13 @@ START_TEST(a_page_that_is_not_in_the_cache_takes_a_read_of_the_disk) {
     ck_assert_double_eq(measure("\"rows\": 10000", one_key, "storage.read.misses.sum"), 1);
     /* A page has 33 rows, so every 33rd of 160 consecutive keys needs another page. */
     ck_assert_double_eq(measure("\"rows\": 10000", all, "storage.read.misses.sum"), 5);
-    /* Leaves and one level above them. */
+    /* The tree has leaves and one level above them. */
     ck_assert_double_eq(measure("\"rows\": 8000", one_key, "storage.read.pages.mean"), 2);
 }
 END_TEST
 
 /* 160 operations alternate between two pages of 33 rows: after 33 operations the second page replaces the first one,
- * after 66 the first one the second, and so on, four times. */
+ * after 66 the first one replaces the second, and so on, four times. */
 START_TEST(a_cache_can_be_smaller_than_the_buffer_for_writes) {
     const char *keys = "{\"sequential\": {\"count\": 66}}", *one = "\"rows\": 66, \"cache_pages\": 1",
                *two = "\"rows\": 66, \"cache_pages\": 2",

@@ -39,8 +39,8 @@ static void tear_down(void) {
 
 /* ---- Against theory ---- */
 
-/* SWIM 3: each of n - 1 members picks one of n - 1 others, so a period finds the failed one with probability 1 - (1
- * - 1/(n-1))^(n-1). It crashes right before the probes of period 3. */
+/* SWIM 3: each of n - 1 members picks one of n - 1 others, so a period finds the failed one with probability 1 - (1 -
+ * 1/(n-1))^(n-1). That member crashes right before the probes of period 3. */
 START_TEST(swim_finds_a_failure_as_soon_as_chance_wants) {
     enum { MANY = 200 };
     double found[MANY], n = 10, expected = 1 / (1 - pow(1 - 1 / (n - 1), n - 1));
@@ -58,7 +58,7 @@ START_TEST(swim_finds_a_failure_as_soon_as_chance_wants) {
 }
 END_TEST
 
-/* The ping of 2 s gets no reply, which is noticed at 3 s. */
+/* The ping at 2 s gets no reply, which is noticed at 3 s. */
 START_TEST(detection_is_measured_from_the_crash) {
 #define PAIR                                                                                                           \
     "{\"title\": \"t\", \"duration\": \"20s\", \"network\": {\"latency\": \"1ms\"}, \"systems\": {\"g\": {\"model\": " \
@@ -77,7 +77,7 @@ static const struct probe *next_suspicion(sim_time deadline) {
     return cluster_run_until_probe(group, PROBE_SUSPECT, deadline);
 }
 
-/* The pings of 2 s get no reply, which is noticed at 3 s. */
+/* The pings at 2 s get no reply, which is noticed at 3 s. */
 START_TEST(a_dead_member_is_found_at_the_end_of_a_period) {
     options.nodes = 2;
     begin();
@@ -119,7 +119,7 @@ START_TEST(a_suspected_member_has_time_to_deny_it) {
 }
 END_TEST
 
-/* From 1.5 s on, nodes 0 and 1 do not reach each other; node 2 reaches both. */
+/* From 1.5 s on, nodes 0 and 1 cannot reach each other; node 2 reaches both. */
 static const struct selector left[] = {{.kind = SELECT_NODE, .index = 0}};
 static const struct selector right[] = {{.kind = SELECT_NODE, .index = 1}};
 static const struct selector_group sides[] = {{left, 1}, {right, 1}};
@@ -204,8 +204,8 @@ START_TEST(a_restarted_member_comes_back_with_another_incarnation) {
 }
 END_TEST
 
-/* Node 0 considers node 1 dead when it comes back, and does not hear node 1's messages that it is alive. Once they
- * reach each other again, node 1 hears what node 0 says about its earlier incarnation. */
+/* Node 0 considers node 1 failed when it comes back, and does not receive node 1's announcements that it is alive. Once
+ * they reach each other again, node 1 hears what node 0 says about its earlier incarnation. */
 START_TEST(a_member_that_missed_a_return_is_told_again) {
     static const struct fault_config late = {.name = "cut",
                                              .kind = FAULT_PARTITION,
@@ -226,19 +226,19 @@ START_TEST(a_member_that_missed_a_return_is_told_again) {
     ck_assert_int_eq(cluster_number(group, 0, "members"), 1);
     cluster_restart(group->cluster, 1);
     cluster_run_until(group, 33 * SIM_SECOND);
-    ck_assert_int_eq(cluster_number(group, 1, "news"), 1); /* that node 0 does not reply */
+    ck_assert_int_eq(cluster_number(group, 1, "news"), 1); /* the news that node 0 does not reply */
     const struct probe *probe = next_suspicion(40 * SIM_SECOND);
-    ck_assert_uint_eq(probe->node, 1); /* its ping says that node 0 is suspected, and node 0 objects */
+    ck_assert_uint_eq(probe->node, 1); /* node 1's ping says that node 0 is suspected, and node 0 refutes that */
     ck_assert_int_eq(probe->at, 34 * SIM_SECOND + 2 * MS);
     probe = next_suspicion(40 * SIM_SECOND);
-    ck_assert_uint_eq(probe->node, 0); /* and so does node 1 when it gets the reply */
+    ck_assert_uint_eq(probe->node, 0); /* node 1 also refutes its suspicion when it gets the reply */
     ck_assert_int_eq(probe->at, 34 * SIM_SECOND + 3 * MS);
     ck_assert_int_eq(cluster_number(group, 0, "members"), 2);
     ck_assert_int_eq(cluster_number(group, 1, "members"), 2);
 }
 END_TEST
 
-/* Both suspect each other, and a message has room for only one piece of news: that the sender is alive. */
+/* Both members suspect each other, and a message has room for only one piece of news: that the sender is alive. */
 START_TEST(what_a_suspect_is_told_leaves_room_for_its_denial) {
     options.nodes = 2;
     options.faults = &isolated;
@@ -330,7 +330,7 @@ static void expect_members(int64_t members) {
 }
 
 /* The invitation, the reply with everything that the new member knows, and the seed's reply take one hop each. The
- * first one is in flight at the same time as the reply to the operator. */
+ * invitation is in flight at the same time as the reply to the operator. */
 START_TEST(a_newcomer_learns_from_its_seed_who_is_there) {
     begin_with_three();
     cluster_run_until(group, 1500 * MS);

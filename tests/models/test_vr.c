@@ -51,7 +51,7 @@ static struct request operation(enum operation_kind kind, int64_t value, uint64_
                             .value = value};
 }
 
-/* How long the reply took; it is `ok`. */
+/* Sends a request, expects `ok`, and returns how long the reply took. */
 static sim_time ask(struct test_cluster *test, node_id to, struct request request, int64_t result) {
     sim_time from = cluster_now(test);
     const struct test_reply *reply = cluster_call(test, 0, to, request, from + 2 * SIM_SECOND);
@@ -65,14 +65,15 @@ static sim_time increment(struct test_cluster *test, node_id to, int64_t result)
     return ask(test, to, operation(OP_INCREMENT, 1, (uint64_t)result), result);
 }
 
-/* Messages, including those of clients, but not those of a replica to itself. */
+/* Counts messages, including those of clients, but not those that a replica sends to itself. */
 static uint64_t messages(const struct test_cluster *test) {
     return cluster_traffic(test->cluster).messages_sent;
 }
 
 /* ---- Normal operation (4.1) ---- */
 
-/* Client, primary, backups, and back. PREPARE and PREPAREOK are 2 (n - 1) messages, request and reply are 2. */
+/* An operation goes from the client to the primary, to the backups, and back. PREPARE and PREPAREOK are 2 (n - 1)
+ * messages, request and reply are 2. */
 START_TEST(an_operation_takes_two_round_trips) {
     const uint32_t nodes = _i == 0 ? 3 : 5;
     struct vr_params params = defaults();
@@ -101,7 +102,7 @@ START_TEST(backups_hear_of_the_commit_when_clients_are_silent) {
 }
 END_TEST
 
-/* The first one leaves alone. The four behind it wait for its commit, and share the next message. */
+/* The first operation is sent alone. The four behind it wait for its commit, and share the next message. */
 START_TEST(operations_that_wait_share_a_message) {
     struct vr_params params = defaults();
     params.pipeline = 1;
@@ -199,8 +200,8 @@ END_TEST
 /* ---- View changes (4.2) ---- */
 
 /* The last message of the primary arrives at 210 ms, so both backups change to view 2 at 360 ms. STARTVIEWCHANGE takes
- * a hop, and so does DOVIEWCHANGE. Live replicas send STARTVIEWCHANGE to all others, those that are not the next
- * primary DOVIEWCHANGE, and the next primary STARTVIEW to all others. */
+ * a hop, and so does DOVIEWCHANGE. Live replicas send STARTVIEWCHANGE to all others. Those that are not the next
+ * primary send DOVIEWCHANGE, and the next primary sends STARTVIEW to all others. */
 START_TEST(a_view_change_takes_a_timeout_and_a_round_trip) {
     const uint32_t nodes = _i == 0 ? 3 : 5, live = nodes - 1;
     struct vr_params params = defaults();
@@ -250,7 +251,7 @@ END_TEST
 
 /* ---- Recovery (4.3) ---- */
 
-/* RECOVERY to two others, and their replies. */
+/* Recovery takes a RECOVERY message to the two other replicas, and their replies. */
 START_TEST(a_backup_recovers_in_a_round_trip) {
     struct vr_params params = defaults();
     struct test_cluster *test = begin(&params, 3);
@@ -272,7 +273,7 @@ START_TEST(a_backup_recovers_in_a_round_trip) {
 }
 END_TEST
 
-/* f = 2: three other replicas have to report their views, and until 300 ms replica 4 hears only two. It asks again
+/* f = 2: three other replicas have to report their views, and until 300 ms replica 4 hears from only two. It asks again
  * every 50 ms, at 312 ms. */
 START_TEST(two_responses_are_too_few_for_a_recovery) {
     static const struct selector fifth[] = {{.kind = SELECT_NODE, .index = 4}};
@@ -347,8 +348,8 @@ END_TEST
 
 static const struct selector_group from_primary_to_third[] = {{primary, 1}, {third, 1}};
 
-/* It misses PREPARE, and learns of the operation from COMMIT at 282 ms. A quarter of a heartbeat later it requests
- * the operation. */
+/* The backup misses PREPARE, and learns of the operation from COMMIT at 282 ms. A quarter of a heartbeat later it
+ * requests the operation. */
 START_TEST(a_backup_fetches_what_it_has_missed) {
     static const struct fault_config cut = {.name = "cut",
                                             .kind = FAULT_PARTITION,
@@ -401,9 +402,9 @@ static struct fault_config change(enum fault_kind kind, const struct selector *t
         .name = "change", .kind = kind, .at = 212 * MS, .length = SIM_SECOND, .targets = {targets, count}};
 }
 
-/* The operation is committed after a round trip. A hop later the backups have heard so from the primary, so a
- * majority has finished the old epoch; the primary hears of that another hop later. New members learn of it after
- * the first hop, and have to fetch the state, which takes three more. */
+/* The operation is committed after a round trip. A hop later the backups have heard that from the primary, so a
+ * majority has finished the old epoch; the primary hears of that another hop later. New members learn of it after the
+ * first hop, and have to fetch the state, which takes three more. */
 START_TEST(new_members_get_the_state_first) {
     const struct fault_config add = change(FAULT_MEMBER_ADD, fourth_and_fifth, 2);
     struct vr_params params = defaults();
@@ -424,7 +425,7 @@ START_TEST(new_members_get_the_state_first) {
     }
     ck_assert_int_eq(cluster_number(test, 3, "commit-number"), 2);
     cluster_crash(test->cluster, 1);
-    cluster_crash(test->cluster, 2); /* too many for three replicas, but not for five */
+    cluster_crash(test->cluster, 2); /* too many crashes for three replicas, but not for five */
     increment(test, 0, 2);
     end(test);
 }
@@ -447,8 +448,8 @@ START_TEST(a_removed_primary_names_the_next_one) {
 }
 END_TEST
 
-/* Replica 0 is cut off, and would be the first primary of the new epoch. Its view 1 ends without it, and an
- * operation is committed in view 2. When it learns of all that, it is too late to lead. */
+/* Replica 0 is isolated, and would be the first primary of the new epoch. Its view 1 ends without it, and an operation
+ * is committed in view 2. When it learns of all that, it is too late to lead. */
 START_TEST(a_late_replica_does_not_lead_the_first_view_of_an_epoch) {
     static const struct selector_group alone = {primary, 1};
     struct fault_config faults[] = {cut_off("alone", &alone, PARTITION_ISOLATE, 111 * MS, 600 * MS),
@@ -491,9 +492,9 @@ static struct fault_config delay(const char *name, const struct selector *from, 
 }
 
 /* Replica 1 hears nothing from the primary, asks replica 2 to change to view 2, crashes, and recovers in view 1. Its
- * message comes late: replica 2 votes for view 2, crashes, and recovers in view 1 as well, where it helps to commit
- * a write. Then its old vote arrives. With the protocol as published, replica 1 now begins view 2 without the write,
- * although never more than one replica was down. */
+ * message comes late: replica 2 votes for view 2, crashes, and recovers in view 1 as well, where it helps to commit a
+ * write. Then its old vote arrives. With the protocol as published, replica 1 now begins view 2 without the write,
+ * although no more than one replica was ever down. */
 START_TEST(a_vote_from_before_a_crash_does_not_count) {
     const bool is_published = _i == 1;
     const struct fault_config faults[] = {

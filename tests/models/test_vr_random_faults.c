@@ -19,7 +19,7 @@ struct trial {
     uint32_t nodes, most_failed, crashes;
     sim_time restart_at[MOST_NODES]; /* 0: it is up */
     node_id target;
-    uint64_t call, sequence; /* of the operation that the client waits for */
+    uint64_t call, sequence; /* call and sequence number of the operation that the client waits for */
     sim_time asked_at;
 };
 
@@ -50,7 +50,7 @@ static void ask(struct trial *trial, node_id target) {
                                                .value = 1});
 }
 
-/* One increment after another, so each result is the number of the operation. */
+/* Sends one increment after another, so each result is the number of the operation. */
 static void go_on_asking(struct trial *trial) {
     const struct test_reply *reply = cluster_reply_to(trial->test, trial->call);
     if (reply != NULL && reply->reply.status == REPLY_OK) {
@@ -82,7 +82,7 @@ static void ignore_number(struct inspector *to, const char *name, int64_t value)
     (void)value;
 }
 
-/* Nodes that are down or have not recovered yet. */
+/* Counts the nodes that are down or have not recovered yet. */
 static uint32_t count_failed(const struct trial *trial) {
     uint32_t failed = 0;
     for (node_id node = 0; node < trial->nodes; node++) {
@@ -218,7 +218,8 @@ START_TEST(a_counter_survives_crashes_of_minorities) {
 }
 END_TEST
 
-/* An operation of an old view that had arrived early once stayed in the log behind those of a later view. */
+/* Regression test: an operation of an old view that had arrived early stayed in the log, after operations of a later
+ * view. */
 START_TEST(what_came_early_does_not_outlast_its_view) {
     int64_t epochs = 0;
     survive(1950, true, &epochs);

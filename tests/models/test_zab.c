@@ -41,7 +41,7 @@ static struct request operation(enum operation_kind kind, int64_t value, uint64_
                             .value = value};
 }
 
-/* How long the reply took; it is `ok`. */
+/* Sends a request, expects `ok`, and returns how long the reply took. */
 static sim_time ask(struct test_cluster *test, node_id to, struct request request, int64_t result) {
     sim_time from = cluster_now(test);
     const struct test_reply *answer = cluster_call(test, 0, to, request, from + 2 * SIM_SECOND);
@@ -53,9 +53,9 @@ static sim_time ask(struct test_cluster *test, node_id to, struct request reques
 
 /* ---- Elections ---- */
 
-/* Votes, and the votes that these change, take two hops. They count if no better vote arrives for 50 ms. Meanwhile
- * the others have sent FOLLOWERINFO. LEADERINFO and ACKEPOCH take two hops and a sync, the leader's own promise a
- * sync, NEWLEADER and its ACK two hops and a sync. */
+/* Votes, and the votes that these change, take two hops. The votes are final if no better vote arrives for 50 ms.
+ * Meanwhile the others have sent FOLLOWERINFO. LEADERINFO and ACKEPOCH take two hops and a sync, the leader's own
+ * promise takes a sync, and NEWLEADER and its ACK take two hops and a sync. */
 START_TEST(the_first_leader_is_established_step_by_step) {
     struct zb_params params = defaults();
     struct test_cluster *test = cluster_make(&(struct test_options){
@@ -111,7 +111,7 @@ END_TEST
 
 /* ---- Broadcast ---- */
 
-/* To the leader, to the others, onto their disks, and the same way back. */
+/* A write goes to the leader and on to the followers, which sync it. The replies take the same path back. */
 START_TEST(a_write_at_the_leader_takes_one_round_and_one_sync) {
     struct zb_params params = defaults();
     struct test_cluster *test = begin(&params, 3);
@@ -120,7 +120,7 @@ START_TEST(a_write_at_the_leader_takes_one_round_and_one_sync) {
 }
 END_TEST
 
-/* It is forwarded, and committed at the leader before the follower hears of it, which takes two more hops. */
+/* The follower forwards the write to the leader, and later hears of the commit. That adds two hops. */
 START_TEST(a_write_at_a_follower_takes_two_hops_more) {
     struct zb_params params = defaults();
     struct test_cluster *test = begin(&params, 3);
@@ -183,8 +183,8 @@ START_TEST(a_lagging_node_gets_a_snapshot) {
 }
 END_TEST
 
-/* Ten of a hundred messages are lost, ten are duplicated, and they overtake one another. The streams between servers
- * hide that. */
+/* 10% of the messages are lost, 10% are duplicated, and messages are reordered. The streams between servers hide
+ * that. */
 START_TEST(a_bad_network_only_makes_it_slower) {
     struct zb_params params = defaults();
     struct test_cluster *test =

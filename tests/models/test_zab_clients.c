@@ -60,7 +60,7 @@ START_TEST(a_local_read_may_be_stale) {
     struct test_cluster *test = begin(ZB_READS_LOCAL);
     call(test, 0, 2, operation(test, 0, OP_WRITE, 5, 8));
     cluster_ask(test, 0, 2, operation(test, 0, OP_WRITE, 5, 9));
-    wait(test, 3 * hop + sync_time - 2 * MS); /* it is committed in 2 ms, and the read arrives in 10 */
+    wait(test, 3 * hop + sync_time - 2 * MS); /* the write commits in 2 ms, and the read arrives in 10 ms */
     uint64_t read = cluster_ask(test, 1, 0, operation(test, 1, OP_READ, 5, 0));
     wait(test, 2 * hop);
     ck_assert_int_eq(cluster_reply_to(test, read)->reply.value, 8);
@@ -69,8 +69,8 @@ START_TEST(a_local_read_may_be_stale) {
 }
 END_TEST
 
-/* The token of the client's own write shows that this server lacks something. The leader has applied everything that
- * any client has seen. */
+/* The token of the client's own write shows that this server is lagging. The leader has applied everything that any
+ * client has seen. */
 START_TEST(a_client_that_has_seen_more_than_a_server_is_redirected_to_the_leader) {
     struct test_cluster *test = begin(ZB_READS_LOCAL);
     struct test_reply written = call(test, 0, 2, operation(test, 0, OP_WRITE, 5, 8));
@@ -240,8 +240,8 @@ START_TEST(a_lock_goes_from_one_to_the_next) {
 }
 END_TEST
 
-/* Keys close together and far apart, of which every third is deleted again. Each key, and the number above it, is
- * tried. */
+/* Writes keys that are close together and far apart, and deletes every third one. Then queries each key, and the number
+ * above it. */
 START_TEST(the_neighbour_below_is_the_next_that_holds_something) {
     static const uint64_t keys[] = {1,
                                     2,

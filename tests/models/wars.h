@@ -1,5 +1,5 @@
-/* The model WARS of Bailis and others, Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012,
- * section 5.1, by Monte Carlo: an independent computation, which shares no code with the simulator. */
+/* A Monte Carlo computation of the WARS model (Bailis and others, Probabilistically Bounded Staleness for Practical
+ * Partial Quorums, VLDB 2012, section 5.1). It is independent: it shares no code with the simulator. */
 #ifndef TESTS_MODELS_WARS_H
 #define TESTS_MODELS_WARS_H
 
@@ -28,7 +28,8 @@ extern const struct wars_system wars_systems[WARS_SYSTEMS];
 struct wars {
     size_t trials;
     double *read, *write; /* latencies, ascending */
-    double *visible; /* from this time after the acknowledgement on, a read is consistent; ascending, may be negative */
+    /* Times after the acknowledgement from which a read is consistent, in ascending order; they may be negative. */
+    double *visible;
 };
 
 /* Free with wars_free. */

@@ -36,7 +36,7 @@ START_TEST(a_worker_gives_4096_ids_a_millisecond) {
     for (uint32_t i = 0; i < 10000; i++) {
         cluster_ask(test, 0, 0, (struct request){.kind = OP_ID});
     }
-    cluster_run_until(test, 12 * MS + 1); /* one way there, one way back */
+    cluster_run_until(test, 12 * MS + 1); /* one trip in each direction */
     ck_assert_uint_eq(test->reply_count - before, 4096);
     cluster_run_until(test, 13 * MS + 1);
     ck_assert_uint_eq(test->reply_count - before, 8192);
@@ -68,7 +68,7 @@ START_TEST(few_sequence_bits_leave_few_ids_for_a_millisecond) {
 }
 END_TEST
 
-/* 22 and 22 of 63 bits leave 19 for the time: 524,288 ticks. */
+/* Of 63 bits, 22 each go to the worker and the sequence. That leaves 19 for the time: 524,288 ticks. */
 START_TEST(a_note_says_that_the_time_runs_out_of_bits) {
     struct ids_params params = presets();
     params.worker_bits = params.sequence_bits = 22;
@@ -97,7 +97,7 @@ static bool has_equal_workers(uint64_t seed, uint32_t nodes) {
     return has_met;
 }
 
-/* 1 - (1 - 1/1024) ... (1 - 37/1024) is 0.501. Of 1000 tries, wrong by chance once in 1000 times. */
+/* 1 - (1 - 1/1024) ... (1 - 37/1024) is 0.501. With 1000 tries, the test fails by chance once in 1000 times. */
 START_TEST(of_38_workers_that_draw_among_1024_numbers_two_meet_every_second_time) {
     double apart = 1;
     uint32_t met = 0;
@@ -129,8 +129,8 @@ static double measure(const char *system, const char *workload, const char *faul
 
 #define MANY "\"clients\": 20, \"arrivals\": {\"uniform\": \"2000/s\"}"
 
-/* Of n ids with b random bits, n^2 / 2^(b+1) pairs are equal: 190.7 here, with three standard deviations of 41. With
- * the 122 bits of a UUID that is n^2 / 2^123, so it takes 2^61 ids for an even chance of one pair. */
+/* Of n ids with b random bits, n^2 / 2^(b+1) pairs are equal: 190.7 here, give or take 41 (three standard deviations).
+ * With the 122 bits of a UUID that is n^2 / 2^123, so it takes 2^61 ids for an even chance of one pair. */
 START_TEST(random_ids_meet_as_birthdays_do) {
     double doubled = measure("\"params\": {\"scheme\": \"uuid4\", \"random_bits\": 20}", MANY, "", "ids.doubled");
     ck_assert_double_eq_tol(doubled, 20000.0 * 20000 / (1 << 21), 41);

@@ -44,7 +44,7 @@ static uint32_t count_let_in(sim_time from, sim_time until) {
     return count;
 }
 
-/* Twenty requests 10 ms before a full second, and twenty exactly then. */
+/* Twenty requests arrive 10 ms before a full second, and twenty exactly on it. */
 START_TEST(a_fixed_window_lets_in_twice_as_many_at_its_edge) {
     static const uint32_t expected[] = {
         [LIMITER_SLIDING_LOG] = 10, [LIMITER_TOKEN_BUCKET] = 10, [LIMITER_GCRA] = 10,
@@ -77,8 +77,8 @@ END_TEST
 
 /* ---- The sliding counter ---- */
 
-/* For a user with random requests, `mean` per window: the mean relative error of the estimate, and the share of
- * requests for which the estimate and the true count disagree whether `limit` is reached. */
+/* Errors for a user who sends random requests, `mean` per window: the mean relative error of the estimate, and the
+ * share of requests for which the estimate and the true count disagree on whether `limit` is reached. */
 struct errors {
     double of_rate, misjudged;
 };
@@ -215,8 +215,8 @@ START_TEST(nodes_that_tell_each_other_sooner_let_in_less) {
 }
 END_TEST
 
-/* 400 users send requests while the store is down. When it is back, reporting these users must leave it time for
- * other requests. */
+/* 400 users send requests while the store is down. When it is back, the reports about these users must leave it enough
+ * time for other requests. */
 START_TEST(a_store_that_was_down_serves_others_while_it_is_told_of_users) {
     static const char scenario[] =
         "{\"title\": \"t\", \"duration\": \"60s\", \"warmup\": \"40s\", \"systems\": {\"front\": {\"model\": "

@@ -23,7 +23,7 @@ const struct schema *made_schema(struct draw *draw, struct arena *arena, uint32_
     return schema;
 }
 
-/* Mostly short, rarely long enough to need another byte for the length. */
+/* Draws a length that is usually short, and occasionally needs another byte to encode. */
 static uint32_t made_length(struct draw *draw, uint32_t longest) {
     static const uint32_t most[] = {1, 4, 20, 40, 300};
     if (!draw_below(draw, 500)) {
@@ -46,7 +46,7 @@ static void make_text(struct draw *draw, struct arena *arena, struct value *valu
     value->text = text;
 }
 
-/* Not -0, which JSON libraries print in two ways. */
+/* Never returns -0, because JSON libraries print it in two ways. */
 static double made_real(struct draw *draw) {
     double real;
     uint64_t bits = draw_u64(draw);

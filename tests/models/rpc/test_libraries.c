@@ -1,4 +1,5 @@
-/* Our bytes are the same as those of the formats' own C libraries. One program for each library; LIBRARY names it. */
+/* Our bytes are the same as those of the formats' own C libraries. Each library has its own test program; LIBRARY names
+ * the library. */
 #include "tests/check_main.h"
 #include "tests/models/rpc/libraries/library.h"
 #include "tests/models/rpc/made.h"

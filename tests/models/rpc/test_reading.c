@@ -92,7 +92,7 @@ START_TEST(what_was_written_is_read) {
 }
 END_TEST
 
-/* Truncated and changed bytes are either read or rejected. Sanitizers detect everything else. */
+/* Truncated or damaged input is either read or rejected. Sanitizers detect any memory errors. */
 START_TEST(broken_bytes_do_no_harm) {
     uint64_t key = draw_key(1, DRAW_TEST, 22);
     uint32_t problems = 0;
@@ -103,7 +103,7 @@ START_TEST(broken_bytes_do_no_harm) {
         const struct value *written = made_record(&draw, &arena, schema);
         size_t size = record_write(schema, written, (enum format)_i, NULL, 0),
                room = draw_below(&draw, 20 * size + 1000);
-        /* Exact size, so that sanitizers detect reads beyond the end. */
+        /* Allocates the exact size, so that sanitizers detect reads beyond the end. */
         uint8_t *bytes = malloc(size + 1), *memory = malloc(room + 1);
         record_write(schema, written, (enum format)_i, bytes, size);
         for (uint64_t changes = draw_below(&draw, 4); changes && size; changes--) {

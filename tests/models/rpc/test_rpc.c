@@ -9,7 +9,7 @@
 
 #define NEAR 1e-5 /* in seconds; latencies keep five digits */
 
-/* One device and its server. `params` are the model's, and `workload` is the clients'. */
+/* A scenario with one device and its server. `params` configures the model, and `workload` the clients. */
 static char *one_device(const char *link, const char *params, const char *workload) {
     struct text text = {0};
     text_add(&text,
@@ -49,7 +49,8 @@ START_TEST(the_first_answer_takes_the_round_trips_of_its_handshake_and_one) {
 }
 END_TEST
 
-/* Ten segments, then twenty, forty, eighty: n segments take log2(n / 10 + 1) round trips, rounded up. */
+/* The window is ten segments, then twenty, forty and eighty. So n segments take log2(n / 10 + 1) round trips, rounded
+ * up. */
 START_TEST(a_window_doubles_in_each_round_trip) {
     static const int segments[] = {1, 10, 11, 30, 31, 70, 71, 128};
     for (size_t i = 0; i < sizeof segments / sizeof segments[0]; i++) {
@@ -60,7 +61,7 @@ START_TEST(a_window_doubles_in_each_round_trip) {
         double rounds = ceil(log2(segments[i] / 10.0 + 1));
         ck_assert_double_eq_tol(
             measured(one_device("", "\"tls\": \"none\", \"keep\": \"0s\"", workload.bytes), 1, "write.latency.max"),
-            0.1 * (1 + rounds), 0.001); /* includes some time of the store's disk */
+            0.1 * (1 + rounds), 0.001); /* includes some time on the store's disk */
         text_free(&workload);
     }
 }
@@ -68,8 +69,8 @@ END_TEST
 
 /* ---- Loss ---- */
 
-/* Four reads, 10 ms apart, on an open connection. The first request is lost, which the acknowledgement of the fourth
- * one reveals after 130 ms. The repeated request arrives 50 ms later, and its reply 50 ms after that. */
+/* Four reads, 10 ms apart, on an open connection. The first request is lost; the acknowledgement of the fourth reveals
+ * this after 130 ms. The repeated request arrives 50 ms later, and its reply 50 ms after that. */
 START_TEST(a_lost_segment_holds_up_the_others_over_tcp_and_only_its_own_call_over_quic) {
     static const char *const protocols[] = {"http2", "http3"};
     static const double latencies[][2] = {{0.2, 0.22}, {0.1, 0.1}}; /* the minimum, and the median of five */
@@ -94,8 +95,8 @@ START_TEST(a_lost_segment_holds_up_the_others_over_tcp_and_only_its_own_call_ove
 END_TEST
 
 /* Mathis, Semke, Mahdavi and Ott, 1997: with a share p of random losses, a connection transfers C / sqrt(p) segments
- * per round trip, with C = 1.31. After each loss, the window does not grow for one round trip, which costs some of
- * that: less if losses are rare. */
+ * per round trip, with C = 1.31. After each loss, the window does not grow for one round trip, which lowers the
+ * throughput; the rarer the losses, the smaller this effect. */
 static double share_of_formula(double loss) {
     double sum = 0;
     struct text link = {0};

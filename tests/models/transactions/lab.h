@@ -18,11 +18,11 @@ struct tx_lab {
     struct test_cluster *test;
 };
 
-void tx_prepare(struct tx_lab *lab); /* serializable by locks; change it before tx_begin */
+void tx_prepare(struct tx_lab *lab); /* sets up serializability by locks; change the settings before tx_begin */
 void tx_begin(struct tx_lab *lab);   /* key 1 holds 10 and key 2 holds 20 */
 void tx_end(struct tx_lab *lab);
 
-/* Starts a transaction as a new request of this client. Its first step is 1 ms later. Returns its name. */
+/* Starts a transaction as a new request of this client. Its first step is 1 ms later. Returns its call. */
 uint64_t tx_ask(struct tx_lab *lab, uint32_t client, const char *script);
 void tx_wait(struct tx_lab *lab, sim_time length);
 

@@ -51,7 +51,8 @@ static bool each_read_the_other(const struct calls *calls) {
     return found(calls, 0, 1) == 22 && found(calls, 1, 1) == 11;
 }
 
-/* It saw what the second transaction wrote to key 1, and then the value that this one had replaced in key 2. */
+/* Whether the third transaction saw the second one's write to key 1, and then the value that the second one had
+ * replaced in key 2. */
 static bool transaction_vanished(const struct calls *calls) {
     for (uint32_t step = 0; step < 8; step += 2) {
         if (found(calls, 2, step) == 12 && found(calls, 2, step + 1) != 18) {

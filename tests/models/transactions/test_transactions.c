@@ -12,7 +12,7 @@ static void tear_down(void) {
     tx_end(&lab);
 }
 
-/* When the reply came, in milliseconds after `since`; -1: there is none. */
+/* When the reply came, in milliseconds after `since`; -1 if there is none. */
 static int64_t answered(uint64_t call, sim_time since) {
     const struct test_reply *reply = cluster_reply_to(lab.test, call);
     return reply != NULL ? (reply->at - since) / MS : -1;
@@ -226,7 +226,7 @@ START_TEST(log_is_cut_and_all_of_it_survives) {
     restart();
     ck_assert_int_eq(tx_value(&lab, 7), 2500);
     const struct test_reply *again = cluster_call(lab.test, 0, 0, count, cluster_now(lab.test) + SIM_SECOND);
-    ck_assert_int_eq(again->reply.value, 2500); /* the value of the last attempt's first reply */
+    ck_assert_int_eq(again->reply.value, 2500); /* the retry gets the same value as the first reply */
     ck_assert_int_eq(tx_value(&lab, 7), 2500);
 }
 END_TEST

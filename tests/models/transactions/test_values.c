@@ -1,5 +1,5 @@
-/* Earlier values of keys, kept for older snapshots. Linked with --wrap=memmove, to make sure that no call has
- * undefined behaviour. */
+/* Tests the earlier values of keys that are kept for older snapshots. Linked with --wrap=memmove, to make sure that no
+ * call has undefined behaviour. */
 #include "models/transactions/transactions.h"
 
 #include "tests/check_main.h"

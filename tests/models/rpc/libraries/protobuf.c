@@ -1,6 +1,6 @@
-/* protobuf-c, with descriptors made by hand, as protoc-c would generate them. A message is the library's header, and
- * two fields of eight bytes for each field of the schema: a count or presence flag, and the value or a pointer to
- * it. */
+/* protobuf-c, with descriptors made by hand, as protoc-c would generate them. A message consists of the library's
+ * header, followed by two fields of eight bytes for each field of the schema: a count or presence flag, and the value
+ * or a pointer to it. */
 #include "tests/models/rpc/libraries/library.h"
 
 #include <protobuf-c/protobuf-c.h>
