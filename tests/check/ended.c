@@ -18,7 +18,8 @@ struct holder {
 
 static void start(struct node *node, void *state) {
     ((struct holder *)state)->id = node_self(node);
-    ended.nodes[node_self(node)] = node; /* models must not do this, but tests act through it */
+    /* Keeps the node handle so that tests can act through it; models must not do this. */
+    ended.nodes[node_self(node)] = node;
 }
 
 static bool peek(const void *state, uint64_t key, int64_t *value) {

@@ -16,14 +16,14 @@ void histories_clear(struct history *history);
 struct histories_shape {
     uint32_t operations, keys;
     uint32_t kinds;   /* bit 1 << kind */
-    int64_t values;   /* upper limit of arguments; 0: every write has its own value */
+    int64_t values;   /* upper limit of arguments; 0: every write has a unique value */
     uint32_t overlap; /* approximate number of concurrent operations */
     uint32_t info_percent, fail_percent;
-    uint32_t cas_hit_percent; /* cas operations that expect the current value */
+    uint32_t cas_hit_percent; /* share of cas operations that expect the current value */
 };
 
-/* Draws the instant of each operation, runs a register through them in that order, and opens an interval around each.
- */
+/* Draws an instant for each operation, applies the operations to a register in that order, and puts an interval around
+ * each instant. */
 void histories_make(struct history *history, const struct histories_shape *shape, struct draw *draw);
 
 /* Tries every order of every subset that contains all completed operations of `key`. */

@@ -32,7 +32,7 @@ static const char *id_text(int64_t id) {
     return text;
 }
 
-/* A node has all writes except one in eight. */
+/* A node has seven out of eight writes. */
 static void tell_writes(const void *state, void (*tell)(void *context, uint64_t session, uint64_t sequence),
                         void *context) {
     (void)state;
@@ -136,7 +136,7 @@ void random_end(struct draw *draw) {
 
 /* ---- Operations ---- */
 
-/* One in `trouble` fails or gets no reply. */
+/* Adds an operation. One in `trouble` fails or gets no reply. */
 static struct operation *add(struct draw *draw, uint32_t client, enum operation_kind kind, uint32_t second,
                              uint32_t trouble) {
     enum outcome outcome = !one_in(draw, trouble) ? OUTCOME_OK : one_in(draw, 3) ? OUTCOME_FAIL : OUTCOME_INFO;
@@ -154,7 +154,7 @@ static bool happens(struct draw *draw, const struct operation *operation) {
     return operation->outcome == OUTCOME_OK || (operation->outcome == OUTCOME_INFO && one_in(draw, 2));
 }
 
-/* Usually of the same system, so that its history is dense. */
+/* Draws a client, usually of `usual_system`, so that this system's history is dense. */
 static uint32_t draw_client(struct draw *draw, uint32_t usual_system) {
     uint32_t system = one_in(draw, 6) ? 1 - usual_system : usual_system;
     return system * ENDED_CLIENTS + number_below(draw, ENDED_CLIENTS);
@@ -306,7 +306,8 @@ void random_end_messages(struct draw *draw) {
 
 /* ---- Transactions ---- */
 
-/* Does a part on the store's `values`, and returns its result. Some reads find the value before the last one. */
+/* Applies one part of a transaction to the store's `values`, and returns its result. Some reads return the previous
+ * value. */
 static struct operation_part do_part(struct draw *draw, struct operation_part part, int64_t *values, int64_t *older) {
     if (part.kind == OP_READ) {
         part.value = one_in(draw, 6) ? older[part.key] : values[part.key];
@@ -420,7 +421,7 @@ void random_end_requests(struct draw *draw) {
 
 /* ---- Feeds ---- */
 
-/* The newest posts of some of the users, with a few errors. */
+/* Fills a page with the newest posts of some of the users, and adds a few errors. */
 static void fill_page(struct draw *draw, struct operation *load, uint32_t errors) {
     struct operation_part parts[4];
     uint32_t count = 0, hidden = one_in(draw, 2) ? 0 : number_below(draw, 32);

@@ -1,5 +1,5 @@
-/* Random finished runs (ended.h), and random histories for them. All times are whole seconds, so that many fall on the
- * limits of checks. */
+/* Random finished runs (ended.h), and random histories for them. All times are whole seconds, so that many fall exactly
+ * on the thresholds of checks. */
 #ifndef TESTS_CHECK_RANDOM_ENDS_H
 #define TESTS_CHECK_RANDOM_ENDS_H
 
@@ -8,7 +8,7 @@
 /* A run with random sizes, faults, elections and suspicions. Free it with ended_free. */
 void random_end(struct draw *draw);
 
-/* Each adds operations of both systems, in order of invocation, and gives the nodes their data. */
+/* Each of these functions adds operations of both systems, in order of invocation, and gives the nodes their data. */
 void random_end_registers(struct draw *draw);
 void random_end_progress(struct draw *draw); /* a part of the workload may be stuck */
 void random_end_messages(struct draw *draw);

@@ -16,7 +16,7 @@ class Operation:
 
 
 def record(rng, count, clients, generate, apply, unknown=0.1, failed=0.1):
-    """Operations of a few processes, each applied when it completes, in order of invocation."""
+    """Returns operations of a few processes, each applied when it completes, in order of invocation."""
     operations, busy, free, next_process, position = [], [], list(range(clients)), clients, 0
     while busy or len(operations) < count:
         position += 1
@@ -41,8 +41,8 @@ def record(rng, count, clients, generate, apply, unknown=0.1, failed=0.1):
 
 
 def as_edn(operations, mark=""):
-    """One event per line, at the line of its position. The line is empty if the history does not say how an operation
-    ended."""
+    """Writes one event per line; its position is its line number. The line is empty if the history does not say how an
+    operation ended."""
     events = [(o.invoked, o, "invoke", o.value) for o in operations]
     events += [(o.completed, o, o.outcome, o.result if o.outcome == "ok" else o.value) for o in operations]
     return "".join(f"{{:process {o.process}, :type :{kind}, :f :{o.function}, :value {edn(value)}{mark}}}\n"

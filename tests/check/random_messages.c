@@ -15,7 +15,7 @@ static sim_time time_of(struct draw *draw, sim_time invoked) {
     return invoked + draw_between(draw, 0, 3) * 100 * MS + (ended.history.count + 1) * MS;
 }
 
-/* 0 three times in four, otherwise 1. */
+/* Returns 0 three times in four, otherwise 1. */
 static uint32_t draw_second(struct draw *draw) {
     return draw_below(draw, 4) == 0;
 }
@@ -37,7 +37,7 @@ static void send_some(struct draw *draw, uint32_t system, sim_time now) {
     }
 }
 
-/* The messages that a consumer got, and where they were stored. */
+/* Draws the messages that a consumer got, and where they were stored. */
 static int64_t draw_places(struct draw *draw, uint64_t topic) {
     struct operation_part parts[3];
     uint32_t count = (uint32_t)draw_below(draw, 4);
@@ -50,7 +50,7 @@ static int64_t draw_places(struct draw *draw, uint64_t topic) {
     return count > 0 ? cluster_parts_add(ended.cluster, parts, count) : 0;
 }
 
-/* Usually one that the consumer's group has not seen; 0: there is none. */
+/* Draws a message, usually one that the consumer's group has not seen. Returns 0 if there is none. */
 static int64_t draw_message(struct draw *draw, uint32_t system, const struct operation *consumer) {
     int64_t message = 0;
     if (draw_below(draw, 20) == 0) {

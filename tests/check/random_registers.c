@@ -17,7 +17,7 @@ static struct store {
     struct copy log[REGISTERS_MOST + 1]; /* the state after each operation */
     struct client_state {
         struct copy own;
-        uint32_t seen, sequence; /* its place in the log; its operations so far */
+        uint32_t seen, sequence; /* the client's position in the log, and its number of operations so far */
         sim_time busy_until;
     } clients[MOST_CLIENTS];
 } store;
@@ -154,7 +154,7 @@ static struct operation draw_operation(struct draw *draw, const struct register_
     return operation;
 }
 
-/* Gives an operation the value of another one that is near it. */
+/* Gives an operation the value of a nearby operation. */
 static void damage(struct draw *draw) {
     uint32_t at = number_below(draw, history.count);
     struct operation *operation = &operations[at];
@@ -188,7 +188,7 @@ struct history *random_registers(struct draw *draw, const struct register_shape 
     for (uint32_t i = 0; i < shape->damages && history.count > 0; i++) {
         damage(draw);
     }
-    for (uint32_t i = 0; i < history.count; i++) { /* the names of keys are not their numbers, and not in order */
+    for (uint32_t i = 0; i < history.count; i++) { /* key names differ from key numbers, and are not sorted */
         operations[i].key = operations[i].key * 5 % 8;
     }
     return &history;

@@ -1,5 +1,5 @@
 /* Random histories of registers, from stores of every quality: one copy, copies that lag, and copies that diverge. Some
- * results are then damaged. Times lie on a coarse grid, so that many are equal. */
+ * results are then damaged. Times are on a coarse grid, so that many are equal. */
 #ifndef TESTS_CHECK_RANDOM_REGISTERS_H
 #define TESTS_CHECK_RANDOM_REGISTERS_H
 
@@ -23,8 +23,8 @@ struct register_shape {
     uint32_t overlap; /* how far an operation reaches beyond its instant, in operations */
     uint32_t info_percent, fail_percent, damages;
     int64_t initial;
-    bool takes_turns;     /* a client has one operation open; more clients join if all are busy */
-    bool has_others;      /* some operations are of workload 1, or not on registers */
+    bool takes_turns;     /* each client has at most one open operation; more clients join if all are busy */
+    bool has_others;      /* some operations belong to workload 1, or are not register operations */
     bool has_long_values; /* values name their writers, like those of simulated clients */
 };
 

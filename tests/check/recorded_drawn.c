@@ -92,7 +92,7 @@ static void begin_call(struct drawn *drawn, struct call *call, int doubt_percent
 }
 
 /* At each tick, one client invokes a call, or its call takes effect or completes. `order` gets the calls in the order
- * of their effects. A client whose call had no answer mostly goes on as a new process, as in Jepsen. */
+ * of their effects. A client whose call got no reply usually continues as a new process, as in Jepsen. */
 static void schedule(struct drawn *drawn, struct call **order) {
     const struct recipe *recipe = drawn->recipe;
     struct client {

@@ -1,7 +1,7 @@
-/* Random histories for `spacelike check`, as the texts of files. Clients call a store that may lag or make mistakes.
+/* Random histories for `spacelike check`, as file contents. Clients call a store that may lag or make mistakes.
  *
- * A text depends only on its draws. C leaves the order of a call's arguments open, so no expression may draw twice,
- * except across `&&`, `||` and `?:`. */
+ * A text depends only on its draws. C does not define the order in which arguments are evaluated, so no expression may
+ * draw twice, except across `&&`, `||` and `?:`. */
 #ifndef TESTS_CHECK_RECORDED_DRAWN_H
 #define TESTS_CHECK_RECORDED_DRAWN_H
 
@@ -13,7 +13,7 @@ enum { MOST_CALLS = 700, MOST_STEPS = 5, MOST_ENTRIES = MOST_CALLS * MOST_STEPS,
 enum flaw { FLAW_NONE, FLAW_VALUES, FLAW_BYTES };
 enum format { FORMAT_EDN, FORMAT_JSON, FORMAT_LOG, FORMAT_TABLE, FORMAT_LINES, FORMAT_SESSIONS };
 
-/* With a focus, the store makes no mistakes that a single read shows, so only searches find a violation. */
+/* With a focus, the store makes no mistake that a single read would reveal, so only a search can find a violation. */
 enum focus {
     FOCUS_NONE,
     FOCUS_LAG,
@@ -28,7 +28,7 @@ struct recipe {
     int histories;
     int least_calls, most_calls, most_processes;
     bool is_keyed;
-    bool has_own_format; /* ops.csv for registers, sessions for transactions */
+    bool has_own_format; /* use ops.csv for registers, and the sessions format for transactions */
     enum flaw flaw;
     enum focus focus;
 };
@@ -36,12 +36,12 @@ struct recipe {
 /* Which writes of other calls a read sees. */
 enum view {
     VIEW_LATEST,
-    VIEW_TIMELESS, /* the latest, but calls take effect in any order */
-    VIEW_SNAPSHOT, /* those before its call was invoked */
-    VIEW_LAGGING,  /* those before a moment that each call draws */
-    VIEW_SESSION,  /* the same, and those of its own process */
-    VIEW_REPLICAS, /* the same, and those of every second process */
-    VIEW_TORN,     /* those before a moment that each read draws */
+    VIEW_TIMELESS, /* the latest writes, but calls take effect in any order */
+    VIEW_SNAPSHOT, /* writes made before the call was invoked */
+    VIEW_LAGGING,  /* writes made before a random moment, drawn per call */
+    VIEW_SESSION,  /* like VIEW_LAGGING, plus the writes of its own process */
+    VIEW_REPLICAS, /* like VIEW_SESSION, plus the writes of every second process */
+    VIEW_TORN,     /* writes made before a random moment, drawn per read */
     VIEW_COUNT
 };
 
@@ -52,10 +52,10 @@ struct step {
 
 struct call {
     int process, object;
-    int invoked, acted, completed; /* ticks; `completed` is 0 if the file ends before */
-    int horizon;                   /* tick before which it sees the writes of others */
+    int invoked, acted, completed; /* in ticks; `completed` is 0 if the file ends first */
+    int horizon;                   /* the call sees other calls' writes from before this tick */
     enum outcome outcome;
-    bool happens, is_first; /* it takes effect; it is the first call of its process */
+    bool happens, is_first; /* whether the call takes effect; whether it is its process's first call */
     const char *function, *mark;
     struct text argument, result; /* as EDN */
     struct step steps[MOST_STEPS];
@@ -80,15 +80,15 @@ struct drawn {
     enum view view;
     int lag;                  /* ticks */
     int slip_percent;         /* chance of a mistake, wherever the store can make one */
-    int key_count, step_most; /* of an object; of a call */
+    int key_count, step_most; /* keys per object; maximum steps per call */
     int write_percent;
-    int repeats; /* values are below this; 0: each value is new */
+    int repeats; /* upper limit of values, exclusive; 0: every value is unique */
     int initial; /* value of a register that was never written */
     int style;   /* how values are written */
-    int variant; /* from 0 to 11: each model has its own use for it */
+    int variant; /* from 0 to 11; each model interprets it differently */
     int last_value;
     int call_count, entry_count;
-    int positions[MOST_OBJECTS][16][MOST_STEPS]; /* for logs, by object, process and partition */
+    int positions[MOST_OBJECTS][16][MOST_STEPS]; /* read positions in logs, by object, process and partition */
     struct call calls[MOST_CALLS];
     struct entry entries[MOST_ENTRIES];
 };
@@ -98,9 +98,10 @@ bool drawn_chance(struct drawn *drawn, int percent);
 /* Adds the pattern, with one choice drawn for each `<a|b|c>`. Choices can be nested. */
 void drawn_say(struct drawn *drawn, struct text *out, const char *pattern);
 
-/* Both set `file`, `options` and `is_correct`. They reuse the memory of `drawn`, which must be all zero at first. */
+/* Both functions set `file`, `options` and `is_correct`. They reuse the memory of `drawn`, which must be all zero at
+ * first. */
 void drawn_history(struct drawn *drawn, struct draw draw, enum judge_model model, const struct recipe *recipe);
-/* A text that is more or less in the format, with everything that its syntax allows. */
+/* Draws a text that roughly follows the format, and uses everything that its syntax allows. */
 void drawn_syntax(struct drawn *drawn, struct draw draw, enum format format, bool has_events);
 void drawn_free(struct drawn *drawn);
 
@@ -109,6 +110,6 @@ void drawn_free(struct drawn *drawn);
 void drawn_choose_options(struct drawn *drawn);
 void drawn_act(struct drawn *drawn, struct call *call); /* chooses what the call does, and does it */
 void drawn_write_file(struct drawn *drawn);
-void drawn_damage(struct drawn *drawn); /* changes a few bytes of the file, or cuts it */
+void drawn_damage(struct drawn *drawn); /* changes a few bytes of the file, or truncates it */
 
 #endif

@@ -1,4 +1,4 @@
-/* Writes drawn calls in each format, and draws texts that try the readers' syntax. */
+/* Writes drawn calls in each format, and draws texts that exercise the parsers. */
 #include "tests/check/recorded_drawn.h"
 
 #include <string.h>
@@ -92,7 +92,7 @@ static void add_event(struct drawn *drawn, const struct layout *layout, const st
     text_add(out, "%s}\n", call->mark);
 }
 
-/* The reader takes commas and colons for spaces, so this leaves them out. */
+/* The reader treats commas and colons as spaces, so this leaves them out. */
 static void turn_into_json(struct text *file) {
     struct text json = {0};
     char closers[16];
@@ -243,7 +243,8 @@ void drawn_write_file(struct drawn *drawn) {
 /* ---- Syntax ------------------------------------------------------------------------------------------------------ */
 
 void drawn_damage(struct drawn *drawn) {
-    static const char bytes[] = " \t\r\n\f\v,;:\"\\#^_()[]{}-+./019aeExuNrw\xc3"; /* and the NUL at the end */
+    /* The terminating NUL is also a candidate. */
+    static const char bytes[] = " \t\r\n\f\v,;:\"\\#^_()[]{}-+./019aeExuNrw\xc3";
     struct text *file = &drawn->file;
     for (int left = 1 + drawn_below(drawn, 2); left > 0 && file->length > 0; left--) {
         size_t at = (size_t)drawn_below(drawn, drawn_chance(drawn, 15) && file->length > 4 ? 4 : (int)file->length);
@@ -277,7 +278,7 @@ static void add_scalar(struct drawn *drawn) {
         "\"" ESCAPE ESCAPE "\"", "<nil|null|true|false|1|2|\"a\"|\"\"|\"b\">",
         "<:a|:b|::a|:a/b|:|::|a|-|+|-a|nile|tru|a:b|\\a|\\newline|\\(|\\u0041|##Inf|##NaN|#\"a+\"|#inst \"x\"|# 1|#a 1|"
         "a_name_that_has_exactly_forty_characters<|_>>"};
-    if (drawn_below(drawn, 500) == 0) { /* about as long as a block of texts */
+    if (drawn_below(drawn, 500) == 0) { /* about as long as one block of text storage */
         text_add(&drawn->file, "\"%*s\"", 16376 + drawn_below(drawn, 12), "");
         return;
     }

@@ -17,7 +17,7 @@ static int new_value(struct drawn *drawn) {
     return drawn->repeats > 0 ? drawn_below(drawn, drawn->repeats) : ++drawn->last_value;
 }
 
-/* A value that may have been written, may be written soon, or never. */
+/* Returns a value that was already written, will be written soon, or is never written. */
 static int any_value(struct drawn *drawn) {
     return drawn_below(drawn, drawn->last_value + drawn->repeats + 4);
 }
@@ -174,7 +174,7 @@ static void act_on_register(struct drawn *drawn, struct call *call) {
     store(drawn, call, 0, value);
 }
 
-/* Puts are stored as negative numbers. With repeated values, one text can begin with another. */
+/* Puts are stored as negative numbers. With repeated values, one text can be a prefix of another. */
 static void add_piece(const struct drawn *drawn, struct text *out, int value) {
     static const char *const pieces[] = {"a", "b", "ab", "", "ba", "aa", "c"};
     if (drawn->repeats > 0) {
@@ -396,7 +396,7 @@ static void act_in_transaction(struct drawn *drawn, struct call *call) {
     bool has_ranges = model == JUDGE_RW_REGISTER && drawn->variant >= 8 && !drawn->recipe->has_own_format;
     bool is_pure = drawn->variant % 4 == 1 || (drawn->recipe->focus != FOCUS_FROZEN &&
                                                drawn->recipe->focus != FOCUS_NONE && drawn->variant % 4 > 0),
-         is_writer = writes(drawn); /* pure: it only reads, or only writes */
+         is_writer = writes(drawn); /* a pure transaction only reads or only writes */
     const char *name =
         model == JUDGE_LIST_APPEND ? named(drawn, "append", "a", "append") : named(drawn, "w", "write", "w");
     call->function = "txn";
@@ -554,7 +554,8 @@ static void choose_initial(struct drawn *drawn) {
                            : model == JUDGE_COUNTER      ? "12"
                                                          : "0";
     }
-    /* The judge keeps its verdict for nil if the budget is too small to show that the history holds from 0. */
+    /* If the budget is too small to show that the history holds with initial value 0, the judge keeps its verdict for
+     * nil. */
     if (drawn_chance(drawn, drawn->recipe->flaw == FLAW_VALUES ? 8 : 2)) {
         static const char *const others[] = {"nil", "1", "10", ":v1", "\"v1\"", "[1]", "1 2", "\"", ""};
         options->initial = others[drawn_below(drawn, 9)];
@@ -601,7 +602,7 @@ void drawn_choose_options(struct drawn *drawn) {
     } else if (model == JUDGE_RW_REGISTER && drawn->recipe->is_keyed && drawn->recipe->flaw == FLAW_NONE) {
         drawn->repeats = 0; /* it would take seconds to try each explanation */
     }
-    /* These judges expect more than a correct store does here. */
+    /* These judges require more than even a correct store guarantees here. */
     drawn->is_correct &= model != JUDGE_SET && !(has_elements && drawn->repeats > 0) &&
                          !(model == JUDGE_BANK && !options->allows_negative_balances) &&
                          !((model == JUDGE_QUEUE || model == JUDGE_LOG) && options->is_drained);

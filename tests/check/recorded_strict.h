@@ -2,8 +2,8 @@
 #ifndef TESTS_CHECK_RECORDED_STRICT_H
 #define TESTS_CHECK_RECORDED_STRICT_H
 
-/* Between these calls, memory that was never set holds nonsense, as do the bytes behind each block. The program ends if
- * something writes there, or if a block of that time is not freed. */
+/* Between these calls, uninitialised memory and the bytes after each block contain garbage. The program aborts if
+ * something writes past a block, or if a block allocated between the calls is not freed. */
 void strict_begin(void);
 void strict_end(void);
 

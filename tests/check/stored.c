@@ -23,8 +23,8 @@ static FILE *printed; /* NULL: nothing is printed */
 void __real_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *));
 void __wrap_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *));
 
-/* Most C libraries keep equal items in their order, but not all. Here they are reversed, so that the stored results
- * show it if a comparison leaves a tie that matters. */
+/* Most C libraries keep equal items in their order, but not all. This wrapper reverses them, so the stored results
+ * change if a comparison leaves a tie that matters. */
 void __wrap_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *)) {
     char *bytes = items, spare[256];
     assert(size <= sizeof spare);

@@ -1,5 +1,5 @@
-/* Compares the whole results of many random inputs with stored ones. A file in tests/data/verdicts has one row for each
- * check: how often each verdict occurred, and a hash of all numbers and texts.
+/* Compares the complete results of many random inputs with stored ones. A file in tests/data/verdicts has one row for
+ * each check: how often each verdict occurred, and a hash of all numbers and texts.
  *
  * This shows that a result has changed, not that it is right: the comparisons with brute force do that. To see what has
  * changed, set SPACELIKE_PRINT to the name of a file, run the test before and after the change, and compare the two
@@ -14,7 +14,7 @@
  * their order. */
 struct draw stored_round(uint64_t round);
 
-/* Each adds to the row with this name. The name must stay valid. */
+/* Each of these functions adds to the row with this name. The name must stay valid. */
 void stored_result(const char *row, const struct check_result *result);
 void stored_text(const char *row, const char *text);
 void stored_numbers(const char *row, const uint64_t *numbers, size_t count);

@@ -73,7 +73,7 @@ static struct check_result judge_answers(void) {
     return result;
 }
 
-/* Each user's answers twice, and three operations that do not count. Then two answers are wrong. */
+/* Adds each user's answers twice, and three operations that do not count. Then makes two answers wrong. */
 static void judge_kind(enum operation_kind kind, int64_t (*answer)(uint64_t key), uint32_t wrong) {
     ended_clear();
     for (uint32_t i = 0; i < 2 * USERS; i++) {

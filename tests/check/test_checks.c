@@ -1,4 +1,5 @@
-/* The table of checks: complete rows, and names that lead back to them. Also the exact text of some verdicts. */
+/* Tests that every row in the table of checks is complete and can be found by its name. Also tests the exact text of
+ * some verdicts. */
 #include "sim/check/checks.h"
 #include "sim/check/isolation.h"
 #include "sim/check/progress.h"
@@ -137,7 +138,7 @@ START_TEST(progress_names_the_stuck_part) {
 }
 END_TEST
 
-/* Two of seven periods do not count: in one a majority is down, in the other a fault has another effect. */
+/* Two of seven periods do not count: in one a majority is down, in the other a different kind of fault is active. */
 START_TEST(leaders_are_judged_while_a_majority_is_well) {
     static const struct selector nodes[] = {{.kind = SELECT_NODE, .index = 0, .system = UINT32_MAX},
                                             {.kind = SELECT_NODE, .index = 1, .system = UINT32_MAX}};
@@ -157,7 +158,7 @@ START_TEST(leaders_are_judged_while_a_majority_is_well) {
 }
 END_TEST
 
-/* One of three nodes is down from 2 s to 12 s. From 14 s on, leaders have to stay. */
+/* One of three nodes is down from 2 s to 12 s. From 14 s on, leadership must be stable. */
 START_TEST(leaders_that_keep_changing_while_a_majority_is_well) {
     static const struct selector first = {.kind = SELECT_NODE, .index = 0, .system = UINT32_MAX};
     struct election elections[STABILITY_ELECTIONS + 2];
@@ -166,7 +167,7 @@ START_TEST(leaders_that_keep_changing_while_a_majority_is_well) {
         (struct selector_group){&first, 1};
     lab_start(&lab, 1);
     lab_run(&lab, 13 * SIM_SECOND);
-    for (int i = 0; i < STABILITY_ELECTIONS + 2; i++) { /* the first one is too early to count */
+    for (int i = 0; i < STABILITY_ELECTIONS + 2; i++) { /* the first election is too early to count */
         elections[i] =
             (struct election){.at = 2 * SIM_SECOND + STABILITY_SETTLES + (i - 1) * 100 * SIM_MILLISECOND, .leader = 2};
     }
@@ -181,7 +182,7 @@ START_TEST(leaders_that_keep_changing_while_a_majority_is_well) {
 }
 END_TEST
 
-/* Transactions with one part each, and their results. */
+/* Adds transactions with one part each, and their results. */
 static void transact(uint32_t client, int at, const struct operation_part *asked, const struct operation_part *done,
                      uint32_t count) {
     history_add(&history, (struct operation){.process = client,

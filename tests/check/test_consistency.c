@@ -21,7 +21,7 @@ static void close_history(void) {
     arena_free_all(&arena);
 }
 
-/* A client's next operation. Operations of one client follow one another; those of different clients overlap. */
+/* Adds a client's next operation. Operations of one client follow one another; those of different clients overlap. */
 static void add(uint32_t client, enum operation_kind kind, uint64_t key, int64_t value, enum outcome outcome) {
     sim_time start = history.count * 10;
     history_add(&history, (struct operation){.process = client,
@@ -52,7 +52,7 @@ static enum verdict verdict_of(enum consistency_model level) {
     return result.verdict;
 }
 
-/* A letter a level: h, v or i. */
+/* Returns one letter per level: h (holds), v (violated) or i (inconclusive). */
 static const char *verdicts(void) {
     static char letters[CONSISTENCY_MODEL_COUNT + 1];
     for (int level = 0; level < CONSISTENCY_MODEL_COUNT; level++) {
@@ -235,7 +235,7 @@ enum { MOST = 9, KEYS = 2, NO_WRITER = -1 };
 struct small {
     const struct operation *operations[MOST];
     int count;
-    unsigned before[MOST]; /* bits: earlier operations of the same client */
+    unsigned before[MOST]; /* bit set of the same client's earlier operations */
     int source[MOST];      /* the write that a read saw: its index, or NO_WRITER for the initial value */
     unsigned past[MOST];   /* causes */
 };
@@ -440,7 +440,7 @@ static bool has_arbitration(const struct small *small, unsigned placed, const in
     return false;
 }
 
-/* Tries all sources, starting with operation `from`. */
+/* Tries every possible source of each read, starting with operation `from`. */
 static bool is_causal(struct small *small, int from, enum consistency_model level) {
     while (from < small->count && !does_read(small->operations[from])) {
         from++;

@@ -112,7 +112,7 @@ static enum message_state state_of(const struct group *group, const struct opera
     return is_down ? MESSAGE_UNCLEAR : sent->outcome == OUTCOME_OK ? MESSAGE_LOST : MESSAGE_TORN;
 }
 
-/* Whether a later message with the same client and key was handled before. */
+/* Whether a later message with the same client and key was already handled. */
 static bool is_late(const struct group *group, const struct operation *sent) {
     struct work work = work_on(group, sent);
     bool is_late = false;

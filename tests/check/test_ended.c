@@ -36,7 +36,8 @@ static struct operation *add_some(struct draw *draw, enum operation_kind kind, u
                      outcome == OUTCOME_INFO && luck == 6 ? SIM_NEVER : completed);
 }
 
-/* The highest value of the key on any node of a system; 0: none is known, or there is none if all nodes are up. */
+/* The highest value of the key on any node of a system; 0 if no value is known, which means that none exists if all
+ * nodes are up. */
 static int64_t most_held(uint32_t system, uint64_t key) {
     int64_t most = 0;
     for (uint32_t n = system * ENDED_NODES; n < (system + 1) * ENDED_NODES; n++) {
@@ -199,8 +200,8 @@ static void make_requests(uint64_t round) {
     ended_judge();
 }
 
-/* Requests of the same user that were certainly admitted within one window before the reply to `last`, which is
- * included. */
+/* Counts the same user's requests that were certainly admitted within one window before the reply to `last`, including
+ * `last` itself. */
 static uint32_t admitted_with(const struct operation *last) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < ended.history.count; i++) {

@@ -65,8 +65,8 @@ static struct check_result judge(const struct history *history, int check) {
                              &(struct consistency_options){0});
 }
 
-/* Fails each allocation in turn. Linearizability and session guarantees may then hold only if nothing was left out;
- * the other checks have a second way to prove that they hold. */
+/* Fails each allocation in turn. Linearizability and session guarantees may then be reported to hold only if no work
+ * was skipped; the other checks have a second way to prove that they hold. */
 static void judge_without(const struct history *history, int check, enum verdict expected) {
     requests = failing = 0;
     enum verdict plain = judge(history, check).verdict;
@@ -90,7 +90,8 @@ static bool is_done_write(const struct operation *operation, uint64_t key) {
     return operation->kind == OP_WRITE && operation->outcome == OUTCOME_OK && operation->key == key;
 }
 
-/* Makes the last read return the first value written to its key, to the client of a later write. */
+/* Changes the last read: it returns the first value written to its key, and belongs to a client that wrote the key
+ * later. */
 static void misread(struct history *history) {
     struct operation *read = &history->operations[history->count - 1], *first = history->operations, *own = read;
     while (read->kind != OP_READ || read->outcome != OUTCOME_OK) {
@@ -153,7 +154,8 @@ START_TEST(a_lack_of_memory_changes_no_verdict_to_its_opposite) {
         struct register_shape shape = random_register_shape(&draw, 7);
         shape.initial = 0;
         struct history *history = random_registers(&draw, &shape);
-        for (uint32_t i = 0; i < history->count; i++) { /* the checks differ on operations that touch, so none do */
+        /* The checks treat touching intervals differently, so none may touch. */
+        for (uint32_t i = 0; i < history->count; i++) {
             history->operations[i].completed += history->operations[i].completed != SIM_NEVER;
         }
         store_without(history, 0, "linearizable");

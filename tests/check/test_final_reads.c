@@ -27,12 +27,12 @@ static const struct operation *at(uint32_t index) {
 static bool has_happened[ENDED_MOST];
 static uint32_t put_count;
 
-/* Each element is put once, in no order. */
+/* Each element is added once, in arbitrary order. */
 static int64_t element(uint32_t number) {
     return number * 11 % MOST_VALUES + 1;
 }
 
-/* What a node returns: nearly all changes that happened, and once in a while something wrong. */
+/* Draws a node's reply. It reflects nearly all changes that happened, and is occasionally wrong. */
 static int64_t draw_answer(struct draw *draw, const struct operation *read) {
     bool is_there[2 * MOST_VALUES + 1] = {false}, is_final = read->offset == PAGE_AUDITED;
     uint64_t luck = draw_below(draw, 40);
@@ -50,7 +50,7 @@ static int64_t draw_answer(struct draw *draw, const struct operation *read) {
     if (read->kind == OP_SUM) {
         return sum;
     }
-    is_there[element(put_count + 1)] |= luck == 2; /* it may be put later, or never */
+    is_there[element(put_count + 1)] |= luck == 2; /* this element may be added later, or never */
     for (int64_t value = 1; value <= MOST_VALUES; value++) {
         list = is_there[value] ? node_list_append(ended.nodes[0], list, value) : list;
         list =
@@ -115,7 +115,7 @@ static bool is_read_of(const struct operation *it, uint32_t system, bool is_fina
            (!is_final || it->offset == PAGE_AUDITED);
 }
 
-/* When the first final read began. Without one of each node, nothing is proved. */
+/* Finds when the first final read began. Nothing is proved unless every node has a final read. */
 static bool find_audit(uint32_t system, sim_time *first) {
     bool has_read[ENDED_NODES] = {false};
     *first = SIM_NEVER;
@@ -167,7 +167,7 @@ static void accuse_element(const struct operation *read, int64_t value, int erro
                   origin);
 }
 
-/* The values that a read returned, the last one first. */
+/* The values that a read returned, in reverse order. */
 static uint32_t values_of(const struct operation *read, int64_t *values) {
     uint32_t count = 0;
     for (int64_t list = read->result; list != 0 && cluster_list(ended.cluster, list, &list, &values[count]);) {
@@ -248,7 +248,8 @@ static void want_set(uint32_t system, int variant) {
     }
 }
 
-/* Judges a read by the least and the greatest sum of additions. Of those that count, `settled` ones are certain. */
+/* Judges a read against the smallest and the largest possible sum of additions. Additions acknowledged before `settled`
+ * must be included. */
 static void judge_sum(const struct operation *read, sim_time settled) {
     bool is_final = read->offset == PAGE_AUDITED;
     int64_t low = 0, high = 0;
@@ -318,8 +319,8 @@ static struct check_result check_counter(uint32_t system, int variant) {
 static const struct wanted_case sets[] = {{"set-complete", want_set, check_set, 0, true, true}};
 static const struct wanted_case counters[] = {{"counter-converges", want_counter, check_counter, 0, true, true}};
 
-/* In the second run, a node of the first system is down, and one of the second is no longer a member. They owe no final
- * read. */
+/* In the second run, a node of the first system is down, and one of the second is no longer a member. Neither needs a
+ * final read. */
 START_TEST(sets_and_counters_as_by_hand) {
     ended_begin(NULL);
     if (_i == 1) {

@@ -11,7 +11,7 @@
 
 #define HEADER "index,process,kind,key,value,expected,result,invoked_ns,completed_ns,outcome"
 
-/* One read of a value, and the history read from it. */
+/* A file with a single read of this value, and the history parsed from it. */
 #define EDN(value) "{:process 0, :type :ok, :f :read, :value " value "}"
 #define JSON(value) "[{\"process\": 0, \"type\": \"ok\", \"f\": \"read\", \"value\": " value "}]"
 #define VALUE(value) "line 1: process 0 read " value " [?-1]\n"
@@ -19,8 +19,8 @@
 #define NO_DUMP "expected r(KEY,VALUE,SESSION,TRANSACTION) or w(...), with whole numbers"
 #define NO_ESCAPE "this escape is not one of \\n \\t \\r \\b \\f \\\\ \\\" \\/ or \\uXXXX"
 
-/* A file, and the operations read from it, each with the positions of its events ("?": not in the file). Then the
- * number of events that belong to no client, or the place of an error. */
+/* Each case has a file, and the operations read from it, each with the positions of its events ("?": not in the file).
+ * The number of events that belong to no client follows, or the location of an error. */
 static const struct {
     const char *file, *read;
 } files[] = {
@@ -380,7 +380,7 @@ START_TEST(files_are_read_to_the_letter) {
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
         struct text read = {0};
         size_t length = strlen(files[i].file);
-        char *copy = malloc(length > 0 ? length : 1); /* without a NUL: nothing may be read beyond the end */
+        char *copy = malloc(length > 0 ? length : 1); /* the copy has no NUL, to detect reads past the end */
         ck_assert_ptr_nonnull(copy);
         memcpy(copy, files[i].file, length);
         read_as_text(copy, length, &read);

@@ -251,7 +251,7 @@ START_TEST(entries_committed_in_a_later_term_are_not_owed_to_an_earlier_leader) 
     leads(1, 5);
     commits(1, 2, 5);
     append(2, 1, 1, 100);
-    leads(2, 3); /* a late probe of a stale leader */
+    leads(2, 3); /* a late probe from a stale leader */
     ck_assert_uint_eq(broken, 0);
     ck_assert_uint_eq(leads(2, 6), ONLY(INVARIANT_LEADER_COMPLETENESS));
 }
@@ -656,7 +656,7 @@ static void judge_both_ways(struct invariants *fully, struct draw *draw, struct 
     broken |= found;
 }
 
-/* Nodes recover logs of any length again and again, at times with a wrong or missing probe. */
+/* Nodes recover logs of any length repeatedly, sometimes with a wrong or missing probe. */
 START_TEST(repeated_probes_are_judged_like_new_ones) {
     uint32_t ever_broken = 0;
     for (uint64_t seed = 0; seed < 600; seed++) {
@@ -690,7 +690,7 @@ START_TEST(repeated_probes_are_judged_like_new_ones) {
 }
 END_TEST
 
-/* Node 2 keeps two entries that followed another log. From then on they count as following the snapshot. */
+/* Node 2 keeps two entries that belonged to a different log. From then on they count as successors of the snapshot. */
 START_TEST(log_behind_a_snapshot_of_another_log_is_reported_once) {
     three_are_committed();
     for (uint32_t i = 0; i < 3; i++) {

@@ -1,4 +1,5 @@
-/* Recorded histories that their judges reject, each at the place of the mistake. Some are too long to be files. */
+/* Recorded histories that their judges reject, with the location of each mistake. Some are too long to store as
+ * files. */
 #include "sim/check/recorded/judge.h"
 
 #include <stdio.h>
@@ -6,7 +7,7 @@
 
 #include "tests/check_main.h"
 
-/* A file, and the place and text of its error; NULL: it is valid. */
+/* A file, and the location and text of its error; NULL if the file is valid. */
 static const struct {
     enum judge_model model;
     const char *file, *error;
@@ -134,8 +135,8 @@ END_TEST
 
 enum { APPENDS = 200 };
 
-/* A key to which one process appends "1,", "2,", ... and which it reads after each append. The reads show `swapped`
- * before the element that was appended first. */
+/* One process appends "1,", "2,", ... to a key, and reads the key after each append. The reads show `swapped` before
+ * the element that was appended first. */
 static void judge_appends(uint32_t swapped, struct judgement *judgement) {
     struct text file = {0}, value = {0};
     for (uint32_t i = 1; i <= APPENDS; i++) {
@@ -167,13 +168,13 @@ START_TEST(a_long_text_grows_by_appends) {
     judge_appends(APPENDS - 1, &judgement);
     ck_assert_int_eq(judgement.verdict, VERDICT_VIOLATED);
     ck_assert_uint_eq(judgement.finding_count, 1);
-    /* each append takes 4 lines, and the third invokes its read */
+    /* each append takes 4 lines; the third line invokes its read */
     ck_assert_ptr_nonnull(strstr(judgement.findings[0].example.bytes, "None gets past\n  line 795: process 0 get"));
     judgement_free(&judgement);
 }
 END_TEST
 
-/* More versions than the first table has room for: all are read as written. */
+/* The list has more versions than the initial table can hold. All of them must be read back unchanged. */
 START_TEST(a_long_list_is_read_as_it_was_written) {
     struct text appends = {0}, list = {0}, file = {0};
     for (uint32_t i = 1; i <= 3000; i++) {

@@ -58,7 +58,7 @@ static void appends(uint32_t client, int start, int end, int64_t value, int64_t 
     operation->result = result;
 }
 
-/* The last operation never got a reply, or was rejected. */
+/* These functions mark that the last operation never got a reply, or was rejected. */
 static void unanswered(void) {
     history.operations[history.count - 1].outcome = OUTCOME_INFO;
     history.operations[history.count - 1].completed = SIM_NEVER;
@@ -436,8 +436,8 @@ START_TEST(hard_key_does_not_starve_an_easy_one) {
 }
 END_TEST
 
-/* One line per operation: client, operation, place in the order, and whether it is the impossible one or conflicts
- * with it. */
+/* Writes one line per operation: client, operation, position in the order, and whether it is the impossible one or
+ * conflicts with it. */
 static void write_bars(const struct witness *witness, char *text, size_t size) {
     text[0] = '\0';
     for (uint32_t i = 0; i < witness->count; i++) {
@@ -592,14 +592,14 @@ END_TEST
 
 enum { BARS = 12, NOT_SHOWN = -1 };
 
-/* The higher, the sooner a bar is shown. */
+/* Returns the priority of a bar: bars with higher values are shown first. */
 static int64_t worth_of(const struct witness_bar *bar, const struct witness_bar *culprit) {
     bool overlaps = bar->from < culprit->to && culprit->from < bar->to;
     int64_t reason = bar->is_culprit ? 4 : bar->is_in_conflict ? 3 : overlaps ? 2 : bar->place > 0 ? 1 : 0;
     return reason == 0 ? NOT_SHOWN : reason * 10000 + bar->place * 100 + bar->from;
 }
 
-/* Clients are named after the order of their bars. */
+/* Clients are numbered in the order of their bars. */
 static void draw_bars(struct draw *draw, struct witness_bar *bars, uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
         sim_time from = draw_between(draw, 0, 12);

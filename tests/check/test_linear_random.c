@@ -45,7 +45,7 @@ START_TEST(linearizable_by_construction_is_never_accused) {
 }
 END_TEST
 
-/* One change to one operation: its result, its argument, its times, or its outcome. */
+/* Changes one thing in one operation: its result, its argument, its times, or its outcome. */
 static void mutate(struct draw *draw) {
     struct operation *operation = &history.operations[draw_below(draw, history.count)];
     switch (draw_below(draw, 4)) {
@@ -92,7 +92,7 @@ START_TEST(verdicts_equal_those_of_brute_force) {
 }
 END_TEST
 
-/* The history up to the completion before the culprit's: the culprit and all operations that complete later are
+/* Cuts the history at the last completion before the culprit's. The culprit and all operations that complete later are
  * pending. */
 static void cut_before(struct history *cut, const struct linear_witness *witness, bool with_culprit) {
     const struct operation *culprit = &history.operations[witness->culprit];
@@ -143,8 +143,8 @@ static bool is_in_conflict(const struct linear_witness *witness, uint32_t index)
     return is_in;
 }
 
-/* Whether the operations in conflict are impossible without the others, and without those `left_out` (bits by index).
- * An operation that is left out may still have taken effect. */
+/* Whether the conflicting operations are still impossible when all others, and those in `left_out` (a bit per index),
+ * are left out. An operation that is left out may still have taken effect. */
 static bool is_contradiction(struct history *cut, const struct linear_witness *witness, uint32_t left_out) {
     cut_before(cut, witness, true);
     for (uint32_t i = 0; i < cut->count; i++) {
@@ -156,7 +156,8 @@ static bool is_contradiction(struct history *cut, const struct linear_witness *w
     return !histories_brute_force(cut, 0, 0);
 }
 
-/* Whether an operation in conflict found a value that this one may have written. The conflict names those, too. */
+/* Whether a conflicting operation found a value that this operation may have written. The conflict also lists such
+ * writers. */
 static bool explains_a_value(const struct linear_witness *witness, uint32_t index) {
     const struct operation *maker = &history.operations[index];
     bool explains = false;

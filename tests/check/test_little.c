@@ -1,4 +1,4 @@
-/* Little's law fails only if the simulator has a bug. So this test is linked with --wrap, and makes up the sums. */
+/* Little's law fails only if the simulator has a bug. So this test is linked with --wrap, and fakes the sums. */
 #include "sim/check/little.h"
 #include "tests/check/ended.h"
 

@@ -1,4 +1,4 @@
-/* The PACELC label from numbers made by hand: every rule, and each way to just miss it. */
+/* Tests the PACELC label on hand-written numbers: every rule, and each way of narrowly missing it. */
 #include "sim/check/pacelc.h"
 
 #include "sim/base/draw.h"
@@ -272,7 +272,7 @@ END_TEST
 
 enum { NODES = 4, SIDES = 4, ROUNDS = 3000 };
 
-/* Nodes are bits. Two sides are disjoint if they share none. */
+/* Each node is one bit. Two sides are disjoint if they share no bit. */
 static void draw_sides(struct draw *draw, struct pacelc_evidence *evidence, uint32_t *nodes) {
     static node_id lists[SIDES][NODES];
     evidence->side_count = (uint32_t)draw_below(draw, SIDES + 1);

@@ -32,8 +32,8 @@ static bool is_stuck(struct progress_part *stuck) {
     return progress_find_stuck(&history, 0, 10 * SIM_SECOND, 60 * SIM_SECOND, stuck);
 }
 
-/* All eight operations succeeded before. So one in ten may fail by chance, and ten in a row do so once in 10^10
- * times. Operations of the first two seconds do not count. */
+/* All eight operations succeeded before. So the estimated chance of a failure is 1 in 10, and that of ten failures in a
+ * row is 1 in 10^10. Operations of the first two seconds do not count. */
 START_TEST(a_part_that_is_never_served_again_is_found) {
     static const struct {
         enum progress_part_kind kind;
@@ -77,7 +77,8 @@ START_TEST(what_never_worked_or_often_failed_is_not_stuck) {
     ask(0, 60, OP_READ, 1, 1, true);
     ask(0, 60, OP_READ, 2, 1, false);
     ck_assert(!is_stuck(&stuck));
-    ask(0, 1, OP_READ, 3, 1, true); /* then eight failures: nine of eleven failed, so certainty takes 105 */
+    /* Eight failures follow; with nine of eleven failed, proof needs 105 failures in a row. */
+    ask(0, 1, OP_READ, 3, 1, true);
     ask(1, 9, OP_READ, 3, 1, false);
     ask(12, 60, OP_READ, 3, 1, false);
     ask(12, 60, OP_READ, 3, 1, false);
@@ -127,7 +128,7 @@ START_TEST(only_operations_that_had_time_count) {
 }
 END_TEST
 
-/* A success counts as one before the fault only if it completed before the fault ended. */
+/* A success counts as "before the fault" only if it completed before the fault ended. */
 START_TEST(a_success_at_the_end_of_the_fault_is_progress) {
     struct progress_part stuck;
     ask(0, 60, OP_READ, 1, 1, true);

@@ -1,4 +1,4 @@
-/* Reading recorded histories, and the graphs by which transactions are judged. The tests recorded_histories and
+/* Tests the reading of recorded histories, and the graphs used to judge transactions. The tests recorded_histories and
  * recorded_random check the verdicts of each model on whole histories. */
 #include "sim/check/recorded/graph.h"
 #include "sim/check/recorded/judge.h"
@@ -103,7 +103,7 @@ START_TEST(unknown_outcomes_stay_open) {
     }
     int64_t value;
     ck_assert(datum_integer(&recorded.document, recorded_value(&recorded.operations[0]), &value));
-    ck_assert_int_eq(value, 1); /* the value of the invocation counts */
+    ck_assert_int_eq(value, 1); /* the value is taken from the invocation */
     close_history();
 }
 END_TEST
@@ -189,7 +189,8 @@ static bool walk_exists(const struct graph *graph, struct walk walk) {
     static bool leads[PLACES][PLACES];
     bool is_doubled = walk.rule == WALK_NO_ADJACENT_RW;
     memset(leads, 0, sizeof leads);
-    for (int pass = 0; pass < 2; pass++) { /* the relation; then its closure, and the edges that must occur */
+    /* First pass: the relation; second pass: its closure, and the required edges. */
+    for (int pass = 0; pass < 2; pass++) {
         for (uint32_t i = 0; i < graph->edge_count; i++) {
             const struct edge *edge = &graph->edges[i];
             bool is_rw = edge->kind == EDGE_RW;
@@ -290,7 +291,8 @@ START_TEST(the_cycle_is_the_shortest) {
 }
 END_TEST
 
-/* With helper nodes, each target is reachable from each source, but no node from itself; also if each occurs twice. */
+/* With helper nodes, each target is reachable from each source, but no node is reachable from itself, even if each
+ * occurs twice. */
 START_TEST(helper_nodes_link_all_to_all) {
     enum { COUNT = 60 };
     struct graph graph;

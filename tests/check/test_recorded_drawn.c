@@ -1,9 +1,9 @@
-/* Reads and judges many random histories, and compares everything that comes out with tests/data/judged: for each kind
- * of history, counts of verdicts and anomalies, and a hash of all texts. Histories of a correct store must not be
- * violated. Whether the other verdicts are right is the subject of recorded_random and its neighbours.
+/* Reads and judges many random histories, and compares all output with tests/data/judged: for each kind of history,
+ * counts of verdicts and anomalies, and a hash of all texts. Histories of a correct store must not be violated. Whether
+ * the other verdicts are right is the subject of recorded_random and related tests.
  *
  * To see what changed behind a hash, run this before and after the change with SPACELIKE_TEXTS=FOLDER, and compare the
- * two folders. They get every history with its options and results. */
+ * two folders. They contain every history with its options and results. */
 #include "tests/check/recorded_drawn.h"
 #include "tests/check/recorded_strict.h"
 
@@ -19,7 +19,7 @@
 
 struct tally {
     int verdicts[3], unreadable;
-    int wrong; /* a history of a correct store that was found violated, from 1; 0: none */
+    int wrong; /* number (from 1) of a correct store's history that was judged violated; 0: none */
     struct {
         const char *name;
         uint64_t count;
@@ -139,7 +139,8 @@ static uint64_t steps_needed(struct recorded *recorded, const struct judge_optio
     return high;
 }
 
-/* The judge tries each way to explain repeated values, which can take seconds. 0: so many that it tries none. */
+/* The judge tries each way to explain repeated values, which can take seconds. Returns the number of ways, or 0 if
+ * there are so many that the judge tries none. */
 static uint64_t ways_of(struct recorded *recorded, const struct judge_options *options) {
     struct txn_history history = {.recorded = recorded, .options = options};
     struct txn_way way = {.count = 1};
@@ -154,7 +155,7 @@ static uint64_t ways_of(struct recorded *recorded, const struct judge_options *o
 static void read_data(const struct drawn *drawn, struct text *out, struct tally *tally) {
     struct document document;
     struct read_error error = {0};
-    memset(&document, 0x5a, sizeof document); /* the reader must set all of it */
+    memset(&document, 0x5a, sizeof document); /* the reader must initialise every field */
     enum syntax syntax = drawn->format == FORMAT_JSON ? SYNTAX_JSON : SYNTAX_EDN;
     if (document_read(&document, drawn->file.bytes, drawn->file.length, syntax, &error)) {
         for (uint32_t i = 0; i < document.root_count; i++) {
@@ -176,7 +177,7 @@ static void read_and_judge(const struct drawn *drawn, bool lists_operations, boo
     struct recorded recorded;
     struct judgement judgement = {0};
     struct read_error error = {0};
-    memset(&recorded, 0x5a, sizeof recorded); /* the reader must set all of it */
+    memset(&recorded, 0x5a, sizeof recorded); /* the reader must initialise every field */
     bool is_read = recorded_read(&recorded, drawn->file.bytes, drawn->file.length, &error);
     if (is_read && lists_operations) {
         print_operations(out, &recorded);
@@ -245,7 +246,7 @@ static const struct syntax_recipe {
     {"JSON of sessions", 1500, FORMAT_SESSIONS, true},
 };
 
-enum { SYNTAX_FILE = JUDGE_MODEL_COUNT }; /* the other files have the numbers of their models */
+enum { SYNTAX_FILE = JUDGE_MODEL_COUNT }; /* the other files are numbered like their models */
 
 static const char *file_name(int file) {
     return file == SYNTAX_FILE ? "syntax" : judge_model_names[file];
@@ -278,7 +279,8 @@ static int histories_of(int file, int kind) {
     return fits ? recipes[kind].histories * weights[file] : 0;
 }
 
-/* Readers must not look behind the end of a file. If one does, it finds something that it would like to read. */
+/* Readers must not read past the end of a file. This puts plausible input there, so that such a read changes the
+ * result. */
 static void add_bait(struct drawn *drawn) {
     size_t length = drawn->file.length;
     drawn_say(drawn, &drawn->file, "< |\n|\"|\\|u0041|0041|7|a|n|,|:|(|)|[|]|{|_|#|\r|-|\xbf>");
@@ -303,7 +305,7 @@ static void judge_one(struct drawn *drawn, int file, int kind, int number, struc
     } else if (file == SYNTAX_FILE) {
         read_and_judge(drawn, true, false, out, tally);
     } else {
-        /* Judging takes the keys out of values, so it can be repeated only if there are none. */
+        /* Judging strips the keys from values, so it can be repeated only if the values have no keys. */
         bool counts_steps = searches(file) && drawn->call_count < 100 && !recipes[kind].is_keyed &&
                             (number % 2 == 0 || recipes[kind].focus >= FOCUS_TANGLED);
         read_and_judge(drawn, recipes[kind].has_own_format, counts_steps, out, tally);

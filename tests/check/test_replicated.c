@@ -1,4 +1,4 @@
-/* Checks of echoes, counters and sets: each mistake is named, and what replicas may do is not accused. */
+/* Checks of echoes, counters and sets: each mistake is reported, and legal behaviour of replicas is not. */
 #include "sim/check/checks.h"
 #include "sim/measure/set_reads.h"
 #include "tests/check/ended.h"
@@ -55,7 +55,7 @@ static void look_at_all(enum operation_kind kind, int64_t result) {
     }
 }
 
-/* The list of up to three elements; 0 ends it. */
+/* Makes a list of up to three elements; 0 ends the list. */
 static int64_t list(int64_t first, int64_t second, int64_t third) {
     int64_t elements[] = {first, second, third}, made = 0;
     for (size_t i = 0; i < 3 && elements[i] != 0; i++) {
@@ -92,7 +92,7 @@ END_TEST
 
 START_TEST(replicas_of_a_set_may_lag) {
     change(OP_PUT, OUTCOME_OK, 1 * S, 10);
-    change(OP_PUT, OUTCOME_INFO, 2 * S, 11); /* it may be there, or not */
+    change(OP_PUT, OUTCOME_INFO, 2 * S, 11); /* this element may or may not be in the set */
     change(OP_PUT, OUTCOME_OK, 3 * S, 12);
     look(OP_ELEMENTS, 0, 4 * S, 0);
     look(OP_ELEMENTS, 2, 10 * S, list(12, 0, 0));
@@ -115,7 +115,7 @@ END_TEST
 
 START_TEST(a_final_read_lacks_an_element) {
     change(OP_PUT, OUTCOME_OK, 1 * S, 10);
-    change(OP_PUT, OUTCOME_OK, 84 * S, 11); /* known 5 s before the final reads */
+    change(OP_PUT, OUTCOME_OK, 84 * S, 11); /* acknowledged 5 s before the final reads */
     change(OP_PUT, OUTCOME_OK, 85 * S, 12); /* too late to be required */
     look(OP_ELEMENTS, 0, 90 * S, list(10, 11, 12));
     look(OP_ELEMENTS, 1, 90 * S, list(10, 11, 0));

@@ -135,9 +135,8 @@ START_TEST(overlapping_operations_of_a_client_have_no_order) {
 }
 END_TEST
 
-/* Both 100 and an increment to 101, which another client writes later, are possible: it is unknown whether the first
- * read saw that increment. With a reply to the increment it is known that it did not produce 101, so the reads go
- * backwards. */
+/* A write stores 100, an increment may produce 101, and another client writes 101 later. If the increment has no reply,
+ * the first read may have seen it. If its reply shows that it did not produce 101, the reads go backwards. */
 static unsigned broken_with_increment(enum outcome outcome, int64_t made) {
     unsigned set;
     open_history();
@@ -224,7 +223,8 @@ START_TEST(touching_writes_of_one_client_are_seen_in_reverse) {
 }
 END_TEST
 
-/* A counter without other writes has each value once, whatever happened to an increment. Other keys do not matter. */
+/* A counter without other writes takes each value only once, whatever happened to an increment. Other keys do not
+ * matter. */
 START_TEST(a_counter_beside_a_written_key_goes_back) {
     increments(1, 0, 10, 1);
     increments(2, 11, 12, 0);
@@ -263,7 +263,7 @@ static uint32_t times_written(uint64_t key, int64_t value) {
 }
 
 /* Whether increments without a reply, together, could lead from another value of the key to this one. A counter that
- * was only incremented has each value once. */
+ * was only incremented takes each value only once. */
 static bool may_be_counted(uint64_t key, int64_t value) {
     int64_t reach = 0, nearest = value; /* the key began with 0 */
     bool is_counter = true;
@@ -315,7 +315,7 @@ static bool has_one_at_a_time(uint32_t client) {
     return true;
 }
 
-/* Both belong to the same client and key. */
+/* Both operations belong to the same client and key. */
 static bool is_before(uint32_t a, uint32_t b) {
     const struct operation *first = operation_at(a), *next = operation_at(b);
     return first->outcome == OUTCOME_OK && first->process == next->process && first->key == next->key &&

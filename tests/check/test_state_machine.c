@@ -55,7 +55,7 @@ static void undo(void *context, uint32_t operation) {
     machine->value = machine->before[--machine->depth];
 }
 
-/* 1 or 2: this half of a digest is the same for all states, so only the other half tells them apart. */
+/* If 1 or 2, that half of the digest is the same for all states, so only the other half tells them apart. */
 static uint32_t same_half;
 
 static struct digest digest(const void *context) {
@@ -63,7 +63,7 @@ static struct digest digest(const void *context) {
     return (struct digest){same_half == 1 ? 1 : hash_mix(value + 1), same_half == 2 ? 1 : hash_mix(value + 100)};
 }
 
-/* A read needs its value now, or a remaining operation that produces it. */
+/* A read is possible only if its value is the current one, or a remaining operation produces it. */
 static bool can_come(const void *context, uint32_t operation) {
     const struct machine_state *machine = context;
     bool can = known[operation].kind != READ || known[operation].value == machine->value;
@@ -126,7 +126,7 @@ static uint32_t try_all(uint32_t applied, int value) {
     return most;
 }
 
-/* Intervals of up to three clients. A client that gets no reply is replaced. */
+/* Draws operation intervals for up to three clients. A client that gets no reply is replaced. */
 static void make_small(struct draw *draw) {
     uint32_t open[3], open_count = 0, wanted = (uint32_t)draw_below(draw, SMALL + 1);
     count = 0;
@@ -276,7 +276,7 @@ static void make_medium(struct draw *draw, bool is_hard) {
     }
 }
 
-/* The steps and bytes decide which histories get a verdict within a budget. */
+/* The numbers of steps and bytes determine which histories get a verdict within a budget. */
 START_TEST(steps_and_orders_are_the_stored_ones) {
     for (uint64_t round = 0; round < 1500; round++) {
         struct draw draw = stored_round(round);

@@ -1,5 +1,5 @@
-/* The whole results of the checks of finished runs, on random runs and histories, compared with stored ones (stored.h).
- * Each check is called through its row in the table, for both systems of the run. */
+/* Runs the checks of finished runs on random runs and histories, and compares the complete results with stored ones
+ * (stored.h). Each check is called through its row in the table, for both systems of the run. */
 #include "sim/check/checks.h"
 #include "sim/check/data.h"
 #include "sim/check/final.h"
@@ -156,7 +156,7 @@ START_TEST(shared_data_is_the_stored_one) {
             workloads[i] = (struct workload_config){.kind = ONE_OF(&draw, kinds)};
             workloads[i].target = number_below(&draw, SYSTEMS);
         }
-        for (uint16_t i = 0; i <= WORKLOADS; i++) { /* the last one is of no workload */
+        for (uint16_t i = 0; i <= WORKLOADS; i++) { /* the last index belongs to no workload */
             operations[i] = (struct operation){.key = 10u + i, .workload = i};
         }
         const struct cluster_config config = {

@@ -1,4 +1,4 @@
-/* The whole results of the invariants on random probes, compared with stored ones (stored.h). The nodes keep a
+/* Runs the invariants on random probes, and compares the complete results with stored ones (stored.h). The nodes keep a
  * replicated log, decide slots and hold locks; now and then one of them makes a mistake. */
 #include "sim/check/checks.h"
 #include "sim/check/invariant_state.h"
@@ -18,12 +18,12 @@ struct replica {
 static struct run {
     struct invariants *invariants;
     struct draw draw;
-    uint64_t mistakes; /* one choice in so many is a mistake */
+    uint64_t mistakes; /* on average, one in this many choices is a mistake */
     sim_time now;
     struct replica replicas[NODES];
     uint32_t leader;
     uint64_t term, contents, shortcuts;
-    uint32_t holders[LOCKS]; /* 1 + the node; 0: free */
+    uint32_t holders[LOCKS]; /* the holder's node + 1; 0: the lock is free */
 } run;
 
 static const char *name_of(const void *context, node_id node) {
@@ -46,7 +46,7 @@ static void report(uint32_t node, enum probe_kind kind, uint64_t a, uint64_t b, 
         probe.b = blur(b);
         probe.c = blur(c);
     }
-    run.invariants->broke = UINT32_MAX; /* it stays so if the probe is not shown to the judges */
+    run.invariants->broke = UINT32_MAX; /* keeps this value if the probe does not reach the invariants */
     uint32_t broke = invariants_judge(run.invariants, &probe);
     run.shortcuts += run.invariants->broke == UINT32_MAX;
     if (broke != 0) {
@@ -98,7 +98,7 @@ static void elect(uint32_t node) {
     if (common_length(&run.replicas[node], old) < old->committed && !errs()) {
         return;
     }
-    if (node != run.leader && !one_in(&run.draw, 3)) { /* otherwise it does not know yet */
+    if (node != run.leader && !one_in(&run.draw, 3)) { /* otherwise the node has not learned of it yet */
         report(run.leader, PROBE_ROLE, ROLE_FOLLOWER, run.term, 0);
     }
     run.replicas[node].committed = old->committed < run.replicas[node].length ? old->committed : 0;

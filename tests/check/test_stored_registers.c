@@ -1,5 +1,6 @@
-/* The whole results of the checks of registers on random histories, compared with stored ones (stored.h). The steps and
- * bytes of the searches count too: they decide which histories get a verdict within a budget. */
+/* Runs the register checks on random histories, and compares the complete results with stored ones (stored.h). The
+ * steps and bytes of the searches are compared too, because they determine which histories get a verdict within a
+ * budget. */
 #include "sim/check/client_order.h"
 #include "sim/check/consistency.h"
 #include "sim/check/level.h"
@@ -21,7 +22,7 @@ static struct register_shape draw_shape(struct draw *draw, uint32_t most) {
     uint32_t operations = number_below(draw, one_in(draw, 10) ? most : 24);
     struct register_shape shape = random_register_shape(draw, operations);
     if (operations > 16 && (shape.kinds & (1 << OP_INCREMENT | 1 << OP_APPEND)) != 0) {
-        shape.info_percent /= 1 + operations / 12; /* each of them multiplies the values that a key may have */
+        shape.info_percent /= 1 + operations / 12; /* each unknown outcome multiplies the values that a key may have */
     }
     return shape;
 }
@@ -30,7 +31,7 @@ static uint16_t draw_workload(struct draw *draw) {
     return one_in(draw, 3) ? UINT16_MAX : 0;
 }
 
-/* Those of workload 0 that may have happened, on one key or on all (UINT64_MAX). */
+/* Lists the operations of workload 0 that may have happened, on one key or on all keys (UINT64_MAX). */
 static uint32_t list_operations(const struct history *history, uint64_t key, uint32_t *indices) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < history->count; i++) {
@@ -83,7 +84,7 @@ START_TEST(linearizability_and_its_witnesses) {
     for (uint64_t round = 0; round < 4000; round++) {
         struct draw draw = stored_round(round);
         struct register_shape shape = draw_shape(&draw, 120);
-        if (round % 20 == 0) { /* the conflict is one of many operations before it */
+        if (round % 20 == 0) { /* a longer history, in which many operations precede the conflict */
             shape = random_register_shape(&draw, 50 + number_below(&draw, 150));
             shape.keys = shape.damages = 1;
             shape.store = STORE_SINGLE;
@@ -99,7 +100,7 @@ START_TEST(linearizability_and_its_witnesses) {
 }
 END_TEST
 
-/* The keys take turns, and share the steps and the bytes. */
+/* The checker works on the keys in turn; they share one budget of steps and memory. */
 START_TEST(hard_keys_share_one_budget) {
     for (uint64_t round = 0; round < 40; round++) {
         struct draw draw = stored_round(round);
@@ -115,7 +116,7 @@ START_TEST(hard_keys_share_one_budget) {
 }
 END_TEST
 
-/* Pauses the search a few times, as the turns of other keys do. */
+/* Pauses the search a few times, as the checker does when it switches to other keys. */
 static void store_search(struct draw *draw, const struct history *history, int64_t initial) {
     static uint32_t indices[REGISTERS_MOST];
     uint32_t count = list_operations(history, 0, indices);
@@ -188,7 +189,7 @@ START_TEST(sequential_and_causal_consistency) {
 }
 END_TEST
 
-/* Without the shortcut for linearizable histories. */
+/* Stores the search's results without the shortcut for linearizable histories. */
 static void store_steps(const struct history *history, enum consistency_model level,
                         struct consistency_options options) {
     static uint32_t indices[REGISTERS_MOST];

@@ -1,5 +1,6 @@
-/* The check of messages that wait forever, on small random histories. For comparison, a plain rule looks for the
- * request of each group that proves the most. Times lie on a grid of seconds, so that many are exactly at the bound. */
+/* The check of messages that wait forever, on small random histories. For comparison, a plain rule looks for each
+ * group's request that gives the strongest evidence. Times lie on a grid of seconds, so that many are exactly at the
+ * bound. */
 #include "sim/check/stuck_messages.h"
 
 #include "sim/base/draw.h"
@@ -104,8 +105,8 @@ static void make_messages(uint64_t round) {
 
 /* ---- The rule ---- */
 
-/* When the oldest of the messages was sent that the request brought; without any, when it was sent itself. `*value`: if
- * one of them is this message, `*was_received` is set. */
+/* Returns the send time of the oldest message that the request received, or of the request itself if it received none.
+ * Sets `*was_received` if `value` is among the messages. */
 static sim_time oldest_in(const struct operation *asked, int64_t value, bool *was_received) {
     sim_time oldest = asked->invoked;
     uint32_t count = 0;
@@ -125,7 +126,8 @@ static bool may_miss(const struct operation *asked) {
     return asked->outcome != OUTCOME_OK || asked->attempts > 1;
 }
 
-/* The request of a group that brought only the latest messages, long after any that may have missed some. */
+/* Finds a request of the group that received only the latest messages, long after any request that may have missed
+ * some. */
 static const struct operation *find_proof(uint32_t system, const struct group *group, sim_time *reach) {
     const struct operation *proof = NULL;
     *reach = 0;

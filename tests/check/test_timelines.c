@@ -47,7 +47,8 @@ static struct feed {
     bool follows[USERS + 1][USERS + 1];
 } feeds[ENDED_SYSTEMS];
 
-/* The newest posts that the user should see, at most PAGE of them. One page in four then has an error. */
+/* Draws a page of the newest posts that the user should see, at most PAGE of them. One page in four then has an
+ * error. */
 static int64_t draw_page(struct draw *draw, const struct feed *feed, uint64_t user) {
     struct operation_part parts[PAGE + 1] = {{.kind = OP_POST}};
     uint32_t count = 0;
@@ -240,7 +241,7 @@ static bool has_surplus(uint32_t system, const struct page *page, sim_time settl
     return false;
 }
 
-/* Looks for a post that is missing, of one author. A full page ends with its oldest post. */
+/* Looks for a missing post by one author. A full page covers nothing older than its oldest post. */
 static bool lacks_of(uint32_t system, const struct page *page, uint64_t author, sim_time settled) {
     int64_t oldest = page->count == PAGE ? page->parts[PAGE - 1].expected : 0;
     for (uint32_t i = 0; i < ended.history.count; i++) {
@@ -262,7 +263,7 @@ static bool lacks_of(uint32_t system, const struct page *page, uint64_t author, 
     return false;
 }
 
-/* The text names a post of the user itself first, then one of those whom the user followed from the start. */
+/* The message names the user's own posts first, then posts by authors whom the user followed from the start. */
 static bool lacks_any(uint32_t system, const struct page *page, sim_time settled) {
     uint64_t user = page->load->key;
     for (int turn = 0; turn < 3; turn++) {

@@ -1,5 +1,5 @@
 /* Histories of transactions that all overlap, compared with every order in which they may begin and end. Many of their
- * writes are never read, so the judge has to guess their order, and to take back several guesses at once. */
+ * writes are never read, so the judge has to guess their order, and to undo several guesses at once. */
 #include "sim/base/draw.h"
 #include "sim/check/recorded/judge.h"
 
@@ -23,7 +23,7 @@ struct txn {
 static struct txn txns[TXNS];
 static uint32_t count;
 
-/* Runs them one after another. Then a few reads get another version. */
+/* Runs the transactions one after another. Then a few reads get a different version. */
 static void make_history(struct draw *draw, uint32_t most) {
     uint32_t last[KEYS] = {0};
     uint64_t wrong = draw_below(draw, 8);
@@ -69,7 +69,7 @@ static void write_values(uint32_t t, const uint32_t *last, uint32_t *next) {
     }
 }
 
-/* Whether the others can follow one by one, given those done (bits) and the last writer of each key. */
+/* Whether the remaining transactions can run serially, given the bit set `done` and the last writer of each key. */
 static bool has_serial_order(uint32_t done, const uint32_t *last, uint8_t *seen) {
     uint32_t next[KEYS];
     bool can_end = done == (1u << count) - 1;
@@ -94,7 +94,7 @@ static bool collides(uint32_t t, uint32_t open) {
     return collides;
 }
 
-/* The same for snapshots: a transaction reads when it begins, and writes when it ends. */
+/* Like has_serial_order, but for snapshots: a transaction reads when it begins, and writes when it ends. */
 static bool has_snapshots(uint32_t begun, uint32_t done, const uint32_t *last, uint8_t *seen) {
     uint32_t next[KEYS];
     bool can_end = done == (1u << count) - 1;

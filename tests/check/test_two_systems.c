@@ -58,7 +58,7 @@ START_TEST(live_nodes_that_are_considered_failed) {
 }
 END_TEST
 
-/* Down for 40 s, noticed or not; and for 29 s. */
+/* Nodes are down for 40 s, with and without being suspected, and for 29 s. */
 START_TEST(nodes_that_are_gone_and_not_missed) {
     ended_begin(NULL);
     ended_run(60 * SIM_SECOND);
@@ -112,7 +112,8 @@ START_TEST(one_workload_that_gets_nowhere) {
     ended_begin(NULL);
     ended_finish();
     for (int i = 0; i < PROGRESS_LEAST_ASKED; i++) {
-        ended_add(1, OP_READ, OUTCOME_INFO, (2 * i + 2) * SIM_SECOND, SIM_NEVER); /* the last one had no time left */
+        /* The last operation had no time to finish. */
+        ended_add(1, OP_READ, OUTCOME_INFO, (2 * i + 2) * SIM_SECOND, SIM_NEVER);
         ended_add(5, OP_READ, OUTCOME_FAIL, (i + 1) * SIM_SECOND, 20 * SIM_SECOND);
     }
     expect(judge_progress(MAIL), VERDICT_INCONCLUSIVE, 4, "clients sent too few requests after the last fault");
@@ -234,7 +235,7 @@ START_TEST(reads_that_stay_out_of_date) {
 }
 END_TEST
 
-/* Three lifetimes of 10 s, and 2 s, after the last write. */
+/* The limit is three lifetimes of 10 s, plus 2 s, after the last write. */
 START_TEST(keys_that_outlive_their_lifetime) {
     static const int64_t empty[6], left[] = {4, 4, 4, 5, 5, 5};
     ended_begin(NULL);
@@ -274,7 +275,8 @@ START_TEST(values_that_return_after_a_newer_write) {
     use_node(4, SHOP_2, OP_READ, 7, 2);
     use_node(4, SHOP_1, OP_WRITE, 8, 3);
     use_node(4, SHOP_2, OP_READ, 7, 4); /* this node does not know the newer value yet */
-    use_node(5, SHOP_1, OP_READ, 7, 5); /* for the first time: the older write may have arrived later */
+    /* The node returns this value for the first time, so the older write may have arrived later. */
+    use_node(5, SHOP_1, OP_READ, 7, 5);
     ended_judge();
     expect(returning_values_check(ended.cluster, &ended.history, SHOP), VERDICT_HOLDS, 1, "");
     use_node(4, SHOP_1, OP_WRITE, 9, 6);
@@ -377,7 +379,7 @@ START_TEST(messages_that_a_waiting_group_misses) {
     ended.history.operations[3].completed = 20 * SIM_SECOND;
     ended.history.operations[3].attempts = 1;
     message(4, OP_SEND, 1, 2, 9, 10);
-    message(4, OP_SEND, 1, 3, 9, 19); /* the reply may have been on its way */
+    message(4, OP_SEND, 1, 3, 9, 19); /* the reply may have been in flight */
     message(4, OP_SEND, 1, 4, 9, 30); /* no consumer waits */
     for (node_id node = SHOP_1; node <= SHOP_3; node++) {
         ended.messages[node][1][1] = 1 << 2;
@@ -423,8 +425,8 @@ static bool has_succeeded(const struct operation *it, enum operation_kind kind, 
            it->workload == like->workload && it->key == like->key && (kind == OP_READ ? it->result : it->value) != 0;
 }
 
-/* When the node of the read had first returned its value. SIM_NEVER: the read is not judged. `*replaced`: the latest
- * invocation of a write that the node had acknowledged before the read. */
+/* Returns when the read's node first returned this value, or SIM_NEVER if the read is not judged. Sets `*replaced` to
+ * the latest invocation of a write that the node had acknowledged before the read. */
 static sim_time first_return(const struct operation *read, sim_time *replaced) {
     const struct operation *all = ended.history.operations;
     sim_time first = SIM_NEVER;
@@ -443,7 +445,7 @@ static sim_time first_return(const struct operation *read, sim_time *replaced) {
     return requests == 1 && *replaced >= 0 ? first : SIM_NEVER;
 }
 
-/* The text names the read that completed first; of several, the one with the lowest key, value and node. */
+/* The message names the read that completed first. Ties go to the lowest key, value and node. */
 static int64_t rank_of(const struct operation *read) {
     return read->completed + (int64_t)read->key * 10000 + read->result * 100 + read->served_by;
 }

@@ -5,9 +5,9 @@
 
 #include "sim/check/verdict.h"
 
-extern struct check_result wanted; /* holds until a rule reports something */
+extern struct check_result wanted; /* the verdict is "holds" until a rule reports something */
 
-/* The first violation counts, or the first doubt if there is no violation. */
+/* The first violation is kept. If there is none, the first reason for an inconclusive verdict is kept. */
 void wanted_accuse(sim_time when, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void wanted_doubt(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
@@ -16,7 +16,8 @@ struct wanted_case {
     void (*want)(uint32_t system, int variant);
     struct check_result (*check)(uint32_t system, int variant);
     int variant;
-    bool has_doubts, has_doubts_while_down; /* some verdicts are inconclusive: always; only while node 1 is down */
+    /* Whether inconclusive verdicts occur always, or only while node 1 is down. */
+    bool has_doubts, has_doubts_while_down;
 };
 
 /* Judges the histories of many rounds for each system. Each verdict must occur. */

@@ -38,7 +38,8 @@ static struct outgoing ping(const struct toy_body *body, uint32_t bytes) {
 static void toy_start(struct node *node, void *state) {
     (void)state;
     struct lab *lab = lab_of(node);
-    lab->nodes[node_self(node)] = node; /* models must not do this, but tests act through it between handlers */
+    /* Keeps the node handle so that tests can use it between handlers; models must not do this. */
+    lab->nodes[node_self(node)] = node;
     see(lab, node_self(node), NODE_NONE, SAW_START, 0);
 }
 

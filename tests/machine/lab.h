@@ -1,6 +1,6 @@
-/* A small cluster for tests, of a toy model that records everything that happens to it.
+/* A small test cluster that runs a toy model that records everything that happens to it.
  *
- * Fill a struct lab with lab_prepare, change its configuration, then lab_start. Between two calls of lab_run, the
+ * Fill a struct lab with lab_prepare, change its configuration, then call lab_start. Between two calls of lab_run, the
  * test acts through the node handles, as handlers would. lab_tell makes a node act inside a handler. */
 #ifndef TESTS_MACHINE_LAB_H
 #define TESTS_MACHINE_LAB_H
@@ -14,8 +14,8 @@ enum toy_timer { TOY_A, TOY_B };
 
 enum toy_task {
     TASK_APPEND,       /* argument, to the log */
-    TASK_APPEND_SEND,  /* the same, and a ping with it to node `to` once it is durable */
-    TASK_APPEND_REPLY, /* the same, and the reply to the last request once it is durable */
+    TASK_APPEND_SEND,  /* appends, and pings node `to` with the value once it is durable */
+    TASK_APPEND_REPLY, /* appends, and replies to the last request once it is durable */
     TASK_PUT,          /* record 0 := argument */
     TASK_TRUNCATE,     /* truncates the log from number `argument` on */
     TASK_TRIM,         /* trims the log before number `argument` */
@@ -40,10 +40,11 @@ enum what {
 struct seen {
     sim_time at;
     node_id node;
-    node_id from; /* of messages and requests; for replies at clients, the replying node */
+    node_id from; /* sender of a message or request; for replies at clients, the replying node */
     enum what what;
-    uint64_t value; /* ping: its number; timer: which one; disk: the ticket; request: its call; recovery: number of
-                       records in the log; reply: its status */
+    /* Depends on the event: the number of a ping, the id of a timer, a disk ticket, the call of a request, the number
+     * of log records after a recovery, or the status of a reply. */
+    uint64_t value;
 };
 
 struct lab {
@@ -57,12 +58,13 @@ struct lab {
     const char *client_names[LAB_CLIENTS];
     struct node *nodes[LAB_NODES];
     struct request last_request[LAB_NODES];
-    bool answers; /* replies to requests at once with REPLY_OK; otherwise never */
+    bool answers; /* true: replies to requests at once with REPLY_OK; false: never replies */
     struct seen *seen;
     uint32_t seen_count;
 };
 
-/* One system "toy" of `nodes` nodes, and `clients` clients. The latency is 1 ms, and nothing else takes time. */
+/* Configures one system "toy" of `nodes` nodes, and `clients` clients. The latency is 1 ms, and nothing else takes
+ * time. */
 void lab_prepare(struct lab *lab, uint32_t nodes, uint32_t clients);
 void lab_add_system(struct lab *lab, const char *name, uint32_t nodes);
 struct fault_config *lab_add_fault(struct lab *lab, const char *name, enum fault_kind kind, sim_time at,
@@ -76,9 +78,9 @@ void lab_ping(struct lab *lab, node_id from, node_id to, uint64_t number, uint32
 void lab_tell(struct lab *lab, node_id node, enum toy_task task, uint64_t argument, node_id to);
 void lab_ask(struct lab *lab, uint32_t client, node_id to, uint64_t call);
 
-/* How often this happened; UINT32_MAX for any node. */
+/* Counts these events at a node; pass UINT32_MAX to count them at all nodes. */
 uint32_t lab_count(const struct lab *lab, enum what what, node_id node);
-/* First time at which it happened with this value; -1: never. */
+/* Time of the first such event with this value; -1 if there was none. */
 sim_time lab_when(const struct lab *lab, enum what what, node_id node, uint64_t value);
 void lab_forget(struct lab *lab); /* forgets everything recorded so far */
 

@@ -1,5 +1,5 @@
-/* Hashes of clusters and messages, by which `explore` recognises a state. They are equal if everything continues in
- * the same way, whenever and however the state came about, and different otherwise. */
+/* Hashes of clusters and messages, by which `explore` recognises a state. Two hashes are equal if both states continue
+ * in the same way, regardless of when and how they were reached. Otherwise they differ. */
 #include "tests/machine/lab.h"
 
 #include <string.h>
@@ -10,7 +10,7 @@
 
 static struct lab lab;
 
-/* The state is a counter. The first eight bytes of pings and pongs count. */
+/* The state is a counter. The hash includes the first eight bytes of pings and pongs. */
 static bool digest(const struct node *node, const void *state, const struct message *message, uint64_t *hash) {
     (void)node;
     memcpy(hash, message != NULL ? message->body : state, sizeof *hash);
@@ -31,7 +31,7 @@ static void wait(sim_time time) {
     lab_run(&lab, world_now(lab.world) + time);
 }
 
-/* Leaves a log that is empty again. */
+/* Uses the log, and leaves it empty again. */
 static void use_log(void) {
     for (uint64_t i = 0; i < 3; i++) {
         tell(TASK_APPEND, 100 + i, 0);

@@ -64,7 +64,7 @@ START_TEST(a_send_after_a_durable_write_leaves_at_once) {
 }
 END_TEST
 
-/* One sync at a time. Writes that arrive meanwhile share the next one. */
+/* Only one sync runs at a time. Writes that arrive meanwhile share the next one. */
 START_TEST(writes_during_a_sync_share_the_next) {
     lab_start(&lab, 1);
     for (uint64_t i = 1; i <= 4; i++) {
@@ -126,8 +126,8 @@ START_TEST(a_log_trimmed_to_its_end_goes_on_from_there) {
 }
 END_TEST
 
-/* A crash at a random time during the syncs: the surviving data is a prefix of the writes, and contains everything
- * that was durable. */
+/* The node crashes at a random time during the syncs. The surviving data is a prefix of the writes, and contains
+ * everything that was durable. */
 START_TEST(a_crash_leaves_a_prefix_that_holds_all_that_was_durable) {
     lab_start(&lab, (uint64_t)_i);
     sim_time crash = 17 * MS + _i * MS / 3;
@@ -183,7 +183,7 @@ START_TEST(a_disk_slowed_beyond_all_time_breaks_nothing) {
 }
 END_TEST
 
-/* The sync of 5 ms takes 15 while either fault lasts, and 5 again afterwards. */
+/* The sync takes 15 ms instead of 5 ms while either fault lasts, and 5 ms again afterwards. */
 START_TEST(of_two_slow_disk_faults_the_worst_counts) {
     for (uint32_t i = 0; i < 2; i++) {
         struct fault_config *fault =
@@ -202,8 +202,8 @@ START_TEST(of_two_slow_disk_faults_the_worst_counts) {
 }
 END_TEST
 
-/* 2 of 5 ms are done when the disk becomes ten times slower. The fault lasts 10 ms, which does 1 ms of work; 2 ms
- * are left. */
+/* 2 of 5 ms are done when the disk becomes ten times slower. The fault lasts 10 ms, during which the disk does 1 ms of
+ * work; 2 ms are left. */
 START_TEST(a_sync_under_way_changes_its_pace_with_the_disk) {
     struct fault_config *fault = lab_add_fault(&lab, "slow", FAULT_SLOW_DISK, 10 * MS, 10 * MS);
     fault->targets = first_node;
@@ -232,7 +232,7 @@ START_TEST(bytes_take_time_on_a_disk) {
 }
 END_TEST
 
-/* The crash at 3 ms interrupts the first sync, while the second write waits. Its bytes are gone with it. */
+/* The crash at 3 ms interrupts the first sync, while the second write waits. The crash discards the waiting bytes. */
 START_TEST(bytes_that_a_crash_dropped_take_no_time_later) {
     lab.systems[0].disk_bits_per_second = 8e8;
     lab_add_fault(&lab, "kill", FAULT_CRASH, 3 * MS, 7 * MS)->targets = first_node;
@@ -251,8 +251,8 @@ END_TEST
 
 /* ---- Disks that sync later ---- */
 
-/* Written at 10, 30 and 120 ms. The sync follows 100 ms after the first write and covers the first two. The crash at
- * 150 ms loses the last one. */
+/* Writes happen at 10, 30 and 120 ms. The sync follows 100 ms after the first write and covers the first two. The crash
+ * at 150 ms loses the last one. */
 START_TEST(a_crash_loses_what_came_since_the_last_periodic_sync) {
     lab.systems[0].disk_delay = 100 * MS;
     lab_add_fault(&lab, "kill", FAULT_CRASH, 150 * MS, 10 * MS)->targets = first_node;
@@ -283,8 +283,8 @@ START_TEST(a_process_that_dies_loses_nothing_that_the_system_holds) {
 }
 END_TEST
 
-/* Acknowledgements do not wait for a stalled disk, but nothing is durable until it continues: the sync of 10 to 15
- * ms ends at 90 ms. */
+/* Acknowledgements do not wait for a stalled disk, but nothing is durable until it resumes: the sync that would run
+ * from 10 to 15 ms ends at 90 ms. */
 START_TEST(a_stall_or_a_lie_holds_up_what_the_system_writes_down) {
     lab.systems[0].disk_delay = 10 * MS;
     lab_add_fault(&lab, "stall", FAULT_STALL_DISK, 5 * MS, 85 * MS)->targets = first_node;

@@ -43,7 +43,7 @@ static void check_entries(uint64_t index, const uint64_t *values, uint64_t count
     }
 }
 
-/* Recovers like a model whose records are its entries. A record of any other size is torn. */
+/* Recovers like a model whose records are its entries. A record of the wrong size counts as torn. */
 static void recover(void) {
     uint64_t value;
     durable_log_begin(&kept, sizeof value);
@@ -184,7 +184,7 @@ START_TEST(the_beginning_goes_from_memory_first_and_then_from_the_disk) {
 }
 END_TEST
 
-/* As in Paxos: slots are filled in any order, and more than once. */
+/* As in Paxos, slots are filled in any order, and more than once. */
 START_TEST(entries_made_before_their_turn_are_zero_and_not_durable_until_written) {
     static const uint64_t value = 7;
     lab_start(&lab, 1);

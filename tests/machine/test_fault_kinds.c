@@ -1,4 +1,4 @@
-/* The table of fault kinds: what every row needs, so that hunts and metrics can rely on it. */
+/* The table of fault kinds: every row must be complete, so that hunts and metrics can rely on it. */
 #include "sim/machine/config.h"
 
 #include <check.h>

@@ -1,4 +1,4 @@
-/* When faults begin and end: random times compared with their closed forms, and a separate length for each node. */
+/* When faults begin and end: random times compared with their closed forms, and a separate duration for each node. */
 #include "tests/machine/lab.h"
 
 #include <check.h>
@@ -40,7 +40,7 @@ static const struct {
     {{.kind = DIST_EXPONENTIAL, .a = 1 * SECONDS}, 1, 1},
 };
 
-/* Within five standard errors: wrong by chance once in 1.7 million seeds. */
+/* Checks that the mean is within five standard errors. This fails by chance for one seed in 1.7 million. */
 static void check_mean(double sum, uint32_t count, int shape) {
     double error = shapes[shape].deviation / __builtin_sqrt(count);
     ck_assert_double_eq_tol(sum / count, shapes[shape].mean, 5 * error);
@@ -100,7 +100,7 @@ START_TEST(a_drawn_jitter_puts_off_each_start_of_its_grid) {
 }
 END_TEST
 
-/* ---- Separate lengths for each node ---- */
+/* ---- A separate duration for each node ---- */
 
 static const double lengths_ns[] = {10e6, 20e6, 30e6, 40e6};
 static const struct dist one_of_four = {.kind = DIST_EMPIRICAL, .count = 4, .values = lengths_ns};
@@ -156,8 +156,8 @@ END_TEST
 
 /* ---- Redrawn lengths ---- */
 
-/* The remaining time is drawn from the lengths that have not passed yet, since this occurrence began: another fault
- * came before it. */
+/* The redrawn duration must exceed the time that has passed since this occurrence began. Another fault precedes it, so
+ * the occurrence does not begin at time 0. */
 START_TEST(a_redrawn_length_is_longer_than_the_time_passed) {
     static const struct dist length = {.kind = DIST_UNIFORM, .a = 10e6, .b = 50e6};
     sim_time longest = 0;
@@ -176,7 +176,8 @@ START_TEST(a_redrawn_length_is_longer_than_the_time_passed) {
         longest = length_of(1) > longest ? length_of(1) : longest;
         lab_free(&lab);
     }
-    ck_assert_int_gt(longest, 45 * MS); /* wrong by chance if none of about 20 redrawn lengths is in the last quarter */
+    /* Fails by chance if none of about 20 redrawn durations is in the last quarter. */
+    ck_assert_int_gt(longest, 45 * MS);
     lab_prepare(&lab, 1, 0);
 }
 END_TEST

@@ -150,7 +150,7 @@ struct aftermath {
     uint64_t sizes[8], values[8];
 };
 
-/* Two durable records, and six appends and two puts in progress. */
+/* Tears the writes of a node that has two durable records, and six appends and two puts in progress. */
 static struct aftermath tear(uint64_t seed) {
     struct aftermath after = {0};
     at_first("torn", FAULT_TORN_WRITE, 20 * MS, SIM_NEVER);
@@ -189,7 +189,7 @@ START_TEST(a_torn_write_leaves_a_part_of_what_was_under_way) {
             uint64_t right = (i + 1) * 0x1111111111111111;
             if (after.sizes[i] == 8) {
                 ck_assert_uint_eq(after.values[i], right);
-                ck_assert_uint_ne(i, 2); /* the oldest one is never whole */
+                ck_assert_uint_ne(i, 2); /* the oldest pending write is never intact */
                 whole += i > 2;
             } else if (after.sizes[i] != UINT64_MAX) {
                 ck_assert_uint_eq(i, 2); /* no other record is short */
@@ -208,7 +208,7 @@ START_TEST(a_torn_write_leaves_a_part_of_what_was_under_way) {
         has_nothing = has_nothing || after.end == 2;
         check_touched(0, 1, 0, 0, after.counted);
         ck_assert_int_eq(lab_when(&lab, SAW_RECOVER, 0, after.end), 20 * MS);
-        /* The memory was lost, and with it the messages that waited for the disk. */
+        /* The node lost its memory, including the messages that waited for the disk. */
         ck_assert_uint_eq(lab_count(&lab, SAW_PING, 1), 0);
         ck_assert_uint_eq(node_log_end(lab.nodes[1]), 8); /* the other node is not affected */
         tear_down();
@@ -239,7 +239,7 @@ START_TEST(behind_a_truncation_that_was_lost_nothing_of_the_log_is_there) {
             lab_tell(&lab, 0, TASK_APPEND, 10 + i, 0);
         }
         lab_run(&lab, 18 * MS);
-        lab_tell(&lab, 0, TASK_PUT, 1, 0); /* the oldest write; whole or missing */
+        lab_tell(&lab, 0, TASK_PUT, 1, 0); /* the oldest write, which is either intact or missing */
         lab_tell(&lab, 0, TASK_TRUNCATE, 2, 0);
         lab_tell(&lab, 0, TASK_APPEND, 22, 0);
         lab_tell(&lab, 0, TASK_APPEND, 23, 0);
@@ -356,7 +356,7 @@ START_TEST(a_crash_loses_what_a_lying_disk_acknowledged) {
     lab_tell(&lab, 0, TASK_APPEND_SEND, 13, 1);
     lab_run(&lab, 49 * MS);
     ck_assert(node_disk_done(lab.nodes[0], 3));
-    /* Acknowledged when an honest disk would have done so. */
+    /* The write is acknowledged at the same time as on an honest disk. */
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 12), 26 * MS);
     ck_assert_int_eq(lab_when(&lab, SAW_DISK, 0, 3), 35 * MS);
     check_log(0, (uint64_t[]){11}, 1);
@@ -378,7 +378,7 @@ START_TEST(the_end_of_a_lie_makes_up_for_it) {
     lab_tell(&lab, 0, TASK_APPEND, 12, 0);
     lab_run(&lab, 54 * MS);
     ck_assert_uint_eq(node_log_end(lab.nodes[0]), 0);
-    lab_run(&lab, 55 * MS); /* its own sync, of 5 ms */
+    lab_run(&lab, 55 * MS); /* this write gets its own sync, which takes 5 ms */
     check_log(0, (uint64_t[]){11, 12}, 2);
     lab_run(&lab, SIM_SECOND);
     check_log(0, (uint64_t[]){11, 12}, 2);
@@ -388,7 +388,7 @@ START_TEST(the_end_of_a_lie_makes_up_for_it) {
 }
 END_TEST
 
-/* A sync that ends after the lie is honest, and also covers the writes that the disk had lied about. */
+/* A sync that ends after the disk stops lying is honest, and also covers the writes that the disk had lied about. */
 START_TEST(a_sync_under_way_at_the_end_of_a_lie_is_honest) {
     at_first("lie", FAULT_LYING_SYNC, 10 * MS, 12 * MS);
     lab_start(&lab, 1);
@@ -412,7 +412,7 @@ START_TEST(writes_to_a_full_disk_fail_and_their_sends_are_dropped) {
     at_first("full", FAULT_FULL_DISK, 10 * MS, 20 * MS);
     lab_start(&lab, 1);
     lab_run(&lab, 8 * MS);
-    tell_both(TASK_APPEND_SEND, 11); /* before the disk is full: durable at 13 */
+    tell_both(TASK_APPEND_SEND, 11); /* written before the disk is full; durable at 13 ms */
     lab_run(&lab, 15 * MS);
     tell_both(TASK_APPEND_SEND, 12);
     tell_both(TASK_PUT, 1);
@@ -436,8 +436,8 @@ START_TEST(writes_to_a_full_disk_fail_and_their_sends_are_dropped) {
 }
 END_TEST
 
-/* The disk has room again at 30 ms, but the model learns of the failure only at 31 ms. What it writes until then,
- * and what waits for that, may depend on the failed write. */
+/* The disk has room again at 30 ms, but the model learns of the failure only at 31 ms. Its writes until then, and
+ * messages that wait for them, may depend on the failed write. */
 START_TEST(writes_fail_until_the_model_knows_of_the_failure) {
     lab.systems[0].disk_sync = dist_constant(10 * MS);
     at_first("full", FAULT_FULL_DISK, 20 * MS, 10 * MS);
@@ -447,7 +447,7 @@ START_TEST(writes_fail_until_the_model_knows_of_the_failure) {
     lab_run(&lab, 30 * MS + MS / 2);
     lab_tell(&lab, 0, TASK_APPEND_SEND, 12, 1); /* told of at 41 */
     lab_run(&lab, 31 * MS + MS / 2);
-    lab_tell(&lab, 0, TASK_APPEND_SEND, 13, 1); /* 12 has failed, but the node learns it only at 51 */
+    lab_tell(&lab, 0, TASK_APPEND_SEND, 13, 1); /* write 12 has failed, but the node learns this only at 51 ms */
     lab_run(&lab, 60 * MS);
     lab_tell(&lab, 0, TASK_APPEND_SEND, 14, 1);
     lab_run(&lab, SIM_SECOND);
@@ -507,7 +507,7 @@ START_TEST(a_crash_on_a_stalled_or_slow_disk_is_not_their_doing) {
     lab_run(&lab, 20 * MS);
     lab_tell(&lab, 0, TASK_APPEND, 1, 1);
     lab_run(&lab, SIM_SECOND);
-    check_touched(0, 0, 0, 0, 0); /* the sync would have ended at 30 in any case */
+    check_touched(0, 0, 0, 0, 0); /* the sync would have ended at 30 ms in any case */
     check_touched(1, 0, 0, 0, 1); /* this one did take longer */
     check_touched(2, 1, 0, 0, 1);
 }
@@ -539,7 +539,7 @@ START_TEST(a_slow_node_stretches_services_only) {
     lab_ping(&lab, 0, 1, 1, 10);
     lab_ping(&lab, 1, 0, 2, 10);
     lab_run(&lab, 90 * MS);
-    lab_ask(&lab, 0, 1, 3); /* takes no time, and still does not */
+    lab_ask(&lab, 0, 1, 3); /* the request has no service time, even on a slow node */
     lab_run(&lab, 200 * MS);
     lab_ping(&lab, 0, 1, 4, 10);
     lab_run(&lab, SIM_SECOND);
@@ -551,7 +551,7 @@ START_TEST(a_slow_node_stretches_services_only) {
 }
 END_TEST
 
-/* 10 of 20 ms of service are done when the fault begins, and one more while it lasts. */
+/* 10 of 20 ms of service are done when the fault begins, and 1 ms more while it lasts. */
 START_TEST(a_service_under_way_changes_its_pace_with_the_node) {
     lab.systems[0].service = dist_constant(20 * MS);
     for (uint32_t i = 0; i < 2; i++) { /* the second fault lies within the first, and adds nothing */

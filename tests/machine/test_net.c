@@ -95,7 +95,7 @@ START_TEST(what_waits_for_the_port_is_gone_with_its_sender) {
     for (uint64_t i = 0; i < 3; i++) {
         lab_ping(&lab, 0, 1, i, 1000);
     }
-    lab_run(&lab, 3 * MS / 2); /* one has left the port, one is being sent */
+    lab_run(&lab, 3 * MS / 2); /* one message has left the port, and one is being sent */
     cluster_crash(lab.cluster, 0);
     cluster_restart(lab.cluster, 0);
     lab_ping(&lab, 0, 1, 9, 1000);
@@ -117,7 +117,7 @@ START_TEST(what_waits_for_a_link_is_gone_with_its_sender) {
     for (uint64_t i = 0; i < 3; i++) {
         lab_ping(&lab, 0, 1, i, 1000);
     }
-    lab_run(&lab, 3 * MS / 2); /* one has left the port, one is being sent */
+    lab_run(&lab, 3 * MS / 2); /* one message has left the port, and one is being sent */
     cluster_crash(lab.cluster, 0);
     cluster_restart(lab.cluster, 0);
     lab_ping(&lab, 0, 1, 9, 1000);
@@ -179,7 +179,8 @@ START_TEST(an_ordered_link_keeps_the_order_and_another_does_not) {
 }
 END_TEST
 
-/* A count of n trials with probability p lies within five standard deviations: wrong by chance once in a million. */
+/* Asserts that a binomial count is within five standard deviations of its mean. This fails by chance once in a
+ * million. */
 static void ck_assert_share(uint64_t count, uint64_t trials, double chance) {
     double mean = (double)trials * chance;
     double deviation = maths_sqrt(mean * (1 - chance));
@@ -506,7 +507,7 @@ START_TEST(one_node_bridges_the_halves) {
 }
 END_TEST
 
-/* Every node sees a majority, and no two nodes the same one. */
+/* Every node sees a majority, and no two nodes see the same majority. */
 START_TEST(a_majorities_ring_leaves_everyone_another_majority) {
     uint32_t nodes = (uint32_t)_i;
     lab_prepare(&lab, nodes, 0);
@@ -632,7 +633,7 @@ static uint64_t observed_hash(struct notices *notices) {
     }
     for (uint64_t i = 0; i < 200; i++) {
         lab_ping(&lab, 0, 1, i, 10);
-        lab_ping(&lab, 1, 1, i, 10); /* to itself: does not use the network */
+        lab_ping(&lab, 1, 1, i, 10); /* a message to the node itself does not use the network */
     }
     lab_run(&lab, SIM_SECOND);
     lab_ask(&lab, 0, 2, 1);
@@ -657,7 +658,8 @@ START_TEST(observers_are_told_what_becomes_of_each_copy) {
     ck_assert_uint_gt(notices.lost_on_the_way, 20);
     ck_assert_str_eq(notices.last_type, "request");
     ck_assert(notices.lost_at_arrival > 0 || notices.last_arrival == SIM_NEVER); /* the node is down */
-    lab_prepare(&lab, 1, 0);                                                     /* so that the fixture can free it */
+    /* Prepares a lab, so that the fixture has one to free. */
+    lab_prepare(&lab, 1, 0);
     lab_start(&lab, 1);
 }
 END_TEST

@@ -28,7 +28,7 @@ START_TEST(a_message_arrives_after_the_latency) {
     ck_assert_uint_eq(lab_count(&lab, SAW_START, UINT32_MAX), 2);
     lab_run(&lab, 5 * MS);
     lab_ping(&lab, 0, 1, 7, 100);
-    lab_ping(&lab, 0, 0, 8, 100); /* to itself: does not use the network */
+    lab_ping(&lab, 0, 0, 8, 100); /* a message to the node itself does not use the network */
     lab_ask(&lab, 0, 1, 9);
     lab_run(&lab, 20 * MS);
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 7), 6 * MS);
@@ -220,9 +220,10 @@ START_TEST(a_pause_stretches_a_service_and_holds_what_waits_for_the_disk) {
     lab.systems[0].disk_sync = dist_constant(2 * MS);
     lab_add_fault(&lab, "gc", FAULT_PAUSE, 5 * MS, 20 * MS)->targets = one_node(1);
     lab_start(&lab, 1);
-    lab_tell(&lab, 1, TASK_APPEND_SEND, 9, 0); /* served at 4, durable at 6: during the pause */
+    lab_tell(&lab, 1, TASK_APPEND_SEND, 9, 0); /* served at 4 ms, and durable at 6 ms, during the pause */
     lab_run(&lab, MS + MS / 2);
-    lab_ping(&lab, 0, 1, 1, 10); /* arrives at 2.5 and is in service from 4; 1 ms of it is done when the pause begins */
+    /* Arrives at 2.5 ms; its service starts at 4 ms and has run for 1 ms when the pause begins. */
+    lab_ping(&lab, 0, 1, 1, 10);
     lab_run(&lab, SIM_SECOND);
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 1, 1), 28 * MS);
     ck_assert_int_eq(lab_when(&lab, SAW_PING, 0, 9), 25 * MS + MS + 4 * MS);
@@ -253,7 +254,7 @@ START_TEST(drift_moves_clocks_and_timers_exactly) {
 }
 END_TEST
 
-/* Never early by the node's own clock, and at most one or two nanoseconds late, whatever the rates. */
+/* A timer never fires early by the node's own clock, and at most one or two nanoseconds late, whatever the rates. */
 START_TEST(a_timer_is_never_early_on_its_own_clock) {
     static double drifts[LAB_NODES];
     lab_prepare(&lab, LAB_NODES, 0);
@@ -283,8 +284,8 @@ START_TEST(a_drift_fault_moves_armed_timers_and_ends) {
     fault->targets = one_node(0);
     fault->ppm = 500000; /* 50% faster */
     lab_start(&lab, 1);
-    node_arm(lab.nodes[0], TOY_A, 25 * MS); /* 10 ms at rate 1, then 15 at 1.5: at 20 */
-    node_arm(lab.nodes[0], TOY_B, 50 * MS); /* 10 ms, then 30 until 30 ms, then 10 more: at 40 */
+    node_arm(lab.nodes[0], TOY_A, 25 * MS); /* 10 ms at rate 1, then 15 ms at rate 1.5: fires at 20 ms */
+    node_arm(lab.nodes[0], TOY_B, 50 * MS); /* its clock counts 10 ms, 30 more by 30 ms, then 10 more: fires at 40 ms */
     lab_run(&lab, SIM_SECOND);
     ck_assert_int_eq(lab_when(&lab, SAW_TIMER, 0, TOY_A), 20 * MS);
     ck_assert_int_eq(lab_when(&lab, SAW_TIMER, 0, TOY_B), 40 * MS);
@@ -306,7 +307,7 @@ START_TEST(a_model_without_timers_survives_a_drift_and_a_crash) {
 }
 END_TEST
 
-/* It ends the process: the model is wrong. */
+/* This is a bug in the model, so the process ends. */
 START_TEST(a_model_without_timers_cannot_arm_one) {
     lab_prepare(&lab, 1, 0);
     lab.systems[0].model = &toy_without_timers;
@@ -567,7 +568,7 @@ START_TEST(draws_of_a_node_depend_on_seed_name_and_stream) {
 }
 END_TEST
 
-/* In nanoseconds. Means of 10,000 draws are off by four standard errors once in 16,000 seeds. */
+/* Times are in nanoseconds. The mean of 10,000 draws is off by four standard errors for one seed in 16,000. */
 static const struct {
     struct dist dist;
     double mean, deviation;
@@ -631,7 +632,7 @@ START_TEST(a_system_has_one_id_for_all_its_nodes_and_another_with_every_seed) {
 }
 END_TEST
 
-/* For crash reports: between two events, no model's handler is running. */
+/* Crash reports rely on this: between two events, no model's handler is running. */
 START_TEST(no_handler_runs_once_it_has_returned) {
     struct running_handler running;
     lab_prepare(&lab, 2, 1);
@@ -670,15 +671,15 @@ START_TEST(members_are_named_once_with_their_system) {
 END_TEST
 
 /* The service of 10 ms begins at 1 ms, and 4 ms of it are done when the pause begins. During the pause, the node
- * becomes three times slower. If it stays so, the remaining 6 ms take 18 ms. */
+ * becomes three times slower. If it stays slow, the remaining 6 ms take 18 ms. */
 START_TEST(a_service_that_is_paused_continues_at_the_new_pace) {
     static const struct {
         sim_time slow_at, slow_for, done;
     } cases[] = {
         {10 * MS, 500 * MS, 43 * MS}, /* slow from the pause on */
         {10 * MS, 5 * MS, 31 * MS},   /* only during the pause */
-        {2 * MS, 8 * MS, 33 * MS},    /* until the pause: its last 3 ms before it do 1 ms of work */
-        {10 * MS, 21 * MS, 35 * MS},  /* until 6 ms after the pause, which do 2 ms of work */
+        {2 * MS, 8 * MS, 33 * MS},    /* slow until the pause: the last 3 ms before it do 1 ms of work */
+        {10 * MS, 21 * MS, 35 * MS},  /* slow until 6 ms after the pause; these 6 ms do 2 ms of work */
     };
     lab_prepare(&lab, 2, 0);
     lab.systems[0].service = dist_constant(10 * MS);

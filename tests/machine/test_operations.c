@@ -9,7 +9,7 @@
 START_TEST(every_kind_has_a_row) {
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
         const struct operation_description *row = &operation_kinds[kind];
-        if (kind == OP_KIND_COUNT) { /* not an operation, only the number of those above */
+        if (kind == OP_KIND_COUNT) { /* not an operation, but the number of kinds */
             ck_assert(row->name == NULL && row->plural == NULL && row->family == FAMILY_NONE);
             continue;
         }

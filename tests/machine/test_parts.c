@@ -1,4 +1,4 @@
-/* Lent parts and lists: found by their numbers for as long as they are needed. */
+/* Lent parts and lists can be looked up by number for as long as they are needed. */
 #include "sim/machine/internal.h"
 #include "tests/machine/lab.h"
 
@@ -32,7 +32,7 @@ static bool is_there(int64_t number, uint32_t count, int64_t first) {
     return found == count;
 }
 
-/* Enough for the ring to grow, wrap around and free its oldest entries. */
+/* Lends enough parts for the ring to grow, wrap around and free its oldest entries. */
 START_TEST(what_is_lent_is_there_for_its_time_and_then_gone) {
     enum { ROUNDS = 40, EACH = 100 };
     int64_t numbers[ROUNDS][EACH];
@@ -121,7 +121,7 @@ START_TEST(a_watching_client_gets_the_value_and_the_token) {
 }
 END_TEST
 
-/* The only node of the cluster is down, so the hash covers only the parts behind these two numbers. */
+/* The only node of the cluster is down, so the hash covers only the parts that these two numbers refer to. */
 static uint64_t digest_of_parts(int64_t first, int64_t second) {
     struct operation_part parts[] = {{.kind = OP_WRITE, .key = 1, .value = first},
                                      {.kind = OP_WRITE, .key = 2, .value = second}};
@@ -145,8 +145,7 @@ START_TEST(a_digest_sees_every_part) {
 }
 END_TEST
 
-/* When trying every order of events, only messages without any effect may be left out, and never a reply to a
- * client. */
+/* A search of all event orders may skip only messages that have no effect, and never a reply to a client. */
 START_TEST(what_a_client_gets_is_not_ignored) {
     const struct event to_client = {.kind = EVENT_DELIVER, .node = cluster_node_count(lab.cluster)};
     const struct event timer = {.kind = EVENT_TIMER, .node = 0};

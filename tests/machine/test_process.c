@@ -1,5 +1,5 @@
 /* Crashed processes on machines that stay up, machines that lose power, and nodes that reject requests: what callers
- * learn, and when. One way takes 1 ms. */
+ * learn, and when. A message takes 1 ms in each direction. */
 #include "tests/machine/lab.h"
 
 #include <check.h>
@@ -31,7 +31,7 @@ START_TEST(a_dead_process_resets_what_is_open_and_refuses_what_comes) {
     at_first("kill", FAULT_KILL_PROCESS, 10 * MS, 20 * MS);
     lab_start(&lab, 1);
     lab_ask(&lab, 0, 0, 7);
-    /* Nodes learn of it in the same way as clients. */
+    /* Nodes learn of the crash in the same way as clients. */
     node_send_request(lab.nodes[1], 0, (struct request){.kind = OP_REQUEST, .call = 7});
     lab_run(&lab, 20 * MS);
     ck_assert(!cluster_is_up(lab.cluster, 0));
@@ -122,11 +122,12 @@ END_TEST
 
 /* ---- Restarts ---- */
 
-/* Two records of 8 B, and 1,000,000 B that one of them represents, at 100 MB/s: 10.00016 ms. */
+/* The node reads two records of 8 B, one of which represents another 1,000,000 B. At 100 MB/s that takes 10.00016
+ * ms. */
 START_TEST(a_restart_reads_what_is_on_the_disk) {
     lab.systems[0].disk_bits_per_second = 8e8;
     at_first("crash", FAULT_CRASH, 100 * MS, 10 * MS);
-    at_first("again", FAULT_CRASH, 115 * MS, 10 * MS); /* while it reads, so it starts again */
+    at_first("again", FAULT_CRASH, 115 * MS, 10 * MS); /* crashes while it reads, so it starts again */
     lab_start(&lab, 1);
     node_disk_extra(lab.nodes[0], 1000000);
     lab_tell(&lab, 0, TASK_APPEND, 1, 0);

@@ -1,4 +1,5 @@
-/* What a node retries: in the order of the failures, few at a time, and less often while everything fails. */
+/* A node retries failed items in the order of their failures, a few at a time, and less often while everything
+ * fails. */
 #include "tests/check_main.h"
 
 #include "tests/machine/lab.h"
@@ -21,7 +22,7 @@ static void tear_down(void) {
     lab_free(&lab);
 }
 
-/* The items due at this time: from `first` to `last`, and none after them. */
+/* Checks that exactly the items from `first` to `last` are due at this time. */
 static void check_taken(sim_time at, uint64_t first, uint64_t last) {
     uint64_t id;
     lab_run(&lab, at);

@@ -49,8 +49,8 @@ START_TEST(entries_keep_the_order_in_which_they_came) {
 }
 END_TEST
 
-/* Compared with an array that records which keys exist: adds, finds and removes keys at random, in a table so small
- * that its slots collide. */
+/* Adds, finds and removes random keys in a table so small that its slots collide. An array of the existing keys serves
+ * as the reference. */
 START_TEST(what_was_removed_is_gone_and_the_rest_is_found) {
     enum { SMALL = 40 };
     int64_t values[SMALL] = {0};
@@ -101,7 +101,7 @@ static void note_visit(struct node *node, void *state, void *entry) {
     node_table_remove(node, &table, entry);
 }
 
-/* The value of a thing is its time. One in three is due, and was added to the queue twice. */
+/* Each entry's value is its due time. One in three is due, and was added to the queue twice. */
 START_TEST(a_wake_queue_visits_the_due_entries_once_in_the_order_of_the_table) {
     struct node *node = lab.nodes[0];
     struct wake_queue queue = {0};
@@ -143,7 +143,7 @@ END_TEST
 
 /* ---- The state of a store ---- */
 
-/* A saved state has two counts, five words a value, four a session and two a result. */
+/* A saved state has two counts, five words per value, four per session and two per result. */
 enum { FIRST_SESSION = 2 + 2 * 5, SECOND_SESSION = FIRST_SESSION + 4 + 2 * 2, SAVED_WORDS = SECOND_SESSION + 4 + 2 };
 
 static const struct request applied[] = {
@@ -214,7 +214,7 @@ START_TEST(a_saved_state_of_another_length_is_rejected) {
 }
 END_TEST
 
-/* A wrong count does not fit the length. Any other wrong word gives a state with another hash. */
+/* A wrong count does not match the length. Any other wrong word gives a state with a different hash. */
 START_TEST(every_damaged_word_of_a_saved_state_shows) {
     static const uint64_t flipped[] = {1, 64, UINT64_C(1) << 31};
     struct stored_state whole = state_of(4);

@@ -1,5 +1,5 @@
-/* TCP connections: lost messages arrive late, but in order. One way takes 1 ms, so the timeout is the minimum, 200
- * ms. */
+/* TCP connections: lost messages arrive late, but in order. A message takes 1 ms in each direction, so the timeout is
+ * the minimum, 200 ms. */
 #include "tests/machine/lab.h"
 
 #include "tests/check_main.h"
@@ -36,7 +36,7 @@ START_TEST(what_is_not_lost_takes_as_long_as_a_datagram) {
 }
 END_TEST
 
-/* Lost once: sent again after 200 ms. Lost again: after 400 ms more. */
+/* A lost message is sent again after 200 ms. If it is lost again, the next copy follows 400 ms later. */
 START_TEST(the_time_out_doubles) {
     prepare(0);
     cut("cut", 0, 300 * MS);
@@ -49,7 +49,8 @@ START_TEST(the_time_out_doubles) {
 }
 END_TEST
 
-/* Lost at 10 ms, and again after 10 ms and after 20 ms more; the third copy goes after 40 ms. */
+/* The message is lost at 10 ms. Its copies, sent 10 ms and then 20 ms later, are lost too. The third copy follows 40 ms
+ * later. */
 START_TEST(the_least_timeout_can_be_set) {
     prepare(0);
     lab.network.tcp_rto_min = 10 * MS;
@@ -63,7 +64,7 @@ START_TEST(the_least_timeout_can_be_set) {
 }
 END_TEST
 
-/* The first message of a connection waits for 1 s, the next lost one for 200 ms. */
+/* If the first message of a connection is lost, the timeout is 1 s. For the next lost message it is 200 ms. */
 START_TEST(a_new_connection_has_a_timeout_of_its_own) {
     prepare(0);
     lab.network.tcp_rto_initial = SIM_SECOND;
@@ -83,8 +84,8 @@ START_TEST(a_new_connection_has_a_timeout_of_its_own) {
 }
 END_TEST
 
-/* Messages sent together with a lost one do not reveal its loss. Only the timeout does, and that starts again when
- * they arrive. */
+/* Messages sent together with a lost one do not reveal its loss. Only the timeout does, and it restarts when they
+ * arrive. */
 START_TEST(a_message_of_the_same_instant_does_not_tell_of_a_lost_one) {
     prepare(0);
     struct fault_config *drop = lab_add_fault(&lab, "drop", FAULT_DROP_MESSAGES, 0, 20 * MS);
@@ -125,7 +126,7 @@ START_TEST(what_was_sent_again_tells_of_a_loss_of_the_same_instant) {
 }
 END_TEST
 
-/* Lost at 10 ms. The third message after it arrives at 14 ms, and the sender knows that at 15 ms. */
+/* A message is lost at 10 ms. The third message after it arrives at 14 ms, and the sender knows that at 15 ms. */
 START_TEST(three_later_messages_tell_of_a_lost_one_and_wait_for_it) {
     prepare(0);
     cut("cut", 10 * MS, MS / 2);
@@ -142,9 +143,9 @@ START_TEST(three_later_messages_tell_of_a_lost_one_and_wait_for_it) {
 }
 END_TEST
 
-/* Each attempt is lost with p, and the wait before attempt k + 1 is 200 ms times 2^k: the mean is 1 ms and 200 ms
- * p / (1 - 2p). Its second moment is finite below p = 1/4: the sum over k of p^k (1 - p) (200 (2^k - 1))^2. Five
- * standard errors are wrong by chance about once in a million seeds. */
+/* Each attempt is lost with probability p, and the wait before attempt k + 1 is 200 ms times 2^k. So the mean delay is
+ * 1 ms + 200 ms p / (1 - 2p). Its second moment is finite below p = 1/4: the sum over k of p^k (1 - p) (200 (2^k -
+ * 1))^2. The bound of five standard errors fails by chance for about one seed in a million. */
 START_TEST(the_mean_delay_follows_the_rate_of_loss) {
     static const double losses[] = {0.01, 0.05, 0.1};
     enum { COUNT = 20000 };
@@ -230,7 +231,7 @@ START_TEST(what_is_to_be_sent_again_goes_with_the_power) {
 }
 END_TEST
 
-/* The next process has never heard of the connection. */
+/* The restarted process does not know the connection. */
 START_TEST(what_a_dead_process_was_sent_does_not_reach_the_next) {
     prepare(0);
     cut("cut", 0, 100 * MS);

@@ -11,7 +11,7 @@ struct scripted scripted;
 
 /* ---- The systems ---- */
 
-enum { SEND = PROBE_KIND_COUNT, LOG }; /* a message of b bytes to node a; a log record of 8 bytes */
+enum { SEND = PROBE_KIND_COUNT, LOG }; /* script actions: send b bytes to node a; append a log record of 8 bytes */
 
 static const struct line {
     int at;
@@ -44,7 +44,7 @@ static const struct line {
     {3500, STORE_3, PROBE_APPLY, 11, 0},
     {3600, STORE_2, PROBE_SUSPECT, STORE_1, SUSPECT_FAILED},
     {3700, STORE_3, PROBE_ENTER, 77, 4},
-    {4100, STORE_3, PROBE_SUSPECT, STORE_1, SUSPECT_FAILED}, /* reported again, although all knew it */
+    {4100, STORE_3, PROBE_SUSPECT, STORE_1, SUSPECT_FAILED}, /* reported again, although every node already knew */
     {4100, STORE_3, PROBE_SUSPECT, STORE_2, SUSPECT_FAILED},
     {5000, STORE_3, PROBE_ENTER, 78, 5},
     {5300, STORE_1, PROBE_APPLY, 11, 0},
@@ -52,7 +52,7 @@ static const struct line {
     {7000, STORE_3, SEND, STORE_1, 200},
     {7000, SHOP_1, SEND, SHOP_2, 400},
     {7100, STORE_3, LOG, 0, 0},
-    /* 8000 to 9000: the regions are cut; 8500 to 9500: store/3 is isolated */
+    /* 8000 to 9000: the regions are partitioned; 8500 to 9500: store/3 is isolated */
     {8200, STORE_2, SEND, STORE_1, 800}, /* it is stopped */
     {8200, STORE_2, LOG, 0, 0},
     {8600, STORE_2, PROBE_DECIDE, 5, 1},
@@ -61,21 +61,22 @@ static const struct line {
     {9400, STORE_3, PROBE_APPLY, 12, 0},
     {9600, STORE_1, PROBE_APPLY, 12, 0},
     {9900, STORE_2, PROBE_APPLY, 12, 0},
-    {9950, STORE_2, PROBE_SNAPSHOT, 12, 0}, /* of the entries that it has applied */
+    {9950, STORE_2, PROBE_SNAPSHOT, 12, 0}, /* a snapshot of the entries that it has applied */
     {9950, STORE_1, PROBE_SNAPSHOT, 15, 0},
     {12000, SHOP_1, PROBE_ROLE, ROLE_FOLLOWER, 7},
     {12100, SHOP_2, PROBE_COMMIT, 2, 7},
     {12100, SHOP_2, PROBE_ROLE, ROLE_LEADER, 8},
-    {12200, SHOP_2, PROBE_ROLE, ROLE_LEADER, 9},            /* stays leader in a higher term */
-    {12250, SHOP_2, PROBE_ROLE, ROLE_LEADER, 9},            /* reports that again */
-    {12300, SHOP_2, PROBE_COMMIT, 2, 9},                    /* no new entry, but the leader works from now on */
+    {12200, SHOP_2, PROBE_ROLE, ROLE_LEADER, 9}, /* stays leader in a higher term */
+    {12250, SHOP_2, PROBE_ROLE, ROLE_LEADER, 9}, /* reports that again */
+    /* No new entry, but the leader counts as working from now on. */
+    {12300, SHOP_2, PROBE_COMMIT, 2, 9},
     {13000, SHOP_2, PROBE_SUSPECT, SHOP_1, SUSPECT_FAILED}, /* it is up */
     {13000, STORE_3, PROBE_REACH, 90, 0},
     {13050, STORE_1, PROBE_SUSPECT, STORE_2, SUSPECT_SUSPECTED}, /* no alarm yet */
     {13100, STORE_3, PROBE_REACH, 90, 10},
     {13200, STORE_3, PROBE_REACH, 90, 10}, /* said again */
     {13300, STORE_3, PROBE_REACH, 90, 40},
-    {13400, STORE_3, PROBE_REACH, 91, 5}, /* nobody reported when it was created */
+    {13400, STORE_3, PROBE_REACH, 91, 5}, /* no node reported when this item was created */
     {19000, STORE_1, PROBE_ROLE, ROLE_CANDIDATE, 3},
     {19100, STORE_1, PROBE_SNAPSHOT, 15, 0}, /* it already has this one */
     {19100, STORE_1, PROBE_ROLE, ROLE_FOLLOWER, 3},
@@ -218,7 +219,7 @@ static void add_orders(void) {
     add(KV, KV_1, OP_WRITE, OUTCOME_OK, 11000, 11010, 2, 6); /* lost */
 }
 
-/* Message 1 is handled twice, 2 again after a crash, 3 is lost, 4 waits, and 6 overtakes 5. */
+/* Message 1 is handled twice, 2 is handled again after a crash, 3 is lost, 4 waits, and 6 overtakes 5. */
 static void add_messages(void) {
     static const struct {
         int64_t message;
@@ -389,7 +390,7 @@ void scripted_run(bool is_reversed) {
     advance(WARMUP * MS);
     cluster_reset_traffic(scripted.cluster);
     advance(2000 * MS);
-    for (uint64_t i = 0; i < 2; i++) { /* the second one waits 10 ms for the core */
+    for (uint64_t i = 0; i < 2; i++) { /* the second request waits 10 ms for the core */
         cluster_request(scripted.cluster, scripted.workloads[scripted.place[PAY]].first_client, SHOP_1,
                         &(struct request){.call = i, .kind = OP_REQUEST});
     }

@@ -11,7 +11,7 @@ enum { STORE, SHOP, SYSTEMS };
 enum { STORE_1, STORE_2, STORE_3, SHOP_1, SHOP_2, NODES };
 enum { KV, PAY, MAIL, IDS, LIMITED, WORKLOADS };
 enum { WARMUP = 1000, ENDED = 21000 }; /* ms */
-enum { READERS = 40 };                 /* of the items that nodes disseminate */
+enum { READERS = 40 };                 /* readers of each item that nodes disseminate */
 
 extern struct scripted {
     struct world *world;
@@ -23,10 +23,10 @@ extern struct scripted {
     uint16_t place[WORKLOADS]; /* position of each workload in the scenario */
 } scripted;
 
-void scripted_run(bool is_reversed); /* with the workloads in reverse order */
+void scripted_run(bool is_reversed); /* `is_reversed`: the workloads are in reverse order */
 void scripted_end(void);
 
-/* Fails the test unless the metric has this value in this window; NAN: it has none. */
+/* Fails the test unless the metric has this value in this window; pass NAN to expect no value. */
 void scripted_expect(const char *name, const char *window, double wanted);
 
 #endif

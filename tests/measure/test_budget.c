@@ -6,7 +6,7 @@
 
 enum { HOUR = 3600, DAY = 24 * HOUR };
 
-/* One operation every `gap_s`, each taking 10 ms. Those invoked from `from` until `until` fail. */
+/* Adds one operation every `gap_s`, each taking 10 ms. Those invoked from `from` until `until` fail. */
 static void add_steady(struct made *made, int64_t gap_s, int64_t ended_s, int64_t from, int64_t until) {
     for (int64_t at = 0; at < ended_s; at += gap_s) {
         bool fails = at >= from && at < until;
@@ -49,7 +49,7 @@ START_TEST(a_full_outage_rings_after_52_seconds) {
 }
 END_TEST
 
-/* Errors belong together if less than the short window of an alert lies between them: 5 min. */
+/* Errors belong to one incident if the gap between them is less than an alert's short window, 5 min. */
 START_TEST(errors_within_five_minutes_are_one_incident) {
     for (int64_t calm_s = 290; calm_s <= 310; calm_s += 20) {
         struct made made;
@@ -157,7 +157,7 @@ START_TEST(bad_answers_count_for_the_faults_that_held) {
 }
 END_TEST
 
-/* Windows from the book, for a month: 1 h and 5 min, 6 h and 30 min, 3 days and 6 h. */
+/* The windows that Google's SRE Workbook gives for a month: 1 h and 5 min, 6 h and 30 min, 3 days and 6 h. */
 START_TEST(alarms_look_back_for_a_long_and_a_short_time) {
     static const sim_time seconds[BUDGET_ALARMS][2] = {{HOUR, 300}, {6 * HOUR, 1800}, {3 * (sim_time)DAY, 6 * HOUR}};
     struct objective_config objective = {.share = 0.999, .period = 30 * DAY * SIM_SECOND};

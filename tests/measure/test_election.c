@@ -1,4 +1,4 @@
-/* Times without a leader, from hand-made tenures and faults. */
+/* Periods without a leader, computed from hand-written leadership intervals and faults. */
 #include "sim/measure/election.h"
 #include "tests/measure/made.h"
 
@@ -79,7 +79,7 @@ START_TEST(of_several_cuts_the_first_that_still_held_counts) {
          .start = 130,
          .end = 140,
          .targets = node_0,
-         .target_count = 1}, /* over before the leader was replaced */
+         .target_count = 1}, /* the fault ends before the leader is replaced */
         {.fault = 1, .start = 150, .end = 800, .targets = node_0, .target_count = 1}, /* slow, but not cut off */
         {.fault = 0, .start = 200, .end = 800, .targets = node_0, .target_count = 1},
         {.fault = 0, .start = 300, .end = 800, .targets = node_0, .target_count = 1}};
@@ -89,7 +89,7 @@ START_TEST(of_several_cuts_the_first_that_still_held_counts) {
          .start = 99,
          .end = 800,
          .targets = node_0,
-         .target_count = 1}, /* it was elected in spite of the fault */
+         .target_count = 1}, /* the node was elected in spite of the fault */
         {.fault = 0, .start = 210, .end = 800, .targets = node_0, .target_count = 1}};
     expect_with(tenures, 2, before, 2, 210, 250);
 }

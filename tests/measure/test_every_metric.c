@@ -22,7 +22,7 @@ static double latency_of(const struct operation *it) {
     return (double)(it->completed - it->invoked) / 1e9;
 }
 
-/* The smallest latency that at least `permille` of a thousand successes do not exceed. */
+/* The smallest latency that at least `permille` per thousand of the successes do not exceed. */
 static double find_quantile(const char *kind, uint32_t workload, uint32_t permille) {
     double best = INFINITY;
     for (uint32_t i = 0; i < scripted.history.count; i++) {
@@ -67,8 +67,8 @@ static bool succeeds(const char *kind, uint32_t workload, sim_time at) {
     return false;
 }
 
-/* Goes millisecond by millisecond, the resolution of the script. An outage lasts at least a second. It starts at the
- * last success or, after a second without requests, with the first client that waits. */
+/* Steps through the run by milliseconds, the resolution of the script. An outage lasts at least a second. It starts at
+ * the last success or, after a second without requests, with the first client that waits. */
 static double find_longest_outage(const char *kind, uint32_t workload) {
     int64_t last = WARMUP, waiting = -1, heard = -1, longest = 0;
     bool after_success = false;
@@ -133,8 +133,8 @@ static double count_operations(const char *kind, uint32_t workload, const char *
 
 /* ---- All others ---- */
 
-/* Successes of clients after the warm-up: 19 of the key-value store's data, one of them for ten; 3 orders, 6 messages,
- * 5 ids, 4 requests. */
+/* Successes of clients after the warm-up: 19 on the key-value store's data (one of them counts as ten), 3 orders, 6
+ * messages, 5 ids and 4 requests. */
 #define DONE (12 + 9 + 3 + 6 + 5 + 4.0)
 #define ASKED (DONE + 4 + 2 + 2) /* plus the failed and unknown ones */
 #define MONEY (100 + 1400 + 2 * 1580 + 3 * 16 + 5 * 2.0)
@@ -343,8 +343,8 @@ START_TEST(every_listed_metric_has_the_value_worked_out_by_hand) {
         }
     }
     ck_assert_uint_eq(others, sizeof expected / sizeof expected[0]); /* all of them are listed */
-    /* Eight kinds of operations have nine metrics each, for all workloads and for their own one; plus the metrics of
-     * messages. */
+    /* Eight kinds of operations have nine metrics each, both overall and for their own workload. The metrics of
+     * messages are added to these. */
     ck_assert_uint_eq(measures_metric_count(scripted.measures), others + 2 * 8 * 9 + 10);
     scripted_end();
 }
@@ -484,10 +484,11 @@ START_TEST(a_series_has_what_was_asked_in_each_second) {
             ck_assert_uint_eq(buckets[i].ok[kind], seen[kind][OUTCOME_OK]);
             ck_assert_uint_eq(buckets[i].failed[kind], seen[kind][OUTCOME_FAIL]);
             ck_assert_uint_eq(buckets[i].unknown[kind], seen[kind][OUTCOME_INFO]);
-            ck_assert_double_eq(buckets[i].latency_p99[kind], most[kind]); /* with so few operations, the longest one */
+            /* With so few operations, p99 is the longest latency. */
+            ck_assert_double_eq(buckets[i].latency_p99[kind], most[kind]);
         }
     }
-    ck_assert_double_eq(buckets[2].latency_p50[OP_READ], 0.01); /* of 5, 10 and 30 ms */
+    ck_assert_double_eq(buckets[2].latency_p50[OP_READ], 0.01); /* the median of 5, 10 and 30 ms */
     free(buckets);
     scripted_end();
 }
@@ -497,7 +498,7 @@ START_TEST(what_spreads_is_followed_from_its_birth) {
     scripted_run(false);
     const struct disseminations *seen = measures_disseminations(scripted.measures);
     for (uint32_t i = 0; i < DISSEMINATION_CLASSES; i++) {
-        ck_assert_uint_eq(seen->counts[i], i == 1 ? 2 : 0); /* both have 10 to 99 readers */
+        ck_assert_uint_eq(seen->counts[i], i == 1 ? 2 : 0); /* both items have 10 to 99 readers */
     }
     const struct dissemination *first = &seen->kept[1][0], *second = &seen->kept[1][1];
     ck_assert(first->content == 90 && first->readers == READERS && first->since == 13000 * MS && first->count == 2);

@@ -1,5 +1,5 @@
-/* Which of the values on the nodes at the end count: those of a leader, of the replicas, or of a system in front of
- * them. Also the outcomes of orders with parts in several systems. */
+/* Tests which final values count: the leader's, the replicas', or those of a system in front of them. Also tests the
+ * outcomes of orders with parts in several systems. */
 #include "sim/measure/internal.h"
 #include "sim/measure/orders.h"
 
@@ -12,7 +12,7 @@ enum { STORE_1, STORE_2, STORE_3, FRONT_1, FRONT_2, BESIDE, SHOP_1, NODES, STORE
 enum { NOWHERE, EVERYWHERE, ZERO, PENDING, DOUBLE, KEYS };
 #define NONE (-1)
 
-/* By key and node. The front system has not yet passed on all of its writes. */
+/* Values by key and node. The front system has not yet passed on all of its writes. */
 static const int64_t held[KEYS][NODES] = {[NOWHERE] = {NONE, NONE, NONE, NONE, NONE, 70, NONE},
                                           [EVERYWHERE] = {11, 12, 13, NONE, NONE, 71, NONE},
                                           [ZERO] = {0, NONE, 0, NONE, NONE, 72, NONE},
@@ -26,7 +26,7 @@ enum { ORDER_KEYS = 100, CHARGE_KEYS = 200 };
 static const struct {
     enum outcome outcome;
     int64_t result, order, charge;
-    sim_time completed; /* s; the run ends after 100 */
+    sim_time completed; /* in seconds; the run ends after 100 s */
     enum order_fate fate;
 } orders[] = {{OUTCOME_OK, 1, 10, 10, 50, ORDER_IS_RIGHT},   {OUTCOME_OK, 1, 10, 0, 50, ORDER_IS_LOST},
               {OUTCOME_OK, 1, 0, 0, 50, ORDER_IS_LOST},      {OUTCOME_OK, 1, 20, 10, 50, ORDER_IS_DOUBLED},
@@ -135,7 +135,7 @@ static void begin(const struct model *store) {
     cluster_start(measures.cluster);
 }
 
-/* "11 12 13": the values that count. */
+/* Checks the values that count, given as a text such as "11 12 13". */
 static void expect(uint32_t system, uint64_t key, bool authority, const char *wanted) {
     struct finals finals = final_values(&measures);
     struct text found = {0};
@@ -154,7 +154,7 @@ START_TEST(replicas_count_with_all_their_values) {
     begin(&with_siblings);
     expect(STORE, EVERYWHERE, false, "11 12 13");
     expect(STORE, EVERYWHERE, true, "11 12 13");
-    expect(STORE, DOUBLE, false, "31 32"); /* a comparison of replicas looks at one value of each */
+    expect(STORE, DOUBLE, false, "31 32"); /* a comparison of replicas looks at one value per replica */
     expect(STORE, DOUBLE, true, "31 131 32 132");
     expect(STORE, NOWHERE, true, "0");
     expect(STORE, ZERO, true, "0 0");
@@ -170,7 +170,7 @@ END_TEST
 
 START_TEST(what_was_not_passed_on_counts_first) {
     begin(&plain);
-    expect(FRONT, EVERYWHERE, true, "11 12 13"); /* its data is in the store */
+    expect(FRONT, EVERYWHERE, true, "11 12 13"); /* the front system's data is in the store */
     expect(FRONT, PENDING, true, "24 25");
     expect(STORE, PENDING, true, "24 25");
     expect(STORE, PENDING, false, "21 22 23");

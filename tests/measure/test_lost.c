@@ -1,4 +1,4 @@
-/* Lost writes and divergence of hand-made histories. */
+/* Lost writes and divergence in hand-made histories. */
 #include "sim/measure/lost.h"
 #include "tests/measure/made.h"
 
@@ -31,7 +31,7 @@ static uint64_t lost(const struct made *made, const struct table *table) {
     return is_known ? remains.wrong : UINT64_MAX;
 }
 
-/* On key 1: 11, then 12 and 13 concurrent, then 14 unanswered, then 15. */
+/* Writes to key 1: 11, then 12 and 13 concurrently, then 14 without a reply, then 15. */
 static void make_history(struct made *made) {
     made_begin(made, 0, 1000);
     made_add(made, OP_WRITE, OUTCOME_OK, 0, 10, 1, 11);
@@ -95,7 +95,7 @@ START_TEST(a_value_that_two_wrote_is_of_the_one_acknowledged_last) {
 }
 END_TEST
 
-/* Found by a hunt: the first increment produced 1, and so does an unanswered increment of a deleted key. */
+/* Found by a hunt: the first increment produced 1, and so does an increment of a deleted key that got no reply. */
 START_TEST(an_increment_of_a_deleted_key_may_repeat_a_value) {
     struct made made;
     made_begin(&made, 0, 1000);
@@ -198,7 +198,7 @@ START_TEST(replicas_diverge_unless_a_write_is_under_way) {
 }
 END_TEST
 
-/* Written at 0 ms. The run ends after 1 s, and the key holds nothing by then. */
+/* The key is written at 0 ms. The run ends after 1 s, and the key holds nothing by then. */
 START_TEST(what_can_have_expired_is_not_lost) {
     static const struct {
         int64_t lifetime; /* ms */
@@ -221,7 +221,7 @@ START_TEST(what_can_have_expired_is_not_lost) {
 }
 END_TEST
 
-/* If a key expires, a replica that no longer holds it was merely faster. */
+/* If a key expires, a replica that no longer holds it merely expired it earlier. */
 START_TEST(replicas_may_expire_a_key_at_different_times) {
     static const int64_t lifetimes[] = {0, 5000};
     static const uint64_t wrong[] = {3, 2}; /* among the keys 1 to 4 */

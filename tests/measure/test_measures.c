@@ -1,5 +1,5 @@
-/* The metrics of a run of a small cluster with known times: three nodes, 1 ms between any two, and one client that
- * writes at given times. Node 1 leads until it crashes at 2.5 s; node 2 takes over at exactly 3 s. */
+/* Tests the metrics of a small cluster with known times: three nodes, 1 ms between any two, and one client that writes
+ * at given times. Node 1 leads until it crashes at 2.5 s; node 2 takes over at exactly 3 s. */
 #include "sim/measure/measure.h"
 
 #include "tests/check_main.h"
@@ -158,7 +158,7 @@ static void configure(struct lab *lab) {
     lab->groups[0] = (struct selector_group){&lab->targets[1], 1};
     lab->faults[0] = (struct fault_config){
         .name = "kill", .kind = FAULT_CRASH, .at = 2500 * MS, .length = 2000 * MS, .targets = {&lab->targets[0], 1}};
-    /* Node 3 misses the write of 5.5 s, and lags until the write of 8.5 s. */
+    /* Node 3 misses the write at 5.5 s, and lags until the write at 8.5 s. */
     lab->faults[1] = (struct fault_config){.name = "cut",
                                            .kind = FAULT_PARTITION,
                                            .at = 5200 * MS,
@@ -281,7 +281,7 @@ START_TEST(leadership_and_elections) {
     expect(&lab, "store/election.count", "all", 2);
     expect(&lab, "election.count", "kill", 1);
     expect(&lab, "election.first", "all", 0);
-    expect(&lab, "election.time.p50", "all", 0.52); /* lost at 2.5 s, first commit at 3.02 s */
+    expect(&lab, "election.time.p50", "all", 0.52); /* leader lost at 2.5 s, first commit at 3.02 s */
     expect(&lab, "election.time.max", "kill", 0.52);
     expect_none(&lab, "election.time.max", "cut");
     lab_free(&lab);
@@ -328,7 +328,7 @@ START_TEST(costs_after_the_warm_up) {
 }
 END_TEST
 
-/* Node 1 handles the writes at 0.5 s, during the warm-up, 1.5 s and 2 s. It is down from 2.5 s to 4.5 s. Node 2
+/* Node 1 handles the writes at 0.5 s (during the warm-up), 1.5 s and 2 s. It is down from 2.5 s to 4.5 s. Node 2
  * commits at 3.02 s and handles three more writes, at 5, 5.5 and 8.5 s. The write at 2.6 s is lost. */
 START_TEST(messages_and_requests_by_node_and_type) {
     static const char *const asked[] = {"network.messages",
@@ -454,7 +454,7 @@ START_TEST(names_are_those_that_make_sense) {
 }
 END_TEST
 
-/* After 4 s of 10. Since 3 s, two of three nodes have been down. */
+/* The run is stopped after 4 of its 10 s. Two of three nodes have been down since 3 s. */
 START_TEST(a_run_that_was_stopped_ends_its_windows_then) {
     struct lab lab;
     configure(&lab);

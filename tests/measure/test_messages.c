@@ -84,7 +84,7 @@ START_TEST(only_values_that_no_node_has_are_lost) {
 END_TEST
 
 /* The consumer derived 51, 52 and 53 from messages 1 to 3, and crashed each time before it was done. A consumer
- * received the first one, the second is in its topic, and the third is nowhere. */
+ * received the first one, the second is in its topic, and the third does not exist anywhere. */
 START_TEST(work_that_was_cut_short_counts_if_its_outcome_is_there) {
     struct operation made[] = {sent(51, 11, OUTCOME_INFO), sent(100, 11, OUTCOME_INFO), sent(53, 11, OUTCOME_INFO)};
     struct operation outcome = received(9, 12), read = handled(51, 9, 20, OUTCOME_OK);
@@ -148,8 +148,8 @@ START_TEST(a_group_among_several_is_owed_what_was_sent_since_it_was_known) {
 }
 END_TEST
 
-/* The first group handles the messages in order, the second in alternating order. Message 3 has another key, and 4
- * another sender. */
+/* The first group handles the messages in order, the second in alternating order. Message 3 has a different key, and 4
+ * a different sender. */
 START_TEST(each_group_sender_and_key_has_an_order_of_its_own) {
     struct operation other_key = sent(3, 8, OUTCOME_OK), other_sender = sent(4, 10, OUTCOME_OK);
     other_key.expected = 8;
@@ -219,7 +219,7 @@ static bool is_work(const struct operation *work, const struct operation *sendin
     return work->kind == OP_HANDLE && work->expected == group && work->value == sending->value;
 }
 
-/* When the group first handled the message; SIM_NEVER: it has not. */
+/* When the group first handled the message; SIM_NEVER if it never did. */
 static sim_time first_handled(const struct operation *all, const struct operation *sending, int64_t group) {
     sim_time first = SIM_NEVER;
     for (int i = 0; i < EVENTS && sending->outcome != OUTCOME_FAIL; i++) {

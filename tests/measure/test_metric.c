@@ -220,8 +220,8 @@ START_TEST(samples_of_a_model_make_numbers) {
 }
 END_TEST
 
-/* System a: node 0 has 2 + 4, node 1 has 2, and node 2 nothing; b is another system. Mean 8/3, variance (100 + 4 +
- * 64)/27. */
+/* In system a, node 0 reports 2 + 4, node 1 reports 2, and node 2 nothing; b is another system. The mean is 8/3, and
+ * the variance (100 + 4 + 64)/27. */
 START_TEST(nodes_that_report_nothing_count_in_how_unevenly_a_metric_falls_on_them) {
     static const struct model_metric metrics[] = {{"kept", ""}, {"owned.share", ""}, {NULL, NULL}};
     static const struct model model = {.name = "ring", .metrics = metrics};
@@ -287,7 +287,7 @@ START_TEST(of_very_many_samples_only_quantiles_may_be_off) {
     ck_assert_double_eq_tol(value, 0.99, 0.99 * MODEL_METRICS_ERROR + 0.002);
     interval = (struct interval){0, border.at};
     ck_assert(ask("ring.delay.time.count", &filter, &value) && value == BORDER);
-    /* The space for the edges of the two windows. */
+    /* Allows extra space for the edges of the two windows. */
     ck_assert_uint_lt(samples.systems[0][0].count, MODEL_METRICS_EXACT + 4 * 2048);
     arena_free_all(&samples_arena);
 }

@@ -11,7 +11,7 @@
 
 /* A run of 11 s with a warm-up of 1 s. Four reads succeed (after 10, 20, 30 and 2000 ms; the last one misses its
  * deadline of 1 s), one fails, and one has an unknown outcome. Two are open at the end, one of them with time left.
- * Also a write. */
+ * There is also one write. */
 static void make_history(struct made *made) {
     made_begin(made, 1000, 11000);
     made_add(made, OP_READ, OUTCOME_OK, 999, 1500, 1, 0); /* during the warm-up */
@@ -112,7 +112,7 @@ static void expect_outages(const struct filter *filter, uint32_t count, int64_t 
 START_TEST(an_outage_lasts_from_the_last_success_to_the_next) {
     struct made made;
     made_begin(&made, 0, 20000);
-    for (int64_t i = 0; i < 40; i++) { /* every 500 ms, with replies after 10 ms, except from 5 s to 9.5 s */
+    for (int64_t i = 0; i < 40; i++) { /* a request every 500 ms, with a reply after 10 ms, except from 5 s to 9.5 s */
         bool is_lost = i >= 10 && i < 19;
         made_add(&made, OP_WRITE, is_lost ? OUTCOME_INFO : OUTCOME_OK, i * 500, i * 500 + (is_lost ? 1000 : 10), 1, i);
     }
@@ -135,7 +135,7 @@ START_TEST(idle_time_is_no_outage) {
     made_add(&made, OP_READ, OUTCOME_FAIL, 20000, 20001, 1, 0);
     made_add(&made, OP_READ, OUTCOME_OK, 22000, 22500, 1, 0);
     struct filter filter = made_filter(&made);
-    expect_outages(&filter, 1, 2500, 2500); /* from the first request that got no reply */
+    expect_outages(&filter, 1, 2500, 2500); /* the outage starts with the first request that got no reply */
     made_end(&made);
 }
 END_TEST
@@ -197,8 +197,8 @@ START_TEST(series_has_counts_and_quantiles_of_each_bucket) {
 }
 END_TEST
 
-/* Two requests a second for each user. The third request of the first user exceeds the limit; that of the other one
- * is rejected by mistake. */
+/* The limit is two requests a second per user. The third request of the first user exceeds the limit; that of the other
+ * user is rejected by mistake. */
 START_TEST(a_limit_is_that_of_each_user) {
     static const struct {
         int64_t at; /* ms */

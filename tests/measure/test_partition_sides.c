@@ -60,7 +60,7 @@ static void clean_up(void) {
     lab_free(&lab);
 }
 
-/* "01|234": the nodes of each side. */
+/* Checks the nodes of each side, given as a text such as "01|234". */
 static void expect_sides(const char *wanted) {
     char found[128];
     size_t used = 0;
@@ -212,7 +212,7 @@ END_TEST
 enum { RANDOM = 400 };
 static struct operation made[RANDOM];
 
-/* The last place is for clients on no side. */
+/* Returns the index of the operation's side. The last index is for clients on no side. */
 static uint32_t place_of(const struct operation *operation) {
     for (uint32_t i = 0; i < sides->stretch_count; i++) {
         const struct side_stretch *stretch = &sides->stretches[i];
@@ -229,8 +229,8 @@ static bool is_counted(uint32_t index, uint32_t place) {
            made[index].completed != SIM_NEVER && place_of(&made[index]) == place;
 }
 
-/* The smallest latency that at least `permille` of a thousand operations of this kind and place did not exceed; -1:
- * there are none. */
+/* The smallest latency that at least `permille` per thousand of the operations of this kind and side did not exceed; -1
+ * if there are none. */
 static double find_quantile(uint32_t place, uint32_t kind, uint32_t permille) {
     sim_time best = SIM_NEVER;
     uint32_t all = 0;
@@ -277,7 +277,7 @@ static void expect_counts(const struct partition_side *side, uint32_t place) {
 
 START_TEST(random_operations_are_counted_by_side) {
     static const enum operation_kind kinds[] = {OP_READ, OP_READ, OP_WRITE, OP_RECEIVE};
-    /* It happens twice, and separates no nodes. */
+    /* The pause happens twice, and separates no nodes. */
     struct fault_config *pause = lab_add_fault(&lab, "pause", FAULT_PAUSE, 20 * MS, MS);
     pause->targets = only_a;
     pause->schedule = FAULT_EVERY;

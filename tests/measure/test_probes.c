@@ -32,7 +32,7 @@ static void expect_item(const struct takeovers *takeovers, uint32_t index, uint6
     ck_assert_int_eq(item->taken, taken);
 }
 
-/* Node 1 works on 70, twice on 71, and on 72, and finishes 71 once; node 2 also works on 70. */
+/* Node 1 starts work on task 70, twice on 71, and on 72; it finishes 71 once. Node 2 also works on 70. */
 START_TEST(the_work_of_the_dead_waits_for_another_node) {
     struct takeovers takeovers = {0};
     report(&takeovers, PROBE_ENTER, 3, 1, 70, 1, 10);
@@ -108,7 +108,7 @@ START_TEST(the_first_items_and_their_last_point_are_kept) {
 }
 END_TEST
 
-/* Item 1 is forgotten when the 1025th is created. Item 2 is created twice, and the last time counts. */
+/* Item 1 is forgotten when the 1025th is created. Item 2 is created twice, and the later creation counts. */
 START_TEST(an_item_counts_from_its_last_known_birth) {
     struct disseminations *seen = calloc(1, sizeof *seen);
     for (uint64_t i = 1; i <= DISSEMINATION_BIRTHS; i++) {

@@ -1,4 +1,4 @@
-/* Requests for metrics of the scripted run: of workloads and systems, in any order. Also metrics of random ids. */
+/* Queries the scripted run's metrics, by workload and by system, in any order. Also tests the metrics of random ids. */
 #include "sim/base/draw.h"
 #include "tests/measure/scripted.h"
 
@@ -30,7 +30,7 @@ START_TEST(each_workload_has_a_budget_of_its_own) {
 }
 END_TEST
 
-/* A workload with consumers counts the messages that these should get; other workloads count the messages they sent. */
+/* A workload with consumers counts the messages that they should get; other workloads count the messages they sent. */
 START_TEST(messages_count_for_senders_and_for_consumers) {
     scripted_run(false);
     for (uint32_t i = 0; i < scripted.history.count; i++) {
@@ -67,8 +67,8 @@ static void forget(void) {
     scripted.measures->lazy = calloc(1, sizeof *scripted.measures->lazy);
 }
 
-/* Each metric in each window, first with an empty cache and then in random order. Two of the windows do not belong
- * to the run. */
+/* Queries each metric in each window, first with an empty cache and then in random order. Two of the windows do not
+ * belong to the run. */
 START_TEST(answers_do_not_depend_on_earlier_questions) {
     enum { MOST_NAMES = 500, OWN = 2, QUESTIONS = 5000 };
     static const char *const scoped[] = {
@@ -96,7 +96,7 @@ START_TEST(answers_do_not_depend_on_earlier_questions) {
     }
     struct draw draw = draw_at(draw_key(10, DRAW_TEST, 1), 0);
     for (uint32_t i = 0, n = 0; i < QUESTIONS; i++) {
-        /* Often the same metric in another window. */
+        /* Often queries the same metric in another window. */
         n = draw_below(&draw, 2) == 0 ? (uint32_t)draw_below(&draw, count) : n;
         uint32_t w = (uint32_t)draw_below(&draw, windows);
         struct value found = ask(names[n], w < OWN ? &own[w] : measures_window(scripted.measures, w - OWN));

@@ -6,7 +6,7 @@
 #include "tests/check_main.h"
 
 #define S SIM_SECOND
-enum { ROUNDS = 20, ANSWERS = 1000, FAULTS = 3, PERIOD = 720 /* s; alerts look back 1, 6 and 72 s */ };
+enum { ROUNDS = 20, ANSWERS = 1000, FAULTS = 3, PERIOD = 720 /* PERIOD in s; alerts look back 1, 6, 72 s */ };
 static double may_fail; /* exact in binary */
 
 static struct made made;

@@ -18,7 +18,7 @@ enum { ROUNDS = 30, OPERATIONS = 120, ENDED = 500 /* ms */, WORKLOADS = 2 };
 static struct made made;
 static struct workload_config workloads[WORKLOADS];
 
-/* The first workload calls the second system, and the second workload the first one. */
+/* The first workload calls the second system, and the second workload calls the first system. */
 static void begin(void) {
     made_begin(&made, 0, ENDED);
     workloads[0] = (struct workload_config){.name = "a", .target = 1, .policy.deadline = 30 * MS};
@@ -31,7 +31,7 @@ static const struct operation *at(uint32_t index) {
     return &made.history.operations[index];
 }
 
-/* Operations that start up to 7 ms apart, and take up to 60 ms. */
+/* Adds operations that start up to 7 ms apart, and take up to 60 ms. */
 static void add_operations(struct draw *draw, const enum operation_kind *kinds, uint32_t kind_count) {
     int64_t now = 0;
     for (int i = 0; i < OPERATIONS; i++) {
@@ -126,7 +126,7 @@ static void expect_operations(const struct filter *filter, const struct scope *s
 
 /* ---- Outages ---- */
 
-/* First time, from `time` on, at which a client waits. */
+/* The first time at or after `time` at which a client waits. */
 static sim_time waits_from(const struct scope *scope, sim_time time) {
     sim_time first = SIM_NEVER;
     for (uint32_t i = 0; i < made.history.count; i++) {
@@ -150,7 +150,7 @@ static sim_time next_success(const struct scope *scope, sim_time time, sim_time 
     return next;
 }
 
-/* The last time at which a client gives up that waits after `since`. From then on, none waits. */
+/* The latest completion time of the operations invoked before `until`; -1 if there are none. */
 static sim_time waits_until(const struct scope *scope, sim_time until) {
     sim_time last = -1;
     for (uint32_t i = 0; i < made.history.count; i++) {
@@ -208,7 +208,7 @@ START_TEST(operations_and_outages_are_counted) {
         add_operations(&draw, kinds, 4);
         int64_t first = draw_between(&draw, 1, 100), second = first + draw_between(&draw, 1, 100),
                 third = second + draw_between(&draw, 1, 100);
-        /* In the other case, the last part is without requests. */
+        /* In the other rounds, the last part of the run has no requests. */
         int64_t last = round % 3 == 0 ? ENDED + 400 : third + 100;
         struct interval parts[] = {{first * MS, second * MS}, {(last - 100) * MS, last * MS}};
         const struct window some = {"some", parts, 2}, *const windows[] = {&made.all, &some};
@@ -225,8 +225,8 @@ END_TEST
 
 /* ---- Rate limits ---- */
 
-/* Number of requests that lie completely within the limit's time before the end of this one. Equal times are in the
- * order of the history. */
+/* Number of requests that lie completely within the limit's period before the end of this request. Ties are broken by
+ * the order in the history. */
 static uint32_t count_within(uint32_t last, sim_time per) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < made.history.count; i++) {

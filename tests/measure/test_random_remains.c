@@ -1,4 +1,4 @@
-/* Random writes and the data left by them at the end of a run, judged write by write and value by value. */
+/* Random writes and the data that they leave at the end of a run, judged write by write and value by value. */
 #include "sim/base/draw.h"
 #include "sim/measure/lost.h"
 #include "tests/measure/made.h"
@@ -61,8 +61,8 @@ static void make_history(struct draw *draw) {
     }
 }
 
-/* Usually the value of one of the last writes, or a count that may be too low; sometimes no value, or one that was
- * never written. */
+/* Usually stores the value of one of the last writes, or a count that may be too low. Sometimes stores no value, or one
+ * that was never written. */
 static void hold_some(struct draw *draw, struct held *held) {
     for (uint32_t system = 0; system < SYSTEMS; system++) {
         for (uint64_t key = 0; key < KEYS; key++) {
@@ -83,7 +83,7 @@ static void hold_some(struct draw *draw, struct held *held) {
 
 /* ---- By definition ---- */
 
-/* The write that stored the value; UINT32_MAX: none did. */
+/* The write that stored the value; UINT32_MAX if there is none. */
 static uint32_t writer_of(uint32_t system, uint64_t key, int64_t value) {
     uint32_t writer = UINT32_MAX;
     for (uint32_t i = 0; i < made.history.count; i++) {

@@ -79,7 +79,7 @@ START_TEST(counters_lists_and_compare_and_set) {
     made_operation(&made, append)->result = operation_append(0, 5);
     append = made_add(&made, OP_APPEND, OUTCOME_OK, 70, 80, 2, 6);
     made_operation(&made, append)->result = operation_append(operation_append(0, 5), 6);
-    made_add(&made, OP_WRITE, OUTCOME_OK, 80, 81, 3, 31); /* key 3: two writes, a cas that worked, one that did not */
+    made_add(&made, OP_WRITE, OUTCOME_OK, 80, 81, 3, 31); /* key 3: two writes, one successful cas and one failed cas */
     uint32_t cas = made_add(&made, OP_CAS, OUTCOME_OK, 82, 83, 3, 32);
     made_operation(&made, cas)->result = 1;
     made_add(&made, OP_CAS, OUTCOME_OK, 84, 85, 3, 33);
@@ -127,7 +127,8 @@ START_TEST(workloads_on_different_systems_have_keys_of_their_own) {
 }
 END_TEST
 
-/* The definition, word for word. Of instantaneous operations at the same time, the one invoked first is older. */
+/* Implements the definition literally. Among instantaneous operations at the same time, the one invoked first is
+ * older. */
 static int64_t versions_behind(const struct made *made, const struct operation *read, int64_t *age) {
     const struct operation *all = made->history.operations;
     const struct operation *from = NULL;
@@ -212,7 +213,7 @@ START_TEST(trials_ask_for_the_value_just_acknowledged_or_a_newer_one) {
     add_trial(&made, 2, 400, 105, 1, 104);  /* 5 ms: stale */
     add_trial(&made, 1, 1000, 106, 3, 106); /* 100 ms: fresh */
     made_add(&made, OP_WRITE, OUTCOME_OK, 2000, 2010, 1, 107);
-    /* 100 ms old; another client has written a newer value. */
+    /* The value is 100 ms old: another client has written a newer value. */
     uint32_t read = made_add(&made, OP_READ, OUTCOME_OK, 2110, 2111, 1, 108);
     made_operation(&made, read)->offset = 3;
     made_operation(&made, read)->process = read - 1;
@@ -238,9 +239,9 @@ START_TEST(trials_ask_for_the_value_just_acknowledged_or_a_newer_one) {
 }
 END_TEST
 
-/* Shares of stale reads at 0, 1, 2 and 3 ms: 100, 1, 4 and 0.25 in a thousand. Those of 1 and 2 ms are pooled to
+/* Shares of stale reads at 0, 1, 2 and 3 ms: 100, 1, 4 and 0.25 in a thousand. The shares at 1 and 2 ms are pooled to
  * 2.5. One in a thousand is reached between 2 and 3 ms, at 2 + ln(2.5) / ln(10) ms = 2.398 ms. If no read at 3 ms is
- * stale, its share is estimated as half a read, 0.125: at 2 + ln(2.5) / ln(20) ms. */
+ * stale, its share is estimated as half a read, 0.125, and the result is 2 + ln(2.5) / ln(20) ms. */
 START_TEST(visibility_is_where_a_thousandth_is_stale_whatever_chance_does_at_one_offset) {
     static const sim_time after[] = {0, MS, 2 * MS, 3 * MS};
     const uint32_t stale[] = {400, 4, 16, _i == 0};

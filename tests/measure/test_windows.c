@@ -179,8 +179,8 @@ static bool holds(const struct fault_occurrence *occurrences, uint32_t count, ui
     return false;
 }
 
-/* The last partition ended before this second, no longer ago than the cluster took to converge: 4 s for those with
- * odd numbers. */
+/* Whether this second is in a healing window: the last partition has ended, but the cluster has not yet converged. That
+ * takes 4 s if the partition ended at an odd second, and otherwise 2 s. */
 static bool heals(const struct fault_occurrence *occurrences, uint32_t count, sim_time at) {
     for (sim_time since = at; since > 0; since -= S) {
         if (holds(occurrences, count, 0, 1, since)) {
