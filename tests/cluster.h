@@ -1,7 +1,7 @@
-/* A cluster for tests: one system of nodes on a plain network, a few clients, and the invariants watching.
+/* A cluster for tests: one system of nodes on a plain network, a few clients, with the invariants checked.
  *
  * A test runs the cluster until a condition holds or until a given time, and then looks at the recorded probes and
- * replies, in order. Faults may be configured, or made directly with cluster_crash and cluster_restart. Works for
+ * replies, in order. Faults may be configured, or injected directly with cluster_crash and cluster_restart. Works for
  * any model that publishes the probes of a replicated log. */
 #ifndef TESTS_CLUSTER_H
 #define TESTS_CLUSTER_H
@@ -22,7 +22,7 @@ struct test_options { /* with all fields zero: seed 1, 3 nodes, latency 1 ms, sy
     struct dist sync;    /* replaces sync_ns if its `a` is not 0 */
     sim_time sync_later; /* delay until an acknowledged write reaches the disk; 0: the disk acknowledges it when it is
                             durable */
-    double loss, duplicate;   /* between nodes, and also for clients */
+    double loss, duplicate;   /* probabilities, both between nodes and for clients */
     const double *drifts_ppm; /* one per node; NULL: 0 */
     const struct fault_config *faults;
     uint32_t fault_count;
@@ -52,7 +52,7 @@ struct test_cluster {
     const char *client_names[TEST_CLIENTS];
 };
 
-/* Built, but not started: cluster_begin boots the nodes at time 0. Free with cluster_end. */
+/* Builds a cluster without starting it; cluster_begin boots the nodes at time 0. Free with cluster_end. */
 struct test_cluster *cluster_make(const struct test_options *options);
 void cluster_begin(struct test_cluster *test);
 void cluster_end(struct test_cluster *test);
@@ -64,7 +64,7 @@ void cluster_run_until(struct test_cluster *test, sim_time at);
 /* Runs one event; false if none is left before the deadline. */
 bool cluster_step(struct test_cluster *test, sim_time deadline);
 
-/* Run until the condition holds; false (or NODE_NONE) if it does not by the deadline. */
+/* These functions run until the condition holds; false (or NODE_NONE) if it does not hold by the deadline. */
 node_id cluster_run_until_leader(struct test_cluster *test, sim_time deadline);
 node_id cluster_run_until_other_leader(struct test_cluster *test, node_id former, sim_time deadline);
 bool cluster_run_until_applied(struct test_cluster *test, uint64_t index, sim_time deadline); /* at every live node */
@@ -75,7 +75,7 @@ const struct probe *cluster_run_until_probe(struct test_cluster *test, enum prob
 
 /* ---- Clients ---- */
 
-/* Sends `request` from client `client` (0 to TEST_CLIENTS - 1) as a new call, which is returned. */
+/* Sends `request` from client `client` (0 to TEST_CLIENTS - 1) as a new call, and returns the call's id. */
 uint64_t cluster_ask(struct test_cluster *test, uint32_t client, node_id to, struct request request);
 const struct test_reply *cluster_reply_to(const struct test_cluster *test, uint64_t call); /* NULL: none so far */
 

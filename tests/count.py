@@ -1,8 +1,8 @@
-"""Counts the test cases in meson's logs: prints the failures with their output, and last the line with the sums.
+"""Counts the test cases in meson's logs: prints the failures with their output, and then a line with the totals.
 
-usage: count.py LABEL=LOG... (logs of `meson test`, one JSON object a line). A test program counts as one failed case
-by itself if it crashed, timed out, printed no TAP, or printed fewer cases than planned: a silent test has not passed.
-"""
+usage: count.py LABEL=LOG... (logs of `meson test`, one JSON object per line). A test program counts as one failed case
+by itself if it crashed, timed out, printed no TAP, or printed fewer cases than planned: a silent test has not
+passed."""
 
 import json
 import re

@@ -1,4 +1,5 @@
-"""The summary of a run (spacelike run --json) as text, one detail per line, to compare it with a stored one."""
+"""Formats the summary of a run (spacelike run --json) as text, one detail per line, for comparison with a stored
+one."""
 
 
 def _words(value):
@@ -38,7 +39,7 @@ def metrics(summary):
 
 
 def state(told):
-    """A run at a given time (run --at): its nodes, and the events to come."""
+    """The state of a run at a given time (run --at): its nodes, and the upcoming events."""
     lines = [f"at {told['at_s']} s: trace {told['trace_hash']}, {told['operations']} operations, {told['under_way']} under way"]
     lines += [_words(node) for node in told["nodes"]]
     lines += [f"{event['at_s']} {event['what']}" for event in told["on_the_network"] + told["waiting"]]

@@ -8,16 +8,16 @@ import tap
 
 _UNREACHABLE = ("ENOTFOUND", "EAI_AGAIN", "ETIMEDOUT", "ECONNREFUSED", "ECONNRESET", "ENETUNREACH", "ERR_SOCKET_TIMEOUT")
 
-PLAYWRIGHT = "playwright-core@1.49.1"  # the last whose Node is Debian 12's
+PLAYWRIGHT = "playwright-core@1.49.1"  # the last version that runs on Debian 12's Node
 TYPESCRIPT = "typescript@5.9.3"
 ESLINT = "eslint@9.39.5"  # the same
 NODE_TYPES = "@types/node@20.19.43"
 
 
 def package(folder: Path, wanted: str) -> tuple[Path | None, str]:
-    """The folder of a package such as "typescript@5.9.3", or None and why it is not there."""
+    """The folder of a package such as "typescript@5.9.3", or None and the reason why it is missing."""
     name = wanted.rsplit("@", 1)[0]
-    folder = folder / name  # a separate one, because npm removes packages that it was not asked for
+    folder = folder / name  # a separate folder, because npm removes packages that it was not asked for
     found = folder / "node_modules" / name
     if not found.is_dir():
         folder.mkdir(parents=True, exist_ok=True)

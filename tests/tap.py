@@ -10,7 +10,7 @@ _count = 0
 
 
 def case(name, problems):
-    """One case; it passes if the list of problems is empty, and shows them otherwise."""
+    """Reports one case. It passes if the list of problems is empty; otherwise the problems are printed."""
     global _count
     _count += 1
     print(f"{'not ok' if problems else 'ok'} {_count} - {name}")

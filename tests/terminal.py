@@ -12,12 +12,11 @@ END = b"<the program has ended>"
 
 
 def run(command, columns=80, typed=b"", **options):
-    """The exit status, and everything that the terminal received, as bytes. The options are those of subprocess.Popen.
-    `typed`: what somebody types, before the program asks for it.
+    """Returns the exit status, and everything that the terminal received, as bytes. The options are those of
+    subprocess.Popen. `typed` is keyboard input, sent before the program asks for it.
 
     This process keeps the program's end of the terminal open, and marks the end of the output there: when the last
-    writer closes its end, Linux may discard what was not read yet.
-    """
+    writer closes its end, Linux may discard what was not read yet."""
     ours, theirs = pty.openpty()
     fcntl.ioctl(theirs, termios.TIOCSWINSZ, struct.pack("HHHH", 24, columns, 0, 0))
     with subprocess.Popen(command, **{"stdin": theirs, "stdout": theirs, "stderr": theirs, **options}) as process:

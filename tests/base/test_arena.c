@@ -45,13 +45,13 @@ START_TEST(a_size_class_wastes_at_most_a_third) {
         size_t taken = arena.used - before;
         ck_assert_uint_ge(taken, size);
         ck_assert_uint_le(taken * 2, size * 3);
-        arena.used = before; /* nothing was written to that block */
+        arena.used = before; /* safe to give back, because nothing was written to the block */
         ck_assert_ptr_eq(memory, arena.base + before);
     }
 }
 END_TEST
 
-/* Like a node that restarts with its log. */
+/* This is the allocation pattern of a node that restarts with its log. */
 START_TEST(a_freed_array_that_grows_again_reuses_its_memory) {
     enum { ARRAY_BYTES = 1 << 20 };
     for (int life = 0; life < 50; life++) {
@@ -94,7 +94,7 @@ END_TEST
 START_TEST(grown_memory_keeps_its_bytes_and_is_zero_beyond) {
     for (size_t old = 0; old < 300; old += 7) {
         for (size_t larger = old; larger < 700; larger += 13) {
-            /* Memory that was dirty before, so that the zeros are not those of fresh pages. */
+            /* Dirties the memory first, so that the zeros cannot come from fresh pages. */
             void *dirt = arena_alloc(&arena, larger);
             memset(dirt, 0xee, larger);
             arena_free(&arena, dirt, larger);

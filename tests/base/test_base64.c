@@ -12,7 +12,7 @@ static void decodes(const char *text, const char *last_digits, const char *expec
     ck_assert_mem_eq(bytes, expected, count);
 }
 
-/* Those of RFC 4648, section 10, without padding. */
+/* The examples of RFC 4648, section 10, without padding. */
 START_TEST(the_standards_examples_are_read) {
     decodes("", "+/", "");
     decodes("Zg", "+/", "f");

@@ -12,7 +12,7 @@
 
 enum { SAMPLES = 200000 };
 
-#define MS 1e6 /* nanoseconds; the rounding of samples of this size is far below what the tests can see */
+#define MS 1e6 /* in ns; rounding errors at this scale are far too small for the tests to detect */
 
 /* The distribution by GSL. */
 static double cdf(double x, const struct dist *dist) {
@@ -130,7 +130,7 @@ START_TEST(the_mean_is_that_of_the_samples) {
         squares += (samples[i] - sum / SAMPLES) * (samples[i] - sum / SAMPLES);
     }
     double error = sqrt(squares / SAMPLES / SAMPLES);
-    /* By the central limit theorem at the level of the other tests. */
+    /* The bound follows from the central limit theorem, at the same significance level as the other tests. */
     ck_assert_double_le(fabs(sum / SAMPLES - mean), error * gsl_cdf_ugaussian_Qinv(FIT_LEVEL / 2));
 }
 END_TEST
@@ -299,7 +299,8 @@ START_TEST(kinds_have_the_names_of_the_scenario_language) {
 }
 END_TEST
 
-/* Three samples and the hash of ten thousand, in nanoseconds: any difference between compilers or machines shows. */
+/* Three samples in nanoseconds, and the hash of ten thousand. They reveal any difference between compilers or
+ * machines. */
 static const struct {
     int64_t first[3];
     uint64_t hash;

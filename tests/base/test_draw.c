@@ -83,7 +83,7 @@ START_TEST(below_is_uniform_for_every_bound) {
         for (size_t i = 0; i < SAMPLES; i++) {
             seen[draw_below(&draw, bound)]++;
         }
-        /* 99 tests, each at the level divided by 99, have this level together. */
+        /* Bonferroni correction: each of the 99 tests uses 1/99 of the significance level. */
         ck_assert(fit_even(seen, (size_t)bound) > FIT_LEVEL / 99);
     }
     ck_assert_uint_eq(draw_below(&draw, 1), 0);
@@ -131,7 +131,7 @@ START_TEST(between_covers_the_whole_range_of_int64) {
 }
 END_TEST
 
-/* A word of the draw whose address differs from the first one by `i` in one component. */
+/* Each function returns a word of a draw whose address differs from the first address by `i` in one component. */
 static uint64_t word_by_counter(uint64_t i) {
     struct draw draw = draw_at(draw_key(6, DRAW_LOSS, 42), i);
     return draw_u64(&draw);
@@ -158,7 +158,8 @@ static uint64_t word_by_place(uint64_t i) { /* the first and second word of one 
     return i % 2 == 0 ? first : draw_u64(&draw);
 }
 
-static uint64_t word_by_key_and_counter(uint64_t i) { /* entity up, counter down: their sum stays the same */
+/* The entity rises as the counter falls, so their sum is constant. */
+static uint64_t word_by_key_and_counter(uint64_t i) {
     struct draw draw = draw_at(draw_key(6, DRAW_LOSS, i), (uint64_t)1000000 - i);
     return draw_u64(&draw);
 }

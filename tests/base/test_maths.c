@@ -15,7 +15,7 @@
 
 enum { SAMPLES = 300000 };
 
-#define BOUND 2e-15 /* as the header states it; includes the C library's own error, below 3e-16 */
+#define BOUND 2e-15 /* error bound stated in the header; includes the C library's own error, below 3e-16 */
 
 static double error_of(double value, double reference) {
     if (value == reference || (isnan(value) && isnan(reference))) {
@@ -163,7 +163,7 @@ START_TEST(the_normal_quantile_inverts_the_distribution) {
         double p = i % 2 == 0 ? draw_unit(&draw) : exp2(-between(&draw, 1, 1000));
         double z = maths_normal_quantile(p);
         worst = fmax(worst, error_of(z, gsl_cdf_ugaussian_Pinv(p)));
-        /* An error e of z changes the distribution by a share of z^2 e. */
+        /* An error e in z changes the distribution function by a fraction z^2 e. */
         worst_inverse = fmax(worst_inverse, error_of(gsl_cdf_ugaussian_P(z), p) / (1 + z * z));
     }
     ck_assert_double_le(worst, BOUND);
@@ -210,7 +210,7 @@ static uint64_t add_bits(uint64_t hash, double x) {
 }
 
 START_TEST(the_bits_are_the_same_on_every_machine) {
-    /* The same for gcc and clang, -O0 and -O3, x86-64 with and without FMA, aarch64 and s390x. */
+    /* The results are the same for gcc and clang, -O0 and -O3, x86-64 with and without FMA, aarch64 and s390x. */
     ck_assert(maths_log(3) == 0x1.193ea7aad030bp+0);
     ck_assert(maths_exp(-1.25) == 0x1.25618372a584fp-2);
     ck_assert(maths_pow(0.3, -7.7) == 0x1.4be82e92069d1p+13);

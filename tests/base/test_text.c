@@ -148,7 +148,7 @@ START_TEST(a_misspelt_name_is_recognised) {
     ck_assert_str_eq(suggest("hearttbeat"), "heartbeat");              /* doubled */
     ck_assert_str_eq(suggest("Heartbeat"), "heartbeat");               /* case */
     ck_assert_str_eq(suggest("HEARTBEAT"), "heartbeat");
-    ck_assert_str_eq(suggest("raeds"), "reads"); /* one swap counts once: five letters allow one change */
+    ck_assert_str_eq(suggest("raeds"), "reads"); /* a swap counts as one edit, and a five-letter word allows one edit */
     ck_assert_str_eq(suggest("fro"), "for");
     ck_assert_str_eq(suggest("ta"), "at");
     ck_assert_str_eq(suggest("heratbaet"), "heartbeat");

@@ -311,7 +311,7 @@ START_TEST(counts_and_bytes_are_printed_with_three_digits) {
     ck_assert_str_eq(units_print_count(out, sizeof out, -1.2e6), "-1.2 M");
     ck_assert_str_eq(units_print_count(out, sizeof out, 7e9), "7 G");
     ck_assert_str_eq(units_print_count(out, sizeof out, 5e15), "5000 T");
-    /* Truncated at the end of the buffer. */
+    /* The text is truncated at the end of the buffer. */
     ck_assert_uint_eq(strlen(units_print_count(out, sizeof out, 1e300)), sizeof out - 1);
     ck_assert_str_eq(units_print_bytes(out, sizeof out, 512), "512 B");
     ck_assert_str_eq(units_print_bytes(out, sizeof out, 1010), "1010 B");

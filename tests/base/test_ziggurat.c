@@ -1,4 +1,5 @@
-/* Checks the tables of the ziggurat by what is drawn from them: the sizes of the layers, the tail and the moments. */
+/* Checks the tables of the ziggurat through the samples that they produce: the sizes of the layers, the tail and the
+ * moments. */
 #include "sim/base/ziggurat.h"
 #include "tests/base/fit.h"
 #include "tests/check_main.h"

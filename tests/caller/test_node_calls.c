@@ -1,5 +1,5 @@
-/* Nodes that call another system, here a scripted one: the test decides how each server replies, and every request
- * is recorded. One way takes 1 ms. */
+/* Nodes that call another system, here a scripted one: the test decides how each server replies, and every request is
+ * recorded. A message takes 1 ms in each direction. */
 #include "sim/caller/node_calls.h"
 #include "tests/check_main.h"
 
@@ -23,11 +23,12 @@ struct lab {
     struct system_config systems[2];
     struct network_config network;
     struct cluster_config config;
-    /* A server's reply to a request; false: it stays silent. */
+    /* Computes a server's reply to a request. Returns false if the server does not reply. */
     bool (*answer)(struct lab *lab, node_id server, const struct request *request, struct reply *reply);
     void (*ask)(struct node *node, const struct request *request); /* how an app handles a request */
-    struct seen requests[MOST], answers[MOST];                     /* requests at servers; replies at apps */
-    struct reply replies[MOST];                                    /* beside answers */
+    /* Requests that servers received, and replies that apps received. */
+    struct seen requests[MOST], answers[MOST];
+    struct reply replies[MOST]; /* beside answers */
     uint32_t request_count, answer_count;
 };
 
@@ -354,8 +355,8 @@ static void read_key_2(struct node *node, const struct request *request) {
     node_rpc(node, 0, &passed, request->key);
 }
 
-/* The call for key 1 times out at 500 ms. The leader served another call at 302 ms, so callers keep it as leader.
- * But a read does not prove that the others still follow it. */
+/* The call for key 1 times out at 500 ms. The leader served another call at 302 ms, so callers still treat it as the
+ * leader. But a read does not prove that the others still follow it. */
 START_TEST(a_late_timeout_does_not_count_against_a_node_that_has_served_since) {
     for (int reads = 0; reads <= 1; reads++) {
         struct lab *lab = lab_new();
@@ -642,7 +643,7 @@ START_TEST(no_answer_comes_to_what_is_not_wanted) {
 }
 END_TEST
 
-/* Two of three servers never reply. Each app sends requests to one of them and to the one that fails. */
+/* Two of three servers never reply. Each app sends requests to one of them and to the server that returns errors. */
 static bool fail_or_stay_silent(struct lab *lab, node_id to, const struct request *request, struct reply *reply) {
     (void)lab, (void)to;
     reply->status = REPLY_FAIL;

@@ -1,4 +1,4 @@
-/* The event queue: events leave it in order, whatever order they arrived in, and as from a plain heap. */
+/* The event queue: events leave in order, exactly as from a plain heap, whatever order they arrived in. */
 #include "sim/engine/queue.h"
 
 #include "sim/base/draw.h"
@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 static struct arena arena;
-static struct queue queue, heap; /* the second one has no ladder */
+static struct queue queue, heap; /* `heap` is a queue without a ladder */
 
 static void set_up(void) {
     arena_init(&arena, "a test", (size_t)1 << 32);
@@ -62,7 +62,7 @@ START_TEST(an_entry_keeps_time_sequence_and_slot) {
 }
 END_TEST
 
-/* Any sizes, and many equal times: entries leave sorted by (time, sequence). */
+/* With any queue size and many equal times, entries leave sorted by (time, sequence). */
 START_TEST(entries_leave_sorted) {
     struct draw draw = draw_at(draw_key(7, DRAW_TEST, (uint64_t)_i), 0);
     uint32_t count = (uint32_t)draw_below(&draw, 3000) + (uint32_t)_i;
@@ -101,7 +101,7 @@ START_TEST(mixed_pushes_and_pops_agree_with_a_sorted_array) {
             struct queue_entry entry = {time, sequence << QUEUE_SLOT_BITS | (step & 0xffff)};
             uint32_t at = count++;
             for (; at > 0 && compare(&entry, &model[at - 1]) > 0;
-                 at--) { /* latest first, so the next entry is the last one */
+                 at--) { /* sorted latest first, so the next entry is at the end */
                 model[at] = model[at - 1];
             }
             model[at] = entry;
@@ -150,7 +150,7 @@ static sim_time heavy_tail(struct draw *draw) {
     return (sim_time)(1000 / (draw_unit(draw) * draw_unit(draw) * draw_unit(draw)));
 }
 
-/* Mostly immediate, sometimes far in the future: the near future fills up again and again. */
+/* Delays are mostly tiny and sometimes very long, so the near future fills up again and again. */
 static sim_time bursts(struct draw *draw) {
     return draw_below(draw, 1000) == 0 ? SIM_SECOND : draw_between(draw, 0, 100) * (sim_time)draw_below(draw, 2);
 }
@@ -189,7 +189,7 @@ static bool is_same(const struct queue_entry *a, const struct queue_entry *b) {
     return a->time == b->time && a->order == b->order;
 }
 
-/* One assertion for all comparisons, because each one sends a message to Check. */
+/* Uses one assertion for all comparisons, because each assertion sends a message to Check. */
 static sim_time pop(sim_time now) {
     struct queue_entry expected = *queue_peek(&heap), entry = *queue_peek(&queue), early;
     bool is_right = is_same(&entry, &expected) && expected.time >= now;
@@ -217,7 +217,7 @@ static void ck_assert_same_entries(void) {
     ck_assert_uint_eq(a[1], b[1]);
 }
 
-/* The number of entries rises and falls between none and some thousands. */
+/* The number of entries rises and falls between zero and a few thousand. */
 START_TEST(any_workload_leaves_as_from_a_heap) {
     const struct workload *workload = &workloads[_i % WORKLOADS];
     bool is_salted = _i / WORKLOADS % 2 == 1;
@@ -246,7 +246,7 @@ START_TEST(any_workload_leaves_as_from_a_heap) {
 }
 END_TEST
 
-/* After a look at the first entry, an earlier one may still be pushed. */
+/* After the first entry has been peeked at, an earlier one may still be pushed. */
 START_TEST(earlier_entries_come_after_a_look_at_the_first) {
     for (uint64_t i = 0; i < 5000; i++) {
         push((sim_time)(1000 + i) * SIM_SECOND, i, false);

@@ -1,5 +1,4 @@
-/* Snapshots of a bare world: after a restore, the same things happen as before, and nothing that the snapshot lacks
- * is left. */
+/* Snapshots of a bare world: after a restore, the same things happen as before, and no later state remains. */
 #include "sim/engine/snapshot.h"
 
 #include "sim/base/draw.h"
@@ -32,8 +31,8 @@ static void note(struct mill *mill, uint64_t word) {
     mill->diary[mill->diary_count++] = word;
 }
 
-/* Frees a block after adding its contents to the checksum, and allocates a new one. That must be all zero, whatever
- * the memory held before. */
+/* Frees a block after adding its contents to the checksum, and allocates a new one. The new block must be all zero,
+ * whatever the memory held before. */
 static void replace_block(struct mill *mill, uint32_t place, size_t bytes, uint8_t fill) {
     uint64_t sum = 0;
     for (size_t i = 0; i < mill->block_bytes[place]; i += 61) {
@@ -231,7 +230,8 @@ static bool is_zero(const uint8_t *bytes, size_t size) {
     return true;
 }
 
-/* False if the program uses more addresses already, as with the shadow memory of sanitizers: then there is no limit. */
+/* Limits the address space. Returns false, and sets no limit, if the program already uses more (as with a sanitizer's
+ * shadow memory). */
 static bool limit_addresses(rlim_t bytes) {
     struct rlimit limit;
     ck_assert_int_eq(getrlimit(RLIMIT_AS, &limit), 0);
@@ -248,7 +248,7 @@ static bool limit_addresses(rlim_t bytes) {
     return false;
 }
 
-/* If addresses are limited, memory is mapped only when needed, and a restore may unmap it. */
+/* If the address space is limited, memory is mapped only when needed, and a restore may unmap it. */
 START_TEST(a_limit_of_addresses_changes_nothing) {
     struct mill *untouched = mill_new(false, 0);
     struct result expected = run_on(untouched, 20000);
@@ -278,7 +278,7 @@ END_TEST
 START_TEST(a_run_that_needs_more_than_the_limit_ends_with_4) {
     limit_addresses((rlim_t)1 << 30);
     struct world *world = world_new((struct world_options){.seed = 1});
-    for (int i = 0; i < 2000; i++) { /* also more than the address range holds */
+    for (int i = 0; i < 2000; i++) { /* in total, also more than the address range holds */
         arena_alloc(world_state(world), 1 << 24);
     }
 }
@@ -379,7 +379,7 @@ START_TEST(snapshots_that_are_alike_share_what_is_the_same) {
     ck_assert_uint_lt(snapshot_own_bytes(later), snapshot_bytes(later) / 2);
     size_t all = world_snapshot_bytes(mill->world), own = snapshot_own_bytes(later);
     ck_assert_uint_eq(all, snapshot_bytes(first) + own);
-    snapshot_free(first); /* the second has all of its pages */
+    snapshot_free(first); /* the second snapshot still has all of its pages */
     ck_assert_uint_eq(world_snapshot_bytes(mill->world), all);
     snapshot_free(later);
     ck_assert_uint_eq(world_snapshot_bytes(mill->world), all - own);

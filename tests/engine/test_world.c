@@ -241,7 +241,7 @@ START_TEST(a_timer_fires_among_ties_where_it_was_armed) {
 }
 END_TEST
 
-/* A small machine that arms, cancels and re-arms timers at random, and schedules other events in between. */
+/* A small state machine that arms, cancels and re-arms timers at random, and schedules other events in between. */
 enum { TIMERS = 16 };
 
 struct chaos {

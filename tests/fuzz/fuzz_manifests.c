@@ -1,5 +1,5 @@
-/* Whatever a file contains, reading it as a manifest ends with services or with a message that says where, never with a
- * crash. The scenario of these services is valid.
+/* Whatever a file contains, reading it as a manifest ends with services or with a message that locates the error, never
+ * with a crash. The scenario made from these services must be valid.
  *
  * Compiled with -DFUZZ_WITH_LIBFUZZER, this is a target for libFuzzer. Otherwise its own main function damages the
  * files given as arguments, in the same way in every run, and prints TAP. The environment variable FUZZ_ROUNDS sets the

@@ -79,7 +79,7 @@ static void read_latencies(char *text, size_t size) {
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    char *text = malloc(size + 1); /* as files are read: with a zero behind them */
+    char *text = malloc(size + 1); /* NUL-terminated, as when a file is read */
     if (text == NULL) {
         return 0;
     }

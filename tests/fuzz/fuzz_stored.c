@@ -111,7 +111,7 @@ static bool read_arrivals(struct text *error) {
     return scenario != NULL;
 }
 
-/* They are compared with a run, so any text works as a record that differs. */
+/* The decisions are compared with a run, so any text is acceptable: it counts as a record that differs. */
 static bool read_decisions(struct text *error) {
     struct scenario_options reading = {.models = &models};
     struct scenario *scenario = scenario_read("failing.json", &reading, error);
@@ -175,7 +175,7 @@ static void fuzz(int kind, uint64_t rounds) {
     write_file(kinds[kind].file, seed, seed_size);
 }
 
-/* Copies the folders' contents to a new folder, and changes to it. */
+/* Copies the folders' contents to a new folder, and makes it the working directory. */
 static void enter_copy(char *folder, char **sources, int count) {
     bool is_there = mkdtemp(folder) != NULL;
     for (int i = 0; i < count && is_there; i++) {

@@ -9,10 +9,11 @@
 
 enum { MUTATE_MOST_BYTES = 1 << 20 };
 
-/* The whole file, up to half of MUTATE_MOST_BYTES; ends the program if it cannot be read. */
+/* Reads the file, up to half of MUTATE_MOST_BYTES; exits if the file cannot be read. */
 size_t mutate_read(const char *path, char *bytes);
 
-/* One change to `size` of MUTATE_MOST_BYTES bytes; returns the new size. `words` ends with NULL. */
+/* Makes one change to the `size` bytes in a buffer of MUTATE_MOST_BYTES, and returns the new size. `words` ends with
+ * NULL. */
 size_t mutate(struct draw *draw, char *bytes, size_t size, const char *const *words);
 
 #endif

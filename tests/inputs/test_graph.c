@@ -1,5 +1,5 @@
-/* The graph of who follows whom: both directions agree, the distributions are right, and users are numbered by their
- * number of followers. */
+/* The follower graph: both directions agree, the distributions are right, and users are numbered by their number of
+ * followers. */
 #include "sim/inputs/graph.h"
 
 #include "tests/check_main.h"

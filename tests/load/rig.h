@@ -1,5 +1,5 @@
 /* Clients in front of a scripted server, for tests of the load: the test decides how the server replies to each
- * request, and every request is recorded. One way takes 1 ms, and nothing else takes time. */
+ * request, and every request is recorded. A message takes 1 ms in each direction, and nothing else takes time. */
 #ifndef TESTS_LOAD_RIG_H
 #define TESTS_LOAD_RIG_H
 
@@ -25,7 +25,8 @@ struct rig {
     struct workload_config workloads[RIG_WORKLOADS];
     struct load_config load_config;
     const char *names[RIG_CLIENTS];
-    /* Fills in the reply of `node`; false: it does not reply. NULL: REPLY_OK with value 0. */
+    /* Fills in the reply of `node`; returns false if the node does not reply. If NULL, every reply is REPLY_OK with
+     * value 0. */
     bool (*answer)(struct rig *rig, node_id node, const struct request *request, struct reply *reply);
     struct rig_request *seen;
     uint32_t seen_count;

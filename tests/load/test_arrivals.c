@@ -14,7 +14,7 @@ enum { MOST = 200000 };
 static double times[MOST]; /* seconds */
 static sim_time exact[MOST];
 
-/* All arrivals of one client, or those of all clients in ascending order. */
+/* Collects the arrivals of one client, or of all clients in ascending order. */
 static uint32_t collect(const struct workload_config *workload, const struct load_config *config, uint32_t client,
                         uint32_t count) {
     uint64_t number = 0;
@@ -81,7 +81,8 @@ START_TEST(clients_together_are_poisson_of_the_whole_rate) {
 }
 END_TEST
 
-/* Rate 1 to 5 over the first 50 s, 5 until 100 s; doubled from 60 to 80 s, none from 90 to 95 s. */
+/* The rate rises from 1 to 5 over the first 50 s, and stays at 5 until 100 s. It is doubled from 60 to 80 s, and zero
+ * from 90 to 95 s. */
 static const struct ramp_point ramp[] = {{0, 1}, {50 * SIM_SECOND, 5}};
 static const struct phase_config phases[] = {
     {.name = "peak", .at = 60 * SIM_SECOND, .length = 20 * SIM_SECOND, .rate = 2},
@@ -104,8 +105,8 @@ START_TEST(ramps_and_phases_shape_poisson_arrivals) {
     struct workload_config workload = {
         .clients = 4, .arrivals = ARRIVALS_POISSON, .rate = 100, .ramp = ramp, .ramp_count = 2};
     uint32_t count = collect_all(&workload, &shaped);
-    /* The count is Poisson distributed. Given the count, the arrivals are independent, with the integral's
-     * distribution. */
+    /* The count is Poisson distributed. Given the count, the arrivals are independent, and distributed as the integral
+     * of the rate. */
     double expected = 100 * shaped_integral(100);
     ck_assert_double_lt(fabs(count - expected) / sqrt(expected), gsl_cdf_ugaussian_Qinv(FIT_LEVEL / 2));
     ck_assert_double_gt(fit_ks(times, count, shaped_cdf, NULL), FIT_LEVEL);
@@ -158,7 +159,7 @@ START_TEST(uniform_arrivals_are_evenly_spaced_and_clients_take_turns) {
         uint32_t count = collect(&workload, &config, client, 0);
         ck_assert_uint_ge(count, 998 * 7 / 3);
         sim_time turn = llround(3e9 / 7);
-        for (uint32_t i = 0; i < count; i++) { /* exact to the nanosecond, counted from the previous one */
+        for (uint32_t i = 0; i < count; i++) { /* the gap since the previous arrival is exact to the nanosecond */
             ck_assert_int_eq(exact[i], 2 * SIM_SECOND + llround(1e9 / 7 * client) + i * turn);
         }
     }
@@ -169,7 +170,8 @@ START_TEST(ramps_and_phases_shape_uniform_arrivals) {
     struct workload_config workload = {
         .clients = 4, .arrivals = ARRIVALS_UNIFORM, .rate = 10, .ramp = ramp, .ramp_count = 2};
     uint32_t count = collect_all(&workload, &shaped);
-    ck_assert_uint_eq(count, 10 * (uint32_t)shaped_integral(100)); /* one at time 0, but none at the end */
+    /* There is an arrival at time 0, but none at the end. */
+    ck_assert_uint_eq(count, 10 * (uint32_t)shaped_integral(100));
     for (uint32_t i = 0; i < count; i++) {
         ck_assert_double_eq_tol(shaped_integral(times[i]) * 10, i, 1e-4);
     }
@@ -224,7 +226,7 @@ START_TEST(a_trace_before_the_workload_begins_is_left_out) {
 }
 END_TEST
 
-/* Before the first point, its factor applies; after the last point, the last one's does. A phase includes its first
+/* The first point's factor also applies before it, and the last point's factor after it. A phase includes its first
  * instant, but not its last. */
 START_TEST(a_ramp_goes_on_at_both_ends) {
     static const struct ramp_point late[] = {{10 * SIM_SECOND, 5}, {20 * SIM_SECOND, 1}};

@@ -1,4 +1,4 @@
-/* How clients react to replies, to the nanosecond. One way takes 1 ms, so a reply takes 2 ms. */
+/* How clients react to replies, to the nanosecond. A message takes 1 ms in each direction, so a reply takes 2 ms. */
 #include "tests/base/fit.h"
 #include "tests/load/rig.h"
 
@@ -208,11 +208,11 @@ START_TEST(retries_back_off_longer_each_time) {
     workload->think = dist_constant(MS);
     rig.answer = refuses;
     const struct history *history = rig_run(&rig, 1, 80 * MS);
-    static const sim_time at[] = {2, 14, 36, 78}; /* 10, 20, 40 after each refusal */
+    static const sim_time at[] = {2, 14, 36, 78}; /* backoff of 10, 20 and 40 ms after the refusals */
     ck_assert_uint_eq(rig.seen_count, 4);
     for (uint32_t i = 0; i < 4; i++) {
         ck_assert_int_eq(rig.seen[i].at, at[i] * MS);
-        ck_assert_uint_eq(rig.seen[i].node, i % 2); /* alternates between the believed leader and its neighbour */
+        ck_assert_uint_eq(rig.seen[i].node, i % 2); /* alternates between the presumed leader and its neighbour */
         ck_assert_uint_eq(rig.seen[i].request.sequence, 1);
     }
     assert_operation(history, 0, MS, 79 * MS, OUTCOME_FAIL, 4);
@@ -673,8 +673,8 @@ START_TEST(two_workloads_have_their_own_clients) {
 }
 END_TEST
 
-/* The client asks nodes 0 and 2, and stays with the leader, node 2. At 101 ms, a partition separates that node from the
- * clients of one node. Only if these are its own clients does it stop their requests. */
+/* The client calls nodes 0 and 2, and stays with the leader, node 2. At 101 ms, a partition separates node 2 from the
+ * clients of one node. This blocks the client's requests only if it cuts off node 2's own clients. */
 START_TEST(the_clients_of_a_node_are_those_that_asked_it_last) {
     struct selector leader = {.kind = SELECT_NODE, .index = 2, .system = UINT32_MAX};
     struct selector clients = {.kind = SELECT_CLIENTS_OF, .index = (uint32_t)_i, .system = UINT32_MAX};
@@ -732,7 +732,7 @@ START_TEST(transactions_on_the_latest_keys_change_each_key_once) {
     uint64_t next = FIRST_KEY + KEY_COUNT;
     uint32_t count = run_transactions(workload, parts), ranges = 0;
     for (const struct operation_part *part = parts; part < parts + count; part++) {
-        if (part->kind == OP_LOWER) { /* it names the keys just outside */
+        if (part->kind == OP_LOWER) { /* a range names the keys just outside its ends */
             ck_assert(part->key <= next && (uint64_t)part->expected + 1 >= next - KEY_COUNT);
             ck_assert_uint_ge(part->key, (uint64_t)part->expected + 2);
             ranges++;

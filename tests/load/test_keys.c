@@ -32,7 +32,7 @@ static void count_keys(const struct keys_config *config) {
     for (uint64_t i = 0; i < DRAWS; i++) {
         struct draw draw = draw_at(key, i);
         uint64_t chosen = keys_choose(&keys, &draw, false);
-        if (chosen >= config->count) { /* a passed assertion costs a write */
+        if (chosen >= config->count) { /* avoids an assertion per key: even one that passes costs a write */
             ck_abort_msg("key %lu of %lu", (unsigned long)chosen, (unsigned long)config->count);
         }
         seen[chosen]++;

@@ -58,7 +58,8 @@ START_TEST(uniform_arrivals_are_evenly_spaced_and_clients_take_turns) {
 }
 END_TEST
 
-/* From 0 to 200 a second over a second, then 200: n(t) = 100 t^2, then 100 + 200 (t - 1). */
+/* The rate rises from 0 to 200 per second within one second, and then stays at 200: n(t) = 100 t^2, then 100 + 200 (t -
+ * 1). */
 START_TEST(uniform_arrivals_follow_a_ramp_from_nothing) {
     static const struct ramp_point ramp[2] = {{0, 0}, {SIM_SECOND, 2}};
     workload.ramp = ramp;
@@ -91,7 +92,8 @@ START_TEST(uniform_arrivals_pause_in_a_phase_of_rate_0_and_hurry_in_one_of_3) {
 }
 END_TEST
 
-/* A count with mean m lies within five of its standard deviations: wrong by chance once in a million. */
+/* Asserts that a Poisson count is within five standard deviations of its mean. This fails by chance once in a
+ * million. */
 static void ck_assert_poisson(uint32_t count, double mean) {
     ck_assert_double_le(((double)count - mean) * ((double)count - mean), 25 * mean);
 }
@@ -157,7 +159,7 @@ START_TEST(closed_clients_wait_for_the_answer_and_think) {
     workload.arrivals = ARRIVALS_CLOSED;
     workload.think = dist_constant(8 * MS);
     const struct history *history = run_for(SIM_SECOND);
-    ck_assert_uint_eq(history->count, 100); /* 2 ms for the round trip, and 8 ms to think, also before the first one */
+    ck_assert_uint_eq(history->count, 100); /* 2 ms per round trip, and 8 ms of think time before each operation */
     for (uint32_t i = 0; i < history->count; i++) {
         ck_assert_int_eq(history->operations[i].invoked, 8 * MS + 10 * MS * i);
     }
@@ -323,7 +325,7 @@ START_TEST(reads_follow_acknowledged_writes_at_their_offsets_and_never_after_the
         }
     }
     ck_assert_uint_eq(writes, 4);
-    ck_assert_uint_eq(reads, 3); /* the fourth would begin at 317 ms */
+    ck_assert_uint_eq(reads, 3); /* the fourth read would begin at 317 ms */
 }
 END_TEST
 

@@ -34,7 +34,7 @@ static void tear_down(void) {
     scenario_free(scenario);
 }
 
-/* Within 3.29 standard deviations: wrong by chance once in a thousand. */
+/* Asserts that a share is within 3.29 standard deviations. This fails by chance once in a thousand. */
 static void assert_share(double seen, double total, double share) {
     double deviation = sqrt(total * share * (1 - share));
     ck_assert_msg(fabs(seen - total * share) <= 3.29 * deviation, "%g of %g, expected a share of %g", seen, total,

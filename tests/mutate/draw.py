@@ -1,4 +1,5 @@
-"""Which mistakes to make: a repeatable draw from the functions that a change touched, or from whole folders."""
+"""Chooses which mistakes to make, by a repeatable draw from the functions that a change touched, or from whole
+folders."""
 
 from __future__ import annotations
 
@@ -18,7 +19,7 @@ Place = tuple[str, int]  # file and line
 
 
 class UserError(Exception):
-    """What the caller asked for cannot be done; the message says why."""
+    """The user's request cannot be met; the message says why."""
 
 
 def git(root: Path, *arguments: str) -> str:
@@ -29,13 +30,13 @@ def git(root: Path, *arguments: str) -> str:
 
 
 def files_of(root: Path, *paths: str) -> list[str]:
-    """Tracked files and new ones, as they are now; none that git ignores."""
+    """Lists the tracked and untracked files that exist now, except those that git ignores."""
     listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths)
     return [name for name in sorted(set(listed.split("\0"))) if name and (root / name).is_file()]
 
 
 def changed_lines(root: Path, revision: str) -> dict[str, set[int]]:
-    """Of the C sources of the product, lines that are new since a revision, or stand where others were deleted."""
+    """The lines of the product's C sources that are new since a revision, or are where other lines were deleted."""
     try:
         git(root, "rev-parse", "--quiet", "--verify", revision + "^{commit}")
     except UserError:
@@ -74,7 +75,8 @@ class Source:
 
 
 def mixed(mistakes: list[Mistake], chance: random.Random) -> list[Mistake]:
-    """In random order, but each kind once before any comes again: there may be a dozen wrong variables on a line."""
+    """Shuffles the mistakes so that each kind occurs once before any kind repeats, because a line may have a dozen
+    wrong variables."""
     seen: dict[str, int] = {}
     order = []
     for mistake in chance.sample(mistakes, len(mistakes)):
@@ -84,7 +86,7 @@ def mixed(mistakes: list[Mistake], chance: random.Random) -> list[Mistake]:
 
 
 def draws(sources: dict[str, Source], places: list[Place], chance: random.Random) -> Iterator[Mistake]:
-    """Every mistake at these places once: first one for each line, then a second one for each, and so on."""
+    """Yields every mistake at these places once: first one for each line, then a second one for each, and so on."""
     places = chance.sample(places, len(places))
     left: dict[Place, list[Mistake]] = {}
     while places:

@@ -22,16 +22,16 @@ def say(text: str) -> None:
 
 
 class Findings:
-    """Mistakes are known by their numbers, tests by their names."""
+    """Mistakes are identified by their numbers, tests by their names."""
 
     def __init__(self, path: Path, count: int) -> None:
         self.count, self.lock = count, threading.Lock()
         self.noticed: dict[int, str] = {}  # the test that noticed a mistake
-        self.unnoticed: dict[str, set[int]] = {}  # mistakes that a test was run with, and passed
+        self.unnoticed: dict[str, set[int]] = {}  # by test: the mistakes with which it ran and passed
         self.plain: dict[str, dict[str, Any]] = {}  # the outcome of a test without mistakes
         if path.exists():
             for line in path.read_text(encoding="utf-8").splitlines():
-                if line.endswith("}"):  # an interruption can cut the last line
+                if line.endswith("}"):  # an interruption can truncate the last line
                     self.learn(json.loads(line))
         self.log = path.open("a", encoding="utf-8")
         self.log.write("\n")
@@ -100,7 +100,7 @@ def judge(tests: list[Test], findings: Findings) -> None:
         try:
             list(pool.map(one, tests))
         except KeyboardInterrupt:
-            findings.lock.acquire()  # tests that fail because they are killed are no findings
+            findings.lock.acquire()  # tests that fail because they are killed must not count as findings
             for session in list(running):
                 end_session(session)
             say("stopped; run the same command to continue")

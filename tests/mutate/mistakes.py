@@ -17,10 +17,10 @@ OPPOSITES = {"==": "!=", "!=": "=="}
 SUMS = {"+": "-", "-": "+", "+=": "-=", "-=": "+="}
 Span = tuple[int, int]  # offsets of its start and end
 LARGEST_WRONG = 16  # people rarely get a larger constant wrong by one
-# In front of a number: a search by halves finds the same with thirds.
+# Matches the text before the divisor of a midpoint. A binary search finds the same result if it divides by 3.
 MIDDLE = re.compile(r"= (\w+) \+ \(\w+ - \1\) / $")
 EXTREME = re.compile(r"(^|_|\bf)(min|max)(?=_|$)")
-# If a call of one of these is forgotten, only a sanitizer notices.
+# If a call to one of these functions is omitted, only a sanitizer notices.
 ENDINGS = re.compile(r"(^|_)(free|close|destroy|finalize)$")
 # Calls whose arguments stay as they are: assertions, and allocations, where only a sanitizer notices a wrong size.
 LEFT_ALONE = re.compile("assert|alloc|^memory_")
@@ -34,7 +34,9 @@ class Mistake:
     kind: str
     before: str  # the source lines without and with the mistake
     after: str
-    start: int  # the text between these offsets goes between `opening` and `closing`, where `@` is the mistake's number
+    # The text between these offsets is wrapped in `opening` and `closing`, in which `@` stands for the mistake's
+    # number.
+    start: int
     end: int
     opening: str
     closing: str
@@ -75,7 +77,7 @@ class Finder:
     # The forms of switches
 
     def add(self, kind: str, node: Expression, opening: str, closing: str, new: str, cut: Span | None = None) -> None:
-        """`new` replaces the node for the reader, or what `cut` says."""
+        """Adds a mistake. In the text shown to the user, `new` replaces the node, or the span `cut` if given."""
         start, end = cut or (node.start, node.end)
         first = self.text.rfind("\n", 0, start) + 1
         last = self.text.find("\n", end)
@@ -115,7 +117,7 @@ class Finder:
     # Mistakes of expressions
 
     def visit(self, node: Expression, is_value: bool = True) -> None:
-        """An expression that is assigned to, or whose address is taken, is no value."""
+        """An expression that is assigned to, or whose address is taken, does not count as a value."""
         if self.is_left_alone(node) or (node.kind == "list" and self.code(node) == "{0}"):
             return
         rule = getattr(self, "judge_" + node.kind, None)
@@ -137,7 +139,7 @@ class Finder:
         if node.sign in ("&&", "||"):
             is_and = node.sign == "&&"
             self.force("forgotten condition", right, is_and, "", (left.end, right.end))
-            if left.sign != node.sign:  # otherwise its operands are judged by themselves
+            if left.sign != node.sign:  # otherwise its operands are judged separately
                 self.force("forgotten condition", left, is_and, "", (left.start, right.start))
         elif node.sign in NEIGHBOURS and not self.are_known_to_differ(one, other, node):
             self.replace("wrong boundary", node, f"{one} {NEIGHBOURS[node.sign]} {other}", f"({one}) == ({other})", left, right)
@@ -161,7 +163,7 @@ class Finder:
         if test.sign in NEIGHBOURS and {self.code(part) for part in test.parts} == {self.code(yes), self.code(no)}:
             self.replace("minimum for maximum", node, f"{self.code(test)} ? {self.code(no)} : {self.code(yes)}",
                          f"({self.code(yes)}) != ({self.code(no)})", yes, no)
-            test.kind = "comparison"  # its boundary does not matter: either of two equal values will do
+            test.kind = "comparison"  # the boundary does not matter, because either of two equal values is right
         else:
             self.judge_condition(test)
 
@@ -215,7 +217,7 @@ class Finder:
                              f"({words[place]}) != ({words[place - 1]})", one, other)
 
     def are_alike(self, one: Expression, other: Expression) -> bool:
-        """Whether two arguments may well have the same type."""
+        """Whether two arguments are likely to have the same type."""
         if self.code(one) == self.code(other) or one.kind != other.kind:
             return False
         return one.kind == "member" or (one.kind == "name" and self.types.get(one.sign, "") == self.types.get(other.sign))

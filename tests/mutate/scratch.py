@@ -58,7 +58,7 @@ class Scratch:
         return done.returncode == 0
 
     def fitting(self, name: str, known: list[Mistake], new: list[Mistake], *options: str) -> list[Mistake]:
-        """The new mistakes that compile together with the known ones. If not all do, it tries each half."""
+        """Returns the new mistakes that compile together with the known ones. If not all do, tries each half."""
         if not new or self.compiles(name, known + new, *options):
             return new
         if len(new) == 1:
@@ -67,7 +67,7 @@ class Scratch:
         return first + self.fitting(name, known + first, new[len(new) // 2:], *options)
 
     def choose(self, draws: Iterator[Mistake], count: int) -> list[Mistake]:
-        """The first `count` mistakes drawn that compile."""
+        """Returns the first `count` drawn mistakes that compile."""
         chosen: dict[str, list[Mistake]] = {}
         write_header(self.header, count)
 
@@ -90,7 +90,7 @@ class Scratch:
         return [mistake for mistakes in chosen.values() for mistake in mistakes]
 
     def plant(self, mistakes: list[Mistake]) -> None:
-        """A switch for each mistake, by its place in the list."""
+        """Adds a switch for each mistake, numbered by its position in the list."""
         write_header(self.header, len(mistakes))
         for name in {mistake.file for mistake in mistakes}:
             mine = [(number, mistake) for number, mistake in enumerate(mistakes) if mistake.file == name]

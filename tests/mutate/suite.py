@@ -27,7 +27,7 @@ class Test:
     environment: dict[str, str]
     folder: str
     timeout: float  # seconds
-    targets: list[str]  # files of the build that it needs
+    targets: list[str]  # build files that the test needs
 
 
 @dataclass
@@ -35,7 +35,7 @@ class Outcome:
     failures: list[str]  # names of failed cases, and what else went wrong
     seconds: float
     executed: list[int]  # mistakes whose code ran
-    differing: list[int]  # those that changed a value there, or would have if switched on
+    differing: list[int]  # mistakes that changed a value, or would have if switched on
 
 
 def tests_of(build: Path, known_seconds: dict[str, float]) -> list[Test]:
@@ -73,7 +73,8 @@ def end_session(session: int) -> None:
 
 
 def run(test: Test, on: Iterable[int], mistakes: int, limit: float, known: set[str] | None = None) -> Outcome:
-    """Runs a test until it ends or `limit` seconds have passed. If `known` failures are given, any other one ends it too."""
+    """Runs a test until it ends or `limit` seconds have passed. If `known` failures are given, any other failure also
+    ends it."""
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:  # killed tests leave files behind
         os.chmod(folder, 0o755)  # some tests read their files as another user
         marks = Path(folder, "marks")

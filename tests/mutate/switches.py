@@ -1,4 +1,4 @@
-"""Puts the switches of mistakes into sources. Line numbers stay as they were."""
+"""Inserts a switch for each mistake into the sources. Line numbers stay as they were."""
 
 from __future__ import annotations
 
@@ -81,7 +81,8 @@ def plant(text: str, mistakes: Iterable[tuple[int, Mistake]], header: Path) -> s
     for rank, (number, mistake) in enumerate(numbered):  # from the outermost to the innermost
         pieces.append((mistake.start, 1, rank, mistake.opening.replace("@", str(number))))
         pieces.append((mistake.end, 0, -rank, mistake.closing.replace("@", str(number))))
-    # The header goes before the first function with a switch, behind the macros that configure the source's own includes.
+    # The header goes before the first function with a switch, after the macros that configure the source's own
+    # includes.
     first = max(function.start for function in functions_of(text) if function.start <= numbered[0][1].start)
     line_start = text.rfind("\n", 0, first) + 1
     line = text.count("\n", 0, line_start) + 1

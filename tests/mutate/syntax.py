@@ -56,7 +56,7 @@ class Expression:
 @dataclass
 class Function:
     name: str
-    start: int  # of its name; all offsets are characters from the start of the file
+    start: int  # offset of its name; all offsets count characters from the start of the file
     end: int
     roots: list[tuple[str, Expression]] = field(default_factory=list)  # role: condition, statement or value
     variables: list[tuple[str, str, int]] = field(default_factory=list)  # type, name, and offset of the declaration
@@ -89,7 +89,7 @@ def functions_of(text: str) -> list[Function]:
 
 
 class Reader:
-    """Reads one function; `at` is the place of the next token."""
+    """Reads one function; `at` is the index of the next token."""
 
     def __init__(self, tokens: list[Token], types: set[str]) -> None:
         self.tokens, self.types, self.at = tokens, types, 0
@@ -103,7 +103,7 @@ class Reader:
         self.at += 1
 
     def skip_past(self, *ends: str) -> None:
-        """To behind the next of these tokens that is in no brackets."""
+        """Skips past the next of these tokens that is outside any brackets."""
         depth = 0
         while self.at < len(self.tokens):
             text = self.peek()

@@ -108,7 +108,7 @@ static void counter(void) {
     printf("%d s\n", (int)(((uint64_t)high << 32 | low) / 1000000000));
 }
 
-/* Asks for input again and again, without ever sleeping, and for the time. */
+/* Polls for input and reads the time in a loop, without ever sleeping. */
 static void polls(void) {
     struct pollfd input = {.fd = 0, .events = POLLIN};
     char line[100];

@@ -41,7 +41,8 @@ static struct process *start(const char *const *command, uint64_t seed) {
     return process;
 }
 
-/* Runs it until `end`, and returns its lines. Every `interval` it gets a line, such as "line 3" (0: never). */
+/* Runs the program until `end`, and returns its output. Every `interval` (0: never), the program gets a line of input
+ * such as "line 3". */
 static char *lives(struct process *process, sim_time end, sim_time interval) {
     struct text lines = {0};
     const char *line;
@@ -72,8 +73,8 @@ static struct process *start_own(const char *name, uint64_t seed) {
     return start((const char *const[]){getenv("TEST_PROGRAMS"), name, NULL}, seed);
 }
 
-/* What the program in programs.c writes within ten seconds. It is to end by itself, and to have waited only for what is
- * simulated. */
+/* Returns what a program from programs.c writes within ten seconds. It must exit by itself, and wait only for simulated
+ * events. */
 static char *lines_of(const char *name, uint64_t seed) {
     struct process *process = start_own(name, seed);
     char *lines = lives(process, 10 * SIM_SECOND, 0);
@@ -112,7 +113,7 @@ START_TEST(a_program_that_never_sleeps_does_not_stop_the_time) {
 }
 END_TEST
 
-/* Sleeps of 1, 2, 4 and then 8 ms. */
+/* The program is put to sleep for 1, 2, 4 and then 8 ms. */
 START_TEST(a_program_that_only_polls_runs_less_and_less_often) {
     struct process *process = start_own("polls", 1);
     uint32_t runs = 0;

@@ -1,4 +1,4 @@
-/* Invalid scenarios: the place and the whole message for each kind of mistake. In the texts and messages below, '
+/* Invalid scenarios: the location and the whole message for each kind of mistake. In the texts and messages below, '
  * stands for ". */
 #include "tests/scenario/fake_model.h"
 

@@ -1,4 +1,4 @@
-/* Challenges: what is read, mistakes with their places, and that a challenge never changes a run. In the texts and
+/* Challenges: what is read, errors with their locations, and that a challenge never changes a run. In the texts and
  * messages below, ' stands for ". */
 #include "sim/scenario/identity.h"
 #include "tests/scenario/fake_model.h"
@@ -86,7 +86,7 @@ static const struct {
 
 static struct text errors;
 
-/* Free with scenario_free; NULL with the messages in `errors`. */
+/* Free the result with scenario_free. On failure, returns NULL and puts the messages in `errors`. */
 static struct scenario *read(const char *text, const char *const *sets, uint32_t set_count) {
     struct scenario_options options = {.models = &fake_models, .sets = sets, .set_count = set_count};
     struct text quoted = {0};
@@ -131,7 +131,8 @@ START_TEST(challenge_is_read) {
     ck_assert_uint_eq(challenge->choices[1].options[0].set_count, 0); /* the scenario has this value already */
     ck_assert_uint_eq(challenge->start.options[1], 1);
     ck_assert_uint_eq(challenge->solutions[0].options[0], 1);
-    ck_assert_uint_eq(challenge->solutions[0].options[1], 1); /* not named: as in the starting design */
+    /* A choice that is not named keeps its value from the starting design. */
+    ck_assert_uint_eq(challenge->solutions[0].options[1], 1);
     ck_assert_double_eq(challenge_price(challenge, &challenge->solutions[0]), 9);
     scenario_free(scenario);
 }
@@ -149,7 +150,7 @@ START_TEST(challenge_changes_neither_hash_nor_resolved_text) {
 }
 END_TEST
 
-/* People also change challenges with --set; then an option need not fit any more. */
+/* People also change challenges with --set; an option may then no longer apply. */
 START_TEST(changed_scenario_does_not_try_options) {
     const char *const sets[] = {"systems.store=null", "systems.other.model=fake", "expect.0.metric=read.availability"};
     struct scenario *scenario = read(CHALLENGE("'choices': [" NODES "], " SOLUTION), sets, 3);

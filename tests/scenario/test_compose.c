@@ -1,4 +1,4 @@
-/* Scenarios of several files: extends, let, values set on the command line; and files that cannot be read. */
+/* Scenarios made of several files: extends, let, values set on the command line; and files that cannot be read. */
 #include "tests/scenario/fake_model.h"
 
 #include <stdio.h>

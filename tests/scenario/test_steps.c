@@ -1,4 +1,4 @@
-/* The positions of sliders: round, around the present value, within the limits, and written as scenarios write them. */
+/* Slider positions are round numbers near the current value, within the limits, and formatted as in scenarios. */
 #include "sim/scenario/steps.h"
 #include "tests/check_main.h"
 

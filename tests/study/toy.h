@@ -9,10 +9,10 @@
  * applies a different entry at index 1; "impure" is "no", "timer", "bytes" or "probe". */
 extern const struct model toy_model;
 
-/* The toy, that of toy_queue.h, and all models of the registry. */
+/* The toy model, the model of toy_queue.h, and all models of the registry. */
 const struct model_list *toy_and_registry(void);
 
-/* A scenario from text in which ' stands for "; fails the test if it is invalid. */
+/* Parses a scenario from text in which ' stands for "; fails the test if it is invalid. */
 struct scenario *scenario_of(const char *text, uint64_t seed);
 
 #endif

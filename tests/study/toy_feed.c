@@ -8,8 +8,8 @@ struct toy_feed_params {
 };
 
 struct toy_feed {
-    struct operation_part *posts;   /* in order: `key` is the author, and `expected` the number, from 1 */
-    struct operation_part *changes; /* OP_FOLLOW, OP_UNFOLLOW: `key` does it to `value` */
+    struct operation_part *posts;   /* posts in order: `key` is the author, and `expected` the post's number, from 1 */
+    struct operation_part *changes; /* OP_FOLLOW, OP_UNFOLLOW: user `key` follows or unfollows user `value` */
     uint32_t post_count, change_count;
 };
 

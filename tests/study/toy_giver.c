@@ -9,7 +9,7 @@ struct toy_giver_params {
 
 struct toy_giver {
     uint64_t given;
-    sim_time last[MOST]; /* times at which the only user was last admitted, in turn */
+    sim_time last[MOST]; /* ring buffer of the times at which the only user was last admitted */
     uint64_t let_in, in_window;
     sim_time window;
 };

@@ -4,8 +4,9 @@
 
 #include "sim/spacelike.h"
 
-/* "ids": "counted" from 1, "doubled" (the tenth one twice), "falling", "scattered", or "long" (of 128 bits). A user
- * (key) is admitted 10 times in any second or, with "limit": "window", 10 times in each second of the clock. */
+/* The parameter "ids" is "counted" (from 1), "doubled" (the tenth one twice), "falling", "scattered", or "long" (of 128
+ * bits). A user (key) is admitted 10 times in any second or, with "limit": "window", 10 times in each second of the
+ * clock. */
 extern const struct model toy_giver_model;
 
 #endif

@@ -38,8 +38,8 @@ static void on_send(struct node *node, struct queue_state *queue, uint64_t topic
     }
 }
 
-/* Whether the tenth message is held back until the one after the next has been delivered, or one in a hundred
- * forever. */
+/* Whether a message is held back. SWAPS holds every tenth message until the second one after it is delivered; HIDES
+ * holds one in a hundred forever. */
 static bool is_held_back(const struct queue_state *queue, uint32_t number, enum breaks breaks) {
     if (breaks == HIDES) {
         return number % 100 == 9;
@@ -81,7 +81,7 @@ static void on_acknowledge(const struct node *node, struct queue_state *queue, i
     }
 }
 
-/* If transactions are broken, every fifth one is. */
+/* If the parameter selects a transaction bug, it affects every fifth transaction. */
 static enum reply_status on_transaction(struct node *node, struct queue_state *queue, int64_t number,
                                         enum breaks breaks) {
     uint32_t count;

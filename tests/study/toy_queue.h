@@ -4,9 +4,10 @@
 
 #include "sim/spacelike.h"
 
-/* "breaks": "nothing", "loses" every tenth message, "doubles" it, "swaps" neighbours, "invents" one, has two at one
- * "place"; in every fifth transaction it "tears" the messages apart, "keeps" them although it reports a failure, or
- * "forgets" the acknowledgements. Messages that are not acknowledged after 300 ms are delivered again. */
+/* The parameter "breaks" selects the bug: "nothing", "loses" (every tenth message), "doubles" (that message), "swaps"
+ * (neighbours), "invents" (a message), or "place" (two messages at one place). Three more affect every fifth
+ * transaction: "tears" (separates its messages), "keeps" (stores them but reports a failure), and "forgets" (the
+ * acknowledgements). Messages that are not acknowledged after 300 ms are delivered again. */
 extern const struct model toy_queue_model;
 
 #endif

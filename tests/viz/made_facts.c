@@ -182,7 +182,7 @@ static void make_moment(struct made *made, const struct made_shape *shape) {
     }
 }
 
-/* Operations of few or many clients. Some of them never complete, and one is impossible. */
+/* Makes operations of few or many clients. Some of them never complete, and one is impossible. */
 static void make_witness(struct made *made, const struct made_shape *shape) {
     struct witness *witness = &made->witness;
     uint32_t count = shape->operations < 200 ? shape->operations : 200, place = 0;

@@ -27,7 +27,7 @@ struct made {
 struct made *made_new(const struct made_shape *shape);
 void made_free(struct made *made);
 
-/* Lists, as lines of text, every two labels that overlap, and every label that is cut off by its clip or the page;
+/* Lists, one per line, every pair of overlapping labels, and every label that is cut off by its clip or the page;
  * returns their number. */
 uint32_t label_faults(const struct canvas *canvas, struct text *report);
 
@@ -35,7 +35,8 @@ uint32_t label_faults(const struct canvas *canvas, struct text *report);
 bool has_label(const struct canvas *canvas, const char *text);
 const struct label *find_label(const struct canvas *canvas, const char *text);
 
-/* True if tags are nested properly, ignoring the contents of style and script; otherwise `problem` gets the place. */
+/* True if tags are nested properly, ignoring the contents of style and script; otherwise `problem` gets the
+ * location. */
 bool is_well_formed(const char *markup, char *problem, size_t size);
 
 #endif

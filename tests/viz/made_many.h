@@ -5,10 +5,10 @@
 #include "viz/many/many.h"
 
 struct many_shape {
-    uint32_t axes;      /* number of varied settings; 0: designs, or one point */
+    uint32_t axes;      /* number of varied settings; 0: a comparison of designs, or a single point */
     uint32_t values[3]; /* number of values on each axis */
     uint32_t points;    /* without axes */
-    uint32_t runs;      /* at each point; 1: intervals are infinite */
+    uint32_t runs;      /* runs at each point; with 1, confidence intervals are infinite */
     bool is_word;       /* values of the first axis are words */
     bool has_long_names;
     bool is_wide;       /* values over four decades */

@@ -61,7 +61,7 @@ static void start_first(struct node *node, const struct params *params) {
     }
 }
 
-/* The sync and the timer race: whichever is first decides. */
+/* The sync and the timer race: whichever comes first determines the outcome. */
 static void append_slowly(struct node *node) {
     node_log_append(node, "x", 1);
     node_arm(node, TIMER_SLOW, 7 * SIM_MILLISECOND);
@@ -104,7 +104,7 @@ static void timer(struct node *node, void *state, uint32_t which) {
         for (size_t i = 1; i < node_count(node); i++) {
             node_send(node, node_peer(node, i), ping);
         }
-        /* With that reason, a single message decides. */
+        /* With the reason "latency", only one message is sent, so that it alone determines the outcome. */
         if (((const struct params *)node_params(node))->on != ON_LATENCY) {
             node_arm(node, TIMER_PING, 10 * SIM_MILLISECOND);
         }
@@ -156,7 +156,7 @@ static void request(struct node *node, void *state, const struct request *asked)
     node_reply(node, asked, (struct reply){.status = REPLY_OK, .hint = NODE_NONE});
 }
 
-/* Only silence depends on how long ago a message arrived. */
+/* Only the reason "silence" depends on how long ago a message arrived. */
 static bool digest(const struct node *node, const void *state, const struct message *received, uint64_t *hash) {
     const struct state *own = state;
     (void)node;

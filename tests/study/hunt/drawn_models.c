@@ -100,7 +100,7 @@ static const struct boundary store_boundaries[] = {
     {"linearizable", "clock-drift", "reads=lease", "A lease lasts longer on a slow clock."},
     {"linearizable", NULL, "reads=local", "Nobody is asked."},
     {NULL, NULL, NULL, NULL}};
-/* Both survive the same faults, but no partition. */
+/* Both claims hold under the same faults, which do not include partitions. */
 static const struct claim guard_claims[] = {
     {"linearizable", "crash pause", NULL}, {"election-safety", "crash pause", NULL}, {NULL, NULL, NULL}};
 static const struct claim machine_claims[] = {
@@ -141,7 +141,7 @@ static bool acts_at_client(const void *params) {
     return true;
 }
 
-/* Clients of the library run code of their own, and a topic exists once somebody names it. */
+/* Clients of the library run code of their own, and a topic exists once a request names it. */
 static const struct model library = {MODEL("library-model", no_parameters, MESSAGES), .acts_at_client = acts_at_client};
 
 static const struct model_use feed_uses[] = {

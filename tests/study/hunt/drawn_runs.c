@@ -59,7 +59,7 @@ static void print_hunt(const char *name, const struct swarm_options *options, ui
     text_free(&results);
 }
 
-/* Some faults depend on the seed alone, so each model has other seeds. */
+/* Some faults depend on the seed alone, so each model gets different seeds. */
 static void print_model(const struct model *model, uint64_t first) {
     const struct model_list models = {.models = model_registry, .count = model_registry_count};
     print_hunt("within", &(struct swarm_options){.models = &models, .model = model}, first, 25, 2);

@@ -42,7 +42,7 @@ static void add(struct drawn_table *table, const char *place, const double *numb
     row->count++;
 }
 
-/* "store/3" counts as the number 3 at "store/#". */
+/* "store/3" is recorded as the number 3 at the place "store/#". */
 static void add_word(struct drawn_table *table, const char *place, const char *word) {
     char text[PLACE_BYTES];
     size_t digits = strcspn(word, "0123456789");

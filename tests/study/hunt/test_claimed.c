@@ -79,7 +79,7 @@ START_TEST(a_claim_has_to_bear_every_fault) {
     ck_assert(holds(made, "linearizable"));
     made.fault_count = 2;
     made.faults[0] = FAULT_CRASH;
-    made.faults[1] = FAULT_PAUSE; /* the second claim of the same check covers that */
+    made.faults[1] = FAULT_PAUSE; /* the second claim for the same check covers pauses */
     ck_assert(holds(made, "linearizable"));
     made.faults[1] = FAULT_PARTITION;
     ck_assert(!holds(made, "linearizable"));
@@ -154,7 +154,7 @@ START_TEST(writes_behind_a_front_void_its_claims) {
 END_TEST
 
 START_TEST(a_front_is_bypassed_through_others_too) {
-    /* The first system calls the second, and that one calls the third. The fourth also calls the third. */
+    /* The first system calls the second, which calls the third. The fourth also calls the third. */
     const struct made chain = {.models = {&front, &proxy, &store, &proxy}, .bases = {2, 3, 0, 3}, .targets = {1, 4}};
     ck_assert(is_bypassed(chain, "linearizable"));
     struct made other = chain;

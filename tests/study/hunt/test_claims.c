@@ -21,7 +21,8 @@ static bool tries_all(void) {
     return getenv("CLAIMS_SEEDS") != NULL;
 }
 
-/* The model `program` has nothing to run without a user's program: tests/models/program_mistakes hunts it with some. */
+/* The model `program` has nothing to run without a user's program: tests/models/program_mistakes hunts it with real
+ * programs. */
 static bool is_tried(const struct model *model) {
     const char *given = getenv("CLAIMS_MODEL");
     return strcmp(model->name, "program") != 0 && (given == NULL || strcmp(given, model->name) == 0);
@@ -151,7 +152,7 @@ START_TEST(a_model_is_not_accused_with_other_promises) {
 }
 END_TEST
 
-/* NULL: the model has no bugs to switch on, or cannot run. */
+/* Returns NULL if the model has no bugs to switch on, or cannot run. */
 static const char *const *bugs_of(const struct model *model) {
     const struct parameter *parameter = model->parameters;
     while (parameter->name != NULL && strcmp(parameter->name, "bug") != 0) {
@@ -160,8 +161,8 @@ static const char *const *bugs_of(const struct model *model) {
     return parameter->name != NULL && model_lacks(model) == NULL ? parameter->choices : NULL;
 }
 
-/* Finding them takes hundreds of seeds or more. results/bugs has their scenarios, and tests/models has tests for
- * feeds, transactions and balancers (which keep serving as long as one server is left). */
+/* Finding these models' bugs takes hundreds of seeds or more. results/bugs has their scenarios, and tests/models has
+ * tests for feeds, transactions and balancers (which keep serving as long as one server is left). */
 static bool has_hard_bugs(const struct model *model) {
     return strcmp(model->name, "raft") == 0 || strcmp(model->name, "swim") == 0 || strcmp(model->name, "paxos") == 0 ||
            strcmp(model->name, "log") == 0 || strcmp(model->name, "feed") == 0 ||

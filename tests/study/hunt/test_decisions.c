@@ -103,7 +103,7 @@ END_TEST
 
 /* ---- Compared ---- */
 
-/* Compares the run with a record in which `now` replaces the first `was`; NULL: with an unchanged one. */
+/* Compares the run with a record in which `now` replaces the first `was`; if `was` is NULL, the record is unchanged. */
 static struct decisions_difference compare_with(const char *was, const char *now) {
     char folder[] = "/tmp/decisions-XXXXXX", path[64], record[64];
     ck_assert_ptr_nonnull(mkdtemp(folder));
@@ -131,7 +131,7 @@ static struct decisions_difference compare_with(const char *was, const char *now
 }
 
 static const struct {
-    const char *was, *now; /* in the record, and its replacement */
+    const char *was, *now; /* a text in the record, and its replacement */
     struct decisions_difference found;
 } records[] = {
     {NULL, NULL, {.is_kept = false}},

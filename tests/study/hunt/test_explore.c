@@ -61,7 +61,7 @@ static struct explored *explore(const char *systems, const char *params, struct 
 
 /* ---- Shortcuts ---- */
 
-/* What an observer sees of a state, whichever node is which. Each observation is stored once. */
+/* What an observer sees of a state, regardless of which node is which. Each observation is stored once. */
 struct sights {
     struct inspector inspector;
     uint64_t hash;
@@ -110,7 +110,7 @@ static const struct {
     {paxos, {.operations = 1, .losses = 1}},
     {raft, {.timeouts = 1, .crashes = 1, .losses = 1}},
     {two_phase, {.operations = 1, .crashes = 1}},
-    /* from here on only with EXPLORE_ALL */
+    /* the remaining cases run only with EXPLORE_ALL */
     {paxos, {.operations = 1, .losses = 1, .crashes = 2}},
     {raft, {.timeouts = 2}},
     {raft, {.timeouts = 1, .crashes = 2, .losses = 1}},
@@ -186,7 +186,7 @@ START_TEST(leaving_out_equal_orders_loses_no_state) {
 }
 END_TEST
 
-/* With another order of ties, simultaneous events change places. */
+/* With a different tie order, simultaneous events are swapped. */
 START_TEST(another_order_of_ties_changes_nothing) {
     const struct explore_options options = {.bounds = {.operations = 1, .losses = 1}, .most_states = 1000000};
     struct explored *usual = explore(paxos, "", options), *salted = calloc(1, sizeof *salted);
@@ -237,7 +237,7 @@ START_TEST(predictions_take_the_same_steps_as_the_world) {
 }
 END_TEST
 
-/* Whether a follower grants a pre-vote depends on how long ago it heard its leader. */
+/* Whether a follower grants a pre-vote depends on how long ago it heard from its leader. */
 START_TEST(the_search_goes_on_after_a_wrong_prediction) {
     static const char with_pre_vote[] = "\"systems\": {\"store\": {\"model\": \"raft\", \"nodes\": 3%s}}, "
                                         "\"network\": {\"latency\": {\"uniform\": [\"5ms\", \"90ms\"]}}";
@@ -254,7 +254,7 @@ START_TEST(a_team_tells_the_same_failure_as_one_process) {
     struct explored *alone = explore(raft, ", \"bug\": \"R02\"", options);
     options.jobs = 3;
     struct explored *team = explore(raft, ", \"bug\": \"R02\"", options);
-    ck_assert_uint_gt(alone->events, 65536); /* other processes join after this number */
+    ck_assert_uint_gt(alone->events, 65536); /* other processes join the search after this many events */
     ck_assert(team->is_shortest);
     ck_assert_uint_eq(team->step_count, 9);
     for (uint32_t i = 0; i < team->step_count; i++) {

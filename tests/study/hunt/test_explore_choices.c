@@ -37,7 +37,7 @@ static struct explore_state *state_of(struct explorer *explorer) {
     return &explorer->levels[0].state;
 }
 
-/* Those of the world as it is now, with their sequences. To be freed: items. */
+/* Lists the choices in the world's current state, with their sequence numbers. The caller frees `items`. */
 static struct choices choices_of(struct explorer *explorer) {
     struct choices choices = {0};
     explore_state_read(explorer, state_of(explorer));
@@ -206,11 +206,11 @@ END_TEST
 
 /* ---- Number of cases ----
  *
- * The first of two nodes sends the other one a word whenever its timer fires. All that matters is which words are on
- * their way, and whether one has arrived, so this test can count every possible case itself. */
+ * The first of two nodes sends the other one a word whenever its timer fires. All that matters is which words are in
+ * flight, and whether one has arrived, so this test can count every possible case itself. */
 
 struct place {
-    uint32_t fires, losses, sent; /* timers and losses that are left, and messages in flight */
+    uint32_t fires, losses, sent; /* timer firings and losses that remain, and messages in flight */
     bool has_heard;
 };
 
@@ -242,7 +242,7 @@ static void count_all(struct counted *counted, struct place at) {
     }
 }
 
-/* The same if all messages are different, so that no state is recognised. */
+/* Counts the cases if all messages are different, so that no state is recognised again. */
 static void count_tree(struct counted *counted, struct place at) {
     uint32_t choices = (at.fires > 0) + at.sent + (at.losses > 0 ? at.sent : 0);
     counted->states += choices > 0;
@@ -286,7 +286,7 @@ START_TEST(as_much_is_tried_as_there_is) {
         struct explored *every = explore_words(lefts[i], UINT32_MAX, true), *few = explore_words(lefts[i], 0, true);
         ck_assert(every->is_whole && every->is_merged && few->is_whole && few->is_merged);
         ck_assert_uint_eq(every->states, counted.states);
-        /* A visit is forgotten in favour of one with more events left. */
+        /* The search may repeat events, because it forgets a visit in favour of one with more events left. */
         ck_assert_uint_ge(every->events, counted.events);
         ck_assert_uint_eq(every->deepest, 2 * lefts[i].fires); /* all messages are sent and arrive */
         ck_assert_uint_eq(few->states, counted.states);
@@ -305,7 +305,7 @@ START_TEST(as_much_is_tried_as_there_is) {
 }
 END_TEST
 
-/* Two nodes hear the first one, and are equivalent until then. Some states only differ by swapping these two, and
+/* Two nodes hear from the first one, and are equivalent until then. Some states only differ by swapping these two, and
  * only one of each pair has to be tried. The other shortcuts miss no state, and make the search shorter. */
 static const struct {
     uint32_t without, states, events;

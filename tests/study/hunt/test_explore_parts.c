@@ -16,7 +16,7 @@ static const struct {
     uint64_t syncing;
     bool is_independent;
 } pairs[] = {
-    /* The order matters at one node, but not at two. */
+    /* The order of two events matters at the same node, but not at different nodes. */
     {{ACT_HAPPENS, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 1, .event = 6}, {0}, 0, false},
     {{ACT_HAPPENS, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 2, .event = 6}, {0}, 0, true},
     {{ACT_HAPPENS, .node = 1, .event = 5}, {ACT_RESTARTS, .node = 1}, {0}, 0, false},
@@ -24,7 +24,7 @@ static const struct {
     {{ACT_LOST, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 1, .event = 5}, {.losses = 2}, 0, false},
     {{ACT_LOST, .node = 1, .event = 5}, {ACT_HAPPENS, .node = 1, .event = 6}, {.losses = 2}, 0, true},
     {{ACT_LOST, .node = 1, .event = 5}, {ACT_CRASHES, .node = 1}, {.losses = 1, .crashes = 1}, 0, true},
-    /* Only one of the two can use up the last one that the limit allows. */
+    /* Only one of the two events can use the last timeout that the limit allows. */
     {{ACT_FIRES, .node = 1, .event = 5}, {ACT_FIRES, .node = 2, .event = 6}, {.timeouts = 1}, 0, false},
     {{ACT_FIRES, .node = 1, .event = 5}, {ACT_FIRES, .node = 2, .event = 6}, {.timeouts = 2}, 0, true},
     {{ACT_BEGINS, .node = 5, .event = 5}, {ACT_BEGINS, .node = 6, .event = 6}, {.operations = 1}, 0, false},
@@ -100,7 +100,7 @@ START_TEST(a_visit_covers_those_with_less_left) {
     ck_assert_int_eq(enter(states, (struct visit){5, {0, 3, 0, 0, 3}, {0}}, &earlier), VISIT_MORE_LEFT);
     ck_assert_int_eq(enter(states, (struct visit){5, {0, 0, 0, 0, 4}, {0}}, &earlier), VISIT_MORE_LEFT);
     ck_assert_int_eq(enter(states, (struct visit){6, {1, 2, 0, 0, 3}, {0}}, &earlier), VISIT_FIRST);
-    /* This one covers the first one, and replaces it. */
+    /* This visit covers the first one, and replaces it. */
     ck_assert_int_eq(enter(states, (struct visit){5, {1, 3, 0, 0, 3}, {9}}, &earlier), VISIT_MORE_LEFT);
     ck_assert_int_eq(enter(states, (struct visit){5, {1, 2, 0, 0, 3}, {0}}, &earlier), VISIT_COVERED);
     ck_assert(earlier.left[1] == 3 && earlier.asleep[0] == 9 && earlier.asleep[1] == 0);
@@ -112,7 +112,8 @@ START_TEST(a_choice_that_was_awake_once_sleeps_no_more) {
     struct visited_states *states = visited_states_new();
     struct visit earlier;
     enter(states, (struct visit){5, {1}, {1, 3, 5, 7, 9, 11, 13}}, &earlier);
-    enter(states, (struct visit){5, {0}, {0}}, &earlier); /* with less left, its tries do not count */
+    /* This visit has less budget left, so its tries do not count. */
+    enter(states, (struct visit){5, {0}, {0}}, &earlier);
     ck_assert_int_eq(enter(states, (struct visit){5, {1}, {13, 15, 3}}, &earlier), VISIT_COVERED);
     ck_assert(visit_has_asleep(&earlier, 1) && visit_has_asleep(&earlier, 13) && !visit_has_asleep(&earlier, 15));
     enter(states, (struct visit){5, {1}, {0}}, &earlier);
@@ -141,8 +142,8 @@ static struct visit numbered(uint32_t number) {
     return (struct visit){(uint64_t)number << 32 | number % 100, {1}, {(uint16_t)(2 * number + 1)}};
 }
 
-/* All of them lie in the first of 256 segments. Shared for 65,536 states, that has up to 1,024 places, and counts as
- * full at three quarters. */
+/* All states fall into the first of 256 segments. In a shared table for 65,536 states, a segment has up to 1,024 slots,
+ * and counts as full at three quarters. */
 START_TEST(many_states_are_found_again_also_in_shared_memory) {
     struct visited_states *states = visited_states_new();
     struct visit earlier;
@@ -182,7 +183,7 @@ static const struct {
      "'duration':'13ms','faults':[{'at':'2ms','for':'2ms','crash':'g/2'},"
      "{'at':'6ms','fire-timer':{'of':'g/2','timer':'back'}},{'at':'8ms','for':'2ms','crash':'g/1'},"
      "{'at':'12ms','fire-timer':{'of':'g/1','timer':'back'}}],'expect':[{'check':'election-safety'}]}"},
-    /* With a message that takes 1 ms, a step takes 4 ms. The message is delayed by that. */
+    /* With a message that takes 1 ms, a step takes 4 ms. The message is delayed accordingly. */
     {"latency",
      "",
      {.timeouts = 2},

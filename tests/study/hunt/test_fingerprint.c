@@ -1,4 +1,4 @@
-/* When two runs count as the same failure: which violation of a run counts, and which parts of its text. */
+/* Tests when two runs count as the same failure: which violation is compared, and which parts of its text. */
 #include "sim/study/hunt/fingerprint.h"
 
 #include <stdio.h>
@@ -28,7 +28,7 @@ START_TEST(the_invariant_that_broke_first_counts) {
     checks[3].result.verdict = VERDICT_HOLDS;
     expect_fingerprint(checks, 5, "election-safety: two");
     checks[1].result.verdict = VERDICT_HOLDS;
-    /* Checks of what clients see count in this order, without an example. */
+    /* Client-visible checks take priority in this order, and their fingerprints omit the counterexample. */
     expect_fingerprint(checks, 5, "linearizable");
     checks[0].result.verdict = VERDICT_HOLDS;
     expect_fingerprint(checks, 5, "convergence");

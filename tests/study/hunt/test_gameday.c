@@ -22,7 +22,8 @@ static uint64_t told;
 
 static void count(uint64_t done, uint64_t runs, uint32_t size) {
     ck_assert_uint_eq(runs, size == 0 ? 2 : 6);
-    ck_assert_uint_eq(done, 1 + (told < 2 ? told : (told - 2) % 6)); /* one by one, starting again for each size */
+    /* Progress counts up by one, and restarts for each size. */
+    ck_assert_uint_eq(done, 1 + (told < 2 ? told : (told - 2) % 6));
     told++;
 }
 
@@ -65,7 +66,8 @@ START_TEST(every_set_is_tried_that_holds_no_broken_one) {
                      "election-safety: g/2 (since 1.120 s) and g/3 (since 1.120 s) are both leader of term 1.");
     ck_assert_uint_eq(day.whole.size, 0);
     gameday_free(&day);
-    day = try(text, (struct gameday_options){.least = 3, .most = 3}); /* all three contain a set that already fails */
+    /* All three faults together contain a set that already fails. */
+    day = try(text, (struct gameday_options){.least = 3, .most = 3});
     ck_assert_uint_eq(day.count, 7);
     ck_assert_uint_eq(day.tried, 3);
     gameday_free(&day);
@@ -101,11 +103,11 @@ static const struct {
     const char *faults;
     const char *why;
 } starts[] = {
-    /* At the first start time of the set; random faults have none. */
+    /* Faults strike at the earliest start time in the set; random faults have no start time. */
     {"[{'name':'one','at':'700ms','for':'100ms','crash':'g/2'},{'name':'two','at':'600ms','for':'130ms','crash':'g/3'},"
      "{'name':'any','at':'300ms','random':{'mean_gap':'10s','mean_length':'10ms'},'refuse':'g'}]",
      "election-safety: g/2 (since 0.720 s) and g/3 (since 0.750 s) are both leader of term 1."},
-    /* Faults during the warm-up do not count: a tenth of the rest. */
+    /* Start times in the warm-up are ignored. The faults then strike a tenth of the way into the rest of the run. */
     {"[{'name':'one','at':'200ms','for':'100ms','crash':'g/2'},{'name':'two','at':'100ms','for':'130ms','crash':'g/"
      "3'}]",
      "election-safety: g/2 (since 0.600 s) and g/3 (since 0.630 s) are both leader of term 1."},
@@ -174,7 +176,7 @@ START_TEST(expectations_count_in_the_sets_that_have_their_faults) {
 }
 END_TEST
 
-/* Every second run fails. The first one had no expectations. */
+/* Every second run fails. The first run had no expectations. */
 START_TEST(a_set_is_open_if_one_of_its_runs_is) {
     struct gameday day = try("{'title':'t','duration':'3s','systems':{'g':{'model':'brittle','nodes':3,"
                              "'params':{'on':'runs','after':2}}}," THREE "}",

@@ -9,8 +9,8 @@
 
 #include "tests/check_main.h"
 
-/* Short runs of a group that fails for a known reason. `written` gets the scenario of the first finding or, if there
- * is none, the goals in words; NULL: neither. */
+/* Hunts with short runs of a group that fails for a known reason. `written` gets the scenario of the first finding or,
+ * if there is none, the goals in words; it may be NULL. */
 static struct hunt_result *hunt_for(const char *goals, const char *params, struct hunt_options options,
                                     struct text *written) {
     struct hunt_result *result = malloc(sizeof *result);
@@ -52,7 +52,7 @@ static void expect_finding(const struct hunt_result *result, uint64_t runs, uint
 START_TEST(a_process_takes_sixteen_seeds_or_a_quarter) {
     struct hunt_result *result = hunt("\"on\": \"runs\", \"after\": 16",
                                       (struct hunt_options){.seed_first = 1, .seed_last = 40, .finds_all = true});
-    expect_finding(result, 40, 2, 16); /* 1 to 16, 17 to 32 and the rest */
+    expect_finding(result, 40, 2, 16); /* the processes run seeds 1 to 16, 17 to 32, and the rest */
     free(result);
     result = hunt("\"on\": \"runs\", \"after\": 20",
                   (struct hunt_options){.seed_first = 1, .seed_last = 80, .finds_all = true});
@@ -73,7 +73,8 @@ END_TEST
 START_TEST(a_seed_that_crashes_loses_no_other) {
     struct hunt_result *result = hunt("\"on\": \"abort\", \"after\": 3",
                                       (struct hunt_options){.seed_first = 1, .seed_last = 20, .finds_all = true});
-    expect_finding(result, 20, 6, 3); /* 3, 6, 9, 12 and 15; then 18: the second process begins with 17 */
+    /* Seeds 3, 6, 9, 12 and 15 fail; then 18, because the second process begins with 17. */
+    expect_finding(result, 20, 6, 3);
     ck_assert(fingerprint_is_crash(&result->findings[0].trial.fingerprint));
     free(result);
 }
@@ -90,7 +91,7 @@ END_TEST
 
 static bool stop_after_five(void *context, const struct hunt_progress *progress) {
     uint64_t *calls = context;
-    *calls += progress->runs > *calls; /* also called while no run has finished */
+    *calls += progress->runs > *calls; /* the callback also runs before any run has finished */
     ck_assert_uint_eq(progress->runs, *calls);
     return *calls < 5;
 }
@@ -149,7 +150,7 @@ START_TEST(goals_are_counted_each_for_itself) {
 }
 END_TEST
 
-/* Five clean seeds are wanted, and none can be judged. So five more are tried. */
+/* The hunt needs five clean seeds, and none can be judged. So five more are tried. */
 START_TEST(twice_as_many_seeds_are_enough) {
     struct hunt_result *result = hunt_for("[{\"metric\": \"write.availability\", \"at_least\": 0.5}]", "",
                                           (struct hunt_options){.seed_first = 1, .seed_last = 5, .clean = 5}, NULL);

@@ -1,4 +1,4 @@
-/* A fault schedule as a run has resolved it: the scenario names the targets and times of each fault. */
+/* Pinning a run's fault schedule: the resulting scenario names the targets and times of each fault. */
 #include "sim/scenario/json.h"
 #include "sim/study/hunt/pin_faults.h"
 #include "sim/study/hunt/trial.h"
@@ -35,7 +35,7 @@ static void expect_pinned(const char *faults, sim_time until, bool keeps_chance,
 static const struct {
     const char *given, *pinned;
 } schedules[] = {
-    /* Each occurrence of a repeated partition, although it is not the first fault. */
+    /* Each occurrence of a repeated partition is listed, although it is not the first fault. */
     {"[{'name': 'stop', 'at': '500ms', 'for': '100ms', 'pause': 'b/1'},"
      " {'name': 'cut', 'at': '1s', 'every': '1s', 'count': 2, 'for': '300ms',"
      "  'partition': {'groups': [['a/1', 'b/2'], ['a/2', 'a/3'], ['b/1']]}}]",
@@ -86,8 +86,8 @@ START_TEST(each_occurrence_is_a_fault_of_its_own) {
 }
 END_TEST
 
-/* On a random ring of five, each node hears its two neighbours. It is separated from the two others, and they from
- * it. Groups cannot express that, so each node has its own part. */
+/* On a random ring of five, each node reaches its two neighbours. It is separated from the other two in both
+ * directions. Groups cannot express that, so each node has its own part. */
 START_TEST(a_ring_is_one_part_for_each_node) {
     struct scenario *scenario =
         brittle_scenario("{'title': 't', 'duration': '3s', 'systems': {'g': {'model': 'brittle', 'nodes': 5}},"

@@ -12,7 +12,7 @@
 
 struct params {
     int64_t first, broken, last;
-    int64_t lock, open; /* of the model with a lock */
+    int64_t lock, open; /* only for the model with a lock */
     int32_t bug;
 };
 
@@ -73,7 +73,7 @@ static const struct model fragile = {.abi = SPACELIKE_ABI,
                                      .timer = timer,
                                      .request = request};
 
-/* It fails just as easily without its lock, but then it claims nothing. */
+/* The model fails just as easily without its lock, but then it claims nothing. */
 static const char *const bugs[] = {"none", "B1", NULL};
 static const struct parameter lock_parameters[] = {
     COUNT(broken),
@@ -233,7 +233,7 @@ START_TEST(what_does_not_matter_goes) {
     ck_assert_int_eq(before.duration, 3 * SIM_SECOND);
     ck_assert_int_eq(after.duration, 1030 * SIM_MILLISECOND);
     ck_assert_uint_eq(result.sets_tried, 1); /* no fault at all */
-    ck_assert_uint_eq(result.runs, 2001);    /* changes if a step is skipped, or tried without need */
+    ck_assert_uint_eq(result.runs, 2001);    /* this number changes if a step is skipped, or tried needlessly */
     ck_assert(!result.ran_out);
     text_free(&result.scenario);
 }
@@ -319,8 +319,8 @@ START_TEST(a_network_that_is_needed_gets_simple) {
 }
 END_TEST
 
-/* A third of the keys fail every second request while one of three nodes is down. With two nodes, or an endless
- * fault, it would be more, and for another reason. */
+/* A third of the keys fail every second request while one of three nodes is down. With two nodes, or an endless fault,
+ * more requests would fail, and for a different reason. */
 START_TEST(what_breaks_a_bound_keeps_its_nodes_and_the_end_of_its_faults) {
     struct shrink_result result =
         shrink("{'title': 'Down', 'duration': '9s', 'seed': 5, 'systems': {'store': {'model': 'fragile', 'nodes': 3}},"
@@ -349,7 +349,8 @@ static bool count_steps(void *context, const struct shrink_progress *progress) {
 }
 
 START_TEST(shrinking_ends_when_it_is_told_to) {
-    for (uint64_t most = 3; most <= 100; most += 97) { /* in calls; fewer than 100 runs are needed */
+    /* `most` counts progress calls; fewer than 100 runs are needed. */
+    for (uint64_t most = 3; most <= 100; most += 97) {
         struct watch watch = {.most = most};
         struct shrink_result result =
             shrink(large, &(struct shrink_options){

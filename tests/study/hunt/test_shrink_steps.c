@@ -1,4 +1,4 @@
-/* Each step of shrinking alone, on a scenario made for it: what it removes, what it keeps, and how many runs it
+/* Tests each shrinking step separately, on a scenario made for it: what it removes, what it keeps, and how many runs it
  * takes. */
 #include "sim/scenario/json.h"
 #include "sim/study/hunt/shrink_internal.h"
@@ -65,7 +65,7 @@ static const struct step faults[] = {
                                 "'partition':{'groups':[['g/1','g/2'],['g/3','g/4']]}}]}",
      HEAD GROUP("4", "silence") ",'faults':[{'at':'1s','for':'200ms','partition':{'groups':[['g/1'],['g/3']]}}]}", 3,
      true},
-    /* Removes halves from the end: two, two and one. */
+    /* Removes half of the faults at a time, from the end: two, two and one. */
     {HEAD GROUP("4", "start") ",'faults':[" SINGLE_PAUSES "]}", HEAD GROUP("4", "start") ",'faults':[]}", 3, true},
     {HEAD GROUP("4", "start") "}", HEAD GROUP("4", "start") "}", 0, false},
     /* The fault is needed, and so are both of its targets. */
@@ -102,7 +102,7 @@ START_TEST(faults_of_one_origin) {
 }
 END_TEST
 
-/* Four faults: none, each alone, and then the fifth of the six pairs. */
+/* With four faults, the step tries no faults, then each fault alone, and succeeds with the fifth of the six pairs. */
 START_TEST(sets_of_faults) {
     const struct step step = {HEAD GROUP("3", "crash") ",'faults':[{'at':'100ms','for':'10ms','pause':['g/1']},"
                                                        "{'at':'200ms','for':'10ms','crash':['g/2']},"
@@ -118,7 +118,7 @@ END_TEST
 #define THREE_PAUSES "{'at':'1s','pause':['g/1']},{'at':'1s','pause':['g/2']},{'at':'1s','pause':['g/3']}"
 #define FOUR_PAUSES "{'at':'2s','pause':['g/4']}," THREE_PAUSES
 
-/* Eight faults: having none at all is enough. */
+/* With nine faults, the step tries nothing. With eight, its first try succeeds: no faults at all. */
 START_TEST(sets_of_more_than_eight_faults_are_too_many) {
     const struct step nine = {HEAD GROUP("4", "start") ",'faults':[" SINGLE_PAUSES "," FOUR_PAUSES "]}",
                               HEAD GROUP("4", "start") ",'faults':[" SINGLE_PAUSES "," FOUR_PAUSES "]}", 0, false},
@@ -129,7 +129,7 @@ START_TEST(sets_of_more_than_eight_faults_are_too_many) {
 }
 END_TEST
 
-/* None and each alone: three sets, without the seeds that other steps also try. */
+/* The step tries three sets: no faults, and each fault alone. It does not use the extra seeds that other steps try. */
 START_TEST(sets_of_which_none_is_smaller_are_counted) {
     const struct shrink_options options = {.models = &brittle_models};
     struct shrink shrink;
@@ -148,7 +148,7 @@ END_TEST
 
 /* ---- Nodes ---- */
 
-/* The first system needs two nodes, and the other one needs none: each keeps one. Faults without targets are
+/* The first system keeps the two nodes that it needs. The other needs none, and keeps one. Faults without targets are
  * removed. */
 START_TEST(nodes_go_with_the_faults_that_name_them) {
     const struct step step = {
@@ -161,14 +161,14 @@ START_TEST(nodes_go_with_the_faults_that_name_them) {
              "{'at':'1s','for':'1s','partition':{'groups':[['g/1'],['g/2']]}}]}",
         5, true};
     expect_step(shrink_nodes, &step);
-    /* One system has a spare node, and the other one can lose its first one. */
+    /* The first system has a spare node. The second has only one node, which stays. */
     const struct step other = {
         HEAD "'systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'start'}},'h':{'model':'brittle'}}}",
         HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'start'}},'h':{'model':'brittle'}}}", 2, true};
     expect_step(shrink_nodes, &other);
     const struct step none = {HEAD GROUP("2", "start") "}", HEAD GROUP("2", "start") "}", 1, false};
     expect_step(shrink_nodes, &none);
-    /* It holds with four nodes, fails with three, and holds with two and one. */
+    /* The scenario holds with four nodes, fails with three, and holds with two and one. */
     const struct step two_at_once = {HEAD GROUP("5", "odd") "}", HEAD GROUP("3", "odd") "}", 4, true};
     expect_step(shrink_nodes, &two_at_once);
 }
@@ -177,20 +177,23 @@ END_TEST
 /* ---- Machines ---- */
 
 static const struct step machines[] = {
-    /* Six parts and three parameters of the first system, two parts of the other one, and two of the scenario. */
+    /* The step tries six parts and three parameters of the first system, two parts of the other one, and two of the
+     * scenario. */
     {HEAD
      "'tie_salt':5,'chance':{'from':'1s','seed':3},"
      "'systems':{'g':{'model':'brittle','nodes':2,'params':{'before':1,'on':'start','after':2},"
      "'clock':{'drift_ppm':100},'service':{'default':'1us'},'queue':{'limit':100},'cores':2,'disk':{'sync':'2ms'}},"
      "'h':{'model':'brittle','params':{'before':1},'clock':{'drift_ppm':100}}}}",
      HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'start'}},'h':{'model':'brittle'}}}", 13, true},
-    /* The disk, the parameters, the single parameter and the throughput; then 0, 1, 5 and 10 ms. */
+    /* The step tries to remove the disk, the parameters, the single parameter and the throughput. Then it tries syncs
+     * of 0, 1, 5 and 10 ms. */
     {HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'disk'},"
           "'disk':{'sync':{'uniform':['20ms','30ms']},'throughput':'1MB/s'}}}}",
      HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'disk'},'disk':{'sync':'10ms'}}}}", 8, true},
     /* The parameters and the single parameter are needed. */
     {HEAD GROUP("2", "start") "}", HEAD GROUP("2", "start") "}", 2, false},
-    /* Each alone: a part, a parameter, a part of the disk, its time, and settings outside the systems. */
+    /* Each of the next cases simplifies one thing: a part, a parameter, a part of the disk, the sync time, or settings
+     * outside the systems. */
     {HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'start'},'queue':{'limit':100}}}}",
      HEAD GROUP("2", "start") "}", 3, true},
     {HEAD "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'start','after':2}}}}",
@@ -219,10 +222,11 @@ END_TEST
 
 static const struct step networks[] = {
     {HEAD GROUP("2", "start") NETWORK, HEAD GROUP("2", "start") "}", 1, true},
-    /* The whole network, its seven parts, and 0, 1, 5, 10 and 20 ms. */
+    /* The step tries to remove the whole network, and then each of its seven parts. Then it tries latencies of 0, 1, 5,
+     * 10 and 20 ms. */
     {HEAD GROUP("2", "latency") NETWORK, ONLY_LATENCY, 13, true},
     {ONLY_LATENCY, ONLY_LATENCY, 2, false},
-    /* Without the network, the loss or the latency; or with 0, 1, 5, 10 and 20 ms. */
+    /* The step tries to remove the network, the loss or the latency; or it tries latencies of 0, 1, 5, 10 and 20 ms. */
     {HEAD GROUP("2", "latency") ",'network':{'latency':'20ms','loss':0}}", ONLY_LATENCY, 3, true},
     {HEAD GROUP("2", "latency") ",'network':{'latency':{'uniform':['30ms','40ms']}}}", ONLY_LATENCY, 7, true},
 };
@@ -240,8 +244,8 @@ END_TEST
 #define NEEDED ASKING("1", "'1200ms'", "1", "")
 
 static const struct step loads[] = {
-    /* Without clients, with one, without eight parts, and with one key. Three of five times stay: two of the last
-     * are removed, and then each chunk and each single one is tried. */
+    /* The step tries no clients, one client, removing each of eight parts, and one key. Three of five arrival times
+     * stay: the last two are removed, and then each chunk and each single time is tried. */
     {HEAD GROUP("2",
                 "asked") ",'workload':{'kind':'kv','clients':3,"
                          "'arrivals':{'trace':['1s','1100ms','1200ms','1300ms','1400ms']},"
@@ -253,7 +257,7 @@ static const struct step loads[] = {
     {HEAD GROUP("2", "start") ",'phases':[{'name':'p','at':'1s','for':'1s'}],"
                               "'workload':{'kind':'kv','clients':3,'arrivals':{'uniform':'5/s'}}}",
      HEAD GROUP("2", "start") "}", 1, true},
-    /* The third workload is removed, the second is needed, and the first one loses a client and a time. */
+    /* The third workload is removed, the second is needed, and the first one loses a client and an arrival time. */
     {HEAD GROUP("2", "asked") ",'workloads':{'one':{'kind':'kv','clients':2,'arrivals':{'trace':['1s','2s']}},"
                               "'two':{'kind':'kv','clients':2,'arrivals':{'trace':['1s','2s']}},"
                               "'three':{'kind':'kv','clients':2,'arrivals':{'trace':['1s','2s']}}}}",
@@ -266,9 +270,10 @@ static const struct step loads[] = {
                               "'besides':['2s','2100ms']}}",
      8, true},
     {HEAD GROUP("2", "start") "}", HEAD GROUP("2", "start") "}", 0, false},
-    /* Nothing can be removed: neither everything, nor any single time. */
+    /* Nothing can be removed: neither the whole workload nor any single arrival. */
     {HEAD GROUP("2", "asked") ",'workload':" NEEDED "}", HEAD GROUP("2", "asked") ",'workload':" NEEDED "}", 4, false},
-    /* Each alone: a workload, a client, a part, a key, an additional operation, and one of several operations. */
+    /* Each of the next cases removes one thing: a workload, a client, a part, a key, an additional operation, or one of
+     * several operations. */
     {HEAD GROUP("2", "asked") ",'workloads':{'one':" NEEDED ",'two':" NEEDED "}}",
      HEAD GROUP("2", "asked") ",'workloads':{'one':" NEEDED "}}", 5, true},
     {HEAD GROUP("2", "asked") ",'workload':" ASKING("2", "'1200ms'", "1", "") "}",
@@ -300,10 +305,10 @@ END_TEST
     SHORT("400ms") GROUP("3", "crash") ",'faults':[{'at':'" at "','for':'" length "','crash':['g/2','g/3']}]}"
 
 static const struct step times[] = {
-    /* At 624 ms first. A fault without an end does not work. Then both times become whole seconds. */
+    /* The fault first moves to 624 ms. Removing its end loses the failure. Then both times become whole seconds. */
     {HEAD GROUP("3", "crash") ",'faults':[{'at':'1234ms','for':'123ms','crash':['g/2','g/3']}]}",
      HEAD GROUP("3", "crash") ",'faults':[{'at':'1s','for':'1s','crash':['g/2','g/3']}]}", 4, true},
-    /* Both start 200 ms earlier, and the second one 250 ms more. Whole seconds are too long for each. */
+    /* Both faults move 200 ms earlier, and the second one another 250 ms. Whole seconds are too long for either. */
     {SHORT("1200ms") GROUP("3", "crash") ",'faults':[{'at':'411ms','for':'101ms','crash':['g/2']},"
                                          "{'at':'920ms','for':'237ms','crash':['g/3']}]}",
      SHORT("1200ms") GROUP("3", "crash") ",'faults':[{'at':'500ms','for':'500ms','crash':['g/2']},"
@@ -311,7 +316,7 @@ static const struct step times[] = {
      12, true},
     {SHORT("100ms") GROUP("3", "crash") ",'faults':[{'at':'47ms','for':'8ms','crash':['g/2','g/3']}]}",
      SHORT("100ms") GROUP("3", "crash") ",'faults':[{'at':'50ms','for':'10ms','crash':['g/2','g/3']}]}", 10, true},
-    /* No other time works: neither an endless fault, nor 1 s, nor 500 ms. Then each alone. */
+    /* No other time works: neither an endless fault, nor 1 s, nor 500 ms. Each of the next cases changes one time. */
     {CRASH("100ms", "100ms"), CRASH("100ms", "100ms"), 5, false},
     {CRASH("200ms", "100ms"), CRASH("100ms", "100ms"), 6, true}, /* half as late */
     {CRASH("100ms", "101ms"), CRASH("100ms", "100ms"), 6, true},

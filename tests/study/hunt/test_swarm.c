@@ -194,7 +194,7 @@ static const struct list {
     const char *scenario;
     uint64_t seeds;
     const char *param;
-    int boundary; /* of the model, numbered from 1 */
+    int boundary; /* a boundary of the model, numbered from 1 */
     bool goes_beyond;
 } lists[] = {{.name = "store", .model = DRAWN_STORE, .seeds = 1000},
              {.name = "store-beyond", .model = DRAWN_STORE, .seeds = 50, .param = "replicas=2", .goes_beyond = true},
@@ -236,7 +236,7 @@ static void draw_table(const struct list *list, struct text *table) {
     drawn_table_print(rows, table);
 }
 
-/* Reports the first line in which they differ. */
+/* Reports the first line in which the texts differ. */
 static void compare_lines(const char *name, const char *expected, const char *found) {
     while (*expected != '\0' || *found != '\0') {
         int one = (int)strcspn(expected, "\n"), other = (int)strcspn(found, "\n");
@@ -444,7 +444,7 @@ START_TEST(in_a_lull_a_node_stays_ill) {
         }
     }
     ck_assert_uint_gt(judged, 10);
-    ck_assert_uint_gt(judged, lulls / 2); /* others have a timeout that does not fit */
+    ck_assert_uint_gt(judged, lulls / 2); /* the other seeds have an unsuitable timeout */
 }
 END_TEST
 
@@ -470,7 +470,7 @@ START_TEST(some_faults_come_in_an_order_that_breaks_systems) {
         }
         sim_time apart = second->at - first->at;
         ck_assert(second->count == first->count && second->every == first->every);
-        if (first->kind == FAULT_PAUSE) { /* it is isolated while it is paused, and still is when it wakes up */
+        if (first->kind == FAULT_PAUSE) { /* the leader is isolated while it is paused, and still is when it resumes */
             counts[SLEEPER]++;
             ck_assert(second->kind == FAULT_PARTITION && apart < first->length);
             ck_assert(second->length + apart > first->length);

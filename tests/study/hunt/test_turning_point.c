@@ -36,8 +36,8 @@ static char *print_all(const struct turning_point *turning) {
 }
 
 /* A silence of 100 ms is too long. The second node is always isolated for 60 ms. Right before that, a random one of
- * eight nodes is isolated. The run fails if that is the second node, too, or the first one, which all others listen
- * to. */
+ * eight nodes is isolated. The run fails if that is the second node, too, or the first one, which sends to all the
+ * others. */
 static const char lot[] = "{'title':'t','duration':'3s','seed':%d,"
                           "'systems':{'g':{'model':'brittle','nodes':8,'params':{'on':'silence'}}},'faults':["
                           "{'name':'lot','at':'1s','for':'60ms','partition':{'isolate':{'random':1}}},"
@@ -101,8 +101,8 @@ START_TEST(the_draw_that_decided_is_found) {
 }
 END_TEST
 
-/* One message with a random latency of 1 to 21 ms decides: the run fails if it takes more than 15 ms. Every branch
- * sends it. */
+/* The turning point is one message with a random latency of 1 to 21 ms: the run fails if it takes more than 15 ms.
+ * Every branch sends it. */
 START_TEST(what_chance_made_of_an_event_is_found) {
     struct turning_point *turning = calloc(1, sizeof *turning);
     uint32_t failed = 0;
@@ -141,8 +141,8 @@ static const struct {
     uint32_t futures;
     const char *all;
 } failures[] = {
-    /* A sync of 1 to 10 ms decides: the run fails if it takes more than 7 ms. The second node starts it when it
-     * first hears the first one. */
+    /* The turning point is a sync of 1 to 10 ms: the run fails if it takes more than 7 ms. The second node starts it
+     * when it first hears from the first node. */
     {"{'title':'t','duration':'1s','seed':%d,'network':{'latency':'1ms'},'systems':{'g':{'model':'brittle',"
      "'nodes':2,'params':{'on':'sync'},'disk':{'sync':{'uniform':['1ms','10ms']}}}}}",
      20,
@@ -177,8 +177,8 @@ static const struct {
      "then 0.028153526 s  deliver brittle.ping g/1 -> g/4 (10 B)\n"
      "deliver brittle.ping g/1 -> g/3 (10 B): 10875519, 3409685 to 10559616, 0 missing, 0.78\n"
      "deliver brittle.ping g/1 -> g/4 (10 B): 18153526, 2676383 to 14062857, 0 missing, 0.731\n"},
-    /* Nine messages in a row are lost, and each loss makes the failure more likely. The last one decides: from then
-     * on, even the next message would come 100 ms after the last one that arrived. */
+    /* Nine messages in a row are lost, and each loss makes the failure more likely. The last loss is the turning point:
+     * from then on, even the next message would come 100 ms after the last one that arrived. */
     {"{'title':'t','duration':'1s','seed':%d,'network':{'latency':'1ms','loss':0.5},"
      "'systems':{'g':{'model':'brittle','nodes':2,'params':{'on':'silence'}}}}",
      20,
@@ -227,7 +227,7 @@ static const struct {
      "155 events, 738361506 ns: 20\n"
      "[0.716119186 s  client/4 starts an operation: read of key 29] at node 5; ; 0 of 9\n"
      "then 0.717119186 s  deliver request client/4 -> g/2 (40 B): read of key 29\n"},
-    /* It fails after 10 s in any case. Branches may fail up to a fifth of that later. */
+    /* The run fails after 10 s in any case. Branches may take up to a fifth longer to fail. */
     {"{'title':'t','duration':'11s','seed':%d,'systems':{'g':{'model':'brittle','nodes':3,'params':{'on':'crash'}}},"
      "'faults':[{'at':'9s','for':'980ms','crash':['g/2','g/3']}]}",
      4,
@@ -262,7 +262,7 @@ START_TEST(all_that_is_found_is_right) {
 }
 END_TEST
 
-/* With another order of ties, the order of effects has no meaning. */
+/* With a different tie order, the order of effects has no meaning. */
 START_TEST(a_run_keeps_its_order_of_ties) {
     struct turning_point *turning = malloc(sizeof *turning);
     struct scenario *scenario = find_failing(lot, 12, turning);

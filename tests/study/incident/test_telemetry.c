@@ -28,7 +28,7 @@ static struct telemetry_report look(const char *text) {
     return report;
 }
 
-/* How long after the fault this signal showed it; SIM_NEVER: it did not. The text must contain `said`. */
+/* How long after the fault this signal showed it; SIM_NEVER if it did not. The text must contain `said`. */
 static sim_time told(const struct telemetry_report *report, const char *watched, const char *said) {
     for (uint32_t i = 0; i < report->count; i++) {
         const struct telemetry_hint *hint = &report->hints[i];

@@ -24,7 +24,7 @@ static void work(const void *state, struct inspector *to) {
     }
 }
 
-/* The signal that ended a process whose node worked for this long; 0: none. */
+/* The signal that ended a process whose node worked for this long; 0 if there was none. */
 static int signal_after(clock_t time, char *note) {
     struct lab lab;
     struct model slow = toy_model;

@@ -99,7 +99,7 @@ END_TEST
     " 'faults': [{'name': 'cut', 'at': '10s', 'for': '10s', 'partition': {'groups': [['db/1', 'clients'],"             \
     " ['db/2', 'db/3']]}}], 'expect': [{'check': 'no-lost-writes'}]}"
 
-/* db/1 acknowledged 975 writes while it was cut off, and discarded them afterwards. */
+/* db/1 acknowledged 975 writes while it was isolated, and discarded them afterwards. */
 START_TEST(what_was_discarded_is_lost_however_often_the_keys_are_written_again) {
     static const char *const texts[] = {REPLACED("20500ms"), REPLACED("40s")};
     execute(texts[_i]);
@@ -145,7 +145,8 @@ START_TEST(an_empty_replica_has_not_converged) {
     execute(NEW_DISK("12s"));
     expect("convergence", VERDICT_VIOLATED, "etcd/3 has nothing");
     tear_down();
-    execute(NEW_DISK("20s")); /* the same while clients continue: it lacks writes that were acknowledged long ago */
+    /* The same case while clients continue: the node lacks writes that were acknowledged long ago. */
+    execute(NEW_DISK("20s"));
     expect("convergence", VERDICT_VIOLATED, "etcd/3 has nothing");
 }
 END_TEST

@@ -58,7 +58,8 @@ START_TEST(a_scenario_may_name_its_future) {
         if (i == 0) {
             run_choose_future(run, 7);
         }
-        while (run_advance(run, run->scenario->duration, 1) == 1) { /* also if the run advances one event at a time */
+        /* The same holds if the run advances one event at a time. */
+        while (run_advance(run, run->scenario->duration, 1) == 1) {
         }
         hashes[i] = world_hash(run->world);
         end(run);
@@ -70,7 +71,7 @@ END_TEST
 
 enum { FUTURES = 400 };
 
-/* The mean of this many exponential times is wrong by more than a fifth once in 15,000 tries. */
+/* The mean of this many exponential times is off by more than a fifth once in 15,000 tries. */
 static void assert_mean(double sum, double mean) {
     ck_assert_msg(fabs(sum / FUTURES - mean) < 0.2 * mean, "%g instead of %g", sum / FUTURES, mean);
 }

@@ -173,7 +173,7 @@ START_TEST(what_makes_no_sense_is_refused_by_its_reason) {
 }
 END_TEST
 
-/* One line each if they are few, and one line for all if they are many. */
+/* A few crashes get one line each; many crashes share a single line. */
 START_TEST(a_story_tells_of_consumers_that_crash) {
     static const char *const lives[] = {"4s", "100ms"}, *const told[] = {
                                                             "consumer/1 crashes and is down for 1 s",
@@ -195,7 +195,7 @@ START_TEST(a_story_tells_of_consumers_that_crash) {
 }
 END_TEST
 
-/* A send, its arrival at a consumer that polls every millisecond, and two hops; then the work. */
+/* The latency consists of the send, the delivery to a consumer that polls every millisecond, two hops, and the work. */
 START_TEST(a_message_is_handled_once_after_its_way_and_the_work) {
     struct scenario *scenario;
     struct run *run = run_with("nothing", "", &scenario);

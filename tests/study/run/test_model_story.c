@@ -36,7 +36,7 @@ static struct scenario *read_scenario(const char *name) {
     return scenario;
 }
 
-/* A burst of loads is one line, with the highest number at a time. */
+/* A burst of loads gets one line, which gives the highest number of concurrent loads. */
 START_TEST(a_stampede_is_told) {
     static const char *const expected[] = {
         "0.050 s database/1 is elected leader of term 1",
@@ -48,8 +48,8 @@ START_TEST(a_stampede_is_told) {
 }
 END_TEST
 
-/* Producers wait only for the leader. When the first replica leads the partition again, messages that only the
- * leader in between had are lost. */
+/* Producers wait only for the leader. When the first replica leads the partition again, messages that only the interim
+ * leader had are lost. */
 START_TEST(a_partition_that_changes_its_leader_is_told) {
     static const char *const expected[] = {
         "0.199 s kafka/1 is elected leader of term 1",

@@ -61,7 +61,7 @@ static uint64_t hash_of(uint64_t index, uint64_t other) {
     return 1000 * term_of(index, other) + index;
 }
 
-/* A boot with the entries `from` to `to`. Those from `other` on have another term. */
+/* Boots a node with the entries `from` to `to`. Entries from `other` on have a different term. */
 static void boot(uint64_t from, uint64_t to, uint64_t other) {
     now += SIM_SECOND;
     publish(1, PROBE_LOG_RESET, 0, 0, 0);

@@ -1,4 +1,4 @@
-/* Compares the trace hash of every scenario with the event queue and with a plain heap, the reference. Runs all
+/* Every scenario must have the same trace hash with the event queue as with the reference, a plain heap. Runs all
  * scenarios below the folders named on the command line to their end. */
 #define _GNU_SOURCE /* nftw */
 #include "models/registry.h"

@@ -1,5 +1,5 @@
-/* Retry storms: a database that requests keep overloaded after its fault has ended. Also the shop in which one was
- * found, whose normal load follows from its numbers. */
+/* Retry storms: retries keep a database overloaded after its fault has ended. Also tests the shop in which such a storm
+ * was found, whose normal load can be calculated from its parameters. */
 #include "sim/measure/retry_storm.h"
 #include "sim/study/run/run.h"
 #include "tests/study/toy.h"
@@ -22,8 +22,8 @@ static void tear_down(void) {
     scenario_free(scenario);
 }
 
-/* Four cores that take 40 ms per request serve 100 a second. 60 a second keep them 60% busy; with three attempts
- * each, they become 180. */
+/* Four cores that take 40 ms per request serve 100 a second. 60 a second keep them 60% busy; with three attempts each,
+ * the load becomes 180 a second. */
 #define DATABASE(retries, rest)                                                                                        \
     "{'title': 't', 'duration': '60s', 'warmup': '1s', 'network': {'latency': '0.5ms'},"                               \
     " 'systems': {'db': {'model': 'station', 'cores': 4, 'service': {'request': '40ms'}, 'queue': {'limit': 200}}},"   \
@@ -143,7 +143,7 @@ START_TEST(a_storm_belongs_to_one_system_and_names_a_node_of_it) {
 }
 END_TEST
 
-/* A node is down at the end, though no fault lasts. The system then lacks capacity, whatever the clients do. */
+/* A node is down at the end, although no fault is active. The system then lacks capacity, whatever the clients do. */
 START_TEST(retries_are_not_blamed_while_a_node_is_down) {
     struct retry_storm storm;
     execute(SECOND_SYSTEM);

@@ -59,7 +59,8 @@ START_TEST(a_write_of_raft_takes_two_round_trips_and_one_sync) {
     const struct window *all = measures_find_window(run->measures, "all");
     ck_assert(measures_value(run->measures, "write.latency.p50", all, &low));
     ck_assert(measures_value(run->measures, "write.latency.max", all, &high));
-    /* Client to leader and back, leader to follower and back, the follower's disk: a sync, and 128 B at 500 MB/s. */
+    /* A write takes a round trip from client to leader, one from leader to follower, and the follower's disk time: a
+     * sync, plus 128 B at 500 MB/s. */
     const double right = 0.009000256;
     ck_assert_double_eq(low, right);
     ck_assert_double_eq(high, right);
@@ -93,7 +94,7 @@ START_TEST(a_majority_is_up_except_when_half_of_the_nodes_are_down) {
         ck_assert(measures_value(run->measures, expected[i].name, all, &value));
         ck_assert_double_eq_tol(value, expected[i].value, 1e-12);
     }
-    double during = -1; /* of 3 s, one second before the second node went down */
+    double during = -1; /* a majority is up for 1 of 3 s, until the second node goes down */
     ck_assert(measures_value(run->measures, "three/majority.availability", measures_find_window(run->measures, "a"),
                              &during));
     ck_assert_double_eq_tol(during, 1 / 3.0, 1e-12);

@@ -143,7 +143,8 @@ END_TEST
 START_TEST(all_faults_together_are_restored_too) {
     struct text all = {0};
     for (int kind = 0; kind < FAULT_KIND_COUNT; kind++) {
-        if (kind != FAULT_LOSE_DISK && kind != FAULT_LYING_SYNC) { /* otherwise there would be nothing left to do */
+        /* With these two faults, the run would have nothing left to do. */
+        if (kind != FAULT_LOSE_DISK && kind != FAULT_LYING_SYNC) {
             text_add(&all, "%s%s", all.length > 0 ? ", " : "", faults_of[kind]);
         }
     }

@@ -1,8 +1,7 @@
-/* The true coverage of the intervals. Each experiment draws many samples from a population whose true value is known,
- * and counts how often the interval covers it. Seeds are fixed; the bounds of an exact method are 3.5 standard
+/* Measures the true coverage of the intervals. Each experiment draws many samples from a population whose true value is
+ * known, and counts how often the interval covers it. Seeds are fixed; the bounds of an exact method are 3.5 standard
  * deviations from the nominal level, which a correct method exceeded with a probability of 1 in 2000 when the seed was
- * chosen.
- * */
+ * chosen. */
 #include "sim/study/statistics/statistics.h"
 
 #include <gsl/gsl_cdf.h>
@@ -72,7 +71,7 @@ START_TEST(students_t_covers_too_few_means_of_few_skewed_values) {
 END_TEST
 
 START_TEST(students_t_agrees_with_a_worked_example) {
-    /* Law, example 4.26: ten normal observations, 90%: 1.34 plus and minus 0.24. */
+    /* Law, example 4.26: ten normal observations, 90%: 1.34 plus or minus 0.24. */
     static const double values[] = {1.20, 1.50, 1.68, 1.89, 0.95, 1.49, 1.58, 1.55, 0.50, 1.09};
     struct estimate mean = statistics_mean_t(values, 10, 0.9);
     ck_assert_double_eq_tol(mean.value, 1.34, 0.005);
@@ -134,7 +133,8 @@ START_TEST(wilson_covers_near_its_level_for_every_share) {
             least = fmin(least, coverage);
         }
         ck_assert_double_eq_tol(sum / 999, LEVEL, 0.01);
-        ck_assert_double_gt(least, 0.83); /* at the worst shares near 0 and 1, as Brown, Cai and DasGupta 2001 show */
+        /* The minimum is at shares near 0 and 1, as Brown, Cai and DasGupta 2001 show. */
+        ck_assert_double_gt(least, 0.83);
     }
 }
 END_TEST
@@ -147,7 +147,8 @@ START_TEST(wilson_bounds_what_never_happened) {
 }
 END_TEST
 
-/* One of ten: 0.0025 to 0.4450, as in any table of Clopper and Pearson. None of n: 1 - 0.05^(1/n), about 3 / n. */
+/* For one in ten, the interval is 0.0025 to 0.4450, as in any Clopper-Pearson table. For none in n, the upper limit is
+ * 1 - 0.05^(1/n), about 3 / n. */
 START_TEST(the_exact_interval_agrees_with_its_tables) {
     struct estimate one = statistics_share_exact(1, 10, 0.95);
     ck_assert_double_eq_tol(one.value, 0.1, 1e-15);
@@ -198,7 +199,7 @@ START_TEST(too_few_values_leave_a_high_quantile_open_above) {
     }
     struct estimate p99 = statistics_quantile_interval(values, MOST, 0.99, LEVEL);
     ck_assert(p99.value == 99 && isinf(p99.high) && p99.low > 90);
-    /* The table of 95% intervals for a median of 20 values: from the 6th to the 15th. */
+    /* Published tables give the 95% interval for the median of 20 values as the 6th to the 15th value. */
     struct estimate median = statistics_quantile_interval(values, 20, 0.5, LEVEL);
     ck_assert(median.value == 10 && median.low == 6 && median.high == 15);
 }

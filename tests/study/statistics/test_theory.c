@@ -56,14 +56,14 @@ static const struct {
     {"split_vote", {5, 4, 0.2}, 0.181, 5e-4},
     {"split_vote", {5, 2, 0.2}, 1, 1e-12},                       /* two can never win */
     {"split_vote", {3, 2, 0.2}, 0.36, 1e-12},                    /* the second candidate starts within 0.2: 1 - 0.8^2 */
-    {"wilson_coverage", {2, 0.7, 0.95}, 0.91, 1e-12},            /* only up to 66% if neither succeeds */
+    {"wilson_coverage", {2, 0.7, 0.95}, 0.91, 1e-12},            /* with no success, the interval ends at 66% */
     {"quantile_coverage", {10, 0.5, 0.95}, 0.978515625, 1e-9},   /* from the 2nd to the 9th: 1 - 22/1024 */
     {"btree_write_amplification", {100000, 1, 33, 0}, 33, 1e-3}, /* two rows almost never share a page */
     {"btree_write_amplification", {2, 1, 33, 1}, 33 / (2 * 0.69314718) + 1, 1e-6},
-    /* One level: rewrites the new rows, and all existing ones. */
+    /* With one level, a merge rewrites the new rows, and all existing ones. */
     {"levelled_write_amplification", {4, 100000, 30000, 0}, 130000 / 35667.494, 1e-6},
-    /* Two levels: after k times, a share of 1 - 0.8^k of the rows is there, and the first level holds them up to k =
-     * 7. */
+    /* With two levels: after k flushes, a share of 1 - 0.8^k of the rows has been written. The first level holds them
+     * up to k = 7. */
     {"levelled_write_amplification", {4, 100000, 20000, 0}, 623886.08 / 178514.841, 1e-6},
     {"majority", {3, 0.99}, 0.999702, 5e-7},
     {"deadlocks",
@@ -86,8 +86,8 @@ static const struct {
     {"ring_key_variation", {2, 1, 1}, 1, 1e-12},         /* one key: one node has everything */
     {"ring_key_variation", {2, 1, 2}, 0.81649658, 1e-8}, /* both on one node with probability 2/3 */
     {"ring_moved", {10}, 1.0 / 11, 1e-12},
-    {"lru_hits", {100, 0, 25}, 0.25, 1e-9},    /* all keys equally popular: the share that fits */
-    {"lru_hits", {2, 1, 1}, 0.53934466, 1e-8}, /* exp(-T/3) is the golden ratio less 1 */
+    {"lru_hits", {100, 0, 25}, 0.25, 1e-9},    /* equally popular keys: hit ratio = share that fits */
+    {"lru_hits", {2, 1, 1}, 0.53934466, 1e-8}, /* exp(-T/3) is the golden ratio minus 1 */
     {"lru_hits", {10, 0.8, 10}, 1, 1e-12},
 };
 

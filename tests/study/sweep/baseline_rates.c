@@ -131,7 +131,7 @@ static bool check(const struct results *results, const uint32_t *seeds, const st
     return has_failed;
 }
 
-/* The share of checks that fail. `runs`: the mean number of seeds they take. */
+/* The share of checks that fail. Sets `runs` to the mean number of seeds they take. */
 static double share_failed(const struct results *results, const struct plant *plant, double *runs) {
     uint32_t seeds[SEEDS] = {0}, failed = 0;
     size_t all = 0;

@@ -1,5 +1,5 @@
-/* Distinguishing changes of metrics from chance. tests/study/sweep/baseline_rates measures how often that goes
- * wrong. */
+/* Tests how changes in metrics are distinguished from chance. tests/study/sweep/baseline_rates measures how often that
+ * goes wrong. */
 #include "sim/study/sweep/baseline_judge.h"
 
 #include "sim/study/statistics/statistics.h"
@@ -10,7 +10,8 @@
 /* Compares with all orders of three and four values. */
 START_TEST(the_chance_of_ranks_is_that_of_all_orders) {
     uint32_t orders = 0, at_most[13] = {0};
-    for (uint32_t few = 0; few < 1u << 7; few++) { /* positions of the smaller sample; the larger one has the others */
+    /* bits: positions of the smaller sample; the larger sample has the rest. */
+    for (uint32_t few = 0; few < 1u << 7; few++) {
         if (__builtin_popcount(few) != 3) {
             continue;
         }

@@ -157,7 +157,7 @@ static bool stop_after_three(void *context, const struct sweep_progress *progres
     return progress->done < 3;
 }
 
-/* No machine could list these seeds first. */
+/* There are far too many seeds to list them first. */
 START_TEST(a_shard_of_very_many_seeds_begins_at_once_and_counts_what_is_left) {
     const uint64_t seeds = UINT64_C(3000000000001);
     struct store *store = open_claimed("many.db", "1");

@@ -32,7 +32,7 @@ static bool note(void *context, const struct worker_result *result) {
     return ++seen->count != seen->stop_after;
 }
 
-/* Task k writes its letter up to 200 kB times, more than a pipe holds. */
+/* Task k writes up to 200 kB of its letter, more than a pipe holds. */
 static int writes(void *context, uint64_t task, struct text *out) {
     (void)context;
     for (uint64_t i = 0; i < task * 5000; i++) {

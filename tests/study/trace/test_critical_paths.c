@@ -1,5 +1,5 @@
 /* Critical paths have no gaps: their segments follow one another from the invocation to the end, whatever happens to
- * the system. If theory predicts the segments, they agree. Recording them changes nothing. */
+ * the system. Where theory predicts the segments, they match the prediction. Recording them changes nothing. */
 #include "sim/study/trace/choose.h"
 #include "sim/study/trace/spans.h"
 #include "tests/study/toy.h"
@@ -91,7 +91,7 @@ END_TEST
     " 'systems': {'store': {'model': 'raft', 'nodes': 3, 'disk': {'sync': '3ms'}}},"                                   \
     " 'workload': {'kind': 'kv', 'clients': 10, 'from': '1s', 'deadline': '2s', 'mix': {'write': 1}," load "}}"
 
-/* One write at a time: to the leader, to a follower, its disk, and back. */
+/* There is one write at a time. It goes to the leader, to a follower, to the follower's disk, and back. */
 START_TEST(a_lone_write_to_raft_takes_four_messages_and_a_sync) {
     struct looked looked = look(RAFT("", "'arrivals': {'trace': ['2s', '3s', '4s']}"), 0);
     ck_assert_uint_eq(looked.paths.count, 3);
@@ -115,8 +115,7 @@ END_TEST
     " 'workload': {'kind': 'requests', 'target': 'app', 'clients': 3, 'deadline': '1s',"                               \
     "              'arrivals': {'trace': ['1s', '1s', '1s']}}}"
 
-/* Three concurrent calls share one connection, which each of them uses for 12 ms: 10 ms of work, and the way there
- * and back. */
+/* Three concurrent calls share one connection, which each of them uses for 12 ms: 10 ms of work, and a round trip. */
 START_TEST(a_full_pool_is_waited_for_and_calls_of_others_are_not_ones_own) {
     struct looked looked = look(POOL, 0);
     ck_assert_uint_eq(looked.paths.count, 3);
@@ -177,7 +176,7 @@ static void assert_is_tree(const struct spans *spans) {
 }
 
 START_TEST(no_critical_path_has_a_gap_whatever_the_faults) {
-    struct looked looked = look(storms[_i], _i == 1 ? 77 : 0); /* also with another order of ties */
+    struct looked looked = look(storms[_i], _i == 1 ? 77 : 0); /* also with a different tie order */
     ck_assert_uint_gt(looked.paths.count, 1000);
     for (uint32_t i = 0; i < looked.paths.count; i++) {
         assert_has_no_gap(&looked, &looked.paths.items[i]);

@@ -48,8 +48,8 @@ START_TEST(a_head_keeps_its_share_and_a_larger_one_keeps_those_too) {
         ck_assert(sampling_keeps(&all, run, i % load_history(run->load)->count));
         kept += (sampling_id(run, i) & ((UINT64_C(1) << 56) - 1)) >= (UINT64_C(9) << 56) / 10;
     }
-    ck_assert_uint_gt(kept,
-                      count / 10 - 400); /* 4 standard deviations: wrong once in 16,000 seeds, and this one is fixed */
+    /* The bounds are 4 standard deviations. One seed in 16,000 would fail, and the seed is fixed. */
+    ck_assert_uint_gt(kept, count / 10 - 400);
     ck_assert_uint_lt(kept, count / 10 + 400);
 }
 END_TEST
@@ -93,7 +93,7 @@ START_TEST(the_cost_is_that_of_the_spans_kept_one_by_one) {
         free(choice.indices);
     }
     ck_assert_uint_eq(costs[0].sent, costs[0].spans);
-    ck_assert_uint_eq(costs[1].sent, costs[2].spans); /* a decision at the end needs all spans */
+    ck_assert_uint_eq(costs[1].sent, costs[2].spans); /* tail sampling needs all spans to be sent */
     ck_assert_uint_eq(costs[1].failure_count, costs[2].failure_count);
     ck_assert_uint_lt(costs[0].failure_count, costs[2].failure_count);
     for (uint32_t i = 0; i < costs[0].failure_count; i++) {

@@ -66,7 +66,7 @@ START_TEST(calls_are_counted_between_clients_and_systems) {
 END_TEST
 
 /* There are no replies from 2 s on, and calls time out after 2 s. So at 3 s, the calls of one second are waiting,
- * including both ends. */
+ * counting both ends of that second. */
 START_TEST(trouble_begins_at_the_last_system_whose_callers_wait) {
     struct scenario *scenario = read_chain("faults=[{\"at\": \"2s\", \"for\": \"10s\", \"crash\": \"back\"}]");
     struct run_options options = {0};
@@ -85,8 +85,8 @@ START_TEST(trouble_begins_at_the_last_system_whose_callers_wait) {
 }
 END_TEST
 
-/* "front" needs 20 ms for each request and for each reply. It can handle 50 of both per second, but 100 requests
- * arrive. "back" replies to every request that it gets, and its replies wait at "front". */
+/* "front" needs 20 ms for each request and for each reply. It can handle 50 of them in total per second, but 100
+ * requests arrive. "back" replies to every request that it gets, and its replies wait at "front". */
 START_TEST(a_saturated_caller_is_the_cause_and_not_whom_it_asks) {
     struct scenario *scenario = read_chain("systems.front.service={\"request\": \"20ms\"}");
     struct run_options options = {0};
@@ -171,7 +171,7 @@ START_TEST(a_circle_of_calls_has_an_end) {
 }
 END_TEST
 
-/* Five lines of 22 pixels, 6 apart: 100 pixels hold three. */
+/* There are five lines of 22 pixels, 6 pixels apart. Three of them fit into 100 pixels. */
 START_TEST(what_has_no_room_is_counted) {
     struct architecture_part many[5];
     for (int i = 0; i < 5; i++) {

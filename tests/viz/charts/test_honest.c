@@ -27,7 +27,7 @@ static struct text markup_of(struct canvas *canvas) {
     return bytes;
 }
 
-/* The points of a path in the markup, from after its d=". */
+/* Reads the points of a path in the markup, starting just after its d=". */
 static uint32_t read_path(const char *path, struct point *points) {
     uint32_t count = 0;
     while (*path != '"' && count < MOST_POINTS) {
@@ -41,7 +41,7 @@ static uint32_t read_path(const char *path, struct point *points) {
     return count;
 }
 
-/* The points of the next path with this attribute; 0: there is none left. */
+/* The points of the next path with this attribute; returns 0 if there is no such path. */
 static uint32_t next_path(const char **markup, const char *attribute, struct point *points) {
     const char *path;
     while ((path = strstr(*markup, "<path d=\"")) != NULL) {
@@ -174,7 +174,7 @@ START_TEST(a_pareto_front_is_a_staircase) {
         struct many *many = made_many(&shape);
         struct many_choice choice = {pairs[p], 2, NULL};
         struct canvas *canvas = canvas_new(CANVAS_MARKUP, 800, 450, THEME_LIGHT, "test");
-        /* Each point costs what another one gains, so all are on the front. */
+        /* Each point is better in one metric and worse in another, so all are on the Pareto front. */
         for (uint32_t i = 0; i < many->metric_count; i++) {
             for (uint32_t k = 0; k < many->point_count; k++) {
                 bool is_falling = strcmp(many->metrics[i].name, pairs[0][1]) == 0;
@@ -362,7 +362,7 @@ START_TEST(a_pipeline_is_found_by_what_is_passed_on) {
     }
     ck_assert_uint_eq(pipeline_find(newest, 60, 4, 4, line), 3);
     ck_assert(line[0] == 5 && line[1] == 4 && line[2] == 6);
-    for (uint32_t i = 0; i < 60; i++) { /* one calls two, and both reply: no line */
+    for (uint32_t i = 0; i < 60; i++) { /* one node calls two others, and both reply: this is no pipeline */
         transits[i].from = i % 4 < 2 ? 4 : 5 + i % 2;
         transits[i].to = i % 4 < 2 ? 5 + i % 2 : 4;
     }
@@ -382,7 +382,7 @@ START_TEST(a_cut_has_one_wall_not_two) {
     for (const char *at = markup.bytes; (at = strstr(at, "class=\"s-vermilion\" stroke-width=\"4\"")) != NULL; at++) {
         walls++;
     }
-    ck_assert_uint_eq(walls, 3); /* around two nodes, and in the key */
+    ck_assert_uint_eq(walls, 3); /* around two nodes, and in the legend */
     text_free(&markup);
     canvas_free(canvas);
     made_free(made);

@@ -185,7 +185,7 @@ START_TEST(pacelc_has_a_place_for_each_design_and_the_label_that_most_runs_bear)
         }
     }
     ck_assert(served != NULL && without != NULL);
-    /* It serves 99.9%, and has no stale reads: top left, and bottom right. */
+    /* The design serves 99.9%, which is at the top left. It has no stale reads, which is at the bottom right. */
     const struct label *all = find_label(canvas, "100%"), *never = find_label(canvas, "never");
     ck_assert(all != NULL && never != NULL);
     ck_assert_double_lt(served->rect.y, all->rect.y + 40);
@@ -199,7 +199,8 @@ END_TEST
 START_TEST(metrics_that_differ_come_first) {
     struct many *many = made_many(&(struct many_shape){.axes = 1, .values = {5}, .runs = 20});
     const struct many_metric *chosen[2];
-    for (uint32_t p = 0; p < many->point_count; p++) { /* the usual first metric has the same value everywhere */
+    /* The metric that normally comes first is the same at every point. */
+    for (uint32_t p = 0; p < many->point_count; p++) {
         many->metrics[0].values[p].mean = 1;
     }
     ck_assert_uint_eq(many_choose(many, &no_choice, chosen, 2), 2);

@@ -1,4 +1,4 @@
-// Opens pages in Chromium as readers do, and prints one line of JSON a case: {"name", "problems"}.
+// Opens pages in Chromium as readers do, and prints one line of JSON per case: {"name", "problems"}.
 //
 // usage: node browser.mjs CHROMIUM PLAYWRIGHT-CORE PAGE...
 import { createRequire } from 'node:module';
@@ -14,7 +14,7 @@ function report(name, problems) {
     console.log(JSON.stringify({ name, problems: problems.slice(0, 20) }));
 }
 
-// Opens a page, and reports what it must not do: errors, and requests for anything but itself.
+// Opens a page, and reports any errors, and any requests for other resources.
 async function open(browser, path, colorScheme) {
     const context = await browser.newContext({ colorScheme, viewport: { width: 1200, height: 900 } });
     const page = await context.newPage();
@@ -76,7 +76,7 @@ async function sorts(page) {
     return tables.length > 0 && tried === 0 && await page.$('tbody tr + tr') ? ['nothing was sorted'] : problems;
 }
 
-// The value below the pointer, at the first, the middle and the last place of each picture with values.
+// Checks the tooltip at the first, the middle and the last data point of each picture that has values.
 async function hovers(page) {
     const problems = [];
     for (const [f, figure] of (await page.$$('figure')).entries()) {
@@ -87,7 +87,7 @@ async function hovers(page) {
             const box = await place.boundingBox();
             const x = box.x + box.width / 2, y = box.y + box.height / 2;
             await page.mouse.move(x, y);
-            // Places may overlap, and the topmost one counts.
+            // Data points may overlap, and the topmost one counts.
             const expected = await page.evaluate(([px, py]) => document.elementFromPoint(px, py)?.getAttribute('data-t'), [x, y]);
             const tip = await page.$eval('#tip', element => {
                 const rect = element.getBoundingClientRect();

@@ -139,7 +139,7 @@ START_TEST(faults_stand_where_they_happened) {
     const struct label *first = find_label(canvas, "fault-1"), *second = find_label(canvas, "fault-2");
     const struct label *twenty = find_label(canvas, "20 s"), *forty = find_label(canvas, "40 s");
     ck_assert(first != NULL && second != NULL && twenty != NULL && forty != NULL);
-    /* They begin at 20 s and 40 s. A name starts where its band does, and a tick's label is centred. */
+    /* The bands begin at 20 s and 40 s. A name starts where its band does, and a tick's label is centred. */
     ck_assert_double_eq_tol(first->rect.x, twenty->rect.x + twenty->rect.width / 2, 2);
     ck_assert_double_eq_tol(second->rect.x, forty->rect.x + forty->rect.width / 2, 2);
     canvas_free(canvas);
@@ -262,7 +262,7 @@ START_TEST(a_million_operations_are_reduced_without_a_lie) {
     double seconds = fact_seconds(made->facts.duration);
     struct column *columns = reduce_samples(samples, count, 0, seconds, COLUMNS);
     ck_assert_uint_gt(count, 400000);
-    for (int c = 0; c < COLUMNS; c++) { /* 60 s in 64 parts: the borders are exact */
+    for (int c = 0; c < COLUMNS; c++) { /* 60 s in 64 parts, so the boundaries are exact */
         check_column(samples, count, seconds * c / COLUMNS, seconds * (c + 1) / COLUMNS, c + 1 == COLUMNS, &columns[c]);
     }
     free(columns);
@@ -289,8 +289,8 @@ START_TEST(one_slow_operation_in_a_million_is_seen) {
 END_TEST
 
 START_TEST(causal_past_is_what_messages_carry) {
-    /* a -> b arrives at 20, and b -> c, sent at 30, arrives at 40. So at 50, c knows events of a up to 10, and of b
-     * up to 30. c -> a arrives too late, d -> c is lost, and a -> d has no effect on c. */
+    /* a -> b arrives at 20, and b -> c, sent at 30, arrives at 40. So at 50, c knows a's events up to 10, and b's up to
+     * 30. c -> a arrives too late, d -> c is lost, and a -> d has no effect on c. */
     static const struct message_transit transits[] = {
         {.sent = 10, .ends = 20, .from = 0, .to = 1, .type = "m"},
         {.sent = 12, .ends = 60, .from = 0, .to = 1, .type = "m"},
@@ -321,7 +321,7 @@ START_TEST(causal_past_is_what_messages_carry) {
 END_TEST
 
 START_TEST(the_past_of_all_participants_in_a_violation_counts) {
-    /* c votes for a, forgets it, and votes for b: both lead. */
+    /* c votes for a, forgets it, and votes for b, so both become leader. */
     static const struct message_transit transits[] = {
         {.sent = 10, .ends = 50, .from = 2, .to = 0, .type = "vote"},
         {.sent = 20, .ends = 30, .from = 2, .to = 1, .type = "vote"},
@@ -362,7 +362,7 @@ START_TEST(a_violation_names_the_participants_and_their_times) {
 }
 END_TEST
 
-/* Replies whose times a check names are marked; the event itself is selected. */
+/* The picture marks each reply whose time appears in the violation message, and selects the deciding event. */
 START_TEST(what_decided_a_late_failure_is_drawn_with_the_answers_it_names) {
     struct made *made = made_new(&usual);
     const struct operation *lost = &made->facts.operations[0];
@@ -409,8 +409,8 @@ START_TEST(markup_of_every_picture_is_bounded_and_well_formed) {
 END_TEST
 
 START_TEST(clients_do_not_know_what_another_client_knows) {
-    /* Client 1 (endpoint 1) hears of node 0. Client 2 (endpoint 2) sends it a request later. No effect passes
-     * between the clients. */
+    /* Client 1 (endpoint 1) gets a message from node 0. Client 2 (endpoint 2) sends it a request later. No effect
+     * passes between the clients. */
     static const struct message_transit transits[] = {
         {.sent = 10, .ends = 20, .from = 0, .to = 1, .type = "reply"},
         {.sent = 25, .ends = 40, .from = 2, .to = 0, .type = "request"},

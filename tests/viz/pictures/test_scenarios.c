@@ -1,5 +1,5 @@
-/* The pictures and the report of real runs: of each scenario that is named on the command line, or lies below a
- * folder named there. With --all-pages, in light and dark and both sizes; otherwise one of each. */
+/* Draws the pictures and the report of each scenario that is named on the command line, or is in a folder named there.
+ * With --all-pages, it draws both themes and both sizes; otherwise only one of each. */
 #define _GNU_SOURCE /* nftw */
 #include "models/registry.h"
 #include "sim/study/trace/choose.h"

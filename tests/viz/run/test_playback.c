@@ -1,4 +1,4 @@
-/* Time travel: after jumping around, a playback shows the same at each time as one that never went back. */
+/* Time travel: after jumping around, a playback shows the same state at each time as one that never went back. */
 #include "models/registry.h"
 #include "viz/run/fade.h"
 #include "viz/run/playback.h"
@@ -114,7 +114,7 @@ START_TEST(before_the_first_event_there_is_none) {
 END_TEST
 
 START_TEST(checkpoints_are_taken_on_the_way_and_are_bounded) {
-    ck_assert_uint_eq(playback_checkpoint_count(playback), 1); /* only the checkpoint of the start */
+    ck_assert_uint_eq(playback_checkpoint_count(playback), 1); /* only the initial checkpoint exists */
     playback_seek(playback, 20 * SIM_SECOND);
     uint32_t taken = playback_checkpoint_count(playback);
     ck_assert_uint_gt(taken, 16);
@@ -176,7 +176,7 @@ START_TEST(states_and_walls_fade_in_120_milliseconds) {
     ck_assert_uint_ne(leader, NODE_NONE);
     ck_assert_double_eq(shown->shares[leader], 0);
     ck_assert_int_eq(shown->before[leader].role, ROLE_FOLLOWER);
-    ck_assert_double_eq(shown->shares[(leader + 1) % 5], 1); /* it was a follower and is one */
+    ck_assert_double_eq(shown->shares[(leader + 1) % 5], 1); /* this node was a follower, and still is */
     ck_assert(fade_pass(fade, 0.06));
     shown = show_at(fade, 3 * SIM_SECOND, &leader);
     ck_assert_double_eq_tol(shown->shares[leader], 0.5, 1e-9);

@@ -1,5 +1,5 @@
 /**
- * What eslint looks for in the scripts of web pages. Types and names that do not exist are found by TypeScript.
+ * What eslint looks for in the scripts of web pages. TypeScript finds wrong types and unknown names.
  */
 const rules = {
     'array-callback-return': 'error',

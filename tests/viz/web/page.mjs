@@ -74,7 +74,7 @@ tell('an arrow key moves it and runs', moved !== before && told === await field.
 
 await page.click('#edit');
 const text = page.locator('.cm-content'), options = page.locator('.cm-tooltip-autocomplete li');
-/** What is offered at the end of a text. @param {string} before @param {string} typed */
+/** The completions offered at the end of a text. @param {string} before @param {string} typed */
 async function offered(before, typed) {
     await text.fill(before);
     await text.press('Control+End');

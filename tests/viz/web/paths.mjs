@@ -1,4 +1,4 @@
-/** Paths on Windows and elsewhere, as the module of the npm package has them. Prints a JSON object a case. */
+/** Paths on Windows and elsewhere, as the module of the npm package has them. Prints a JSON object per case. */
 import { win32 } from 'node:path';
 import { argumentFor, machinePath } from '../../../viz/web/package/paths.js';
 
@@ -8,8 +8,8 @@ const expect = (name, found, expected) =>
 
 const folder = 'C:\\Users\\me\\my work';
 
-/** What a file is that somebody names in that folder. The C library puts the folder before all without a leading slash,
- * and takes leading slashes away. @param {string} typed */
+/** Returns the file that is opened if a user types this name in that folder. The C library prepends the folder to names
+ * without a leading slash, and strips leading slashes. @param {string} typed */
 function opened(typed) {
     const argument = argumentFor(typed, 'win32');
     const whole = argument.startsWith('/') ? argument : `/${argumentFor(folder, 'win32')}/${argument}`;

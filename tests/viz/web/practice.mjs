@@ -1,5 +1,5 @@
 /**
- * Opens the page of a challenge in Chromium, and mends its design. Prints a line of JSON for each case.
+ * Opens the page of a challenge in Chromium, and fixes its design. Prints a line of JSON for each case.
  *
  * usage: practice.mjs PLAYWRIGHT CHROMIUM PAGE
  */
@@ -21,7 +21,7 @@ page.on('request', (/** @type {any} */ request) => {
     if (!/^(file|data|blob):/.test(request.url())) errors.push(`it asks for ${request.url()}`);
 });
 await page.goto(`file://${file}`);
-/** The runs are over. The page's security policy allows no functions here. */
+/** Waits until the runs are over. The page's security policy allows no functions here. */
 const settled = () => page.waitForSelector('#try:enabled', { timeout: 120000 });
 
 await page.waitForSelector('#goals .goal b.worse', { timeout: 120000 });

@@ -1,6 +1,6 @@
 /**
- * Writes a node in JavaScript on the page, in Chromium: sees it fail, mends it, and sends a link. Prints a line of JSON for each
- * case, and at last the traces and the link.
+ * Writes a node in JavaScript on the page, in Chromium: sees it fail, fixes it, and sends a link. Prints a line of
+ * JSON for each case, and finally the traces and the link.
  *
  * usage: program.mjs PLAYWRIGHT CHROMIUM PAGE
  *
@@ -27,7 +27,7 @@ async function open(viewport, address) {
     await page.goto(address);
     return page;
 }
-/** Asks until there is an answer. (Playwright's own way takes eval, which the page forbids.)
+/** Polls until there is a result. (Playwright's own polling needs eval, which the page forbids.)
  * @template T @param {() => Promise<T>} ask @returns {Promise<T>} */
 async function until(ask) {
     for (let tries = 0; tries < 1200; tries++) {

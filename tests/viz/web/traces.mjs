@@ -22,7 +22,8 @@ const readFolder = folder => readdirSync(folder).flatMap(name => {
 const files = readFolder('scenarios');
 
 const node = 'models/templates/node.js', text = readFileSync(node, 'utf8');
-/** As in a page's worker, but nothing is taken from this process. @param {string} expression @param {string} filename */
+/** Evaluates code as a page's worker does, but leaves this process intact.
+ * @param {string} expression @param {string} filename */
 const evaluate = (expression, filename) => runInThisContext(expression, { filename });
 
 /** @param {string} text */

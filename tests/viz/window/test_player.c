@@ -141,7 +141,7 @@ static void check_labels(double width, double height) {
     text_free(&report);
 }
 
-/* Also if the violation was expected. */
+/* The search also works if the violation was expected. */
 START_TEST(the_moment_that_decided_a_failure_is_found_and_a_key_away) {
     open_violated("expect=[{\"check\": \"election-safety\", \"is\": \"violated\"}]");
     ck_assert(!shows("futures"));
@@ -154,14 +154,14 @@ START_TEST(the_moment_that_decided_a_failure_is_found_and_a_key_away) {
     ck_assert(!player_has_news(player));
     ck_assert(shows("decided"));                                       /* on the timeline */
     ck_assert(shows_start("decided here: fault voter-blinks begins")); /* in the story */
-    ck_assert_int_eq(player_now(player), 2426174650);                  /* and the time is set to it */
+    ck_assert_int_eq(player_now(player), 2426174650);                  /* the playback time jumps to that moment */
     for (int mode = 0; mode < 2; mode++) {
         check_labels(1600, 900);
         check_labels(900, 600);
         check_labels(640, 400);
         player_press(player, PLAYER_SWITCH);
     }
-    player_press(player, PLAYER_PAGE); /* the message view replaces the story, and also shows it */
+    player_press(player, PLAYER_PAGE); /* the message view replaces the story, and also shows the moment */
     ck_assert(!shows_start("decided here: fault voter-blinks begins"));
     player_press(player, PLAYER_SWITCH);
     ck_assert(shows_start("decided here: fault voter-blinks begins"));
