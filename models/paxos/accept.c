@@ -29,8 +29,8 @@ void px_on_accept(struct node *node, struct paxos *px, const struct message *mes
     }
     px_hear_leader(node, px, message->from, asked->ballot);
     px_raise_promise(node, px, px_promised_after(node, px->promised, asked->ballot));
-    /* Lamport 2.2, P1a: an acceptor accepts in the highest ballot that it has heard of, and from then on in no lower
-     * one. */
+    /* Lamport 2.2, P1a: an acceptor accepts only in the highest ballot that it has seen, and never in a lower one
+     * afterwards. */
     assert(px->promised == asked->ballot || px_has_bug(node, PX_BUG_P01) || px_has_bug(node, PX_BUG_P03));
     disk_ticket ticket = accept(node, px, asked);
     struct px_accepted accepted = {

@@ -28,7 +28,7 @@ static struct reply apply(struct node *node, struct paxos *px, const struct px_c
     return stored_state_apply(node, &px->replica, &operation);
 }
 
-/* Invariants see the log of decided commands. It has no ballots, since a value may be decided in several. */
+/* Invariants see the log of decided commands without ballots, because a value may be decided in several ballots. */
 void px_apply(struct node *node, struct paxos *px) {
     uint64_t every = (uint64_t)px_params(node)->snapshot_every;
     while (px->applied < px->decided) {

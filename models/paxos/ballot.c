@@ -1,5 +1,5 @@
 /* Ballots, and the rules that make Paxos safe (Lamport, Paxos Made Simple, 2.2): what an acceptor accepts, what it
- * reports, and which of the reports counts. */
+ * reports, and which report the proposer must use. */
 #include "models/paxos/paxos.h"
 
 bool px_may_accept(const struct node *node, uint64_t promised, uint64_t ballot) {

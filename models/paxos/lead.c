@@ -1,8 +1,8 @@
 /* Roles and the changes between them. Only the become functions set a role.
  *
  * A node that does not hear from a leader for a while asks the others for promises. It gives its own promise last, once
- * the others are sufficient. So an isolated node never makes a promise that would force it to refuse the leader
- * later. */
+ * the others' promises are enough for a quorum with it. So an isolated node never makes a promise that would force it
+ * to refuse the leader later. */
 #include "models/paxos/paxos.h"
 
 #include "models/consensus/ballot.h"

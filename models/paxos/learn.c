@@ -1,5 +1,5 @@
-/* Learning decided commands: the leader announces up to which slot all are decided, and a lagging node asks for
- * those that it lacks. */
+/* Learning decided commands: the leader announces the end of the decided prefix of the log, and a lagging node requests
+ * the commands that it lacks. */
 #include "models/paxos/paxos.h"
 
 #include <string.h>
@@ -45,7 +45,7 @@ void px_hear_decided(struct node *node, struct paxos *px, node_id from, uint64_t
         px->known_by = from;
     }
     px_go_on_learning(node, px);
-    /* The missing commands may only be late. */
+    /* Wait before fetching, because the missing commands may just be delayed. */
     if (px->decided < px->known_decided && !node_is_armed(node, PX_TIMER_FETCH)) {
         node_arm(node, PX_TIMER_FETCH, px_params(node)->heartbeat / 4);
     }
@@ -61,7 +61,7 @@ void px_fetch(struct node *node, struct paxos *px) {
     }
     struct px_fetch fetch = {.ballot = px->highest, .from = px->decided + 1};
     px_send(node, 0, px->known_by, PX_FETCH, &fetch, sizeof fetch, 1);
-    node_arm(node, PX_TIMER_FETCH, px_params(node)->heartbeat); /* one of the two messages may be lost */
+    node_arm(node, PX_TIMER_FETCH, px_params(node)->heartbeat); /* the request or the reply may be lost */
 }
 
 void px_on_fetch(struct node *node, struct paxos *px, const struct message *message) {

@@ -1,9 +1,9 @@
-/* Slots, in memory and on disk alike. The log on disk records accepted commands in the order in which they were
- * accepted: the last record of a slot counts. Each record also holds the decided slot up to which this node had
- * everything at the time.
+/* Slots, in memory and on disk. The log on disk records accepted commands in the order in which they were accepted: the
+ * last record of a slot is the valid one. Each record also says up to which slot this node had all decided commands at
+ * the time.
  *
- * A crash during a write can leave a torn record or a gap, but only in data that was never acknowledged. The log
- * ends before it. A disk that loses acknowledged data looks the same, and Paxos does not survive one. */
+ * A crash during a write can leave a torn record or a gap, but only in data that was never acknowledged. The log ends
+ * before it. A disk that loses acknowledged data looks the same, and Paxos does not survive one. */
 #include "models/paxos/paxos.h"
 
 struct record {
@@ -25,8 +25,8 @@ uint64_t px_last_slot(const struct paxos *px) {
 struct px_slot *px_store(struct node *node, struct paxos *px, uint64_t slot, uint64_t ballot,
                          const struct px_command *command) {
     struct px_slot *place = durable_log_make(node, &px->log, slot);
-    /* The slots that a snapshot covers are safe once the snapshot is durable: until then a crash may leave older
-     * values in them. */
+    /* Until the snapshot is durable, a crash may leave older values in the slots that it covers. So the record does not
+     * mark them as decided yet. */
     uint64_t decided = px->is_trim_due ? 0 : px->decided;
     struct record record = {.slot = slot, .ballot = ballot, .decided = decided, .command = *command};
     place->ballot = ballot;

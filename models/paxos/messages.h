@@ -6,15 +6,15 @@
 
 enum { PX_PREPARE, PX_PROMISE, PX_ACCEPT, PX_ACCEPTED, PX_REFUSAL, PX_FETCH, PX_LEARN, PX_SNAPSHOT, PX_ASK, PX_TELL };
 
-/* Sizes on the wire: a header (length, type, both ends, ballot), 8 bytes for each further number, and for a command its
- * kind, session numbers and key before its value's nominal bytes. */
+/* Sizes on the wire. A message has a header (length, type, sender, receiver, ballot) and 8 bytes for each further
+ * number. A command takes bytes for its kind, session numbers and key, plus the nominal size of its value. */
 enum { PX_HEADER_BYTES = 24, PX_NUMBER_BYTES = 8, PX_COMMAND_BYTES = 40 };
 
-enum { PX_NOOP = 255 }; /* besides enum operation_kind: a command that does nothing */
+enum { PX_NOOP = 255 }; /* extends enum operation_kind: a command that does nothing */
 
 /* The content of a slot: a client's operation. */
 struct px_command {
-    uint64_t session, sequence, settled; /* as in the request */
+    uint64_t session, sequence, settled; /* copied from the client's request */
     uint64_t key;
     int64_t value, expected;
     uint32_t value_bytes;
@@ -37,10 +37,10 @@ struct px_promise { /* phase 1b */
     struct px_report reports[]; /* reports for the slots after `decided` */
 };
 
-struct px_accept { /* phase 2a for consecutive slots; without any, a heartbeat */
+struct px_accept { /* phase 2a for consecutive slots; a heartbeat if it has no slots */
     uint64_t ballot;
     uint64_t decided; /* all slots up to this one are decided */
-    sim_time sent_at; /* on the leader's clock; the reply returns it (lease) */
+    sim_time sent_at; /* send time on the leader's clock; the reply echoes it, for leases */
     uint64_t first, count;
     struct px_command commands[];
 };
@@ -80,7 +80,7 @@ struct px_state { /* a snapshot, in one message, for a node that needs slots whi
 
 struct px_ask { /* a quorum read asks for the newest slot that the receiver has accepted */
     uint64_t ballot;
-    uint64_t question; /* grows, across restarts as well */
+    uint64_t question; /* query number; increases, even across restarts */
 };
 
 struct px_tell {

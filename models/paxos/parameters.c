@@ -38,8 +38,8 @@ static const char *const decree_meanings[] = {
 static const char *const read_choices[] = {"log", "lease", "quorum", NULL};
 static const char *const read_meanings[] = {
     "a read takes a slot of the log, like a write",
-    "the leader reads at once while enough nodes have promised not to elect another",
-    "any node reads: it asks enough others for the newest slot that they accepted, and waits until it has applied it",
+    "the leader serves reads immediately while enough nodes have promised not to elect another leader",
+    "any node serves reads: it asks a quorum for the newest accepted slot, and waits until it has applied that slot",
     NULL,
 };
 
@@ -47,11 +47,11 @@ static const char *const bug_choices[] = {"none", "P01", "P02", "P03", "P04", "P
 static const char *const bug_meanings[] = {
     "the protocol as published",
     "an acceptor accepts a ballot lower than the one that it has promised",
-    "a new leader proposes the value that was reported first, not that of the highest ballot",
-    "accepting a ballot does not promise it",
-    "a promise names the last ballot that was seen as that in which a value was accepted",
-    "a new leader leaves gaps in the log, and replicas pass over them",
-    "a quorum read trusts what is known to be decided, and does not wait for what is only accepted",
+    "a new leader proposes the value that was reported first, not the one with the highest ballot",
+    "an acceptor does not raise its promise when it accepts a higher ballot",
+    "a promise reports the last ballot seen instead of the ballot in which the value was accepted",
+    "a new leader leaves gaps in the log, and replicas skip them",
+    "a quorum read waits only for slots known to be decided, not for all accepted slots",
     "the quorums of the two phases need not overlap",
     NULL,
 };
@@ -61,26 +61,25 @@ const struct parameter px_parameters[] = {
                            "What the nodes agree on."),
     SPACELIKE_PARAM_DURATION_RANGE(
         struct px_params, leader_timeout, "150ms", "300ms", 1e-6, 3600,
-        "Time without a message of the leader after which a node tries to lead; drawn again each "
+        "Time without a message from the leader after which a node tries to become leader; drawn again each "
         "time."),
     SPACELIKE_PARAM_DURATION(struct px_params, heartbeat, "50ms", 1e-6, 3600,
-                             "Longest time between two messages of the leader to a node."),
+                             "Longest time between two messages from the leader to a node."),
     SPACELIKE_PARAM_DURATION(
         struct px_params, backoff, "20ms", 0, 3600,
         "Longest wait of a proposer that lost to a higher ballot, doubled each time it loses again; 0s: no "
         "wait, so that proposers can duel forever."),
     SPACELIKE_PARAM_COUNT(
         struct px_params, first_leader, "0", 0, PX_MOST_NODES,
-        "Number of the node that tries to lead when the system starts; 0: the first that misses a leader."),
+        "Number of the node that tries to lead when the system starts; 0: the first node that times out."),
     SPACELIKE_PARAM_FLAG(
         struct px_params, lease, "true",
-        "Whether a node that heard the leader within the shortest leader_timeout ignores other candidates."),
+        "Whether a node that heard from the leader within the shortest leader_timeout ignores other candidates."),
     SPACELIKE_PARAM_CHOICE(struct px_params, reads, "log", read_choices, read_meanings,
                            "How the system prevents stale reads."),
-    SPACELIKE_PARAM_COUNT(
-        struct px_params, max_clock_drift_ppm, "500", 0, 500000,
-        "Greatest error of a clock's rate, in parts per million, with which leases still work; NTP slews by at most "
-        "500."),
+    SPACELIKE_PARAM_COUNT(struct px_params, max_clock_drift_ppm, "500", 0, 500000,
+                          "Largest clock drift that leases tolerate, in parts per million; NTP slews by at most "
+                          "500."),
     SPACELIKE_PARAM_COUNT(
         struct px_params, phase1_quorum, "0", 0, PX_MOST_NODES,
         "Number of promises that a leader needs before it proposes; 0: the fewest that overlap with every "
@@ -89,17 +88,18 @@ const struct parameter px_parameters[] = {
         struct px_params, phase2_quorum, "0", 0, PX_MOST_NODES,
         "Number of nodes that must accept a value to decide it; 0: the fewest that overlap with every quorum "
         "of phase 1, or a majority."),
-    SPACELIKE_PARAM_COUNT(struct px_params, batch, "64", 1, 4096, "Most slots in one accept message."),
-    SPACELIKE_PARAM_COUNT(struct px_params, pipeline, "16", 1, 1024,
-                          "Most accept messages with undecided slots; further operations wait at the leader."),
+    SPACELIKE_PARAM_COUNT(struct px_params, batch, "64", 1, 4096, "Maximum number of slots in one accept message."),
+    SPACELIKE_PARAM_COUNT(
+        struct px_params, pipeline, "16", 1, 1024,
+        "Maximum number of accept messages with undecided slots; further operations wait at the leader."),
     SPACELIKE_PARAM_COUNT(struct px_params, snapshot_every, "0", 0, 1e9,
                           "Number of slots after which a node takes a snapshot and drops them; 0: never."),
     SPACELIKE_PARAM_COUNT(struct px_params, snapshot_trailing, "100", 0, 1e9,
-                          "Number of slots before a snapshot that are kept for nodes that lag a little."),
+                          "Number of slots before a snapshot that are kept for nodes that lag slightly."),
     SPACELIKE_PARAM_CHOICE(struct px_params, bug, "none", bug_choices, bug_meanings,
                            "A rule of the protocol to break on purpose, so that a checker finds it."),
     SPACELIKE_PARAM_FLAG(struct px_params, announce_decisions, "false",
-                         "Whether the leader announces each decision at once, in a message of its own; otherwise with "
+                         "Whether the leader announces each decision immediately, in a separate message, or only with "
                          "the next accept message or heartbeat."),
     {.name = NULL},
 };
@@ -133,7 +133,8 @@ const struct boundary px_boundaries[] = {
     {"agreement", "lying-sync crash", NULL, "A value that counts as accepted is lost in a crash."},
     {"linearizable", "clock-drift partition", "reads=lease",
      "With a slow clock, a leader believes that its lease still holds."},
-    {"stable-leader", "partition", "lease=false", "A node that hears no leader deposes one that serves."},
+    {"stable-leader", "partition", "lease=false",
+     "A node that does not hear from the leader deposes it, although it still works."},
     {NULL, NULL, NULL, NULL},
 };
 
@@ -171,10 +172,10 @@ const char *px_check_params(const void *given, size_t nodes) {
         return "first_leader is the number of a node; expected at most the number of nodes";
     }
     if (params->heartbeat >= params->leader_timeout[0]) {
-        return "heartbeat must be shorter than leader_timeout, or nodes take the lead from a live leader";
+        return "heartbeat must be shorter than leader_timeout, or nodes depose a working leader";
     }
     if (params->reads == PX_READS_LEASE && !params->lease) {
-        return "reads \"lease\" needs lease: such reads rely on that promise";
+        return "reads \"lease\" needs lease: these reads rely on the promise to ignore other candidates";
     }
     return NULL;
 }

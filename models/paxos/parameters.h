@@ -1,4 +1,4 @@
-/* Parameters that a scenario may set, and the model's claims. The text of both is in parameters.c. */
+/* Parameters that a scenario may set, and the model's claims. Their descriptions are in parameters.c. */
 #ifndef MODELS_PAXOS_PARAMETERS_H
 #define MODELS_PAXOS_PARAMETERS_H
 
@@ -9,7 +9,7 @@ enum { PX_MOST_NODES = 64 }; /* sets of nodes are bit masks of one word, in the 
 enum px_decrees { PX_DECREES_LOG, PX_DECREES_SINGLE };
 enum px_reads { PX_READS_LOG, PX_READS_LEASE, PX_READS_QUORUM };
 
-/* Rules that may be broken on purpose; P01 and so on are rows of the table of known bugs of real systems. */
+/* Deliberate bugs. P01 and so on are rows in the table of known bugs in real systems. */
 enum px_bug {
     PX_BUG_NONE,
     PX_BUG_P01,
@@ -26,11 +26,11 @@ struct px_params {
     sim_time leader_timeout[2];
     sim_time heartbeat;
     sim_time backoff;
-    int64_t first_leader; /* number of the node, from 1; 0: the first node to win */
+    int64_t first_leader; /* node number, counted from 1; 0: whichever node wins first */
     bool lease;
     int32_t reads; /* enum px_reads */
     int64_t max_clock_drift_ppm;
-    int64_t phase1_quorum, phase2_quorum; /* nodes; 0: the defaults of px_quorum1 and px_quorum2 */
+    int64_t phase1_quorum, phase2_quorum; /* quorum sizes in nodes; 0: the defaults of px_quorum1 and px_quorum2 */
     int64_t batch, pipeline;
     int64_t snapshot_every, snapshot_trailing; /* slots; 0: no snapshots */
     int32_t bug;                               /* enum px_bug */

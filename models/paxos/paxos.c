@@ -1,4 +1,4 @@
-/* Paxos as a model: its table, and which file handles which event. */
+/* The Paxos model: its definition, and the dispatch of events to the other files. */
 #include "models/paxos/paxos.h"
 
 void px_send(struct node *node, disk_ticket ticket, node_id to, uint32_t type, const void *body, size_t body_bytes,
@@ -62,8 +62,8 @@ static void recover(struct node *node, void *state) {
         return;
     }
     px_recover(node, px);
-    /* It may have replied to a leader right before the crash, and that leader may rely on a lease: no promise until
-     * the lease is over. */
+    /* The node may have granted a leader a lease right before the crash, so it makes no promise until that lease has
+     * expired. */
     px->leader_heard_at = node_monotonic(node);
     px->has_heard_leader = true;
     px_become_follower(node, px, NODE_NONE);
@@ -157,13 +157,13 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
 
 static const struct message_type messages[] = {
     [PX_PREPARE] = {"paxos.prepare", "promise to accept nothing lower than this ballot (phase 1a)"},
-    [PX_PROMISE] = {"paxos.promise", "the promise, and what was accepted before (phase 1b)"},
-    [PX_ACCEPT] = {"paxos.accept", "accept these values, or none as a heartbeat (phase 2a)"},
-    [PX_ACCEPTED] = {"paxos.accepted", "they are accepted, and durable (phase 2b)"},
+    [PX_PROMISE] = {"paxos.promise", "the promise, with the values accepted earlier (phase 1b)"},
+    [PX_ACCEPT] = {"paxos.accept", "accept these values, or a heartbeat if there are none (phase 2a)"},
+    [PX_ACCEPTED] = {"paxos.accepted", "the values are accepted and durable (phase 2b)"},
     [PX_REFUSAL] = {"paxos.refusal", "a higher ballot was promised"},
     [PX_FETCH] = {"paxos.fetch", "which commands were decided from this slot on?"},
-    [PX_LEARN] = {"paxos.learn", "decided commands, or up to which slot all are decided"},
-    [PX_SNAPSHOT] = {"paxos.snapshot", "the state, for a node that needs slots which the log no longer has"},
+    [PX_LEARN] = {"paxos.learn", "decided commands, or the end of the decided prefix of the log"},
+    [PX_SNAPSHOT] = {"paxos.snapshot", "a snapshot, for a node that needs slots that are no longer in the log"},
     [PX_ASK] = {"paxos.ask", "what is the newest slot that you accepted? (quorum reads)"},
     [PX_TELL] = {"paxos.tell", "that slot"},
     {NULL, NULL},
@@ -179,7 +179,7 @@ static const char *const records[] = {"promise", "snapshot", NULL};
 const struct model px_model = {
     .abi = SPACELIKE_ABI,
     .name = "paxos",
-    .summary = "a replicated key-value store by Multi-Paxos: ballots, a log with gaps, leases, flexible quorums",
+    .summary = "a replicated key-value store built on Multi-Paxos: ballots, a log with gaps, leases, flexible quorums",
     .source = "Lamport 2001; van Renesse and Altinbuken 2015; Howard, Malkhi and Spiegelman 2016",
     .state_bytes = sizeof(struct paxos),
     .params_bytes = sizeof(struct px_params),

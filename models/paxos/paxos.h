@@ -32,26 +32,26 @@ struct px_waiter { /* a client that waits for the slot of its operation */
 
 struct px_read { /* a quorum read */
     uint64_t question;
-    uint64_t slot; /* must be applied before the reply; valid once a majority has answered */
+    uint64_t slot; /* slot to apply before replying; valid once a majority has replied */
     sim_time since;
     struct request request;
 };
 
-struct px_peer { /* in the order of node_peer */
+struct px_peer { /* another node; peers are stored in the order of node_peer */
     bool has_promised;
-    sim_time heard;    /* at a leader, on its clock */
-    sim_time heard_of; /* when the newest message that it has replied to was sent */
+    sim_time heard;    /* when the leader last heard from this peer, on the leader's clock */
+    sim_time heard_of; /* send time of the newest message that this peer has replied to */
 };
 
 enum px_role {
     PX_FOLLOWER,
     PX_CANDIDATE, /* phase 1 is in progress */
     PX_LEADER,
-    PX_HALTED /* a disk write failed: silent until the restart */
+    PX_HALTED /* a disk write failed; the node is silent until it restarts */
 };
 
 struct paxos {
-    /* Mirrors of the disk. */
+    /* In-memory copies of the state on disk. */
     uint64_t promised;
     disk_ticket promise_ticket;
     struct durable_log log; /* struct px_slot, by number; all zero: nothing accepted */
@@ -60,48 +60,48 @@ struct paxos {
     uint64_t applied;
     uint64_t chain; /* hash of the log up to `applied` */
     struct stored_state replica;
-    struct px_state *snapshot; /* the newest, or NULL */
+    struct px_state *snapshot; /* the newest snapshot, or NULL */
     disk_ticket snapshot_ticket;
     bool is_trim_due; /* trim the log once the snapshot is durable */
 
     enum px_role role;
     enum node_role published_role;
     uint64_t published_ballot;
-    uint64_t highest; /* highest ballot ever heard of */
+    uint64_t highest; /* highest ballot that this node has seen */
     node_id leader;   /* NODE_NONE if unknown */
     sim_time leader_heard_at;
     bool has_heard_leader;
     uint32_t defeats; /* ballots lost since it last heard from a leader */
 
-    uint64_t known_decided; /* decided according to `known_by`, but not here yet */
+    uint64_t known_decided; /* last slot that `known_by` reported as decided; this node may still lack it */
     node_id known_by;
 
     /* Only for candidates and leaders. */
     uint64_t ballot;
     struct px_peer *peers;
     uint32_t peer_count, self;
-    struct node_table reports; /* struct px_report, by slot: the one with the highest ballot */
+    struct node_table reports; /* struct px_report, by slot: each slot's report with the highest ballot */
     uint64_t reported;         /* the highest slot in `reports` */
     bool is_promising;         /* its own promise, the last one that it needs, is being written to disk */
     uint64_t taken_over; /* slots up to this one existed before this leader; it serves clients once they are applied */
     uint64_t next;       /* slot for the next command */
-    uint64_t counted;    /* slots up to this one are durable here, or existed before */
-    uint64_t *under_way; /* ring: the last slot of each accept message */
+    uint64_t counted;    /* last slot for which the leader has counted itself as an acceptor */
+    uint64_t *under_way; /* ring buffer: the last slot of each accept message in flight */
     uint32_t under_way_head, under_way_count;
     sim_time led_since;
     sim_time went_on_at;       /* when a slot was last decided, or undecided slots were last sent again */
     sim_time patience;         /* time without progress after which undecided slots are sent again */
     uint64_t told;             /* the last decided slot announced to the others */
     struct node_table waiters; /* struct px_waiter, by slot */
-    struct request *queue;     /* ring: operations without a slot */
+    struct request *queue;     /* ring buffer of operations that have no slot yet */
     uint32_t queue_head, queue_count, queue_capacity;
-    void *outbox; /* room for one message of a full batch */
+    void *outbox; /* buffer for one message with a full batch */
 
-    struct px_read *reads; /* ring, in the order of their queries */
+    struct px_read *reads; /* ring buffer of waiting reads, in the order of their queries */
     uint32_t read_head, read_count, read_capacity;
     uint64_t question;    /* number of the newest query */
-    bool is_asking;       /* that query is not answered yet */
-    uint64_t answers;     /* nodes that have replied to it */
+    bool is_asking;       /* the newest query is not answered yet */
+    uint64_t answers;     /* nodes that have replied to the newest query */
     uint64_t newest_slot; /* the highest slot in their replies */
 
     struct node_table decrees; /* single.c */
@@ -111,7 +111,7 @@ struct paxos {
 
 /* ---- ballot.c: the rules of the paper, each in one place ---- */
 bool px_may_accept(const struct node *node, uint64_t promised, uint64_t ballot);
-/* The promised ballot after this node has accepted in a ballot. */
+/* The ballot that this node has promised once it has accepted a value in `ballot`. */
 uint64_t px_promised_after(const struct node *node, uint64_t promised, uint64_t ballot);
 /* The ballot that a promise reports for a value that was accepted in `accepted`. */
 uint64_t px_reported_ballot(const struct node *node, uint64_t accepted, uint64_t promised);
@@ -124,7 +124,7 @@ void px_become_follower(struct node *node, struct paxos *px, node_id leader);
 void px_become_candidate(struct node *node, struct paxos *px);
 void px_become_leader(struct node *node, struct paxos *px);
 void px_become_halted(struct node *node, struct paxos *px);
-void px_begin_to_serve(struct node *node, struct paxos *px); /* once the slots of earlier leaders are applied */
+void px_begin_to_serve(struct node *node, struct paxos *px); /* called once the slots of earlier leaders are applied */
 void px_hear_leader(struct node *node, struct paxos *px, node_id leader, uint64_t ballot);
 bool px_hears_leader(const struct node *node, const struct paxos *px);
 void px_leader_timeout(struct node *node, struct paxos *px);
@@ -133,7 +133,7 @@ void px_leader_timeout(struct node *node, struct paxos *px);
 void px_on_prepare(struct node *node, struct paxos *px, const struct message *message);
 void px_on_promise(struct node *node, struct paxos *px, const struct message *message);
 void px_on_refusal(struct node *node, struct paxos *px, const struct message *message);
-void px_promise_myself(struct node *node, struct paxos *px); /* once enough others have promised */
+void px_promise_myself(struct node *node, struct paxos *px); /* called once enough other nodes have promised */
 void px_raise_promise(struct node *node, struct paxos *px, uint64_t ballot);
 void px_refuse(struct node *node, const struct paxos *px, node_id to, uint64_t ballot);
 
@@ -146,7 +146,7 @@ void px_take_over(struct node *node, struct paxos *px);
 void px_fill(struct node *node, struct paxos *px, uint64_t slot); /* proposes no-ops up to `slot` */
 void px_on_accepted(struct node *node, struct paxos *px, const struct message *message);
 void px_heartbeat(struct node *node, struct paxos *px);
-/* Makes all possible progress: counts, decides, proposes waiting operations. */
+/* Makes all possible progress: counts acceptors, decides slots, and proposes waiting operations. */
 void px_go_on(struct node *node, struct paxos *px);
 bool px_holds_lease(const struct node *node, struct paxos *px);
 
@@ -166,7 +166,7 @@ uint32_t px_command_bytes(const struct px_command *command); /* size on the wire
 /* ---- request.c: clients ---- */
 void px_on_request(struct node *node, struct paxos *px, const struct request *request);
 void px_answer(struct node *node, struct paxos *px, uint64_t slot, struct reply reply);
-void px_release_clients(struct node *node, struct paxos *px); /* after this node has stepped down */
+void px_release_clients(struct node *node, struct paxos *px); /* called after this node has stepped down */
 bool px_next_waiting(struct paxos *px, struct request *request);
 
 /* ---- read.c: quorum reads ---- */
@@ -176,7 +176,7 @@ void px_on_tell(struct node *node, struct paxos *px, const struct message *messa
 void px_serve_reads(struct node *node, struct paxos *px);
 void px_read_timeout(struct node *node, struct paxos *px);
 
-/* ---- log.c: slots, in memory and on disk alike ---- */
+/* ---- log.c: slots, in memory and on disk ---- */
 struct px_slot *px_slot_find(const struct paxos *px, uint64_t slot); /* NULL: nothing was accepted for it */
 uint64_t px_last_slot(const struct paxos *px);                       /* the highest slot with content; 0: none */
 struct px_slot *px_store(struct node *node, struct paxos *px, uint64_t slot, uint64_t ballot,

@@ -55,7 +55,7 @@ void px_on_prepare(struct node *node, struct paxos *px, const struct message *me
     }
     uint64_t before = px->promised;
     px_raise_promise(node, px, prepare->ballot);
-    assert(px->promised >= before); /* Lamport 2.2: a promise is never taken back */
+    assert(px->promised >= before); /* Lamport 2.2: a promise is never withdrawn */
     px_become_follower(node, px, NODE_NONE);
     send_promise(node, px, message->from, before);
 }
@@ -67,7 +67,7 @@ static void take_report(struct node *node, struct paxos *px, const struct px_rep
     if (px_is_better(node, report->ballot, best->ballot)) {
         *best = *report;
     }
-    /* Lamport 2.2, P2c: the value of the highest ballot counts. */
+    /* Lamport 2.2, P2c: the proposer must use the value with the highest ballot. */
     assert(best->ballot >= report->ballot || px_has_bug(node, PX_BUG_P02));
     px->reported = report->slot > px->reported ? report->slot : px->reported;
 }
@@ -114,7 +114,8 @@ void px_on_promise(struct node *node, struct paxos *px, const struct message *me
     }
 }
 
-/* An overtaken leader tries again at once: nodes that hear from it promise nothing to other candidates. */
+/* With leases, a leader that meets a higher ballot retries immediately, because nodes that still hear from it promise
+ * nothing to other candidates. */
 void px_on_refusal(struct node *node, struct paxos *px, const struct message *message) {
     const struct px_refusal *refusal = message->body;
     px->highest = refusal->promised > px->highest ? refusal->promised : px->highest;

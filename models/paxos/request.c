@@ -1,4 +1,4 @@
-/* Client requests: the leader serves them; other nodes name the leader that they know. */
+/* Client requests: the leader serves them; other nodes redirect clients to the last known leader. */
 #include "models/paxos/paxos.h"
 
 static void enqueue(struct node *node, struct paxos *px, const struct request *request) {

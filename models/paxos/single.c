@@ -1,6 +1,6 @@
 /* Paxos for one value (Lamport, Paxos Made Simple, 2): each key is decided once, for the first write that succeeds.
  * There is no leader: the node that gets a request proposes, with a ballot of its own, and two proposers of the same
- * key may overtake each other again and again.
+ * key may pre-empt each other again and again.
  *
  * The reply to a write is `ok` if its value was chosen, and a refusal if another one was. A read must also confirm the
  * value: it runs phase 1, and completes any proposal that it finds accepted. */
@@ -8,13 +8,13 @@
 
 #include "models/consensus/ballot.h"
 
-enum { PHASE_WAITS, PHASE_PREPARE, PHASE_ACCEPT }; /* PHASE_WAITS: until its next ballot */
+enum { PHASE_WAITS, PHASE_PREPARE, PHASE_ACCEPT }; /* PHASE_WAITS: the proposal waits for its next ballot */
 
 struct px_decree { /* this node's knowledge of a key, as acceptor and as learner */
     uint64_t key;
     uint64_t promised, accepted;
     struct px_command command; /* the accepted command */
-    uint64_t highest;          /* highest ballot ever heard of */
+    uint64_t highest;          /* highest ballot that this node has seen */
     bool is_decided;
 };
 
@@ -29,7 +29,7 @@ struct px_proposal {
     int phase;
 };
 
-struct record { /* on disk; the last one of a key counts */
+struct record { /* a record on disk; the last record of a key is the valid one */
     uint64_t key, promised, accepted, is_decided;
     struct px_command command;
 };
@@ -76,7 +76,7 @@ static void reply_with_decree(struct node *node, const struct px_decree *decree,
     node_reply(node, request, reply);
 }
 
-/* The next request that waits for the same key gets its turn. */
+/* Ends a proposal, so that the next request for the same key can start. */
 static void end_proposal(struct paxos *px, uint32_t number) {
     uint64_t key = px->proposals[number].request.key;
     px->proposals[number] = px->proposals[--px->proposal_count];

@@ -1,5 +1,5 @@
-/* Snapshots: from time to time each node saves its state, and drops the slots that led to it. A node that needs
- * those slots gets the snapshot instead, in one message, however large.
+/* Snapshots: from time to time each node saves its state, and drops the slots that it covers. A node that needs those
+ * slots gets the snapshot instead, in one message, however large.
  *
  * All nodes take snapshots at the same slots, so that their states can be compared there (PROBE_SNAPSHOT). */
 #include "models/paxos/paxos.h"
@@ -52,7 +52,7 @@ void px_snapshot_progress(struct node *node, struct paxos *px) {
     durable_log_trim(node, &px->log);
 }
 
-/* False if the snapshot is damaged: then nothing changes. */
+/* Returns false, and changes nothing, if the snapshot is damaged. */
 static bool adopt(struct node *node, struct paxos *px, const struct px_state *state, size_t bytes) {
     if (state == NULL || bytes < sizeof *state || bytes != size_of(state) ||
         !stored_state_load(node, &px->replica, state->image, (size_t)state->image_bytes)) {

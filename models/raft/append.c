@@ -25,8 +25,8 @@ static bool matches_at(const struct raft *raft, uint64_t index, uint64_t term) {
     return index <= rf_last_index(raft) && rf_term_at(raft, index) == term;
 }
 
-/* Raft 5.3, end: the term of the conflicting entry and the first index of that term here; no term if the log is too
- * short. */
+/* Raft 5.3, end: a refusal has the term of the conflicting entry, and this log's first index of that term. It has no
+ * term if the log is too short. */
 static struct rf_append_reply refusal(const struct raft *raft, uint64_t prev_index) {
     if (prev_index > rf_last_index(raft)) {
         return (struct rf_append_reply){.conflict_index = rf_last_index(raft) + 1};
@@ -58,8 +58,8 @@ static void take_entries(struct node *node, struct raft *raft, const struct rf_a
     }
 }
 
-/* Figure 2, AppendEntries 5: beyond the message's last entry, this log may differ from the leader's. R06 forgets that.
- */
+/* Figure 2, AppendEntries 5: beyond the message's last entry, this log may differ from the leader's. R06 ignores
+ * this. */
 static void take_commit_index(struct node *node, struct raft *raft, const struct rf_append *append) {
     uint64_t covered = append->prev_index + append->count, before = raft->commit_index;
     if (rf_has_bug(node, RF_BUG_R06)) {
@@ -70,7 +70,7 @@ static void take_commit_index(struct node *node, struct raft *raft, const struct
            rf_has_bug(node, RF_BUG_R06));
 }
 
-/* R08: compacted entries have no term here, which is mistaken for a conflict. */
+/* R08: compacted entries have no term in this log, which is mistaken for a conflict. */
 static bool drops_log(struct node *node, struct raft *raft, uint64_t prev_index) {
     if (!rf_has_bug(node, RF_BUG_R08) || prev_index == 0 || prev_index + 1 >= raft->log.first) {
         return false;
@@ -93,9 +93,9 @@ void rf_hear_leader(struct node *node, struct raft *raft, uint64_t term, node_id
     rf_go_on_with_reads(node, raft);
 }
 
-/* Figure 2: acknowledged entries are durable. With entries, the reply waits for them; a heartbeat is answered at once,
- * with what is durable by then, so that a slow disk delays neither reads nor the leader's check of its majority. R19
- * acknowledges entries that are only in memory. */
+/* Figure 2: acknowledged entries are durable. The reply to a message with entries waits until they are on disk. A
+ * heartbeat is answered immediately, with the index that is durable so far, so a slow disk delays neither reads nor the
+ * leader's quorum check. R19 acknowledges entries that are only in memory. */
 static void acknowledge(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_append *append = message->body;
     uint64_t covered = append->prev_index + append->count;
@@ -130,7 +130,7 @@ void rf_on_append(struct node *node, struct raft *raft, const struct message *me
         return;
     }
     take_entries(node, raft, append);
-    /* Raft 5.3: now the log is the leader's up to the last entry of the message. */
+    /* Raft 5.3: the log now matches the leader's up to the last entry of the message. */
     assert(append->count == 0 ||
            matches_at(raft, append->prev_index + append->count, append->entries[append->count - 1].term));
     take_commit_index(node, raft, append);

@@ -26,7 +26,7 @@ static struct reply apply(struct node *node, struct raft *raft, const struct rf_
 
 /* Dissertation 6.3: the table of sessions is part of the replicated state, so every node sees the same duplicates. */
 static struct reply apply_once(struct node *node, struct raft *raft, const struct rf_entry *entry) {
-    /* The caller keeps no session; with R26, no caller does. */
+    /* Skip deduplication if the caller has no session, and always with R26. */
     if (entry->sequence == 0 || rf_has_bug(node, RF_BUG_R26)) {
         return apply(node, raft, entry);
     }

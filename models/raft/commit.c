@@ -3,8 +3,8 @@
 
 #include <assert.h>
 
-/* Raft 5.4.2: only an entry of the leader's own term is committed by counting; those before it follow. An older term's
- * entry on a majority can still be overwritten (figure 8). R01 counts it anyway. */
+/* Raft 5.4.2: only an entry of the leader's own term is committed by counting replicas; earlier entries are committed
+ * with it. An older term's entry on a majority can still be overwritten (figure 8). R01 counts it anyway. */
 static bool may_count(const struct node *node, const struct raft *raft, uint64_t index) {
     return rf_term_at(raft, index) == raft->ballot.term || rf_has_bug(node, RF_BUG_R01);
 }

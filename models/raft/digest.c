@@ -3,7 +3,7 @@
  * change. */
 #include "models/raft/raft.h"
 
-/* Rounds only confirm reads. */
+/* Heartbeat rounds only serve to confirm reads, so they matter only if reads use them. */
 static bool counts_rounds(const struct node *node) {
     const struct rf_params *params = rf_params(node);
     return params->reads != RF_READS_LOG || params->follower_reads || rf_has_bug(node, RF_BUG_R17);
@@ -40,8 +40,8 @@ bool rf_ignores(const struct node *node, const void *state, const struct message
     }
     if (message->type == RF_APPEND_REPLY) {
         const struct rf_append_reply *reply = message->body;
-        /* A node that refuses an earlier leader's message replies in its own term, in which the candidate may become
-         * leader. */
+        /* A node that refuses a message from an earlier term replies with its own term, in which the candidate may
+         * still become leader. */
         bool may_lead = raft->role == RF_LEADER || raft->role == RF_CANDIDATE;
         return reply->term < raft->ballot.term || (reply->term == raft->ballot.term && !may_lead);
     }
@@ -53,7 +53,7 @@ bool rf_ignores(const struct node *node, const void *state, const struct message
     return false;
 }
 
-/* Voters that a node has heard nothing from are interchangeable. */
+/* Nodes are interchangeable if all of them are voters. */
 bool rf_has_equal_nodes(const void *given) {
     const struct rf_params *params = given;
     return params->voters == 0 && params->learners == 0;

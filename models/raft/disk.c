@@ -1,12 +1,12 @@
-/* What survives a crash: term and vote as the record "hard-state", and the log (Raft figure 2, persistent state).
+/* The durable state: term and vote as the record "hard-state", and the log (Raft figure 2, persistent state).
  *
- * A node makes no claim before it is durable: every message waits for the newest hard state, and a successful append
+ * A node reports nothing before it is durable: every message waits for the newest hard state, and a successful append
  * reply also for the entries that it acknowledges. A leader sends entries before its own sync and counts itself when
- * that is done (dissertation 10.2.1). Commit and applied index are volatile: a restarted node begins with those of
- * its snapshot, and learns the newer ones again.
+ * that is done (dissertation 10.2.1). Commit and applied index are volatile: a restarted node begins with those of its
+ * snapshot, and learns the newer ones again.
  *
- * A crash during a write can leave a torn record or a gap, but only in data that was never acknowledged. The log
- * ends before it. A disk that loses acknowledged data looks the same, and Raft does not claim to survive one. */
+ * A crash during a write can leave a torn record or a gap, but only in data that was never acknowledged. The log ends
+ * before it. A disk that loses acknowledged data looks the same, and Raft does not claim to survive one. */
 #include "models/raft/raft.h"
 
 #include <assert.h>
@@ -17,7 +17,7 @@ void rf_recover_from_disk(struct node *node, struct raft *raft) {
     ballot_recover(node, &raft->ballot, rf_last_term(raft));
 }
 
-/* Counts the leader itself towards the majority: the entries that are durable here or, with R19, in memory. */
+/* Counts the leader itself towards the majority for entries that are durable here or, with R19, only in memory. */
 static void count_own_entries(struct node *node, struct raft *raft) {
     uint64_t *match = &raft->peers[raft->self].marks[RF_MARK_MATCH];
     uint64_t last = rf_last_index(raft);

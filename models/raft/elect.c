@@ -66,7 +66,7 @@ void rf_become_follower(struct node *node, struct raft *raft, uint64_t term, nod
     if (term > raft->ballot.term || forgets_vote) {
         /* A removed machine of the same name may have voted in the term in which its successor joins. That vote was
          * lost with its disk. A vote for the term's leader replaces it, so that no other candidate gets a second
-         * one. */
+         * vote. */
         ballot_enter(node, &raft->ballot, term, raft->is_newcomer ? leader : NODE_NONE);
     }
     raft->is_newcomer = raft->is_newcomer && leader == NODE_NONE;
@@ -92,7 +92,8 @@ static void become_pre_candidate(struct node *node, struct raft *raft) {
 }
 
 void rf_become_candidate(struct node *node, struct raft *raft, bool is_transfer) {
-    assert(raft->role != RF_LEADER && raft->role != RF_HALTED); /* Raft figure 4: only followers and candidates do */
+    /* Raft figure 4: only followers and candidates start elections. */
+    assert(raft->role != RF_LEADER && raft->role != RF_HALTED);
     ballot_stand(node, &raft->ballot);
     raft->leader = NODE_NONE;
     set_role(node, raft, RF_CANDIDATE);
@@ -122,7 +123,7 @@ void rf_begin_peer(struct node *node, struct raft *raft, uint32_t index) {
     peer->marks[RF_MARK_MATCH] = 0;
     peer->marks[RF_MARK_ROUND] = is_self ? UINT64_MAX : 0;
     peer->marks[RF_MARK_LEASE] = is_self ? UINT64_MAX : 0;
-    /* The election was a contact with a majority, so the time until the next contact is due starts now. */
+    /* The election counts as contact with a majority, so the quorum check's timeout starts now. */
     peer->marks[RF_MARK_HEARD] = is_self ? UINT64_MAX : (uint64_t)node_monotonic(node);
     peer->next_index = rf_last_index(raft) + 1;
     peer->in_flight_head = peer->in_flight_count = 0;
@@ -134,7 +135,7 @@ void rf_begin_peer(struct node *node, struct raft *raft, uint32_t index) {
 }
 
 void rf_become_leader(struct node *node, struct raft *raft) {
-    /* Raft 5.2: a candidate, in the term in which it has voted for itself, with the votes of a majority. */
+    /* Raft 5.2: only a candidate that voted for itself in this term, and has a majority of votes, becomes leader. */
     assert(raft->role == RF_CANDIDATE && raft->ballot.voted_for == node_self(node));
     assert(ballot_has_majority(raft->ballot.granted, raft->members.voters));
     raft->leader = node_self(node);

@@ -17,7 +17,8 @@ void rf_begin_expiry(struct node *node, struct raft *raft) {
 
 void rf_expire(struct node *node, struct raft *raft) {
     struct request operation;
-    sim_time wait = rf_params(node)->heartbeat; /* during a leadership transfer, when the log must stop growing */
+    /* The default applies during a leadership transfer, when the log must not grow. */
+    sim_time wait = rf_params(node)->heartbeat;
     bool has_expired = false;
     while (!raft->is_transferring && stored_expire(node, &raft->expiries, &raft->store, &operation, &wait)) {
         struct rf_entry entry = {.term = raft->ballot.term,

@@ -18,7 +18,8 @@ static void send_read_index(struct node *node, struct raft *raft) {
                               .body_bytes = sizeof body});
 }
 
-/* The clock continues across a restart, so a late reply to a request from before the crash cannot match a new one. */
+/* Request numbers come from the clock, which continues across restarts. So a late reply to a request from before a
+ * crash cannot match a new request. */
 static void ask_next(struct node *node, struct raft *raft) {
     uint64_t now = (uint64_t)node_monotonic(node);
     raft->question = now > raft->question ? now : raft->question + 1;

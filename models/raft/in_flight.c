@@ -26,7 +26,7 @@ void rf_drop_in_flight(const struct node *node, struct rf_peer *peer, uint64_t u
     }
 }
 
-/* The message with entries that this reply is to; NULL if it had none, or has been sent again since. */
+/* Returns the message with entries that this reply answers; NULL if it had no entries, or has been resent since. */
 static struct rf_sent *answered(const struct node *node, struct rf_peer *peer, const struct rf_append_reply *reply) {
     uint64_t prev_index = peer->marks[RF_MARK_MATCH];
     for (uint32_t i = 0; i < peer->in_flight_count; i++) {

@@ -39,7 +39,7 @@ size_t rf_entry_size(const struct rf_entry *entry) {
     return entry->has_lifetime ? sizeof *entry : offsetof(struct rf_entry, lifetime);
 }
 
-/* Updates what depends on the newest entry. */
+/* Updates the state that depends on the newest entry. */
 static void note_append(struct node *node, struct raft *raft) {
     uint64_t index = rf_last_index(raft);
     const struct rf_entry *entry = rf_entry_at(raft, index);

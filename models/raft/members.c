@@ -80,7 +80,7 @@ bool rf_is_voter(const struct raft *raft, uint32_t index) {
  * configuration may be uncommitted: perhaps no other server can win. */
 bool rf_may_campaign(const struct raft *raft) {
     if (raft->is_newcomer) {
-        return false; /* the members given by the parameters are out of date */
+        return false; /* the initial configuration from the parameters is out of date */
     }
     if (rf_is_voter(raft, raft->self)) {
         return true;

@@ -9,7 +9,7 @@ struct raft;
 struct rf_members {
     uint64_t voters;
     uint64_t outgoing; /* the old voters during joint consensus, when old and new must both agree (Raft 6); else 0 */
-    uint64_t learners; /* they receive the log but have no vote */
+    uint64_t learners; /* nodes that receive the log but have no vote */
 };
 
 struct rf_config {
@@ -21,7 +21,7 @@ struct rf_config {
 struct rf_change {
     uint64_t joining; /* nodes that catch up before they get a vote; 0: no change is being prepared */
     struct rf_members wanted;
-    uint64_t round_end; /* this round of catching up ends when they have the log up to here */
+    uint64_t round_end; /* this catch-up round ends when the joining nodes have the log up to this index */
     sim_time round_began;
     uint32_t rounds;
 };
@@ -43,8 +43,9 @@ bool rf_is_peer(const struct raft *raft, uint32_t index); /* in rf_everybody, bu
 
 /* ---- Changes, at the leader ---- */
 enum admin_answer rf_change_members(struct node *node, struct raft *raft, const struct admin_request *request);
-void rf_go_on_with_change(struct node *node, struct raft *raft); /* when the joining nodes have caught up */
-void rf_give_up_change(struct node *node, struct raft *raft);    /* if a joining node does not reply */
-void rf_members_committed(struct node *node, struct raft *raft); /* the leader's next step once they are committed */
+void rf_go_on_with_change(struct node *node, struct raft *raft); /* continues once the joining nodes have caught up */
+void rf_give_up_change(struct node *node, struct raft *raft);    /* gives up if a joining node does not reply */
+/* The leader's next step once a configuration is committed. */
+void rf_members_committed(struct node *node, struct raft *raft);
 
 #endif

@@ -45,7 +45,7 @@ static void leave_joint(struct node *node, struct raft *raft) {
  * alone decide only when that entry is committed; R22 does not wait for it. */
 static void append_change(struct node *node, struct raft *raft) {
     struct rf_members members = raft->change.wanted;
-    /* Dissertation 4.1: one change at a time, and of one server, or majorities might not overlap. */
+    /* Dissertation 4.1: only one change at a time, and only one server per change, or majorities might not overlap. */
     assert(rf_newest_config(raft)->index <= raft->commit_index);
     assert(rf_params(node)->membership == RF_JOINT || __builtin_popcountll(members.voters ^ raft->members.voters) <= 1);
     raft->change = (struct rf_change){0};
@@ -116,9 +116,9 @@ void rf_give_up_change(struct node *node, struct raft *raft) {
 
 /* ---- Requested changes ---- */
 
-/* Ongaro, raft-dev, 2015: a leader changes nothing before an entry of its own term is committed. Otherwise two
- * leaders could each make a change that the other does not know, and commit it with majorities that have no server
- * in common. R11 allows that. */
+/* Ongaro, raft-dev, 2015: a leader changes nothing before an entry of its own term is committed. Otherwise two leaders
+ * could each make a change that the other does not know about, and commit it with majorities that have no server in
+ * common. R11 allows that. */
 static bool may_change(const struct node *node, const struct raft *raft) {
     return raft->commit_index >= raft->term_start_index || rf_has_bug(node, RF_BUG_R11);
 }

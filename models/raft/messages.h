@@ -18,8 +18,8 @@ enum {
     RF_READ_INDEX_REPLY
 };
 
-/* Sizes on the wire: a header (length, type, both ends, term), 8 bytes for each further number, and for an entry its
- * term, type, session numbers and key before its value's nominal bytes. */
+/* Sizes on the wire. A message has a header (length, type, sender, receiver, term) and 8 bytes for each further number.
+ * An entry takes bytes for its term, type, session numbers and key, plus the nominal size of its value. */
 enum { RF_HEADER_BYTES = 24, RF_NUMBER_BYTES = 8, RF_ENTRY_BYTES = 48 };
 
 struct rf_vote {
@@ -38,7 +38,7 @@ struct rf_append {
     uint64_t prev_index, prev_term;
     uint64_t commit_index; /* the leader's commit index */
     uint64_t round;        /* the leader's heartbeat round; the reply returns it (ReadIndex) */
-    sim_time sent_at;      /* on the leader's monotonic clock; the reply returns it (lease) */
+    sim_time sent_at;      /* send time on the leader's monotonic clock; the reply echoes it, for leases */
     uint64_t count;
     struct rf_entry entries[]; /* from prev_index + 1 on */
 };
@@ -46,9 +46,9 @@ struct rf_append {
 struct rf_append_reply {
     uint64_t term;
     uint64_t is_success;
-    uint64_t prev_index;                    /* as in the message that this answers */
-    uint64_t match_index;                   /* in a success: durable and equal to the leader's log up to here */
-    uint64_t conflict_term, conflict_index; /* in a refusal: where the leader may go back to (Raft 5.3) */
+    uint64_t prev_index;                    /* copied from the message that this replies to */
+    uint64_t match_index;                   /* in a success: last durable index that equals the leader's log */
+    uint64_t conflict_term, conflict_index; /* in a refusal: hints for where the leader should retry (Raft 5.3) */
     uint64_t round;
     sim_time sent_at;
 };
@@ -77,7 +77,7 @@ struct rf_timeout_now { /* leadership transfer (dissertation 3.10) */
 
 struct rf_read_index { /* from a follower that has reads to answer (dissertation 6.4) */
     uint64_t term;
-    uint64_t question; /* grows, across restarts as well */
+    uint64_t question; /* request number; increases, even across restarts */
 };
 
 struct rf_read_index_reply {

@@ -28,8 +28,8 @@ bool rf_checks_quorum(const struct node *node) {
 static const char *const read_choices[] = {"log", "read_index", "lease", NULL};
 static const char *const read_meanings[] = {
     "a read is an entry of the log, like a write",
-    "the leader confirms with a majority that it still leads, once for many reads (dissertation 6.4)",
-    "the leader reads at once while a majority has promised not to vote (dissertation 6.4.1)",
+    "the leader confirms with a majority that it is still leader, once for a batch of reads (dissertation 6.4)",
+    "the leader serves reads immediately while a majority has promised not to vote (dissertation 6.4.1)",
     NULL,
 };
 
@@ -42,8 +42,8 @@ static const char *const membership_meanings[] = {
 
 static const char *const joining_choices[] = {"caught_up", "at_once", NULL};
 static const char *const joining_meanings[] = {
-    "when it has the log (dissertation 4.2.1)",
-    "with the change itself, as in etcd without learners: a server that cannot be reached counts as a silent voter",
+    "when it has caught up with the log (dissertation 4.2.1)",
+    "as soon as it is added, as in etcd without learners: a server that cannot be reached counts as a silent voter",
     NULL,
 };
 
@@ -56,22 +56,22 @@ static const char *const bug_meanings[] = {
     "a leader commits an older term's entry by counting its replicas (Raft 5.4.2, figure 8)",
     "a vote is sent before it is durable",
     "stepping down within a term forgets the vote of that term",
-    "a follower cuts its log after the last entry of every message, conflict or not",
-    "a follower takes the leader's commit index beyond what the message has checked",
+    "a follower truncates its log after the last entry of every message, conflict or not",
+    "a follower adopts the leader's commit index beyond the entries that the message has verified",
     "a message about compacted entries counts as a conflict, and the log is removed",
     "installing a snapshot also removes the entries after it",
     "installing a snapshot keeps the entries after it, although they belong to another log",
     "a leader changes the membership before an entry of its term is committed (raft-dev 2015)",
-    "a leader answers reads without making sure that it still leads",
-    "a leader confirms that it leads, but does not wait until it knows what is committed",
+    "a leader answers reads without making sure that it is still leader",
+    "a leader confirms its leadership, but does not wait until it knows what is committed",
     "leases are measured by the wall clock, without a margin for drift",
-    "a leader reads by its lease while it hands over leadership",
+    "a leader serves lease reads while it hands over leadership",
     "a vote is given to the longer log, whatever the term of its last entry",
     "replies of earlier terms count",
     "a leader that steps down reports success for entries that are not committed",
     "entries are acknowledged before they are durable",
     "a snapshot's state is written before its index",
-    "no pre-vote and no check of the quorum, whatever the parameters say",
+    "no pre-vote and no quorum check, whatever the parameters say",
     "the new voters decide alone before joint consensus is committed",
     "retries are not recognised",
     "the log is trimmed before the snapshot is durable",
@@ -83,31 +83,31 @@ static const char *const bug_meanings[] = {
 const struct parameter rf_parameters[] = {
     SPACELIKE_PARAM_DURATION_RANGE(
         struct rf_params, election_timeout, "150ms", "300ms", 1e-6, 3600,
-        "Time without a message of the leader after which a follower starts an election; drawn "
+        "Time without a message from the leader after which a follower starts an election; drawn "
         "again each time. etcd: 1 s to 2 s."),
     SPACELIKE_PARAM_DURATION(struct rf_params, heartbeat, "50ms", 1e-6, 3600,
-                             "Longest time between two messages of the leader to a follower. etcd: 100 ms."),
+                             "Longest time between two messages from the leader to a follower. etcd: 100 ms."),
     SPACELIKE_PARAM_FLAG(struct rf_params, pre_vote, "true",
                          "Whether a candidate asks if it can win before it raises the term (dissertation 9.6)."),
-    SPACELIKE_PARAM_FLAG(struct rf_params, check_quorum, "true",
-                         "Whether a leader steps down when no majority replies, and nodes that hear a leader ignore "
-                         "candidates (dissertation 6.2 and 4.2.3)."),
+    SPACELIKE_PARAM_FLAG(
+        struct rf_params, check_quorum, "true",
+        "Whether a leader steps down when no majority replies, and nodes that hear from a leader ignore "
+        "candidates (dissertation 6.2 and 4.2.3)."),
     SPACELIKE_PARAM_CHOICE(struct rf_params, reads, "read_index", read_choices, read_meanings,
                            "How a leader makes sure that a read is not stale."),
-    SPACELIKE_PARAM_COUNT(
-        struct rf_params, max_clock_drift_ppm, "500", 0, 500000,
-        "Greatest error of a clock's rate, in parts per million, with which leases still work; NTP slews by at most "
-        "500."),
-    SPACELIKE_PARAM_COUNT(struct rf_params, batch, "64", 1, 4096, "Most entries in one append message."),
+    SPACELIKE_PARAM_COUNT(struct rf_params, max_clock_drift_ppm, "500", 0, 500000,
+                          "Largest clock drift that leases tolerate, in parts per million; NTP slews by at most "
+                          "500."),
+    SPACELIKE_PARAM_COUNT(struct rf_params, batch, "64", 1, 4096, "Maximum number of entries in one append message."),
     SPACELIKE_PARAM_COUNT(struct rf_params, pipeline, "4", 1, 1024,
-                          "Most append messages with entries in flight to one follower."),
+                          "Maximum number of append messages with entries in flight to one follower."),
     SPACELIKE_PARAM_COUNT(
         struct rf_params, snapshot_every, "0", 0, 1e9,
         "Number of entries after which a node takes a snapshot and drops them; 0: never (Raft 7). etcd: 10,000."),
     SPACELIKE_PARAM_COUNT(struct rf_params, snapshot_trailing, "100", 0, 1e9,
-                          "Number of entries before a snapshot that are kept for followers that lag a little."),
+                          "Number of entries before a snapshot that are kept for followers that lag slightly."),
     SPACELIKE_PARAM_BYTES(struct rf_params, snapshot_chunk, "64KiB", 1024, 1 << 30,
-                          "Greatest size of a message with a part of a snapshot."),
+                          "Maximum size of a snapshot chunk."),
     SPACELIKE_PARAM_CHOICE(struct rf_params, membership, "single", membership_choices, membership_meanings,
                            "How the set of voters changes."),
     SPACELIKE_PARAM_COUNT(
@@ -119,7 +119,7 @@ const struct parameter rf_parameters[] = {
                            "When a server that is added gets its vote."),
     SPACELIKE_PARAM_FLAG(
         struct rf_params, writes_first, "false",
-        "Whether a leader sends an entry only after writing it to its own disk, not meanwhile (dissertation 10.2.1). "
+        "Whether a leader sends an entry only after writing it to its own disk, not in parallel (dissertation 10.2.1). "
         "If that disk hangs, the leader stays leader, and nothing is committed."),
     SPACELIKE_PARAM_FLAG(
         struct rf_params, follower_reads, "false",
@@ -128,8 +128,8 @@ const struct parameter rf_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct rf_params, bug, "none", bug_choices, bug_meanings,
                            "A rule of the protocol to break on purpose, so that a checker finds it."),
     SPACELIKE_PARAM_FLAG(struct rf_params, announce_commits, "false",
-                         "Whether the leader announces each commit at once, by an empty append message, as etcd does; "
-                         "otherwise with the next entries or heartbeat. `follower_reads` implies it."),
+                         "Whether the leader announces each commit immediately with an empty append message, as etcd "
+                         "does, or only with the next entries or heartbeat. `follower_reads` implies it."),
     {.name = NULL},
 };
 
@@ -167,14 +167,14 @@ const struct boundary rf_boundaries[] = {
     {"leader-completeness", "lose-disk", NULL,
      "A node that lost its log elects a leader that lacks committed entries."},
     {"leader-completeness", "corrupt-disk crash", NULL,
-     "A log that ends at an unreadable entry lacks committed ones behind it."},
+     "A log that ends at an unreadable entry lacks the committed entries after it."},
     {"linearizable", "clock-drift partition", "reads=lease",
      "With a slow clock, a leader believes that its lease still holds."},
     {"progress", NULL, "election_timeout=[\"2ms\",\"4ms\"] heartbeat=\"1ms\"",
      "The next election begins before the votes of the last one have arrived (Raft 5.6)."},
     {"convergence", "member-remove", NULL, "A removed server keeps its old data."},
     {"stable-leader", "partition", "pre_vote=false check_quorum=false",
-     "A server that hears no leader deposes one leader after another (dissertation 9.6)."},
+     "A server that does not hear from a leader deposes one leader after another (dissertation 9.6)."},
     {NULL, NULL, NULL, NULL},
 };
 
@@ -200,13 +200,13 @@ const char *rf_check_params(const void *given, size_t nodes) {
         return "at most 64 nodes";
     }
     if ((uint64_t)(params->voters + params->learners) > nodes) {
-        return "voters and learners must not exceed the number of nodes";
+        return "voters plus learners must not exceed the number of nodes";
     }
     if (params->learners > 0 && params->voters == 0) {
-        return "learners need voters to be given: without, all nodes vote";
+        return "learners needs voters to be set, because otherwise all nodes vote";
     }
     if (params->heartbeat >= params->election_timeout[0]) {
-        return "heartbeat must be shorter than election_timeout, or followers start elections under a live leader";
+        return "heartbeat must be shorter than election_timeout, or followers start elections against a working leader";
     }
     if (params->reads == RF_READS_LEASE && !params->check_quorum) {
         return "reads \"lease\" needs check_quorum: a lease is the followers' promise to ignore candidates";

@@ -1,4 +1,4 @@
-/* Parameters that a scenario may set, and the model's claims. The text of both is in parameters.c. */
+/* Parameters that a scenario may set, and the model's claims. Their descriptions are in parameters.c. */
 #ifndef MODELS_RAFT_PARAMETERS_H
 #define MODELS_RAFT_PARAMETERS_H
 
@@ -10,7 +10,7 @@ enum rf_reads { RF_READS_LOG, RF_READS_INDEX, RF_READS_LEASE };
 enum rf_membership { RF_SINGLE, RF_JOINT };
 enum rf_joining { RF_JOIN_CAUGHT_UP, RF_JOIN_AT_ONCE };
 
-/* Rules that may be broken on purpose; R01 and so on are rows of the table of known bugs of real systems. */
+/* Deliberate bugs. R01 and so on are rows in the table of known bugs in real systems. */
 enum rf_bug {
     RF_BUG_NONE,
     RF_BUG_R01,
@@ -59,9 +59,10 @@ struct rf_params {
 };
 
 const struct rf_params *rf_params(const struct node *node);
-bool rf_announces_commits(const struct node *node); /* at once, in messages of their own */
+/* Whether the leader announces commits immediately, in separate messages. */
+bool rf_announces_commits(const struct node *node);
 bool rf_has_bug(const struct node *node, enum rf_bug bug);
-bool rf_pre_votes(const struct node *node);     /* as the parameters say; with R21, never */
+bool rf_pre_votes(const struct node *node);     /* whether pre-vote is enabled; never with R21 */
 bool rf_checks_quorum(const struct node *node); /* likewise */
 
 /* The parameter table of the model. */

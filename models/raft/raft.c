@@ -1,4 +1,4 @@
-/* Raft as a model: its table, its parameters, and which file handles which event. */
+/* The Raft model: its definition, its parameters, and the dispatch of events to the other files. */
 #include "models/raft/raft.h"
 
 void rf_send(struct node *node, const struct raft *raft, node_id to, struct outgoing message) {
@@ -39,7 +39,7 @@ static void recover(struct node *node, void *state) {
     struct raft *raft = state;
     boot(node, raft);
     rf_recover_from_disk(node, raft);
-    /* It may have acknowledged a lease right before the crash, so it gives no vote until that has expired. */
+    /* The node may have granted a lease right before the crash, so it does not vote until that lease has expired. */
     if (rf_params(node)->reads == RF_READS_LEASE) {
         raft->leader_heard_at = node_monotonic(node);
         raft->has_heard_leader = true;
@@ -148,7 +148,7 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "watches", raft->watches.count);
 }
 
-/* A member should hold all keys, and has no value for those that it does not know. */
+/* A member should hold all keys, so a key that it lacks is reported as empty. */
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct raft *raft = state;
     const struct stored_value *slot = node_table_find(&raft->store, key);
@@ -171,9 +171,10 @@ static const struct message_type messages[] = {
     [RF_PRE_VOTE] = {"raft.pre_vote", "would you vote for me?"},
     [RF_PRE_VOTE_REPLY] = {"raft.pre_vote_reply", "whether it would"},
     [RF_VOTE] = {"raft.vote", "a candidate asks for a vote (RequestVote)"},
-    [RF_VOTE_REPLY] = {"raft.vote_reply", "the vote, durable, or a refusal"},
-    [RF_APPEND] = {"raft.append", "entries, or none as a heartbeat (AppendEntries)"},
-    [RF_APPEND_REPLY] = {"raft.append_reply", "entries are durable, or where the logs may match"},
+    [RF_VOTE_REPLY] = {"raft.vote_reply", "a durable vote, or a refusal"},
+    [RF_APPEND] = {"raft.append", "log entries, or a heartbeat if there are none (AppendEntries)"},
+    [RF_APPEND_REPLY] = {"raft.append_reply",
+                         "an acknowledgement of durable entries, or a hint where the logs may match"},
     [RF_INSTALL] = {"raft.install", "a part of a snapshot (InstallSnapshot)"},
     [RF_INSTALL_REPLY] = {"raft.install_reply", "which part to send next, or that the snapshot is durable"},
     [RF_TIMEOUT_NOW] = {"raft.timeout_now", "stand for election at once (TimeoutNow)"},
@@ -189,7 +190,7 @@ static const char *const records[] = {"hard-state", "snapshot", "position", NULL
 const struct model rf_model = {
     .abi = SPACELIKE_ABI,
     .name = "raft",
-    .summary = "a replicated key-value store by Raft, as etcd is: elections, replication, sessions, snapshots, "
+    .summary = "a replicated key-value store built on Raft, like etcd: elections, replication, sessions, snapshots, "
                "membership changes",
     .source = "Ongaro and Ousterhout 2014, sections 5 to 8; Ongaro's dissertation, 3.10, 4, 5, 6, 9.6 and 10.2",
     .state_bytes = sizeof(struct raft),

@@ -177,7 +177,7 @@ void rf_raise_mark(struct rf_peer *peer, enum rf_mark mark, uint64_t value) {
 void rf_advance_peer(struct node *node, struct raft *raft, uint32_t index, uint64_t match_index) {
     struct rf_peer *peer = &raft->peers[index];
     if (match_index > rf_last_index(raft)) {
-        return; /* only a reply of another term (R17) can claim that */
+        return; /* only a reply from another term (R17) can report such an index */
     }
     rf_raise_mark(peer, RF_MARK_MATCH, match_index);
     rf_drop_in_flight(node, peer, match_index);
@@ -243,8 +243,8 @@ void rf_on_append_reply(struct node *node, struct raft *raft, const struct messa
         rf_become_follower(node, raft, reply->term, NODE_NONE);
         return;
     }
-    /* Raft 5.1: as for votes. R17 counts acknowledgements of an earlier term, though those entries may be gone by
-     * now. */
+    /* Raft 5.1: as with votes, replies from an earlier term are ignored. R17 counts acknowledgements of an earlier
+     * term, though those entries may be gone by now. */
     bool is_stale = reply->term < raft->ballot.term && !rf_has_bug(node, RF_BUG_R17);
     uint32_t from = (uint32_t)node_peer_index(node, message->from);
     if (raft->role != RF_LEADER || is_stale || !rf_is_peer(raft, from)) {
@@ -264,7 +264,7 @@ void rf_on_append_reply(struct node *node, struct raft *raft, const struct messa
     }
     rf_advance_peer(node, raft, from, reply->match_index);
     if (raft->role != RF_LEADER) {
-        return; /* that committed the configuration that removes this leader */
+        return; /* this reply committed the configuration that removes this leader */
     }
     send_lacking(node, raft, from);
     rf_tell_commit(node, raft);

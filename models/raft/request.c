@@ -1,4 +1,5 @@
-/* Client requests (Raft 8, dissertation 6): only the leader serves them; other nodes name the leader that they know. */
+/* Client requests (Raft 8, dissertation 6): only the leader serves them; other nodes redirect clients to the last known
+ * leader. */
 #include "models/raft/raft.h"
 
 void rf_redirect(struct node *node, const struct raft *raft, const struct request *request) {

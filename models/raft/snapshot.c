@@ -1,11 +1,10 @@
-/* Snapshots and log compaction (Raft 7; dissertation 5.1): from time to time each node saves its state,
- * independently of the others, and then drops the entries that led to it.
+/* Snapshots and log compaction (Raft 7; dissertation 5.1): from time to time each node saves its state, independently
+ * of the others, and then drops the entries that it covers.
  *
- * All nodes take snapshots at the same indices, so that their states can be compared there (PROBE_SNAPSHOT). A
- * snapshot is written only when the log that it covers is durable, since a crash can keep any subset of the
- * unfinished writes: for example the snapshot, but not the truncation of a conflicting log. The log's head is
- * trimmed only when the snapshot is durable. A few entries before it stay in memory, for followers that lag only a
- * little. */
+ * All nodes take snapshots at the same indices, so that their states can be compared there (PROBE_SNAPSHOT). A snapshot
+ * is written only when the log that it covers is durable, since a crash can keep any subset of the unfinished writes:
+ * for example the snapshot, but not the truncation of a conflicting log. The log's head is trimmed only when the
+ * snapshot is durable. A few entries before it stay in memory, for followers that lag only a little. */
 #include "models/raft/raft.h"
 
 #include <string.h>

@@ -13,7 +13,7 @@ struct rf_position {
     uint64_t chain; /* hash of the log up to index, for PROBE_SNAPSHOT */
     uint64_t members_index;
     struct rf_members members;
-    uint64_t next_record; /* number of the disk's record of index + 1: the log's records before it are out of date */
+    uint64_t next_record; /* number of the disk record for index + 1; earlier log records are obsolete */
 };
 
 /* The image, on disk and on the wire, is everything from `position` on. */
@@ -22,7 +22,7 @@ struct rf_snapshot {
     uint64_t word_count;
     struct rf_position position;
     uint64_t slot_count, session_count;
-    uint64_t value_bytes; /* total size that the values represent */
+    uint64_t value_bytes; /* total nominal size of the values */
     uint64_t words[];     /* slots: key, value, version and value_bytes; sessions: id, settled, highest_applied, number
                              of results, then sequence and value of each; of keys that expire: key, lifetime,
                              lived_since */
@@ -42,7 +42,8 @@ void rf_take_snapshot(struct node *node, struct raft *raft);
 void rf_recover_snapshot(struct node *node, struct raft *raft);
 void rf_snapshot_progress(struct node *node, struct raft *raft);                            /* after a sync */
 void rf_adopt_snapshot(struct node *node, struct raft *raft, struct rf_snapshot *snapshot); /* state and position */
-void rf_save_snapshot(struct node *node, struct raft *raft, disk_ticket after); /* once `after` is durable */
+/* Writes the snapshot once `after` is durable. */
+void rf_save_snapshot(struct node *node, struct raft *raft, disk_ticket after);
 void rf_begin_installing(struct node *node, struct raft *raft);
 void rf_release_snapshot(struct node *node, struct rf_snapshot *snapshot); /* NULL is allowed */
 uint64_t rf_image_bytes(const struct rf_snapshot *snapshot);
@@ -61,6 +62,7 @@ bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer);
 void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to);
 void rf_on_install_reply(struct node *node, struct raft *raft, const struct message *message);
 void rf_on_install(struct node *node, struct raft *raft, const struct message *message);
-void rf_answer_installed(struct node *node, struct raft *raft); /* when the snapshot has been handed to the disk */
+/* Called once the snapshot has been handed to the disk. */
+void rf_answer_installed(struct node *node, struct raft *raft);
 
 #endif

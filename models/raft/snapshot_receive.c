@@ -75,7 +75,7 @@ void rf_answer_installed(struct node *node, struct raft *raft) {
     raft->owes_install_reply = false;
 }
 
-/* R09 drops them even for a late message. */
+/* R09 drops the entries after the snapshot even if the message is late. */
 static void drop_behind(struct node *node, struct raft *raft, uint64_t index) {
     bool is_behind = index >= raft->log.first && index < rf_last_index(raft);
     if (rf_has_bug(node, RF_BUG_R09) && is_behind) {
@@ -94,7 +94,8 @@ void rf_on_install(struct node *node, struct raft *raft, const struct message *m
         return;
     }
     rf_hear_leader(node, raft, chunk->term, message->from);
-    if (chunk->snapshot_index <= raft->commit_index) { /* everything in it is already here, durable or being written */
+    if (chunk->snapshot_index <= raft->commit_index) {
+        /* This node already has everything in the snapshot, durable or being written. */
         drop_behind(node, raft, chunk->snapshot_index);
         reply.wanted = chunk->chunk;
         reply.match_index = rf_durable_index(node, raft, chunk->snapshot_index);

@@ -12,7 +12,7 @@ bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer) {
     return peer->shipped != NULL || peer->next_index < raft->log.first;
 }
 
-/* Values count with the size that they represent, in chunks as everywhere on the wire. */
+/* In chunks, as everywhere on the wire, values count with their nominal size. */
 static uint64_t wire_bytes(const struct rf_snapshot *snapshot) {
     return rf_image_bytes(snapshot) + snapshot->value_bytes;
 }
@@ -55,7 +55,7 @@ static void send_chunk(struct node *node, struct raft *raft, uint32_t to) {
 void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to) {
     struct rf_peer *peer = &raft->peers[to];
     if (raft->snapshot == NULL) {
-        return; /* a log without its beginning and without a snapshot: only after the disk lost the snapshot */
+        return; /* the log is trimmed but there is no snapshot, so the disk must have lost it */
     }
     if (peer->shipped == NULL) {
         peer->shipped = raft->snapshot;
@@ -64,7 +64,8 @@ void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to) {
         peer->in_flight_count = 0;
         send_chunk(node, raft, to);
     } else if (node_monotonic(node) - peer->chunk_sent_at >= peer->retransmit_timeout) {
-        /* A follower that replies but lacks the chunk may still get it: the chunk is long, and waits to leave. */
+        /* A follower that replies but lacks the chunk may still get it: the chunk is large, and may still be queued at
+         * the sender. */
         bool is_alive = (sim_time)peer->marks[RF_MARK_HEARD] > peer->chunk_sent_at;
         peer->retransmit_timeout = is_alive ? 2 * peer->retransmit_timeout : rf_params(node)->election_timeout[0];
         send_chunk(node, raft, to);
@@ -90,7 +91,7 @@ void rf_on_install_reply(struct node *node, struct raft *raft, const struct mess
         rf_update_retransmit_timeout(node, peer, node_monotonic(node) - peer->chunk_sent_at);
     }
     if (reply->match_index >= reply->snapshot_index) {
-        /* If the log no longer reaches back to it, a newer snapshot follows. */
+        /* If the log no longer reaches back to this snapshot, a newer snapshot follows. */
         rf_release_snapshot(node, peer->shipped);
         peer->shipped = NULL;
         rf_advance_peer(node, raft, from, reply->match_index);
@@ -101,7 +102,7 @@ void rf_on_install_reply(struct node *node, struct raft *raft, const struct mess
         }
         return;
     }
-    /* A reply to the chunk in flight, or a late one that reports more progress. An older one says nothing new. */
+    /* Only a reply to the chunk in flight, or a late reply that reports more progress, has new information. */
     bool is_new = reply->chunk == peer->chunk || reply->wanted > peer->chunk;
     if (is_new && reply->wanted != peer->chunk && reply->wanted < chunk_count(node, peer->shipped)) {
         peer->chunk = reply->wanted;

@@ -6,7 +6,8 @@
 
 struct rf_session { /* an entry of the session table */
     struct client_session common;
-    uint64_t highest_seen; /* in requests to this node; not replicated, only saves a search of the log */
+    /* Highest sequence number in requests to this node; not replicated, it only saves a search of the log. */
+    uint64_t highest_seen;
 };
 
 /* The client's session, created if there is none. */

@@ -1,10 +1,10 @@
-/* Leadership transfer (dissertation 3.10): the leader stops taking operations, brings its successor's log up to
- * date, and tells it to stand for election at once. If the successor has not taken over within an election timeout,
- * the leader resumes.
+/* Leadership transfer (dissertation 3.10): the leader stops taking operations, brings its successor's log up to date,
+ * and tells it to stand for election at once. If the successor has not taken over within an election timeout, the
+ * leader resumes.
  *
- * In this election voters do not check whether they still hear from a leader, so no lease is safe from it; and the
- * message may arrive late. So once a leader has sent it, it serves no more lease reads in its term (with R15, it
- * does). */
+ * In this election voters do not check whether they still hear from a leader, so it can break any lease, and the
+ * request to stand may arrive late. So once a leader has sent that request, it serves no more lease reads in its term
+ * (with R15, it does). */
 #include "models/raft/raft.h"
 
 /* The voter in the request that has the longest matching log. */

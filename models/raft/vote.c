@@ -1,5 +1,5 @@
-/* Votes: requesting, granting and counting them (Raft 5.2 and 5.4.1), and the same for the pre-vote, which commits a
- * node to nothing (dissertation 9.6). */
+/* Voting: requesting, granting and counting votes (Raft 5.2 and 5.4.1) and pre-votes. A pre-vote commits a node to
+ * nothing (dissertation 9.6). */
 #include "models/raft/raft.h"
 
 #include <assert.h>
@@ -31,8 +31,8 @@ static bool has_all(const struct node *node, const struct raft *raft, const stru
                                 last_term, rf_last_index(raft));
 }
 
-/* Dissertation 9.6: yes if this node would vote, and has not heard from a leader for an election timeout. Nothing
- * changes here. */
+/* Dissertation 9.6: a node grants a pre-vote if it would grant the vote, and has not heard from a leader for an
+ * election timeout. Its state does not change. */
 void rf_on_pre_vote(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_vote *asked = message->body;
     if (raft->is_newcomer) {
@@ -125,7 +125,7 @@ void rf_count_own_vote(struct node *node, struct raft *raft) {
     }
 }
 
-/* Raft 6: in joint consensus, a majority of the old voters and one of the new. */
+/* Raft 6: in joint consensus, a candidate needs a majority of both the old and the new voters. */
 bool rf_has_majority_of_votes(const struct raft *raft) {
     const struct rf_members *members = &raft->members;
     uint64_t granted = raft->ballot.granted;

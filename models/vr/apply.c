@@ -33,7 +33,7 @@ void vr_commit_to(struct node *node, struct vr *vr, uint64_t commit) {
     if (end <= vr->commit) {
         return;
     }
-    /* It may be from a later view that this replica has heard of. */
+    /* The last operation may be from a later view than this replica's own. */
     uint64_t latest = vr_slot_at(vr, end)->operation.view;
     node_probe(node, PROBE_COMMIT, end, latest > vr->view ? latest : vr->view, 0);
     while (vr->commit < end) {

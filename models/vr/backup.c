@@ -27,7 +27,7 @@ static bool hear_primary(struct node *node, struct vr *vr, const struct message 
     return true;
 }
 
-/* Notes how long the primary's log is. Missing operations may only be late. */
+/* Notes how long the primary's log is. Missing operations may just be delayed. */
 static void note_known(struct node *node, struct vr *vr, const struct message *message, uint64_t op) {
     vr->known = op > vr->known ? op : vr->known;
     vr->known_by = message->from;
@@ -48,7 +48,7 @@ void vr_on_prepare(struct node *node, struct vr *vr, const struct message *messa
             vr_store(node, vr, op, &prepare->operations[i]);
         }
     }
-    /* It replies only when it has all earlier operations. */
+    /* A backup replies only when it has all earlier operations. */
     if (vr->op >= last || vr_has_bug(node, VR_BUG_GAPS)) {
         vr_send_prepare_ok(node, vr, vr->op > last ? vr->op : last, prepare->sent_at);
     }

@@ -11,7 +11,7 @@ enum {
     VR_START_VIEW_CHANGE,
     VR_DO_VIEW_CHANGE,
     VR_START_VIEW,
-    /* The messages from here on may come from another epoch. */
+    /* The following messages may come from another epoch. */
     VR_RECOVERY,
     VR_RECOVERY_RESPONSE,
     VR_GET_STATE,
@@ -21,8 +21,8 @@ enum {
     VR_EPOCH_STARTED
 };
 
-/* Sizes on the wire: a header (length, type, both ends, view), 8 bytes for each further number, and for an operation
- * its kind, session numbers and key before its value's nominal bytes. */
+/* Sizes on the wire. A message has a header (length, type, sender, receiver, view) and 8 bytes for each further number.
+ * An operation takes bytes for its kind, session numbers and key, plus the nominal size of its value. */
 enum { VR_HEADER_BYTES = 24, VR_NUMBER_BYTES = 8, VR_OPERATION_BYTES = 48 };
 
 enum { VR_RECONFIGURATION = 255 }; /* an addition to enum operation_kind: the last operation of an epoch */
@@ -47,7 +47,7 @@ struct vr_operation { /* a client's operation, as in the log */
 struct vr_prepare { /* consecutive operations */
     uint64_t view;
     uint64_t commit;
-    sim_time sent_at; /* on the primary's clock; the reply returns it (leases) */
+    sim_time sent_at; /* send time on the primary's clock; the reply echoes it, for leases */
     uint64_t first, count;
     struct vr_operation operations[];
 };
@@ -73,7 +73,7 @@ struct vr_recovery {
     uint64_t nonce;
 };
 
-struct vr_get_state { /* a request for the operations after this one */
+struct vr_get_state { /* requests the operations after a given op-number */
     uint64_t view;
     uint64_t after;
 };

@@ -16,14 +16,14 @@ bool vr_has_bug(const struct node *node, enum vr_bug bug) {
 static const char *const read_choices[] = {"log", "lease", NULL};
 static const char *const read_meanings[] = {
     "a read goes through the log, like a write",
-    "the primary reads at once while a majority has promised to vote for no new view",
+    "the primary serves reads immediately while a majority has promised not to vote for a new view",
     NULL,
 };
 
 static const char *const bug_choices[] = {"none",        "own-log", "early-commit", "gaps", "no-client-table",
                                           "no-recovery", NULL};
 static const char *const bug_meanings[] = {
-    "the protocol as published, with the repairs that README.md names",
+    "the protocol as published, with the fixes listed in README.md",
     "a new primary continues with its own log, not with the best that it received",
     "the primary executes an operation before any backup has it",
     "a backup acknowledges an operation although it lacks earlier ones",
@@ -34,8 +34,8 @@ static const char *const bug_meanings[] = {
 
 const struct parameter vr_parameters[] = {
     SPACELIKE_PARAM_DURATION_RANGE(struct vr_params, view_timeout, "150ms", "300ms", 1e-6, 3600,
-                                   "Silence of the primary after which a view change starts, and time after which the "
-                                   "next one starts if it fails; drawn each time."),
+                                   "Time without a message from the primary after which a view change starts, and "
+                                   "after which a failed view change is retried; drawn each time."),
     SPACELIKE_PARAM_DURATION(struct vr_params, heartbeat, "50ms", 1e-6, 3600,
                              "Time without new operations after which the primary sends its commit-number."),
     SPACELIKE_PARAM_CHOICE(struct vr_params, reads, "log", read_choices, read_meanings,
@@ -46,17 +46,18 @@ const struct parameter vr_parameters[] = {
     SPACELIKE_PARAM_FLAG(struct vr_params, crash_vectors, "true",
                          "Votes from before a replica's crash do not count after its recovery; false: as published, "
                          "which can lose operations."),
-    SPACELIKE_PARAM_COUNT(struct vr_params, replicas, "0", 0, VR_MOST_NODES,
-                          "Replicas at the start: the first nodes; the others wait to be added. 0: all nodes."),
+    SPACELIKE_PARAM_COUNT(
+        struct vr_params, replicas, "0", 0, VR_MOST_NODES,
+        "Number of nodes, from the first on, that start as replicas; the others wait to be added. 0: all nodes."),
     SPACELIKE_PARAM_COUNT(struct vr_params, batch, "64", 1, 4096,
                           "Maximum number of operations in one PREPARE message."),
     SPACELIKE_PARAM_COUNT(
         struct vr_params, pipeline, "16", 1, 1024,
-        "Most PREPARE messages in flight; operations that arrive in the meantime share the next one."),
+        "Maximum number of PREPARE messages in flight; operations that arrive in the meantime share the next one."),
     SPACELIKE_PARAM_COUNT(struct vr_params, checkpoint_every, "10000", 0, 1e9,
                           "Operations between two checkpoints, which replace the log before them; 0: no checkpoints."),
     SPACELIKE_PARAM_COUNT(struct vr_params, checkpoint_trailing, "100", 0, 1e9,
-                          "Operations before a checkpoint that stay in the log, for replicas that lag a little."),
+                          "Operations before a checkpoint that stay in the log, for replicas that lag slightly."),
     SPACELIKE_PARAM_CHOICE(struct vr_params, bug, "none", bug_choices, bug_meanings,
                            "Breaks one rule of the protocol, to see a checker find it."),
     {.name = NULL},
@@ -64,9 +65,9 @@ const struct parameter vr_parameters[] = {
 
 /* ---- Claims ---- */
 
-/* Without a disk, a restarted replica gets its state from the others. If more than f of 2f + 1 are down or
- * recovering at once, the recovering ones wait forever: earlier replies stay right, but the system stops. So checks
- * that need the data at the end are claimed only without crashes, and the others with any number of crashes. */
+/* Without a disk, a restarted replica gets its state from the others. If more than f of 2f + 1 are down or recovering
+ * at once, the recovering ones wait forever: earlier replies remain correct, but the system stops. So checks that need
+ * the data at the end are claimed only without crashes, and the others with any number of crashes. */
 #define WITHOUT_CRASHES                                                                                                \
     "partition pause slow-disk stall-disk full-disk clock-jump clock-drift slow-node degrade drop-messages"
 #define CHANGES " member-add member-remove"
@@ -92,8 +93,8 @@ const struct claim vr_claims[] = {
 
 const struct boundary vr_boundaries[] = {
     {"progress", "crash", NULL,
-     "More than f of 2f + 1 replicas are down or recovering at once: those that restart wait forever for their state, "
-     "and the others are no majority."},
+     "More than f of 2f + 1 replicas are down or recovering at once: restarted replicas wait forever for their state, "
+     "and the rest are not a majority."},
     {"state-machine-safety", "lose-disk", NULL,
      "A replica that does not know that it has run before takes part with an empty log."},
     {"linearizable", "clock-drift partition", "reads=lease",
@@ -115,7 +116,7 @@ const char *vr_check_params(const void *given, size_t nodes) {
         return "at most 64 nodes";
     }
     if ((size_t)params->replicas > nodes) {
-        return "replicas cannot be more than the nodes";
+        return "replicas must not exceed the number of nodes";
     }
     if (params->heartbeat >= params->view_timeout[0]) {
         return "heartbeat must be shorter than view_timeout, or backups replace a live primary";

@@ -1,4 +1,4 @@
-/* Parameters that a scenario may set, and the model's claims. The text of both is in parameters.c. */
+/* Parameters that a scenario may set, and the model's claims. Their descriptions are in parameters.c. */
 #ifndef MODELS_VR_PARAMETERS_H
 #define MODELS_VR_PARAMETERS_H
 

@@ -74,7 +74,7 @@ void vr_on_prepare_ok(struct node *node, struct vr *vr, const struct message *me
     vr_go_on(node, vr);
 }
 
-/* Nothing was sent for a while: clients are silent, or a message was lost. */
+/* Called when nothing was sent for a while, because clients are idle or a message was lost. */
 void vr_heartbeat(struct node *node, struct vr *vr) {
     if (vr->status != VR_NORMAL) {
         vr_epoch_timeout(node, vr);
@@ -89,8 +89,8 @@ void vr_heartbeat(struct node *node, struct vr *vr) {
     node_arm(node, VR_TIMER_HEARTBEAT, vr_params(node)->heartbeat);
 }
 
-/* Leases from f backups (6.3): none of them votes for a new view until the shortest view_timeout has passed on its
- * own clock, since it received the message that it answered. Every majority includes one of them. */
+/* Leases from f backups (6.3): none of them votes for a new view until the shortest view_timeout has passed on its own
+ * clock, counted from when it received the message that it answered. Every majority includes one of them. */
 bool vr_holds_lease(const struct node *node, const struct vr *vr) {
     const struct vr_params *params = vr_params(node);
     sim_time length = ballot_lease(params->view_timeout[0], params->max_clock_drift_ppm);

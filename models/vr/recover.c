@@ -21,7 +21,7 @@ void vr_on_recovery(struct node *node, struct vr *vr, const struct message *mess
     const struct vr_recovery *recovery = message->body;
     uint64_t *known = &vr->crashes[node_peer_index(node, message->from)];
     if (recovery->nonce < *known) {
-        return; /* from before its last crash */
+        return; /* the reply is from before the last crash */
     }
     *known = recovery->nonce;
     if (vr->status != VR_NORMAL) {

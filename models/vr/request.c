@@ -46,8 +46,8 @@ static void log_request(struct node *node, struct vr *vr, const struct request *
     wait(expect(node, vr, vr->op), request);
 }
 
-/* Backups grant a lease with PREPAREOK. It covers everything that their view began with, so this replica has to have
- * executed that. */
+/* Backups grant a lease with PREPAREOK. Before it serves lease reads, the primary must have executed all operations
+ * that the view began with. */
 static bool may_read_at_once(const struct node *node, const struct vr *vr, const struct request *request) {
     return request->kind == OP_READ && vr_params(node)->reads == VR_READS_LEASE && vr_holds_lease(node, vr);
 }

@@ -38,7 +38,7 @@ static const struct vr_checkpoint *checkpoint_in(const struct vr_log *log) {
 static struct outgoing outgoing(const struct vr *vr, uint32_t type, const struct vr_log *log) {
     const struct vr_checkpoint *checkpoint = checkpoint_in(log);
     bool is_vote = type == VR_DO_VIEW_CHANGE || type == VR_RECOVERY_RESPONSE || type == VR_EPOCH_CLOSED;
-    const uint32_t numbers = 8; /* of the log and the configuration */
+    const uint32_t numbers = 8; /* number of fields that describe the log and the configuration */
     uint64_t encoded = VR_HEADER_BYTES + (numbers + (is_vote ? vr->peer_count : 0)) * VR_NUMBER_BYTES;
     for (uint64_t i = 0; i < log->count; i++) {
         encoded += vr_operation_bytes(&log->operations[i]);
@@ -122,7 +122,7 @@ void vr_fetch_epoch(struct node *node, struct vr *vr, node_id from) {
     }
 }
 
-/* Any replica may send committed operations. Those after them belong to a view, and go only to replicas of that
+/* Any replica may send committed operations. Uncommitted operations belong to a view, and go only to replicas of that
  * view. */
 void vr_on_get_state(struct node *node, struct vr *vr, const struct message *message) {
     const struct vr_get_state *get = message->body;
@@ -147,10 +147,10 @@ static void adopt_committed(struct node *node, struct vr *vr, const struct vr_lo
     } else if (vr->status >= VR_VIEW_CHANGE && log->normal_view > vr->view) {
         vr_become_changing(node, vr, log->normal_view);
     } else if (vr_is_primary(vr) && log->commit > vr->commit) {
-        vr_view_timeout(node, vr); /* within a view, the primary is the first to know of a commit */
+        vr_view_timeout(node, vr); /* the primary learns of its own view's commits first, so a later view must exist */
     }
     vr_adopt(node, vr, log, false);
-    vr_start_view(node, vr); /* the next primary may have been waiting for it */
+    vr_start_view(node, vr); /* the next primary may have been waiting for these operations */
 }
 
 void vr_on_new_state(struct node *node, struct vr *vr, const struct message *message) {

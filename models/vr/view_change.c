@@ -10,7 +10,7 @@ static void take_part(struct node *node, struct vr *vr, uint64_t view) {
     vr_notify(node, vr->config.members, VR_START_VIEW_CHANGE, view);
 }
 
-/* The primary is silent, or the next view does not begin. */
+/* Called when the primary is silent, or the next view has not begun in time. */
 void vr_view_timeout(struct node *node, struct vr *vr) {
     take_part(node, vr, vr->view + 1);
     vr_vote(node, vr);

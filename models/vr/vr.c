@@ -1,4 +1,4 @@
-/* Viewstamped Replication as a model: its table, and which file handles which event. */
+/* The Viewstamped Replication model: its definition, and the dispatch of events to the other files. */
 #include "models/vr/vr.h"
 
 #include "models/consensus/ballot.h"
@@ -79,7 +79,7 @@ static void recover(struct node *node, void *state) {
         return;
     }
     boot(node, vr);
-    /* It may have granted a lease right before the crash. */
+    /* The replica may have granted a lease right before the crash. */
     vr->lease_until = vr->booted_at + vr_params(node)->view_timeout[0];
     vr_ask_for_recovery(node, vr);
 }
@@ -172,7 +172,7 @@ static const struct message_type messages[] = {
     [VR_DO_VIEW_CHANGE] = {"vr.doviewchange", "a vote for the next primary, with the sender's log"},
     [VR_START_VIEW] = {"vr.startview", "the view has begun, with this log"},
     [VR_RECOVERY] = {"vr.recovery", "the sender has lost its state in a crash"},
-    [VR_RECOVERY_RESPONSE] = {"vr.recoveryresponse", "the view, and from its primary the log"},
+    [VR_RECOVERY_RESPONSE] = {"vr.recoveryresponse", "the current view; the primary also sends its log"},
     [VR_GET_STATE] = {"vr.getstate", "a request for the operations after this one"},
     [VR_NEW_STATE] = {"vr.newstate", "the operations after it"},
     [VR_EPOCH_CLOSED] = {"vr.epochclosed", "the sender no longer takes part in the old epoch"},

@@ -14,14 +14,14 @@ enum { VR_METRIC_COMMIT, VR_METRIC_RECOVERY, VR_METRIC_TRANSFER };
 enum { VR_MOST_WAITING = 1 << 16 }; /* operations waiting at the primary; more are rejected */
 
 enum vr_status {
-    VR_RECOVERING,    /* every restarted replica begins like this */
+    VR_RECOVERING,    /* the status of every replica after a restart */
     VR_OUTSIDE,       /* not a member: it only answers requests for committed operations */
     VR_TRANSITIONING, /* its epoch is over, and the next one has not begun */
     VR_VIEW_CHANGE,
     VR_NORMAL
 };
 
-struct vr_slot { /* an entry of the log; those after `op` arrived early, and some before them are missing */
+struct vr_slot { /* a log entry; entries after `op` arrived early, and may have gaps before them */
     struct vr_operation operation;
     sim_time received_at; /* when this replica received it as the primary */
 };
@@ -32,7 +32,7 @@ struct vr_waiter { /* an operation that is in the primary's log but not executed
     struct request request;
 };
 
-struct vr { /* all of it is lost in a crash */
+struct vr { /* a replica's state, all of which is lost in a crash */
     enum vr_status status;
     uint64_t view;          /* from 1 */
     uint64_t normal_view;   /* the last view in which the status was normal */
@@ -41,24 +41,24 @@ struct vr { /* all of it is lost in a crash */
     struct durable_log log; /* struct vr_slot; only in memory */
     uint64_t chain;         /* hash of the log up to `commit` */
     struct stored_state replica;
-    struct vr_checkpoint *checkpoint; /* the newest, or NULL */
+    struct vr_checkpoint *checkpoint; /* the newest checkpoint, or NULL */
 
     uint32_t peer_count, self;
     struct vr_config config; /* configuration of this replica's epoch */
     struct vr_config
         next;       /* the newest configuration whose operation is executed; it differs only while an epoch ends */
-    uint64_t begun; /* the latest epoch that has begun, as far as known */
+    uint64_t begun; /* the latest epoch that is known to have begun */
     uint64_t epoch_started;          /* at a replaced member: new members that have the state */
     uint64_t crashes[VR_MOST_NODES]; /* as in struct vr_log; this replica's entry is the nonce of its own recovery */
     enum node_role published_role;
     uint64_t published_view;
     sim_time booted_at;
-    sim_time lease_until; /* until then, it does not vote for a new view */
+    sim_time lease_until; /* the replica does not vote for a new view before this time */
 
     /* State transfer: which replica has the missing operations. */
     uint64_t known; /* op-number */
     node_id known_by;
-    bool is_behind; /* an epoch that has not ended here is over */
+    bool is_behind; /* another replica is in a later epoch, but the old one has not ended here yet */
 
     /* For a view change, a recovery or the end of an epoch. */
     uint64_t changing;     /* replicas that take part in the change to `view` */
@@ -69,10 +69,10 @@ struct vr { /* all of it is lost in a crash */
     uint64_t *acked;     /* op-number up to which each replica has prepared */
     sim_time *heard_of;  /* by replica: send time of the newest message that it has replied to; 0: none */
     uint64_t prepared;   /* op-number up to which PREPARE was sent */
-    uint64_t *in_flight; /* a ring: last op-number of each PREPARE */
+    uint64_t *in_flight; /* ring buffer: the last op-number of each PREPARE in flight */
     uint32_t in_flight_head, in_flight_count;
     struct node_table waiters; /* struct vr_waiter */
-    void *outbox;              /* room for a PREPARE with a full batch */
+    void *outbox;              /* buffer for a PREPARE with a full batch */
 };
 
 /* ---- status.c: the statuses and the changes between them ---- */
@@ -88,11 +88,12 @@ void vr_leave(struct node *node, struct vr *vr, enum vr_status status);
 /* ---- request.c: clients ---- */
 void vr_on_request(struct node *node, struct vr *vr, const struct request *request);
 void vr_answer(struct node *node, struct vr *vr, uint64_t op, const struct vr_operation *operation, struct reply reply);
-void vr_inherit_operations(struct node *node, struct vr *vr); /* at a new primary: clients may retry them */
-void vr_release_clients(struct node *node, struct vr *vr);    /* at a replica that is no longer primary */
+/* Called at a new primary, because clients may retry the logged operations. */
+void vr_inherit_operations(struct node *node, struct vr *vr);
+void vr_release_clients(struct node *node, struct vr *vr); /* called when a replica is no longer primary */
 
 /* ---- prepare.c: normal operation at the primary (4.1) ---- */
-/* Does what is possible now: counts, commits, prepares waiting operations. */
+/* Makes all possible progress: counts acknowledgements, commits, and prepares waiting operations. */
 void vr_go_on(struct node *node, struct vr *vr);
 void vr_on_prepare_ok(struct node *node, struct vr *vr, const struct message *message);
 void vr_heartbeat(struct node *node, struct vr *vr);
@@ -113,8 +114,8 @@ uint32_t vr_operation_bytes(const struct vr_operation *operation); /* size on th
 void vr_view_timeout(struct node *node, struct vr *vr);
 void vr_on_start_view_change(struct node *node, struct vr *vr, const struct message *message);
 void vr_on_do_view_change(struct node *node, struct vr *vr, const struct message *message);
-void vr_vote(struct node *node, struct vr *vr);       /* if it is allowed to vote now */
-void vr_start_view(struct node *node, struct vr *vr); /* if there are enough votes */
+void vr_vote(struct node *node, struct vr *vr);       /* votes, if the replica may vote now */
+void vr_start_view(struct node *node, struct vr *vr); /* starts the view if there are enough votes */
 
 /* ---- recover.c (4.3) ---- */
 void vr_ask_for_recovery(struct node *node, struct vr *vr);
@@ -129,8 +130,8 @@ struct vr_log *vr_pack(struct node *node, const struct vr *vr, uint64_t after, u
 /* Frees the log. */
 void vr_send_log(struct node *node, const struct vr *vr, uint32_t type, struct vr_log *log, node_id to);
 void vr_send_log_to(struct node *node, const struct vr *vr, uint32_t type, struct vr_log *log, uint64_t set);
-/* Takes over operations; if `is_whole`, later ones in this log are removed. Returns false if there is a gap between
- * the two. */
+/* Adopts the operations in `log`; if `is_whole`, removes any later ones from this replica's log. Returns false if there
+ * is a gap between the two logs. */
 bool vr_adopt(struct node *node, struct vr *vr, const struct vr_log *log, bool is_whole);
 void vr_fetch(struct node *node, struct vr *vr);
 void vr_fetch_from(struct node *node, struct vr *vr, node_id from);
@@ -142,7 +143,7 @@ void vr_on_new_state(struct node *node, struct vr *vr, const struct message *mes
 /* The views of epoch e begin with number e * VR_EPOCH_VIEWS + 1, so later epochs have later views. */
 enum { VR_EPOCH_VIEWS = 1000000 };
 uint64_t vr_epoch_of(uint64_t view);
-/* If false, the message is not handled. */
+/* Returns false if the message must not be handled because of its epoch. */
 bool vr_is_of_epoch(struct node *node, struct vr *vr, const struct message *message);
 void vr_execute_reconfiguration(struct vr *vr, uint64_t op, const struct vr_operation *operation);
 void vr_move_on(struct node *node, struct vr *vr); /* moves towards the next epoch; called after every handler */
@@ -167,7 +168,7 @@ void vr_install_checkpoint(struct node *node, struct vr *vr, const struct vr_che
 /* `numbers`: how many numbers the message has in addition to the view. */
 void vr_send(struct node *node, node_id to, uint32_t type, const void *body, size_t body_bytes, uint32_t numbers);
 void vr_send_to(struct node *node, uint64_t set, uint32_t type, const void *body, size_t body_bytes,
-                uint32_t encoded_bytes); /* to all nodes of a set except this one */
+                uint32_t encoded_bytes); /* sends to all nodes in the set except this one */
 void vr_notify(struct node *node, uint64_t set, uint32_t type, uint64_t view);
 
 extern const struct model vr_model;

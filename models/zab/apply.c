@@ -24,7 +24,7 @@ void zb_change(struct node *node, struct zab *zab, uint64_t key) {
     stored_notify(node, &zab->watches, &zab->replica.values, key, zb_zxid_at(zab, zab->applied));
 }
 
-/* The new value may belong to the client's session. */
+/* A key with a lifetime is ephemeral, and belongs to the client's session. */
 static void put(struct node *node, struct zab *zab, const struct zb_txn *txn, uint64_t key) {
     if (txn->lifetime > 0) {
         zb_own(node, zab, txn->session, key);

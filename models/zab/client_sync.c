@@ -2,7 +2,7 @@
  * proposed by then is committed. The reply follows the commits on the same stream, so by then the server has applied
  * them.
  *
- * The leader does not check that it still leads. A replaced leader that has not noticed also replies, without its
+ * The leader does not check that it is still leader. A replaced leader that has not noticed also replies, without its
  * successor's commits: a sync needs no quorum. */
 #include "models/zab/zab.h"
 
@@ -36,7 +36,7 @@ void zb_ask_sync(struct node *node, struct zab *zab, uint64_t tag) {
     zb_send(node, zab, zab->leader, ZB_SYNC, &sync, sizeof sync, ZB_HEADER_BYTES);
 }
 
-/* At the leader, this is the request; at a learner, the reply. */
+/* The leader receives this message as a request; a learner receives it as the reply. */
 void zb_on_sync(struct node *node, struct zab *zab, const struct message *message) {
     const struct zb_sync *sync = message->body;
     if (zab->state == ZB_LEADING) {

@@ -17,7 +17,7 @@ static void acknowledge_epoch(struct node *node, struct zab *zab, bool is_first)
     zb_send(node, zab, zab->leader, ZB_ACK_EPOCH, &history, sizeof history, ZB_HEADER_BYTES + 2 * ZB_NUMBER_BYTES);
 }
 
-/* An observer's promise does not count, so it may follow any leader whose history is at least as recent. */
+/* An observer's promise does not count, so it may follow any leader whose history is at least as recent as its own. */
 void zb_on_leader_info(struct node *node, struct zab *zab, const struct message *message) {
     const struct zb_epoch *info = message->body;
     if (info->epoch < (zb_is_voter(zab, zab->self) ? zab->epochs.accepted : zab->epochs.current)) {
@@ -111,7 +111,7 @@ void zb_on_up_to_date(struct node *node, struct zab *zab, const struct message *
 
 /* ---- Broadcast ---- */
 
-/* Returns false if the proposals do not follow this log. Then the stream is useless, and the next one begins with a
+/* Returns false if the proposals do not continue this log. Then the stream is useless, and the next one begins with a
  * snapshot. */
 static bool accept_proposal(struct node *node, struct zab *zab, const struct zb_proposal *proposal) {
     if (proposal->previous != zb_last_zxid(zab)) {

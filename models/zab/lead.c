@@ -29,7 +29,7 @@ static void choose_epoch(struct node *node, struct zab *zab) {
             zab->epoch = peer->accepted_epoch + 1;
         }
     }
-    assert(zab->epoch > zab->epochs.accepted); /* phase 1: the leader's own promise is one of them */
+    assert(zab->epoch > zab->epochs.accepted); /* phase 1: the new epoch also exceeds the leader's own accepted epoch */
     for (uint32_t i = 0; i < zab->peer_count; i++) {
         if (i != zab->self && zab->peers[i].stage == ZB_CONNECTED) {
             send_epoch(node, zab, i);

@@ -1,7 +1,8 @@
 /* Transactions and epochs, in memory and on disk. Appended transactions are written by zb_write.
  *
- * A crash during a write leaves only damage that was never acknowledged: an incomplete record, a gap, or a log
- * without its snapshot. Each record names the transaction before it, so the log ends where one does not follow. */
+ * A crash during a write damages only data that was never acknowledged: an incomplete record, a gap, or a log without
+ * its snapshot. Each record names the transaction before it, so the log ends before the first record whose predecessor
+ * does not match. */
 #include "models/zab/zab.h"
 
 #include <assert.h>
@@ -111,8 +112,8 @@ static bool follows(const struct zab *zab, const struct record *record) {
            record->txn.zxid > record->previous;
 }
 
-/* Older records may come before the first one that follows the snapshot: the snapshot includes them, or has replaced
- * their log. */
+/* The log may begin with older records, which are skipped: the snapshot either includes them or has replaced their
+ * log. */
 static void read_log(struct node *node, struct zab *zab) {
     struct record record;
     zab->log.next_record = node_log_first(node);

@@ -1,4 +1,4 @@
-/* Messages between servers, named like ZooKeeper's packets. Three kinds are single messages. All others belong to a
+/* Messages between servers, named like ZooKeeper's packets. Three kinds are sent on their own. All others belong to a
  * stream between a leader and a learner, and begin with a struct zb_head. */
 #ifndef MODELS_ZAB_MESSAGES_H
 #define MODELS_ZAB_MESSAGES_H
@@ -26,25 +26,25 @@ enum {
     ZB_SYNC
 };
 
-/* Sizes on the wire: a header (length, type, zxid, and the place in the stream), 8 bytes for each further number, and
- * for a transaction its kind, session numbers and key before its value's nominal bytes. */
+/* Sizes on the wire. A message has a header (length, type, zxid, position in the stream) and 8 bytes for each further
+ * number. A transaction takes bytes for its kind, session numbers and key, plus the nominal size of its value. */
 enum { ZB_HEADER_BYTES = 32, ZB_NUMBER_BYTES = 8, ZB_TXN_BYTES = 48 };
 
-/* ---- Single messages ---- */
+/* ---- Messages outside a stream ---- */
 
-struct zb_vote { /* a vote for a leader, compared by its history: more recent is better, and then the server's number */
+struct zb_vote { /* a vote for a leader; the more recent history wins, and the server's number breaks ties */
     uint64_t epoch, zxid;
     uint32_t leader;
 };
 
 struct zb_notification {
-    uint64_t number; /* grows, also across restarts: shows which votes are outdated */
+    uint64_t number; /* increases, even across restarts, so that outdated votes are recognised */
     uint64_t round;  /* round of the election */
     struct zb_vote vote;
     uint32_t state; /* enum zb_state of the sender */
 };
 
-struct zb_again { /* these messages are missing: send them again */
+struct zb_again { /* asks the other server to resend missing messages */
     uint64_t stream;
     uint64_t first, last;
 };
@@ -56,7 +56,7 @@ struct zb_end { /* the sender no longer knows this stream */
 /* ---- Messages of a stream ---- */
 
 struct zb_head {
-    uint64_t stream;   /* grows with each stream that a server opens, also across restarts */
+    uint64_t stream;   /* stream id; increases with each stream that a server opens, even across restarts */
     uint64_t number;   /* message number, counted from 1 in each direction */
     uint64_t received; /* the sender has received everything up to this number */
 };
@@ -68,9 +68,10 @@ struct zb_epoch { /* FOLLOWERINFO: the last accepted epoch; LEADERINFO: the new 
 
 struct zb_history { /* ACKEPOCH */
     struct zb_head head;
-    uint64_t epoch, zxid; /* last epoch in which it was synchronized, and the last transaction in its log */
-    uint32_t is_first;    /* it had not accepted this epoch before, from any leader */
-    uint32_t is_unusable; /* its log cannot be continued, so it needs a snapshot */
+    /* The last epoch in which the learner was synchronized, and the last transaction in its log. */
+    uint64_t epoch, zxid;
+    uint32_t is_first;    /* the learner had not accepted this epoch before, from any leader */
+    uint32_t is_unusable; /* the learner's log cannot be continued, so it needs a snapshot */
 };
 
 struct zb_mark { /* a place in the history, for DIFF, TRUNC, NEWLEADER, ACK, UPTODATE and COMMIT */
@@ -83,7 +84,7 @@ enum { ZB_CLOSE_SESSION = 254 }; /* an addition to enum operation_kind: the sess
 /* A transaction: a client's operation, with its place in the history. */
 struct zb_txn {
     uint64_t zxid;                       /* epoch << 32 | counter */
-    uint64_t session, sequence, settled; /* as in the request */
+    uint64_t session, sequence, settled; /* copied from the client's request */
     uint64_t key;
     int64_t value, expected;
     sim_time lifetime;
@@ -104,7 +105,7 @@ struct zb_request { /* a client's request, forwarded to the leader */
     struct zb_txn txn;
 };
 
-struct zb_sync { /* to the leader, and back when everything that it had proposed by then is committed */
+struct zb_sync { /* sent to the leader, which returns it once everything proposed so far is committed */
     struct zb_head head;
     uint64_t tag;
 };

@@ -1,9 +1,9 @@
-/* Ordered keys, for ZooKeeper's sequential nodes (ATC 2010, sections 2.1 and 2.4): OP_INSERT writes a value under
- * the next number after a key, and OP_LOWER finds the next lower key. With ephemeral keys, they are enough for
- * ZooKeeper's recipes for locks and leader election, in which each client watches only one other.
+/* Ordered keys, for ZooKeeper's sequential nodes (ATC 2010, sections 2.1 and 2.4): OP_INSERT writes a value under the
+ * next number after a key, and OP_LOWER finds the next lower key. With ephemeral keys, they are enough for ZooKeeper's
+ * recipes for locks and leader election, in which each client watches only one other.
  *
- * Bits show which keys exist: one word covers 64 neighbouring keys, and has a bit in the next level if it is not
- * empty, and so on. So finding a neighbour takes few steps, however many keys in between were deleted. */
+ * A hierarchical bitmap shows which keys exist: one word covers 64 neighbouring keys, and each non-empty word sets a
+ * bit in the next level. So finding a neighbour takes few steps, however many keys in between were deleted. */
 #include "models/zab/zab.h"
 
 enum { KEY_BITS = 64, WORD_BITS = 6 };

@@ -19,7 +19,7 @@ uint32_t zb_voters(const struct zb_params *params, size_t nodes) {
 
 static const char *const read_choices[] = {"local", "sync", "log", NULL};
 static const char *const read_meanings[] = {
-    "a server answers from the state that it has applied: at once, and maybe stale, but never older than what the "
+    "a server answers immediately from its applied state, which may be stale but is never older than what the "
     "session has seen",
     "the server asks the leader first (sync), and waits until it has applied everything proposed by then",
     "a read is a transaction, like a write",
@@ -43,22 +43,23 @@ const struct parameter zb_parameters[] = {
                              "Time without a leader after which a server looks for a new one, and time without a "
                              "majority after which a leader gives up (ZooKeeper: 5 ticks, 10 s)."),
     SPACELIKE_PARAM_DURATION(struct zb_params, init_limit, "1s", 1e-6, 3600,
-                             "Time in which a server has to get the history of its leader, and a leader a majority "
-                             "that has it (ZooKeeper: 10 ticks, 20 s)."),
+                             "Time limit for a server to get its leader's history, and for a leader to synchronize a "
+                             "majority (ZooKeeper: 10 ticks, 20 s)."),
     SPACELIKE_PARAM_DURATION(struct zb_params, vote_wait, "50ms", 0, 3600,
                              "Time without a better vote after which an election ends, once a majority has voted for "
                              "one server (ZooKeeper: 200 ms)."),
     SPACELIKE_PARAM_CHOICE(struct zb_params, reads, "local", read_choices, read_meanings,
                            "What a server does before it answers a read."),
     SPACELIKE_PARAM_COUNT(struct zb_params, observers, "0", 0, ZB_MOST_NODES - 1,
-                          "Observers: the last nodes. They serve clients, but have no vote, and slow down no write."),
+                          "Number of observers, which are the last nodes. They serve clients, but do not vote, so they "
+                          "do not slow down writes."),
     SPACELIKE_PARAM_COUNT(struct zb_params, max_clock_drift_ppm, "500", 0, 500000,
                           "Sessions never end early if no clock's rate is off by more than this many parts per "
                           "million; NTP slews by at most 500."),
     SPACELIKE_PARAM_COUNT(struct zb_params, snapshot_every, "100000", 0, 1e9,
                           "Transactions after which a server takes a snapshot and drops them; 0: never."),
     SPACELIKE_PARAM_COUNT(struct zb_params, snapshot_trailing, "500", 0, 1e9,
-                          "Transactions before a snapshot that stay in the log, for servers that lag a little."),
+                          "Transactions before a snapshot that stay in the log, for servers that lag slightly."),
     SPACELIKE_PARAM_CHOICE(struct zb_params, bug, "none", bug_choices, bug_meanings,
                            "Breaks one rule of the protocol, to see a checker find it."),
     {.name = NULL},
@@ -93,7 +94,7 @@ const struct claim zb_claims[] = {
 const struct boundary zb_boundaries[] = {
     {"linearizable", "partition", "reads=local", "A server that lags answers reads."},
     {"linearizable", "partition", "reads=sync sync_limit=\"500ms\" ping=\"450ms\" vote_wait=\"5ms\"",
-     "A replaced leader that has not noticed tells a server that it is up to date."},
+     "A leader that has not noticed that it was replaced tells a server that it is up to date."},
     {"leader-completeness", "lose-disk", NULL, "A majority may have forgotten committed transactions."},
     {"leader-completeness", "lying-sync crash", NULL, "A transaction that counts as written is lost in a crash."},
     {NULL, NULL, NULL, NULL},
@@ -130,7 +131,7 @@ const char *zb_check_params(const void *given, size_t nodes) {
         return "at most 64 nodes";
     }
     if ((size_t)params->observers >= nodes) {
-        return "observers must be fewer than the nodes, because they have no vote";
+        return "observers must be less than the number of nodes, because observers have no vote";
     }
     if (params->ping >= params->sync_limit) {
         return "ping must be shorter than sync_limit, or servers leave a live leader";

@@ -1,4 +1,4 @@
-/* Parameters that a scenario may set, and the model's claims. The text of both is in parameters.c. */
+/* Parameters that a scenario may set, and the model's claims. Their descriptions are in parameters.c. */
 #ifndef MODELS_ZAB_PARAMETERS_H
 #define MODELS_ZAB_PARAMETERS_H
 
@@ -8,7 +8,7 @@ enum { ZB_MOST_NODES = 64 };
 
 enum zb_reads { ZB_READS_LOCAL, ZB_READS_SYNC, ZB_READS_LOG };
 
-/* Rules that may be broken on purpose; Z01 and so on are rows of the table of known bugs of real systems. */
+/* Deliberate bugs. Z01 and so on are rows in the table of known bugs in real systems. */
 enum zb_bug { ZB_BUG_NONE, ZB_BUG_Z01, ZB_BUG_Z02, ZB_BUG_Z03 };
 
 struct zb_params {
@@ -22,7 +22,7 @@ struct zb_params {
 
 const struct zb_params *zb_params(const struct node *node);
 bool zb_has_bug(const struct node *node, enum zb_bug bug);
-/* Number of voters, the first nodes; the others observe. */
+/* Number of voters. They are the first nodes; the others are observers. */
 uint32_t zb_voters(const struct zb_params *params, size_t nodes);
 
 extern const struct parameter zb_parameters[];

@@ -28,8 +28,8 @@ void zb_on_ping(struct node *node, struct zab *zab, const struct message *messag
 
 /* ---- The leader ---- */
 
-/* A server whose stream broke for a moment counts like any other silent one. A server that is synchronizing has more
- * time than one that serves, and so does a leader before it is established. */
+/* A server whose stream broke briefly is treated like any other silent server. A server that is synchronizing gets a
+ * longer timeout than one that is serving, and so does a leader before it is established. */
 static void ping_learners(struct node *node, struct zab *zab) {
     const struct zb_params *params = zb_params(node);
     sim_time now = node_monotonic(node);

@@ -116,7 +116,7 @@ void zb_answer(struct node *node, struct zab *zab, uint64_t tag, struct reply re
     }
 }
 
-/* ZooKeeper closes their connections. The next leader may still commit the forwarded requests. */
+/* ZooKeeper closes the clients' connections. The next leader may still commit the forwarded requests. */
 void zb_release_clients(struct node *node, struct zab *zab) {
     for (uint32_t i = 0; i < zab->waiters.count; i++) {
         const struct zb_waiter *waiter = &((const struct zb_waiter *)zab->waiters.entries)[i];

@@ -101,7 +101,7 @@ void zb_end_silent_sessions(struct node *node, struct zab *zab) {
 
 enum { SESSION_WORDS = 3, OWNED_WORDS = 2 }; /* id, timeout, number of keys; key, version */
 
-/* A sum, because the tables have no fixed order. Keys that now belong to others do not count. */
+/* Uses a sum, because the tables have no fixed order. Keys that no longer belong to their session are left out. */
 uint64_t zb_sessions_hash(const struct zab *zab) {
     uint64_t sum = 0;
     for (uint32_t i = 0; i < zab->sessions.count; i++) {

@@ -1,8 +1,8 @@
-/* Snapshots: each server regularly saves its state, and drops the transactions before it. It keeps the newest ones,
- * for learners that lag a little.
+/* Snapshots: each server regularly saves its state, and drops the transactions before it. It keeps the newest
+ * transactions, for learners that lag slightly.
  *
- * ZooKeeper's snapshots are fuzzy: transactions continue while one is written. Here all servers take them at the
- * same transactions, so that their states can be compared (PROBE_SNAPSHOT). */
+ * ZooKeeper's snapshots are fuzzy: transactions continue while one is written. Here all servers take them at the same
+ * transactions, so that their states can be compared (PROBE_SNAPSHOT). */
 #include "models/zab/zab.h"
 
 #include <string.h>
@@ -66,7 +66,7 @@ static void load_counters(struct node *node, struct zab *zab, const uint64_t *wo
     }
 }
 
-/* Returns false if it is damaged, and then changes nothing. */
+/* Returns false, and changes nothing, if the snapshot is damaged. */
 bool zb_adopt_snapshot(struct node *node, struct zab *zab, const struct zb_snapshot *snapshot, size_t bytes) {
     if (!is_sound(snapshot, bytes)) {
         return false;
@@ -101,7 +101,7 @@ void zb_write_snapshot(struct node *node, struct zab *zab) {
 void zb_take_snapshot(struct node *node, struct zab *zab) {
     publish(node, zab);
     if (zab->is_trim_due) {
-        return; /* the previous one is still being written */
+        return; /* the previous snapshot is still being written */
     }
     node_free(node, zab->snapshot);
     zab->snapshot = zb_make_snapshot(node, zab);

@@ -1,10 +1,10 @@
-/* Streams between a leader and a learner: every message arrives once, and in order. ZooKeeper gets that from TCP,
- * and Zab depends on it (DSN 2011). The simulated network may lose, duplicate and reorder messages, so this file
- * repairs that. Over reliable links, it costs nothing.
+/* Streams between a leader and a learner: every message arrives once, and in order. ZooKeeper gets that from TCP, and
+ * Zab depends on it (DSN 2011). The simulated network may lose, duplicate and reorder messages, so this file repairs
+ * that. Over reliable links, it costs nothing.
  *
- * If a later message has been there for a while, the receiver requests the missing one. Pings make sure that there
- * is a later one. If a message never arrives, the timeouts of ping.c end the stream, and the learner synchronizes
- * again. */
+ * If a gap before a received message stays open for a while, the receiver requests the missing message. Pings make sure
+ * that a later message reveals every gap. If a message never arrives, the timeouts of ping.c end the stream, and the
+ * learner synchronizes again. */
 #include "models/zab/zab.h"
 
 #include <string.h>
@@ -134,7 +134,7 @@ static void keep_early(struct node *node, struct zb_stream *stream, uint64_t num
         memcpy(early->parcel.body, message->body, message->body_bytes);
     }
     if (!node_is_armed(node, ZB_TIMER_REPAIR)) {
-        node_arm(node, ZB_TIMER_REPAIR, zb_params(node)->ping / 8); /* the missing message may only be late */
+        node_arm(node, ZB_TIMER_REPAIR, zb_params(node)->ping / 8); /* the missing message may just be delayed */
     }
 }
 
@@ -193,7 +193,7 @@ static void deliver_early(struct node *node, struct zab *zab, node_id from, stru
     }
 }
 
-/* The server may become leader soon, so the learner will ask again. */
+/* Only a leader accepts a new stream. If this server becomes leader later, the learner will ask again. */
 static bool may_accept(const struct zab *zab, const struct zb_stream *stream, const struct message *message) {
     const struct zb_head *head = message->body;
     return message->type == ZB_FOLLOWER_INFO && head->stream > stream->newest && zab->state == ZB_LEADING;

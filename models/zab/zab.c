@@ -1,4 +1,4 @@
-/* Zab as a model: its table, and which file handles which event. */
+/* The Zab model: its definition, and the dispatch of events to the other files. */
 #include "models/zab/zab.h"
 
 /* ---- Boot ---- */
@@ -110,12 +110,12 @@ static const struct message_type messages[] = {
     [ZB_FOLLOWER_INFO] = {"zab.followerinfo",
                           "a learner opens a stream to its leader, and names the last epoch that it knows"},
     [ZB_LEADER_INFO] = {"zab.leaderinfo", "the new epoch"},
-    [ZB_ACK_EPOCH] = {"zab.ackepoch", "the epoch is promised; and how far the learner's history goes"},
+    [ZB_ACK_EPOCH] = {"zab.ackepoch", "the learner promises the epoch, and reports where its history ends"},
     [ZB_DIFF] = {"zab.diff", "the leader has the learner's whole history, and sends the rest"},
-    [ZB_TRUNC] = {"zab.trunc", "the leader lacks the end of the learner's history, which has to go"},
-    [ZB_SNAP] = {"zab.snap", "a snapshot, for a learner that lacks more than the log still has"},
+    [ZB_TRUNC] = {"zab.trunc", "the leader lacks the end of the learner's history, which the learner must drop"},
+    [ZB_SNAP] = {"zab.snap", "a snapshot, for a learner that needs transactions that are no longer in the log"},
     [ZB_NEW_LEADER] = {"zab.newleader", "the history is complete"},
-    [ZB_ACK] = {"zab.ack", "the learner has everything up to this transaction, or NEWLEADER, on disk"},
+    [ZB_ACK] = {"zab.ack", "the learner has everything on disk, up to this transaction or up to NEWLEADER"},
     [ZB_UP_TO_DATE] = {"zab.uptodate", "a majority has the history: the learner may serve clients"},
     [ZB_PROPOSAL] = {"zab.proposal", "transactions"},
     [ZB_COMMIT] = {"zab.commit", "a majority has this transaction"},
@@ -136,7 +136,7 @@ static const struct model_metric metrics[] = {
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {
-    {ZB_METRIC_TRUNC, "{node} has {count} learner{s} drop the end of their history"},
+    {ZB_METRIC_TRUNC, "{node} tells {count} learner{s} to drop the end of their history"},
     {ZB_METRIC_SNAP, "{node} sends {count} snapshot{s} to learners"},
     {0, NULL},
 };

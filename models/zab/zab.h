@@ -18,8 +18,8 @@ enum { ZB_MOST_WAITING = 1 << 16 }; /* clients waiting at one server; more are r
 enum zb_state {
     ZB_LOOKING, /* it has no leader */
     ZB_FOLLOWING,
-    ZB_LEADING, /* or about to lead: it serves once it is established */
-    ZB_HALTED   /* a disk write failed: silent until the restart */
+    ZB_LEADING, /* it is leader or about to be; it serves clients once it is established */
+    ZB_HALTED   /* a disk write failed; the server is silent until it restarts */
 };
 
 /* A server's progress in joining a leader. A leader keeps this for every server, itself included. */
@@ -38,7 +38,7 @@ struct zb_entry {
     sim_time proposed_at; /* when this server proposed it */
 };
 
-struct zb_parcel { /* a message that is kept because it may have to be repeated, or arrived early */
+struct zb_parcel { /* a message that is kept because it may have to be resent, or because it arrived early */
     void *body;
     size_t body_bytes;
     uint32_t type, encoded_bytes;
@@ -46,7 +46,7 @@ struct zb_parcel { /* a message that is kept because it may have to be repeated,
 
 struct zb_stream {         /* a stream to one other server */
     uint64_t id;           /* 0: no stream */
-    uint64_t newest;       /* the highest id so far */
+    uint64_t newest;       /* the highest stream id so far */
     uint64_t sent;         /* number of the last message */
     uint64_t acknowledged; /* the other server has everything up to this number */
     struct zb_parcel *kept;
@@ -86,7 +86,7 @@ struct zb_asked { /* a learner that waits for a sync */
     uint32_t peer;
 };
 
-struct zb_owned { /* an ephemeral key, as long as its value has this version */
+struct zb_owned { /* an ephemeral key that a session owns; valid only while the stored key's lived_since matches */
     uint64_t key;
     uint32_t lived_since;
 };
@@ -99,7 +99,7 @@ struct zb_session { /* a session with ephemeral keys */
     sim_time heard; /* at a leader: when the session was last heard from */
 };
 
-struct zb_counter { /* last number of the sequential keys after a key */
+struct zb_counter { /* the last number used for a parent key's sequential keys */
     uint64_t key;
     uint64_t inserted;
 };
@@ -107,7 +107,7 @@ struct zb_counter { /* last number of the sequential keys after a key */
 enum { ZB_LEVELS = 11 }; /* each level covers 6 bits of a key */
 
 struct zab {
-    /* Mirrors the disk, except for what is not written yet. */
+    /* In-memory copy of the epochs. It is ahead of the disk while a write is in progress. */
     struct zb_epochs {
         uint64_t accepted; /* the server follows no leader with a lower epoch */
         uint64_t current;  /* the epoch in which its history was last synchronized */
@@ -116,7 +116,7 @@ struct zab {
     struct durable_log log;       /* struct zb_entry */
     uint64_t zxid_before;         /* zxid of the entry before the first one in the log */
     uint64_t written;             /* entries up to this index were handed to the disk */
-    struct zb_snapshot *snapshot; /* the newest, or NULL */
+    struct zb_snapshot *snapshot; /* the newest snapshot, or NULL */
     disk_ticket snapshot_ticket;
     bool is_snapshot_unwritten;
     bool is_trim_due; /* trim the log once the snapshot is durable */
@@ -141,7 +141,7 @@ struct zab {
 
     uint32_t leader;         /* the leader that it follows, or itself */
     uint64_t epoch;          /* epoch of that leader; 0: none yet */
-    disk_ticket join_ticket; /* what has to be durable before it acknowledges NEWLEADER */
+    disk_ticket join_ticket; /* the write that must be durable before the server acknowledges NEWLEADER */
     bool is_unusable;        /* the log is unusable, so the next leader has to send a snapshot */
 
     /* For the leader. */
@@ -171,7 +171,7 @@ bool zb_serves(const struct zab *zab); /* whether it serves clients */
 void zb_vote_anew(struct node *node, struct zab *zab);
 void zb_on_notification(struct node *node, struct zab *zab, const struct message *message);
 void zb_notify_all(struct node *node, struct zab *zab);
-void zb_choose(struct node *node, struct zab *zab); /* decides, if no better vote has arrived */
+void zb_choose(struct node *node, struct zab *zab); /* ends the election if no better vote has arrived */
 
 /* ---- stream.c: messages between two servers, each one once and in order ---- */
 void zb_stream_open(struct node *node, struct zab *zab, uint32_t peer, uint64_t id);
@@ -187,7 +187,7 @@ void zb_on_end(struct node *node, struct zab *zab, const struct message *message
 void zb_repair(struct node *node, struct zab *zab);
 
 /* ---- lead.c: the phases at the leader ---- */
-void zb_go_on_leading(struct node *node, struct zab *zab); /* does what is possible now */
+void zb_go_on_leading(struct node *node, struct zab *zab); /* makes all possible progress */
 void zb_on_follower_info(struct node *node, struct zab *zab, const struct message *message);
 void zb_on_ack_epoch(struct node *node, struct zab *zab, const struct message *message);
 void zb_on_ack(struct node *node, struct zab *zab, const struct message *message);
@@ -200,7 +200,7 @@ void zb_send_txns(struct node *node, struct zab *zab, uint32_t peer, uint32_t ty
 /* ---- follow.c: the phases at a learner ---- */
 void zb_go_on_following(struct node *node, struct zab *zab);
 void zb_begin_to_join(struct node *node, struct zab *zab);
-bool zb_join(struct node *node, struct zab *zab); /* returns true when the history is durable, and so is the epoch */
+bool zb_join(struct node *node, struct zab *zab); /* returns true once both the history and the epoch are durable */
 void zb_on_leader_info(struct node *node, struct zab *zab, const struct message *message);
 void zb_on_common(struct node *node, struct zab *zab, const struct message *message);
 void zb_on_snap(struct node *node, struct zab *zab, const struct message *message);
@@ -223,10 +223,11 @@ void zb_leader_timeout(struct node *node, struct zab *zab);
 
 /* ---- log.c: transactions, in memory and on disk ---- */
 struct zb_entry *zb_entry_at(const struct zab *zab, uint64_t index);
-uint64_t zb_last(const struct zab *zab);                    /* an index; 0: the log is empty */
-uint64_t zb_zxid_at(const struct zab *zab, uint64_t index); /* of an entry in the log, or of the one before the first */
-uint64_t zb_last_zxid(const struct zab *zab);               /**/
-uint64_t zb_find(const struct zab *zab, uint64_t zxid);     /* index of the last entry whose zxid is not higher */
+uint64_t zb_last(const struct zab *zab); /* index of the last entry; 0: the log is empty */
+/* `index` is an entry in the log, or the one just before the first. */
+uint64_t zb_zxid_at(const struct zab *zab, uint64_t index);
+uint64_t zb_last_zxid(const struct zab *zab);
+uint64_t zb_find(const struct zab *zab, uint64_t zxid); /* index of the last entry whose zxid is not higher */
 void zb_append(struct node *node, struct zab *zab, const struct zb_txn *txn);
 void zb_truncate(struct node *node, struct zab *zab, uint64_t last); /* removes everything after `last` */
 void zb_drop(struct zab *zab, uint64_t index);                       /* frees the memory of the entries up to `index` */
@@ -245,7 +246,8 @@ void zb_write_snapshot(struct node *node, struct zab *zab);
 void zb_snapshot_progress(struct node *node, struct zab *zab); /* called after a sync */
 
 /* ---- apply.c ---- */
-void zb_change(struct node *node, struct zab *zab, uint64_t key); /* the key has a new value, or was deleted */
+/* Called when the key has a new value, or was deleted. */
+void zb_change(struct node *node, struct zab *zab, uint64_t key);
 uint64_t zb_txn_hash(const struct zb_txn *txn);
 uint32_t zb_txn_bytes(const struct zb_txn *txn);                   /* size on the wire */
 void zb_apply(struct node *node, struct zab *zab, uint64_t index); /* applies the transactions up to this index */
@@ -256,7 +258,7 @@ void zb_on_forwarded(struct node *node, struct zab *zab, const struct message *m
 bool zb_is_read(uint32_t kind); /* enum operation_kind */
 void zb_answer(struct node *node, struct zab *zab, uint64_t tag, struct reply reply);
 void zb_answer_read(struct node *node, struct zab *zab, const struct request *request);
-void zb_release_clients(struct node *node, struct zab *zab); /* at a server that has lost its leader */
+void zb_release_clients(struct node *node, struct zab *zab); /* called when a server has lost its leader */
 
 /* ---- client_sync.c: reads that wait for the leader ---- */
 void zb_ask_sync(struct node *node, struct zab *zab, uint64_t tag);
@@ -264,7 +266,8 @@ void zb_on_sync(struct node *node, struct zab *zab, const struct message *messag
 void zb_answer_syncs(struct node *node, struct zab *zab);
 
 /* ---- order.c: sequential keys ---- */
-void zb_note_order(struct node *node, struct zab *zab, uint64_t key); /* the key may exist now, or no longer */
+/* Called when the key may have been created or deleted. */
+void zb_note_order(struct node *node, struct zab *zab, uint64_t key);
 void zb_note_order_of_all(struct node *node, struct zab *zab);
 uint64_t zb_lower(const struct zab *zab, uint64_t below, uint64_t above); /* 0: none */
 uint64_t zb_next_key(struct node *node, struct zab *zab, uint64_t parent);
