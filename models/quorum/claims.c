@@ -53,7 +53,7 @@ static bool is_regular(const struct quorum_params *params) {
            params->timestamps == QUORUM_STAMP_CLIENT && params->handoff != QUORUM_HANDOFF_SLOPPY;
 }
 
-/* Every later read also finds what a read has returned (ABD). */
+/* Once a read has returned a value, every later read finds that value or a newer one (ABD). */
 static bool is_linearizable(const struct quorum_params *params) {
     return is_regular(params) && (params->read_repair == QUORUM_REPAIR_WRITE_BACK ||
                                   (params->read_repair == QUORUM_REPAIR_BLOCKING && 2 * reads(params) > params->n));
@@ -65,7 +65,8 @@ static bool loses_nothing(const struct quorum_params *params) {
            (params->versions == QUORUM_SIBLINGS || params->timestamps == QUORUM_STAMP_CLIENT);
 }
 
-/* Any two replicas of a key compare their trees only occasionally, so the claim names a time with many comparisons. */
+/* Any two replicas of a key compare their trees only occasionally, so the claim allows enough time for many
+ * comparisons. */
 static bool converges(const struct quorum_params *params) {
     return params->anti_entropy > 0 && params->anti_entropy <= 50 * SIM_MILLISECOND;
 }
@@ -111,7 +112,7 @@ const struct boundary quorum_boundaries[] = {
     {"linearizable", NULL, "r=1 w=1", "A read asks a replica that the write has not reached."},
     {"read-your-writes", NULL, "r=1 w=1", "Some of those reads miss the client's own writes."},
     {"linearizable", NULL, "r=2 w=2 read_repair=none " STRICT BY_CLIENTS,
-     "A read finds a write that is in flight, and the next one, on other replicas, does not (ABD)."},
+     "A read finds a write that is in flight, but the next read asks other replicas and misses it (ABD)."},
     {"linearizable", NULL, "r=1 w=3 read_repair=blocking " STRICT BY_CLIENTS,
      "A read that asks one replica has nothing to compare or to repair."},
     {"linearizable", NULL, "r=2 w=2 read_repair=write_back handoff=sloppy scope=global " BY_CLIENTS,
@@ -123,7 +124,7 @@ const struct boundary quorum_boundaries[] = {
     {"no-lost-writes", NULL, "r=2 w=2 read_repair=write_back versions=last_write timestamps=coordinator " STRICT,
      "A coordinator with a slow clock gives a write an earlier timestamp than the value that it should replace."},
     {"linearizable", "lose-disk", "r=2 w=2 read_repair=write_back " STRICT BY_CLIENTS,
-     "Of the replicas that acknowledged the write, a read asks only the one that lost it."},
+     "A read reaches only one of the replicas that acknowledged the write, and that replica has lost it."},
     {"linearizable", "lying-sync crash", "r=2 w=2 read_repair=write_back " STRICT BY_CLIENTS,
      "A replica acknowledges data that a crash then destroys."},
     {"no-lost-writes", "partition", "tombstone_grace=\"100ms\" anti_entropy=\"0s\" " STRICT BY_CLIENTS,

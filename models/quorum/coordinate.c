@@ -5,7 +5,7 @@
 
 #include <assert.h>
 
-/* While the ring changes, adds the home replicas in the other ring, after those that reads ask. */
+/* While the ring changes, appends the home replicas of the other ring to those that reads use. */
 static void add_homes_beside(struct node *node, const struct quorum *quorum, struct quorum_operation *operation) {
     const struct quorum_params *params = quorum_params(node);
     const struct quorum_ring *beside = quorum_ring_beside(quorum);
@@ -52,7 +52,7 @@ static bool is_home(const struct quorum *quorum, const struct quorum_operation *
     return false;
 }
 
-/* A node that is not sure about the ring redirects clients to one that is. */
+/* A node that does not serve in the current ring redirects clients to one that does. */
 static void send_away(struct node *node, const struct quorum *quorum, const struct request *request) {
     uint32_t serving = 0, index = 0;
     for (uint32_t i = 0; i < quorum->nodes; i++) {

@@ -1,9 +1,9 @@
-/* What survives a crash: a log with each new state of a cell, hints included. After a restart, the node merges all
+/* The durable state: a log with every new state of a cell, including hints. After a restart, the node merges all
  * records, in any order. An incomplete or unreadable record belongs to a write that was never acknowledged, and is
  * skipped.
  *
- * When the log is much longer than the data, everything is written again, and the older records are removed once
- * that is durable. */
+ * When the log is much longer than the data, everything is written again, and the older records are removed once that
+ * is durable. */
 #include "models/quorum/quorum.h"
 
 #include <string.h>
@@ -33,7 +33,7 @@ static void restore(struct node *node, struct quorum *quorum, const struct recor
     quorum_know_homes(node, quorum, cell);
 }
 
-/* A disk may return damaged data without an error, so sizes and places are checked before they are used. */
+/* A disk may return damaged data without an error, so sizes and indices are checked before they are used. */
 static bool is_whole(const struct node *node, const struct quorum *quorum, const struct record *record, size_t bytes) {
     if (record == NULL || bytes < sizeof *record) {
         return false;

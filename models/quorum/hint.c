@@ -1,5 +1,5 @@
-/* Hinted handoff (Dynamo 4.6): a write is kept for a home replica that did not reply, and sent to it until it does.
- * The number of hints is limited; further ones are dropped and counted. */
+/* Hinted handoff (Dynamo 4.6): a write is kept for a home replica that did not reply, and resent until the replica
+ * acknowledges it. The number of hints is limited; further ones are dropped and counted. */
 #include "models/quorum/quorum.h"
 
 #include <string.h>
@@ -41,8 +41,8 @@ void quorum_restore_hint(struct node *node, struct quorum *quorum, uint32_t home
     add(node, quorum, home, data, &is_new);
 }
 
-/* A strict quorum counts only what a home replica has itself: a hint for another node is soon handed off, and then
- * this node no longer has it. */
+/* A strict quorum counts only a home replica's own data, because a node soon hands off its hints and then no longer has
+ * them. */
 bool quorum_merge_hints(const struct node *node, struct quorum *quorum, uint64_t key, const struct quorum_data *own,
                         struct quorum_data *to, disk_ticket *ticket) {
     bool shows_hints = quorum_params(node)->handoff == QUORUM_HANDOFF_SLOPPY && quorum->hint_count > 0;

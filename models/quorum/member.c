@@ -2,12 +2,12 @@
  *
  * As in Cassandra, writes go to the old and the new owners of a key, and need a quorum of both. An owner that loses a
  * key streams it to the new one, which then knows as much as its predecessor (consistent range movement). Only then do
- * reads go there. A step begins when every node of both rings has taken the previous step, and has finished the
- * operations that it began earlier. So two nodes are never more than one step apart. A node that is down delays the
+ * reads go to the new owner. A step begins when every node of both rings has taken the previous step, and has finished
+ * the operations that it began earlier. So two nodes are never more than one step apart. A node that is down delays the
  * change, but the ring continues to serve.
  *
- * One node joins or leaves at a time. The member with the lowest number leads the change, like the claimant in Riak:
- * it decides only about the ring. */
+ * One node joins or leaves at a time. The member with the lowest number leads the change, like the claimant in Riak: it
+ * decides only about the ring. */
 #include "models/quorum/quorum.h"
 
 #include <string.h>
@@ -15,7 +15,8 @@
 enum { STREAM_BATCH = 64 };
 static const sim_time pace = 50 * SIM_MILLISECOND; /* time between two progress messages while the ring changes */
 
-/* A view in messages and on disk: epoch, step, and for each of the two sets as many words as the nodes need. */
+/* A view in messages and on disk: the epoch, the step, and the two node sets, each in as many words as the number of
+ * nodes requires. */
 struct packed_view {
     uint64_t numbers[2 + 2 * NODE_SET_WORDS];
 };
@@ -25,7 +26,7 @@ struct view_message {
     struct packed_view view;
 };
 
-struct streamed { /* an entry of the table */
+struct streamed { /* an entry of the table `streamed` */
     uint64_t key;
     uint32_t to; /* index of a node */
     uint32_t unused;
@@ -79,7 +80,7 @@ struct node_set quorum_homes_of(const struct node *node, const struct quorum *qu
     return homes;
 }
 
-/* Lists the keys to stream: each owner that loses a key has a new one to send it to. */
+/* Lists the keys to stream. Each owner that loses a key sends it to one new owner. */
 static void list_streamed(struct node *node, struct quorum *quorum) {
     node_table_clear(node, &quorum->streamed);
     for (uint32_t i = 0; i < quorum->table.count; i++) {
@@ -158,7 +159,7 @@ void quorum_drop_foreign(struct node *node, struct quorum *quorum) {
 
 /* ---- Steps ---- */
 
-/* Builds the rings of a step. Most steps leave the current ring, of `former` members, as it was. */
+/* Builds a ring for a step. Does nothing if `members` equals `former`, as in most steps. */
 static void make_ring(struct node *node, struct quorum *quorum, struct quorum_ring *ring, const struct node_set *former,
                       const struct node_set *members) {
     const struct quorum_params *params = quorum_params(node);
@@ -222,7 +223,7 @@ void quorum_recover_view(struct node *node, struct quorum *quorum) {
     size_t bytes = 0;
     const struct packed_view *packed = node_record_get(node, QUORUM_RECORD_RING, &bytes);
     uint32_t members = params->members > 0 ? (uint32_t)params->members : quorum->nodes;
-    struct quorum_view first = {0}, kept = {0}; /* without members, `kept` is not sound */
+    struct quorum_view first = {0}, kept = {0}; /* `kept` has no members, so it is invalid unless it is loaded below */
     for (uint32_t i = 0; i < members; i++) {
         node_set_add(&first.members, i);
     }

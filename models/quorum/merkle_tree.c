@@ -1,17 +1,17 @@
-/* Anti-entropy (Dynamo 4.7): two nodes compare hash trees over the keys that both have, descend where the trees
- * differ, and exchange the data in the leaves that differ.
+/* Anti-entropy (Dynamo 4.7): two nodes compare hash trees over the keys that both have, descend where the trees differ,
+ * and exchange the data in the leaves that differ.
  *
- * A tree has 4096 leaves, each a part of the ring, and three levels with 16 children per node. Regularly, a node
- * sends its root to another one. A node that gets hashes compares them with its own, and replies with the hashes of
- * the children where they differ or, at the leaves, with its data. The sender answers with what the other lacks. No
- * state is kept between messages, so any of them may get lost. */
+ * A tree has 4096 leaves, each a part of the ring, and three levels with 16 children per node. Each node regularly
+ * sends its root hash to another node. A node that gets hashes compares them with its own, and replies with the hashes
+ * of the children where they differ or, at the leaves, with its data. The node that gets this data replies with
+ * whatever the other one lacks. No state is kept between messages, so any of them may get lost. */
 #include "models/quorum/quorum.h"
 
 #include <string.h>
 
 enum { FAN_OUT = 16, LEAF_LEVEL = 3, LEAVES = 4096, FIRST_LEAF = 1 + 16 + 256 };
 enum { MOST_ENTRIES = 256, MOST_CELLS = 64 }; /* entries, and cells, in one message */
-enum { MOST_SYNC_BYTES = 96 << 10 }; /* limit for a message with cells: fewer of them fit if their clocks are long */
+enum { MOST_SYNC_BYTES = 96 << 10 }; /* size limit of a message with cells; fewer cells fit if their clocks are long */
 
 struct quorum_tree {
     uint64_t hashes[FIRST_LEAF + LEAVES];
@@ -21,7 +21,7 @@ struct quorum_tree {
 };
 
 struct entry {
-    uint64_t index, hash; /* index: place in the level; hash: of the subtree */
+    uint64_t index, hash; /* the position in its level, and the hash of the subtree */
 };
 
 struct tree_message {
@@ -42,7 +42,8 @@ static uint32_t leaf_of(uint64_t key) {
 
 /* ---- The tree over the keys that this node and `peer` both have ---- */
 
-/* Whether this node and `peer` are both home replicas of the cell. Its bits can only distinguish 64 nodes. */
+/* Whether this node and `peer` are both home replicas of the cell. The cell's bit mask can only distinguish 64
+ * nodes. */
 static bool is_shared(const struct node *node, const struct quorum *quorum, const struct quorum_cell *cell,
                       uint32_t peer) {
     uint64_t both = UINT64_C(1) << quorum->self % 64 | UINT64_C(1) << peer % 64;
@@ -146,7 +147,7 @@ static void send_sync(struct node *node, node_id to, struct sync_message *messag
               (struct outgoing){QUORUM_SYNC, QUORUM_HEADER_BYTES + QUORUM_NUMBER_BYTES + encoded, message, bytes});
 }
 
-/* What the other node sent about the key; NULL if it sent none. */
+/* The data that the other node sent for the key, or NULL. */
 static const struct quorum_data *said(const struct sync_message *message, uint64_t key) {
     const char *at = (const char *)(message + 1);
     for (uint64_t i = 0; i < message->count; i++) {

@@ -6,8 +6,8 @@
 static const char *const coordinators[] = {"node", "client", NULL};
 static const char *const coordinator_meanings[] = {
     "the node that the client asks",
-    "the client itself, in no time, through the node that its route picks; all replicas are remote, that node's own "
-    "included",
+    "the client itself, simulated without delay on the node that its route picks; all replicas count as remote, even "
+    "that node",
     NULL,
 };
 static const char *const scopes[] = {"global", "local", NULL};
@@ -21,7 +21,7 @@ static const char *const level_meanings[] = {
     "as many as r or w say, among the replicas that `scope` counts",
     "one replica, wherever it is",
     "a majority of the key's replicas",
-    "a majority of those in the coordinator's region, if the key has any there; else of all",
+    "a majority of the key's replicas in the coordinator's region, or of all replicas if it has none there",
     "a majority in every region that has replicas of the key",
     "all replicas of the key",
     NULL,
@@ -30,13 +30,13 @@ static const char *const contacts[] = {"all", "needed", "drawn", NULL};
 static const char *const contact_meanings[] = {
     "a read asks all n replicas (Dynamo)",
     "a read asks r replicas, near ones first, and more if they are late (Cassandra)",
-    "a read asks r replicas and a write w, at random, and no others (the quorums of PBS, section 3)",
+    "a read goes to only r random replicas, and a write to only w (the quorums of PBS, section 3)",
     NULL,
 };
 static const char *const repairs[] = {"none", "background", "blocking", "write_back", NULL};
 static const char *const repair_meanings[] = {
     "replicas that lag are not repaired",
-    "they are repaired after the reply, once all replicas that were asked have replied",
+    "lagging replicas are repaired after the reply, once all replicas that were asked have replied",
     "the replicas that were asked are repaired before the reply (Cassandra)",
     "w replicas have the value before the read returns it (ABD)",
     NULL,
@@ -49,9 +49,9 @@ static const char *const version_meanings[] = {
 };
 static const char *const timestamps[] = {"client", "coordinator", "query", NULL};
 static const char *const timestamp_meanings[] = {
-    "the client's clock when it sent the write: all clients' clocks are right, and a retry has the same timestamp",
+    "the client's clock when it sent the write: all clients' clocks are accurate, and a retry has the same timestamp",
     "the coordinator's wall clock",
-    "one more than the highest that r replicas know (ABD); a retry counts as a new write",
+    "one more than the highest timestamp that r replicas know (ABD); a retry counts as a new write",
     NULL,
 };
 static const char *const placements[] = {"ring", "regions", NULL};
@@ -63,7 +63,7 @@ static const char *const placement_meanings[] = {
 static const char *const rings[] = {"fixed", "drawn", NULL};
 static const char *const ring_meanings[] = {
     "computed from the node's number: the same ring in every run",
-    "drawn at random: another ring with every seed, and the run measures how even it is",
+    "drawn at random: a different ring for every seed, and the run measures how even it is",
     NULL,
 };
 static const char *const handoffs[] = {"none", "hints", "sloppy", NULL};
@@ -109,18 +109,19 @@ const struct parameter quorum_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct quorum_params, versions, "last_write", versions, version_meanings,
                            "What happens to concurrent writes."),
     SPACELIKE_PARAM_CHOICE(struct quorum_params, timestamps, "client", timestamps, timestamp_meanings,
-                           "What orders writes, if the last write wins."),
+                           "Source of the timestamps that order writes when the last write wins."),
     SPACELIKE_PARAM_CHOICE(struct quorum_params, placement, "ring", placements, placement_meanings,
                            "Which nodes have a key."),
     SPACELIKE_PARAM_FLAG(struct quorum_params, forwarding, "true",
                          "With placement \"regions\": a write goes to one replica in each other region, which forwards "
                          "it to the others there (Cassandra); otherwise, to each replica directly."),
-    SPACELIKE_PARAM_COUNT(struct quorum_params, members, "0", 0, NODE_SET_MOST,
-                          "Members of the ring at the start: the first nodes; 0: all. The others forward clients' "
-                          "requests to the ring until they join."),
+    SPACELIKE_PARAM_COUNT(
+        struct quorum_params, members, "0", 0, NODE_SET_MOST,
+        "Number of nodes, from the first on, that start in the ring; 0: all. The others forward clients' "
+        "requests to the ring until they join."),
     SPACELIKE_PARAM_COUNT(struct quorum_params, vnodes, "16", 1, 4096, "Points of each node on the ring."),
     SPACELIKE_PARAM_CHOICE(struct quorum_params, ring, "fixed", rings, ring_meanings,
-                           "How the places of these points are chosen."),
+                           "How the positions of the points on the ring are chosen."),
     SPACELIKE_PARAM_CHOICE(struct quorum_params, handoff, "hints", handoffs, handoff_meanings,
                            "What happens to writes for a replica that is down."),
     SPACELIKE_PARAM_DURATION(struct quorum_params, handoff_after, "50ms", 0, 3600,
@@ -153,7 +154,7 @@ const char *quorum_check_params(const void *given, size_t nodes) {
         return "n must not exceed the number of nodes";
     }
     if ((uint64_t)params->members > nodes || (params->members > 0 && params->n > params->members)) {
-        return "members must be 0, or at least n and at most the nodes";
+        return "members must be 0, or at least n and at most the number of nodes";
     }
     if (params->r > params->n || params->w > params->n) {
         return "r and w must not be more than n";

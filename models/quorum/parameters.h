@@ -19,7 +19,7 @@ enum quorum_handoff { QUORUM_HANDOFF_NONE, QUORUM_HANDOFF_HINTS, QUORUM_HANDOFF_
 
 enum quorum_ring_kind { QUORUM_RING_FIXED, QUORUM_RING_DRAWN };
 
-/* Rules that may be broken on purpose: rows of the table of known bugs of real systems. */
+/* Deliberate bugs: rows in the table of known bugs in real systems. */
 enum quorum_bug {
     QUORUM_BUG_NONE,
     QUORUM_BUG_Q01,
@@ -52,7 +52,7 @@ struct quorum_params {
     int32_t timestamps;  /* enum quorum_timestamps */
     int32_t placement;   /* enum quorum_placement */
     bool forwarding;     /* writes are forwarded within other regions */
-    int64_t members;     /* the first nodes are in the ring from the start; 0: all */
+    int64_t members;     /* number of nodes, from the first on, that start in the ring; 0: all */
     int64_t vnodes;
     int32_t ring;    /* enum quorum_ring_kind */
     int32_t handoff; /* enum quorum_handoff */
@@ -69,7 +69,7 @@ struct quorum_params {
 const struct quorum_params *quorum_params(const struct node *node);
 bool quorum_has_bug(const struct node *node, enum quorum_bug bug);
 
-/* Parts of the model's table. */
+/* Parts of the model's definition. */
 extern const struct parameter quorum_parameters[];
 const char *quorum_check_params(const void *params, size_t nodes);
 extern const struct claim quorum_claims[];

@@ -1,4 +1,4 @@
-/* The leaderless store as a model: its table, and which file handles which event. */
+/* The leaderless store's model: its definition, and the dispatch of events to the other files. */
 #include "models/quorum/quorum.h"
 
 #include <string.h>
@@ -30,7 +30,7 @@ static void boot(struct node *node, struct quorum *quorum) {
     quorum->scratch_bytes = quorum_most_data_bytes(params, quorum->nodes);
     quorum->scratch = node_alloc(node, quorum->scratch_bytes);
     quorum->outbox = node_alloc(node, quorum_outbox_bytes(quorum));
-    /* Greater than any before a crash, because each operation takes some time. */
+    /* This number is greater than any used before a crash, because each operation takes some time. */
     quorum->next_sequence = (uint64_t)node_monotonic(node) + 1;
     quorum_recover_view(node, quorum);
     if (params->anti_entropy > 0) {
@@ -177,7 +177,7 @@ static bool is_home(const struct quorum *quorum, uint64_t key) {
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct quorum *quorum = state;
     const struct quorum_cell *cell = node_table_find(&quorum->table, key);
-    /* NULL only after damage to the disk. */
+    /* An existing cell lacks a newest version only after disk corruption. */
     const struct quorum_version *newest = cell != NULL ? quorum_newest(cell->data) : NULL;
     bool is_replica = newest != NULL || is_home(quorum, key);
     if (is_replica) {
@@ -207,14 +207,14 @@ static const struct message_type messages[] = {
     [QUORUM_WRITE] = {"quorum.write", "a version to store, or to keep for another node"},
     [QUORUM_WRITE_ACK] = {"quorum.write_ack", "the version is on disk"},
     [QUORUM_READ] = {"quorum.read", "which versions of a key do you have?"},
-    [QUORUM_READ_REPLY] = {"quorum.read_reply", "all that a replica has of the key"},
+    [QUORUM_READ_REPLY] = {"quorum.read_reply", "all of a replica's versions of the key"},
     [QUORUM_REPAIR] = {"quorum.repair", "the versions that a read has found, for a replica that lags"},
     [QUORUM_REPAIR_ACK] = {"quorum.repair_ack", "they are on disk"},
     [QUORUM_HANDOFF] = {"quorum.handoff", "a hint, delivered to the node that it was kept for"},
-    [QUORUM_HANDOFF_ACK] = {"quorum.handoff_ack", "the hint is on disk, and its keeper can delete it"},
+    [QUORUM_HANDOFF_ACK] = {"quorum.handoff_ack", "the hint is on disk, and the node that kept it can delete it"},
     [QUORUM_TREE] = {"quorum.tree", "hashes of one level of a tree over keys (anti-entropy)"},
     [QUORUM_SYNC] = {"quorum.sync", "the data of keys in a leaf of the tree (anti-entropy)"},
-    [QUORUM_RING] = {"quorum.ring", "how far a change of the ring is, and whether the sender has finished its part"},
+    [QUORUM_RING] = {"quorum.ring", "the progress of a ring change, and whether the sender has finished its part"},
     {NULL, NULL},
 };
 

@@ -42,9 +42,9 @@ enum {
 /* ---- Versions of a key: flat structs, in messages and on disk ---- */
 
 /* One written value. With last write wins, the timestamp orders versions, and the writer breaks ties. The writer
- * names the client's operation, so all attempts of an operation are one version. With siblings, the writer is the
- * dot: the coordinator and its count of writes to the key. The timestamp then only decides which sibling an
- * application sees. */
+ * identifies the client's operation, so all attempts of an operation are one version. With siblings, the writer is the
+ * dot: the coordinator and its count of writes to the key. The timestamp then only decides which sibling an application
+ * sees. */
 struct quorum_version {
     int64_t stamp;
     uint64_t writer;     /* session << 32 | sequence; or node index << QUORUM_DOT_BITS | number */
@@ -87,19 +87,20 @@ enum { QUORUM_HEADER_BYTES = 24, QUORUM_NUMBER_BYTES = 8, QUORUM_VERSION_BYTES =
 /* Identifies an operation at its coordinator; replies return it. */
 struct quorum_name {
     uint64_t sequence; /* grows with every operation, also across restarts */
-    /* On the coordinator's monotonic clock; a real coordinator would store it, so it adds no bytes. */
+    /* Send time, on the coordinator's monotonic clock. A real coordinator would store it locally, so it adds no bytes
+     * on the wire. */
     sim_time asked_at;
     uint32_t coordinator; /* index of the node that waits for the reply */
     uint32_t is_streamed; /* in a handoff: the message goes to the new owner of a key */
     uint32_t slot;
-    /* Index of the node for which a stand-in keeps the write; QUORUM_NO_HOME: it is the stand-in's own. */
+    /* Index of the node for which a stand-in keeps the write; QUORUM_NO_HOME: the write is for the receiver itself. */
     uint16_t home;
     uint16_t has_data; /* in a reply to a read: data follows */
 };
 
 struct quorum_write { /* also used for quorum.repair, quorum.handoff, and replies to reads */
     struct quorum_name name;
-    /* Number of nodes to which the receiver forwards it; a struct node_set of them follows the data. */
+    /* Number of nodes to which the receiver forwards the write. A struct node_set of them follows the data. */
     uint64_t forwards;
     struct quorum_data data;
 };
@@ -137,25 +138,25 @@ struct quorum_operation {
     uint64_t sequence;
     struct request request;
     bool is_answered; /* the client has its reply; only repair and handoff are left */
-    /* Numbers of targets: home replicas, with stand-ins, and with possible stand-ins. */
+    /* Numbers of targets: home replicas only; including stand-ins; and including possible stand-ins. */
     uint32_t home_count, target_count, listed;
     uint16_t targets[QUORUM_MOST_TARGETS];
     uint16_t stands_for[QUORUM_MOST_TARGETS]; /* for a stand-in: the node index of its home replica */
     uint32_t read_homes;                      /* bits: home replicas that reads may ask */
     uint32_t other_homes;                     /* while the ring changes: home replicas in the other ring; otherwise 0 */
-    struct quorum_group groups[QUORUM_MOST_TARGETS]; /* every group needs its replies */
+    struct quorum_group groups[QUORUM_MOST_TARGETS]; /* the quorum needs enough replies from every group */
     uint32_t group_count;
-    uint32_t asked, answered;              /* bits; for the current phase */
-    sim_time asked_at;                     /* on the monotonic clock: start of the current phase */
+    uint32_t asked, answered;              /* targets, as bits, that were asked and have replied in the current phase */
+    sim_time asked_at;                     /* start of the current phase, on the monotonic clock */
     struct quorum_data *data;              /* for a read: the merged replies; for a write: the written data */
     uint64_t digests[QUORUM_MOST_TARGETS]; /* digests of the replies to a read */
 };
 
-/* Operations with the same timeout: first in, first out. */
+/* A first-in, first-out queue of operations that have the same timeout. */
 struct quorum_line {
     struct quorum_due {
         uint64_t sequence;
-        sim_time due; /* on the monotonic clock */
+        sim_time due; /* when the wait ends, on the monotonic clock */
         uint32_t slot;
     } * dues; /* a ring */
     uint32_t head, count, capacity;
@@ -165,12 +166,12 @@ struct quorum_line {
 enum quorum_step {
     QUORUM_STEP_STEADY,    /* one ring */
     QUORUM_STEP_ANNOUNCED, /* writes go to both rings */
-    QUORUM_STEP_STREAMING, /* and owners that lose keys send them to the new owners */
+    QUORUM_STEP_STREAMING, /* in addition, owners that lose keys send them to the new owners */
     QUORUM_STEP_SWITCHED,  /* reads go to the new ring */
-    QUORUM_STEP_SETTLED    /* writes, too; nodes that have left redirect clients */
+    QUORUM_STEP_SETTLED    /* writes go only to the new ring; nodes that have left redirect clients */
 };
 
-/* A node's view of the ring; the one with the higher epoch counts. */
+/* A node's view of the ring. A view with a higher epoch replaces one with a lower epoch. */
 struct quorum_view {
     uint64_t epoch;
     uint64_t step;                 /* enum quorum_step */
@@ -178,7 +179,7 @@ struct quorum_view {
 };
 
 struct quorum {
-    bool is_halted; /* a disk write failed: silent until the restart */
+    bool is_halted; /* a disk write failed; the node is silent until it restarts */
     uint32_t self, nodes, replicas;
     enum quorum_placement placement;
     const uint32_t *regions;     /* region of each node */
@@ -205,34 +206,34 @@ struct quorum {
     uint64_t hint_count, hints_dropped, siblings_dropped, purged;
 
     uint64_t next_record, first_record; /* record numbers in the log */
-    /* When this is durable, records before `compacted` can be removed; 0: no compaction in progress. */
+    /* When this write is durable, the records before `compacted` can be removed; 0: no compaction in progress. */
     disk_ticket compaction;
     uint64_t compacted;
 
     struct quorum_tree *tree;    /* the tree of the last comparison */
-    void *outbox;                /* room for a message */
-    struct quorum_data *scratch; /* room for the data of one key */
+    void *outbox;                /* buffer for one message */
+    struct quorum_data *scratch; /* buffer for the data of one key */
     size_t scratch_bytes;        /* quorum_most_data_bytes */
 };
 
 /* ---- version.c: versions of a key ---- */
 size_t quorum_data_bytes(const struct quorum_data *data);
 size_t quorum_most_data_bytes(const struct quorum_params *params, uint32_t nodes); /* largest size of a key's data */
-uint32_t quorum_wire_bytes(const struct quorum_data *data);                        /* data may be NULL: 0 */
+uint32_t quorum_wire_bytes(const struct quorum_data *data);                        /* returns 0 if data is NULL */
 uint32_t quorum_value_bytes(const struct quorum_data *data);                       /* nominal size of its values */
-uint64_t quorum_digest(const struct quorum_data *data);                            /* data may be NULL: 0 */
-uint64_t *quorum_clock(struct quorum_data *data);                                  /* it is stored after the versions */
+uint64_t quorum_digest(const struct quorum_data *data);                            /* returns 0 if data is NULL */
+uint64_t *quorum_clock(struct quorum_data *data); /* the clock is stored after the versions */
 bool quorum_is_newer(const struct quorum_version *a, const struct quorum_version *b);
 const struct quorum_version *
 quorum_newest(const struct quorum_data *data);            /* by timestamp, then writer; NULL if there is none */
 bool quorum_is_tombstone(const struct quorum_data *data); /* true if all versions are deletions */
 /* Whether a tombstone's grace period is over by the node's wall clock. By then, every replica should have it. */
 bool quorum_is_gone(const struct node *node, const struct quorum_data *data);
-/* Merges the two into `to`, which has room for quorum_most_data_bytes. One of them may be NULL. Returns the number
+/* Merges `a` and `b` into `to`, which has room for quorum_most_data_bytes. One of them may be NULL. Returns the number
  * of siblings that were dropped for lack of room. */
 uint32_t quorum_merge(struct quorum_data *to, const struct quorum_data *a, const struct quorum_data *b);
-/* Writes to `to`: `local` with a new version by node `actor`, which replaces everything that `context` knows. The
- * number of its dot is at least `least`. Later writes of clients are kept. Either may be NULL. */
+/* Copies `local` to `to`, and adds a new version by node `actor` that replaces all versions known to `context`. The
+ * number of its dot is at least `least`. Later writes by clients are kept. `local` and `context` may be NULL. */
 void quorum_supersede(struct quorum_data *to, const struct quorum_data *local, const struct quorum_data *context,
                       uint32_t actor, uint32_t actors, uint64_t least, struct quorum_version version);
 struct quorum_data *quorum_copy(struct node *node, const struct quorum_data *data);
@@ -255,12 +256,12 @@ void quorum_purge_tombstones(struct node *node, struct quorum *quorum);
 
 /* ---- operation.c: operations in progress, and their timeouts ---- */
 struct quorum_operation *quorum_begin(struct node *node, struct quorum *quorum, const struct request *request);
-/* NULL: the operation has ended. */
+/* Returns NULL if the operation has ended. */
 struct quorum_operation *quorum_operation_of(struct quorum *quorum, const struct quorum_name *name);
 struct quorum_name quorum_name_of(const struct quorum *quorum, const struct quorum_operation *operation);
 void quorum_end(struct node *node, struct quorum *quorum, struct quorum_operation *operation);
 void quorum_set_data(struct node *node, struct quorum_operation *operation, const struct quorum_data *data);
-/* The target with this node; target_count: none. */
+/* Returns this node's position among the targets, or target_count if it is not a target. */
 uint32_t quorum_target_of(const struct node *node, const struct quorum_operation *operation, node_id from);
 bool quorum_has_quorum(const struct quorum_operation *operation);
 void quorum_wait(struct node *node, struct quorum *quorum, const struct quorum_operation *operation, uint32_t timer,
@@ -291,9 +292,9 @@ uint32_t
 quorum_missing(const struct quorum_operation *operation); /* home replicas that were asked and have not replied */
 /* Whether every home replica, or its stand-in, has replied. */
 bool quorum_is_everywhere(const struct quorum_operation *operation);
-/* Learns the distance to the sender of a reply, whose body begins with the name of the operation. */
+/* Updates the round-trip time to the sender of a reply. The reply's body must begin with the operation's name. */
 void quorum_learn_distance(const struct node *node, struct quorum *quorum, const struct message *answer);
-/* Suspects home replicas that have been missing for longer than their distance explains, and returns them. */
+/* Suspects home replicas that have been silent for longer than their round-trip time explains, and returns them. */
 uint32_t quorum_suspect_silent(const struct node *node, struct quorum *quorum,
                                const struct quorum_operation *operation);
 void quorum_stand_in_for_silent(struct node *node, struct quorum *quorum, struct quorum_operation *operation);
@@ -328,8 +329,8 @@ void quorum_on_repair_ack(struct node *node, struct quorum *quorum, const struct
 bool quorum_keep_hint(struct node *node, struct quorum *quorum, uint32_t home, const struct quorum_data *data,
                       disk_ticket *ticket);
 void quorum_restore_hint(struct node *node, struct quorum *quorum, uint32_t home, const struct quorum_data *data);
-/* Merges into `to`: `own`, which may be NULL, and with a sloppy quorum all hints for its key. Returns false if there
- * is no data. Sets `*ticket` to that of the newest disk write among them. */
+/* Merges `own`, which may be NULL, into `to`. With a sloppy quorum, also merges all hints for the key. Returns false if
+ * there is no data. Sets `*ticket` to that of the newest disk write among them. */
 bool quorum_merge_hints(const struct node *node, struct quorum *quorum, uint64_t key, const struct quorum_data *own,
                         struct quorum_data *to, disk_ticket *ticket);
 void quorum_hand_off(struct node *node, struct quorum *quorum);
@@ -343,7 +344,7 @@ const struct quorum_ring *quorum_ring_beside(const struct quorum *quorum); /* th
 /* The key's home replicas in both rings. */
 struct node_set quorum_homes_of(const struct node *node, const struct quorum *quorum, uint64_t key);
 void quorum_recover_view(struct node *node, struct quorum *quorum);
-/* Whether only other nodes are home replicas. */
+/* Whether this node is not one of the key's home replicas. */
 bool quorum_is_foreign(const struct node *node, const struct quorum *quorum, uint64_t key);
 void quorum_drop_foreign(struct node *node, struct quorum *quorum);
 void quorum_on_streamed(struct node *node, struct quorum *quorum, const struct quorum_ack *ack, uint32_t from);

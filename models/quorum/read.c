@@ -3,8 +3,7 @@
 
 #include <string.h>
 
-/* The order in which replicas are asked: first those that count towards the quorum, that are not suspected, and that
- * are near. */
+/* Ranks the replicas for a read. It prefers those that count towards the quorum, are not suspected, and are near. */
 static uint32_t rank_of(const struct node *node, const struct quorum *quorum, const struct quorum_operation *operation,
                         uint32_t target) {
     uint32_t index = operation->targets[target];

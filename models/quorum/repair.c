@@ -1,8 +1,8 @@
-/* What a read does about replicas that lag: nothing; repair them when all have replied; repair those that were asked
- * before it replies (Cassandra); or make sure that w replicas have the value that it returns (ABD, phase 2). */
+/* Read repair. A read can ignore lagging replicas, repair them once all have replied, repair those that it asked before
+ * it replies (Cassandra), or make sure that w replicas have the value that it returns (ABD, phase 2). */
 #include "models/quorum/quorum.h"
 
-/* Targets, as bits, that have everything that the replies contain together. */
+/* Returns the targets, as bits, whose data equals the merge of all replies. */
 static uint32_t up_to_date(const struct quorum_operation *operation) {
     uint64_t digest = quorum_digest(operation->data);
     uint32_t bits = 0;

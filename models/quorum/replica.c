@@ -1,4 +1,4 @@
-/* A node as a replica: it stores new data, and reports that when it is durable. */
+/* A node as a replica: it stores new data, and acknowledges it once it is durable. */
 #include "models/quorum/quorum.h"
 
 #include <string.h>

@@ -95,7 +95,7 @@ static bool is_among(uint32_t node, const uint16_t *nodes, uint32_t count) {
     return false;
 }
 
-/* Continues along the ring, and adds new nodes whose region has at most `most` of them so far. */
+/* Continues along the ring, and adds each new node whose region has at most `most` chosen nodes so far. */
 static uint32_t walk(const struct quorum_ring *ring, uint32_t start, uint32_t most, uint16_t *nodes, uint32_t found,
                      uint32_t count) {
     for (uint32_t i = 0; i < ring->point_count && found < count; i++) {

@@ -36,16 +36,15 @@ void quorum_ring_keep(struct quorum_ring *ring, const struct node_set *members);
 /* For each node: the share of the ring whose keys have it as their first replica. */
 void quorum_ring_shares(const struct quorum_ring *ring, double *shares);
 
-/* The share of the ring whose keys get a different first replica when `after` replaces `before`, whose points it
- * includes. */
+/* The share of the ring whose keys get a different first replica when `after` replaces `before`. `after` must include
+ * all points of `before`. */
 double quorum_ring_moved(const struct quorum_ring *before, const struct quorum_ring *after);
 
 uint64_t quorum_ring_position(uint64_t key);
 
-/* Writes the first `count` different nodes from the key's position on to `nodes`, and returns how many there are.
- * The first `replicas` of them are the key's home replicas. With QUORUM_PLACE_REGIONS, these are spread over the
- * regions as evenly as possible (like Cassandra's NetworkTopologyStrategy), and the others follow in the order of
- * the ring. */
+/* Fills `nodes` with the first `count` distinct nodes after the key's position, and returns how many it found. The
+ * first `replicas` of them are the key's home replicas. With QUORUM_PLACE_REGIONS, these are spread over the regions as
+ * evenly as possible (like Cassandra's NetworkTopologyStrategy), and the others follow in the order of the ring. */
 uint32_t quorum_ring_walk(const struct quorum_ring *ring, enum quorum_placement placement, uint64_t key,
                           uint32_t replicas, uint16_t *nodes, uint32_t count);
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Picks as many nodes of each group as it needs. */
+/* Picks at random as many nodes from each group as the group needs. */
 uint32_t quorum_draw_homes(struct node *node, const struct quorum_operation *operation) {
     uint32_t bits = 0;
     for (uint32_t group = 0; group < operation->group_count; group++) {
@@ -34,9 +34,9 @@ void quorum_send_read(struct node *node, struct quorum *quorum, struct quorum_op
               (struct outgoing){QUORUM_READ, QUORUM_HEADER_BYTES + QUORUM_NUMBER_BYTES, &read, sizeof read});
 }
 
-/* Cassandra sends a write to one replica in each other data centre, which forwards it to the others there. So it
- * crosses the ocean only once, and each replica replies directly. Suspected replicas do not forward, and get the write
- * directly. Returns the targets to which `target` has to forward it. */
+/* Cassandra sends a write to one replica in each other data centre, which forwards it to the others there. So the write
+ * crosses each long-distance link only once, and each replica replies directly. Suspected replicas do not forward, and
+ * get the write directly. Returns the targets to which `target` has to forward it. */
 static uint32_t behind(const struct node *node, const struct quorum *quorum, const struct quorum_operation *operation,
                        uint32_t target, uint32_t targets) {
     const struct quorum_params *params = quorum_params(node);

@@ -8,7 +8,7 @@ bool quorum_is_sloppy(const struct node *node, const struct quorum_operation *op
            (quorum_has_bug(node, QUORUM_BUG_Q02) && operation->phase == QUORUM_WRITING);
 }
 
-/* The place of its stand-in among the targets; target_count: it has none. */
+/* Returns the position of this home replica's stand-in among the targets, or target_count if it has none. */
 static uint32_t stand_in_of(const struct quorum_operation *operation, uint32_t home) {
     uint32_t place = operation->home_count;
     while (place < operation->target_count && operation->stands_for[place] != home) {
@@ -29,8 +29,8 @@ uint32_t quorum_suspects(const struct quorum *quorum, const struct quorum_operat
     return bits;
 }
 
-/* A replica across an ocean has not failed just because it takes longer than a near one. The shortest round trip so
- * far shows its distance: replies that waited for a disk or a pause say nothing about that. */
+/* A distant replica has not failed just because it takes longer than a near one. The shortest round trip so far
+ * measures its distance, because slower replies may have waited for a disk or a pause. */
 void quorum_learn_distance(const struct node *node, struct quorum *quorum, const struct message *answer) {
     const struct quorum_name *name = answer->body;
     sim_time *nearest = &quorum->round_trips[node_peer_index(node, answer->from)];
@@ -56,7 +56,7 @@ void quorum_stand_in_for_silent(struct node *node, struct quorum *quorum, struct
     uint32_t silent = quorum_suspect_silent(node, quorum, operation);
     quorum_ask_stand_ins(node, quorum, operation, silent);
     if ((quorum_missing(operation) & ~silent) != 0) {
-        /* A suspicion needs some time, even if the parameter is 0. */
+        /* Wait at least a millisecond before suspecting a node, even if the parameter is 0. */
         sim_time delay = quorum_params(node)->handoff_after;
         quorum_wait(node, quorum, operation, QUORUM_TIMER_HANDOFF, delay > SIM_MILLISECOND ? delay : SIM_MILLISECOND);
     }

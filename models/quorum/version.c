@@ -110,8 +110,8 @@ static bool has(const struct quorum_data *data, uint64_t dot) {
     return false;
 }
 
-/* Adds a sibling, sorted by dot. If there are too many, the one with the earliest timestamp is dropped. Returns
- * whether one was. */
+/* Adds a sibling, sorted by dot. If there are too many, the one with the earliest timestamp is dropped. Returns whether
+ * a sibling was dropped. */
 static bool add_sibling(struct quorum_version *siblings, uint32_t *count, const struct quorum_version *version) {
     bool is_full = *count == QUORUM_MOST_SIBLINGS;
     if (is_full) {

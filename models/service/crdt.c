@@ -1,6 +1,6 @@
 /* A grow-only set and a counter that also counts down, as CRDTs: nodes accept changes on their own, and merge what they
- * learn in any order. A counter is the sum over a set of additions. Each has the identity of its client's operation, so
- * that one which arrives twice, or which a client repeats at another node, counts once.
+ * learn in any order. A counter is the sum over a set of additions. Each addition carries the identity of its client's
+ * operation, so it counts only once, even if it arrives twice or a client retries it at another node.
  *
  * Sources: Shapiro and others, Conflict-free Replicated Data Types, 2011; journal.h. Left out: removing elements. */
 #include "models/service/crdt.h"
@@ -11,7 +11,7 @@ static const struct crdt_params *params_of(const struct node *node) {
     return node_params(node);
 }
 
-/* ---- Merging: whether the change was new ---- */
+/* ---- Merging; each function returns whether the change was new ---- */
 
 static bool put(struct node *node, struct crdt *crdt, uint64_t key, int64_t value) {
     struct crdt_set *set = node_table_add(node, &crdt->sets, key, sizeof *set);
@@ -92,7 +92,7 @@ static void take_change(struct node *node, struct crdt *crdt, const struct reque
                             .value = request->value,
                             .value_bytes = request->value_bytes,
                             .origin = (uint16_t)node_index(node)};
-    if (change.session == 0) { /* it is never repeated */
+    if (change.session == 0) { /* a change without a session is never repeated */
         change.session = UINT64_MAX - node_index(node);
         change.sequence = crdt->journal.count + (uint64_t)1;
     }
@@ -167,7 +167,7 @@ static void inspect(const void *state, struct inspector *to) {
 static const char *const bugs[] = {"none", "C01", "C02", "C03", NULL};
 static const char *const bug_meanings[] = {"no bug", "an addition that arrives twice counts twice",
                                            "a node sends each change once, and does not wait for a confirmation",
-                                           "a node answers an echo with the value of the one before", NULL};
+                                           "a node answers an echo with the value of the previous echo", NULL};
 
 static const struct parameter parameters[] = {
     SPACELIKE_PARAM_DURATION(struct crdt_params, interval, "100ms", 1e-4, 60,

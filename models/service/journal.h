@@ -20,13 +20,14 @@ struct change {
 
 struct journal {
     struct change *changes;
-    disk_ticket *tickets; /* tickets of the changes */
+    disk_ticket *tickets; /* disk tickets of the changes */
     uint32_t count, capacity;
     uint32_t durable; /* changes before this position are durable */
     disk_ticket cut;  /* the write that removes damaged records from the log's end; 0: there were none */
-    /* The cut failed: repeat it before the next change is written, or that change would come after the damage. */
+    /* The truncation failed. It must be repeated before the next change is written, or that change would follow the
+     * damaged records. */
     bool is_cut_due;
-    uint32_t *confirmed; /* by node: it has the changes before this position */
+    uint32_t *confirmed; /* by node: that node has all changes before this position */
 };
 
 /* Every model with a journal lists these messages first, in this order. */
@@ -38,17 +39,19 @@ struct journal_batch {
     struct change changes[];
 };
 
-void journal_begin(struct node *node, struct journal *journal); /* reads what is on the disk */
+void journal_begin(struct node *node, struct journal *journal); /* loads the journal from disk */
 disk_ticket journal_add(struct node *node, struct journal *journal, const struct change *change);
-disk_ticket journal_ticket(const struct journal *journal); /* of the last change */
-/* For disk_done. True if changes failed: they are gone from the journal, and the state has to be built again. */
+disk_ticket journal_ticket(const struct journal *journal); /* ticket of the last change */
+/* Call this from disk_done. Returns true if writes failed: their changes are removed from the journal, and the caller
+ * must rebuild its state. */
 bool journal_written(const struct node *node, struct journal *journal, disk_ticket ticket, bool failed);
 
-/* Sends each of the others what it lacks. `waits` is false for a bug: the node then treats it as confirmed. */
+/* Sends each other node the changes that it lacks. With a deliberate bug, `waits` is false, and sent changes count as
+ * confirmed. */
 void journal_spread(struct node *node, struct journal *journal, bool waits);
 /* Confirms that this node has the sender's changes up to `position`, once everything in its journal is durable. */
 void journal_confirm(struct node *node, const struct journal *journal, node_id to, uint32_t position);
-/* A confirmation arrived. If there is more to send, it leaves at once. */
+/* Handles a confirmation, and immediately sends any further changes. */
 void journal_on_confirmation(struct node *node, struct journal *journal, const struct message *message);
 
 #endif

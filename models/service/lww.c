@@ -33,7 +33,7 @@ void service_lww_on_batch(struct node *node, struct service *service, const stru
     journal_confirm(node, &service->journal, message->from, batch->to);
 }
 
-/* A write replaces the value that its node has, even if clocks differ. */
+/* A write always replaces the node's own value, even if clocks differ. */
 static disk_ticket write(struct node *node, struct service *service, uint64_t key, int64_t value,
                          uint32_t value_bytes) {
     const struct service_value *known = node_table_find(&service->newest, key);

@@ -1,7 +1,7 @@
 /* Storage services with the guarantees of those that Maelstrom offers to the programs that it tests.
  *
  * lin-kv and lin-tso: the first node has the data. seq-kv: the first node takes all writes, and the others follow it. A
- * client says how much it has seen (`token`), and a node that has less redirects it to the first node. lww-kv:
+ * client's `token` says how many changes it has seen, and a node that has fewer redirects it to the first node. lww-kv:
  * lww.c. */
 #include "models/service/service.h"
 
@@ -51,7 +51,7 @@ static void start(struct node *node, void *state) {
     node_arm(node, 0, params_of(node)->interval);
 }
 
-/* ---- One order of all changes ---- */
+/* ---- A total order of changes ---- */
 
 static void send_to_first(struct node *node, const struct request *request) {
     node_reply(node, request, (struct reply){.status = REPLY_REDIRECT, .hint = node_peer(node, 0)});
@@ -178,9 +178,9 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
 static const char *const kinds[] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso", NULL};
 static const char *const kind_meanings[] = {
     "a linearizable store: every read returns the latest value",
-    "a sequential store: a read may return an old value, but no client ever goes back in time",
+    "a sequential store: a read may return a stale value, but no client ever goes back in time",
     "several copies that accept writes on their own; of concurrent writes, the last one wins and the others are lost",
-    "a timestamp oracle: ids are numbers, each greater than all before", NULL};
+    "a timestamp oracle: ids are numbers, each greater than all earlier ones", NULL};
 static const char *const bugs[] = {"none", "S01", "S02", "S03", NULL};
 static const char *const bug_meanings[] = {"no bug", "a write is acknowledged before it is durable (not for lww-kv)",
                                            "a copy answers a client that has already seen newer data (seq-kv)",
@@ -233,7 +233,7 @@ static bool claim_stands(const struct claim *claim, const void *given, size_t no
 static const char *advise(const void *given, size_t nodes) {
     const struct service_params *params = given;
     return nodes == 1 && (params->kind == SERVICE_SEQ_KV || params->kind == SERVICE_LWW_KV)
-               ? "with one node, this service is linearizable; give it several to see old values"
+               ? "with one node, this service is linearizable; give it several to see stale reads"
                : NULL;
 }
 

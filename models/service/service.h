@@ -14,7 +14,7 @@ struct service_params {
 };
 
 struct service {
-    bool has_copy; /* this node has data; for lin-kv and lin-tso, only the first one */
+    bool has_copy; /* this node has a copy of the data; for lin-kv and lin-tso, only the first node does */
     struct journal journal;
     struct stored_state state; /* for all kinds but lww-kv: the journal's changes, applied in order */
     struct node_table newest;  /* for lww-kv: struct service_value */

@@ -45,7 +45,7 @@ void shards_measure_load(struct node *node, struct shards *shards) {
 
 /* ---- Moving load ---- */
 
-/* The busiest slot of a shard whose load is below `most`; UINT32_MAX: none. */
+/* The shard's busiest slot with a load below `most`; UINT32_MAX if there is none. */
 static uint32_t choose_slot(const struct node *node, const struct shards *shards, uint32_t shard, uint64_t most) {
     uint32_t best = UINT32_MAX;
     for (uint32_t slot = 0; slot < shards_params(node)->slots; slot++) {

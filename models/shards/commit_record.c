@@ -6,7 +6,7 @@
  * no outcome yet. A coordinator that is down cannot report its outcomes. */
 #include "models/shards/shards.h"
 
-static const uint64_t records = UINT64_C(15) << 60; /* keys above those of all clients */
+static const uint64_t records = UINT64_C(15) << 60; /* record keys lie above all clients' keys */
 
 /* ---- Names ---- */
 
@@ -41,7 +41,7 @@ bool shards_outcome_is_of(const struct node *node, int64_t outcome, int64_t atte
 
 /* ---- Records ---- */
 
-/* Numbers of parts are small, and lists are digests. */
+/* An outcome is a small number that refers to parts; a list of attempts is a large digest. */
 bool shards_record_is_outcome(int64_t record) {
     return record > 0 && record <= UINT32_MAX;
 }
@@ -61,7 +61,7 @@ uint64_t shards_record_key(uint64_t transaction) {
     return records + transaction % (UINT64_C(1) << 60);
 }
 
-/* The record stays there when slots move. */
+/* A record stays on its shard when slots move. */
 uint32_t shards_record_shard(const struct shards *shards, uint64_t transaction) {
     return (uint32_t)(transaction % shards->shards);
 }

@@ -1,13 +1,13 @@
 /* Moving a slot while its source stays in use: by copying and catching up, or with writes to both shards.
  *
  * Each value has a version, which grows by one per write, and the list of the slot's keys names a key once for each
- * write. A mover copies the listed keys, reads the new part of the list, copies those keys, and closes the source
- * when little is left. The target accepts only newer versions than its own: late or repeated copies do no harm, and
- * neither does a second mover.
+ * write. A mover copies the listed keys, reads the new part of the list, copies those keys, and closes the source when
+ * little is left. The target accepts only newer versions than its own: late or repeated copies do no harm, and neither
+ * does a second mover.
  *
- * With dual writes the source decides the order, too. The writing router sends the version that its write got there to
- * the target as well, and replies when both shards have it. If the router crashes in between, the list still names the
- * key. So both methods end alike, but with dual writes a mover has less left to copy. */
+ * With dual writes, the source still decides the order. The writing router sends its write to the target with the
+ * version that the source assigned, and replies when both shards have it. If the router crashes in between, the list
+ * still names the key. So both methods end alike, but with dual writes a mover has less left to copy. */
 #include "models/shards/shards.h"
 
 enum { EPOCH_AT = 32 };
@@ -28,7 +28,7 @@ static int64_t coming_fence(const struct shards_owner *owner) {
 
 /* ---- Movers ---- */
 
-/* From then on, writers know where the slot is moving. */
+/* Once this part is written, writers know where the slot is moving. */
 struct operation_part shards_part_target(const struct shards_move *move) {
     return shards_part(OP_WRITE, shards_target_key((uint32_t)move->slot),
                        (int64_t)move->owner.epoch << EPOCH_AT | (move->target + 1));

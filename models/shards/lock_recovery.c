@@ -1,5 +1,5 @@
-/* Unlocking slots: with the writes of their transaction, or unchanged. The router that locked them does this or, if
- * it is silent, one that waits for them. */
+/* Unlocking slots, with or without applying their transaction's writes. The router that locked a slot unlocks it. If
+ * that router is silent, a router that is waiting for the slot does so. */
 #include "models/shards/shards.h"
 
 static struct shards_name name_of(const struct node *node, const struct shards_lock_recovery *recovery) {

@@ -1,13 +1,13 @@
 /* The map: the current and former shards of each slot.
  *
- * The scheme determines where all slots begin. Each completed move is an entry in the map's store, at the first free
- * place. When a shard tells a router that its map is out of date, the router reads the entries after the last one
- * that it knows. */
+ * The scheme determines the initial shard of each slot. Each completed move is an entry in the map's store, at the
+ * first free position. When a shard tells a router that its map is out of date, the router reads the entries after the
+ * last one that it knows. */
 #include "models/shards/shards.h"
 
 enum { ENTRIES_A_QUESTION = 32, SHARD_BITS = 16 };
 
-static const uint64_t entries = UINT64_C(12) << 60; /* keys above those of all clients */
+static const uint64_t entries = UINT64_C(12) << 60; /* map keys lie above all clients' keys */
 
 void shards_map_init(struct node *node, struct shards_map *map, uint32_t shards) {
     const struct shards_params *params = shards_params(node);

@@ -16,7 +16,7 @@ static int64_t fence_of(const struct shards_move *move, enum shards_gate gate) {
         (struct shards_fence){.gate = gate, .epoch = move->owner.epoch + 1, .with = is_source ? move->target : 0});
 }
 
-static int64_t source_fence(const struct shards_move *move) { /* before the source is closed */
+static int64_t source_fence(const struct shards_move *move) { /* the source's fence before it is closed */
     return shards_fence_value((struct shards_fence){.gate = SHARDS_OPEN, .epoch = move->owner.epoch});
 }
 
@@ -61,7 +61,7 @@ static struct request read_batch(struct node *node, struct shards_move *move) {
     return (struct request){.kind = OP_TRANSACTION, .value = node_parts_add(node, parts, move->batch), .expected = 1};
 }
 
-/* Values that were read are kept only for some time. */
+/* Values that were read are kept only for a limited time, so they may be gone. */
 static bool has_values(struct node *node, const struct shards_move *move) {
     uint32_t count;
     node_parts(node, move->values, &count);
@@ -240,7 +240,7 @@ static void on_listed(struct node *node, struct shards *shards, struct shards_mo
         move->known = move->rounds = 0;
         go_to(node, shards, move, SHARDS_STEP_LOOK);
     } else {
-        shards_refresh(node, shards); /* it moved long ago */
+        shards_refresh(node, shards); /* the slot moved long ago */
         end(node, shards, move);
     }
 }
@@ -287,7 +287,7 @@ static void on_seen(struct node *node, struct shards *shards, struct shards_move
     uint32_t count;
     const struct operation_part *parts = node_parts(node, reply->value, &count);
     move->seen = reply->value;
-    if (count > 0 && parts[0].value != fence_of(move, SHARDS_COMING)) { /* another mover has ended it */
+    if (count > 0 && parts[0].value != fence_of(move, SHARDS_COMING)) { /* another mover has finished the move */
         enter(node, shards, move);
     } else if (!shards_live_has_read(node, move)) {
         go_to(node, shards, move, SHARDS_STEP_READ);
@@ -337,7 +337,7 @@ static void on_done(struct node *node, struct shards *shards, struct shards_move
             on_batch_copied(node, shards, move);
         }
         break;
-    case SHARDS_STEP_ENTER: /* the map will show it */
+    case SHARDS_STEP_ENTER: /* the map will show the result */
         break;
     case SHARDS_STEP_RETURN:
         end(node, shards, move);
@@ -345,7 +345,7 @@ static void on_done(struct node *node, struct shards *shards, struct shards_move
     }
 }
 
-/* K3576 considers a move failed if it does not hear that the target is open. */
+/* With bug K3576, a mover considers a move failed if it does not hear that the target is open. */
 void shards_move_answered(struct node *node, struct shards *shards, uint64_t slot, const struct reply *reply) {
     struct shards_move *move = node_table_find(&shards->moves, slot);
     if (move == NULL) {
@@ -356,7 +356,7 @@ void shards_move_answered(struct node *node, struct shards *shards, uint64_t slo
     } else if (move->step == SHARDS_STEP_WRITE && shards_params(node)->bug == SHARDS_BUG_K3576) {
         go_to(node, shards, move, SHARDS_STEP_RETURN);
     } else {
-        /* The values may be forgotten by then. */
+        /* The values may be gone by the time of the retry, so they are read again. */
         bool is_copying = move->step == SHARDS_STEP_WRITE && move->key_count > 0;
         go_to_later(node, shards, move, is_copying ? SHARDS_STEP_READ : move->step);
     }

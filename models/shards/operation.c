@@ -29,8 +29,8 @@ static void finish(struct node *node, struct shards *shards, struct shards_opera
 
 /* ---- Requests ---- */
 
-/* A rejected cas gives no reason. So every second attempt reads instead, and decides whether the value was the
- * reason. */
+/* A failed cas does not say why it failed. So every second attempt reads instead, to find out whether the value was the
+ * cause. */
 static bool only_looks_at_value(const struct shards_operation *operation) {
     return operation->request.kind == OP_CAS && operation->attempt % 2 == 1;
 }
@@ -146,7 +146,7 @@ static void go_on_after(struct node *node, struct shards *shards, struct shards_
         shards_blocked(node, shards, &operation->owner, fence);
         wait(node, shards, operation);
         operation->waits_since = operation->waits_since == 0 ? node_monotonic(node) : operation->waits_since;
-        /* The map will show it, so not every operation has to ask the shard. */
+        /* The map will show the new owner, so the operation waits for that instead of polling the shard. */
         if (shards_fence_of(fence).gate == SHARDS_CLOSED) {
             operation->wake_at += shards_params(node)->patience;
             wake_add(node, &shards->operation_wakes, operation->id, operation->wake_at);
@@ -224,8 +224,8 @@ void shards_operation_answered(struct node *node, struct shards *shards, uint64_
     }
 }
 
-/* Iterates backwards: a removed operation's place is filled by one that has been handled already. */
-/* Whether any operation waits longer than a retry would. Drops from the end of the list those that no longer do. */
+/* Returns whether any operation is waiting longer than a retry would. Removes operations that are not from the end of
+ * the list. */
 static bool has_parked(struct node *node, struct shards *shards) {
     while (shards->parked.count > 0) {
         uint64_t *id = &((uint64_t *)shards->parked.entries)[shards->parked.count - 1];

@@ -16,22 +16,22 @@ static const char *const hashes_choices[] = {"fixed", "drawn", NULL};
 static const char *const hashes_meanings[] = {"the same in every run", "different ones with every seed", NULL};
 static const char *const router_choices[] = {"nodes", "clients", NULL};
 static const char *const router_meanings[] = {"nodes between the clients and the shards",
-                                              "the clients' own library: requests reach it in no time", NULL};
+                                              "the clients' own library: requests reach it without delay", NULL};
 static const char *const balance_choices[] = {"off", "hottest", "fitting", "ranges", NULL};
 static const char *const balance_meanings[] = {
     "slots stay where they are", "the busiest slot moves, even if that overloads the idlest shard",
-    "the busiest slot moves that does not make the idlest shard busier than the other one",
+    "moves the busiest slot that does not make the idlest shard busier than its source",
     "with range: a piece of the busiest shard's ranges moves; if the load is even, small ranges join a neighbour",
     NULL};
 static const char *const commit_choices[] = {"record", "coordinator", NULL};
 static const char *const commit_meanings[] = {
     "in a record on a shard: a router that waits for a lock can read it, or end the transaction (Percolator)",
-    "on the disk of one router: while it is down, what it has locked stays locked (two-phase commit)", NULL};
+    "on the disk of one router: while it is down, its locks stay in place (two-phase commit)", NULL};
 static const char *const moving_choices[] = {"closed", "catch_up", "dual_write", NULL};
 static const char *const moving_meanings[] = {
     "the slot is locked while it is copied",
     "the slot is copied while clients use it, then the new writes follow; it is locked only for the last of them",
-    "the same, but writes go to both shards during the copy", NULL};
+    "like catch_up, but writes go to both shards during the copy", NULL};
 static const char *const bug_choices[] = {"none", "V2724", "K3576", "no-tail", "stale-copy", NULL};
 static const char *const bug_meanings[] = {
     "no bug",
@@ -65,8 +65,9 @@ const struct parameter shards_parameters[] = {
                              "Time from the start of the run until slots begin to move."),
     SPACELIKE_PARAM_CHOICE(struct shards_params, balance, "off", balance_choices, balance_meanings,
                            "Which slots move from the busiest shard to the idlest, up to `moves` at a time."),
-    SPACELIKE_PARAM_DURATION(struct shards_params, balance_every, "2s", 1e-3, 1e9,
-                             "How often the first router compares the load of the shards, as far as it has seen it."),
+    SPACELIKE_PARAM_DURATION(
+        struct shards_params, balance_every, "2s", 1e-3, 1e9,
+        "How often the first router compares the load of the shards, based on its own operations."),
     SPACELIKE_PARAM_CHOICE(struct shards_params, moving, "closed", moving_choices, moving_meanings,
                            "How a slot moves."),
     SPACELIKE_PARAM_COUNT(struct shards_params, moves, "1", 1, 65536, "Slots that each router moves at the same time."),
@@ -81,9 +82,10 @@ const struct parameter shards_parameters[] = {
     SPACELIKE_PARAM_FLAG(
         struct shards_params, locks_reads, "true",
         "Transactions that only read also lock what they read. Otherwise, they may see half of another transaction."),
-    SPACELIKE_PARAM_COUNT(struct shards_params, salted, "0", 0, 1e6,
-                          "Salted keys: this many, from 0 on, are counters on `salts` shards each. An increment goes "
-                          "to one shard, and a read asks all."),
+    SPACELIKE_PARAM_COUNT(
+        struct shards_params, salted, "0", 0, 1e6,
+        "Number of salted keys, from key 0 on. Each is a counter spread over `salts` shards. An increment goes "
+        "to one shard, and a read asks all."),
     SPACELIKE_PARAM_COUNT(struct shards_params, salts, "4", 2, SHARDS_MOST,
                           "Maximum number of shards of a salted key."),
     SPACELIKE_PARAM_CHOICE(struct shards_params, bug, "none", bug_choices, bug_meanings,
@@ -126,16 +128,17 @@ static const char *first_due(const struct remark *remarks) {
     return remarks->text;
 }
 
-/* A parameter with its default value was probably not set on purpose, so there is no remark. */
+/* A parameter with its default value was probably not set on purpose, so it gets no warning. */
 const char *shards_advise(const void *given, size_t nodes) {
     const struct shards_params *params = given;
     bool is_ring = params->scheme == SHARDS_RING, moves = shards_will_move(params);
     (void)nodes;
     const struct remark remarks[] = {
         {params->joins > 0 && params->joins == params->leaves, "joins and leaves name the same shards: no slot moves"},
-        {!is_ring && params->points != 100, "points has no effect: only scheme ring uses it"},
-        {!is_ring && params->bound != 0, "bound has no effect: only scheme ring uses it"},
-        {params->scheme != SHARDS_RANGE && params->keys != 10000, "keys has no effect: only scheme range uses it"},
+        {!is_ring && params->points != 100, "\"points\" has no effect: only the scheme \"ring\" uses it"},
+        {!is_ring && params->bound != 0, "\"bound\" has no effect: only the scheme \"ring\" uses it"},
+        {params->scheme != SHARDS_RANGE && params->keys != 10000,
+         "\"keys\" has no effect: only the scheme \"range\" uses it"},
         {!moves && params->moving != SHARDS_CLOSED_FIRST,
          "moving has no effect: no slot moves without joins, leaves or balance"},
         {params->salted > 0, "salted keys can only be read and incremented; other operations on them are rejected"},

@@ -37,7 +37,7 @@ uint32_t shards_count_ranges(const struct node *node, const struct shards *shard
     return count;
 }
 
-/* The heavier of the pieces at the two ends of a range that weigh at most `most`. */
+/* Takes the largest piece that weighs at most `most` from each end of a range, and returns the heavier one. */
 static struct range cut(const struct shards *shards, struct range range, uint64_t most) {
     struct range first = {range.from, range.from, 0}, last = {range.to, range.to, 0};
     while (first.to < range.to && first.weight + weight_of(shards, first.to) <= most) {
@@ -60,7 +60,7 @@ static struct range choose_piece(const struct node *node, const struct shards *s
     return best;
 }
 
-/* The lightest range next to one whose shard has room for it; `*shard`: that shard. */
+/* Returns the lightest range whose neighbour's shard has room for it, and sets `*shard` to that shard. */
 static struct range choose_merger(const struct node *node, const struct shards *shards, const uint64_t *loads,
                                   uint64_t most, uint32_t *shard) {
     uint32_t slots = (uint32_t)shards_params(node)->slots;
@@ -89,7 +89,7 @@ void shards_ranges_go_on(struct node *node, struct shards *shards) {
 }
 
 void shards_balance_ranges(struct node *node, struct shards *shards, uint32_t count) {
-    const uint64_t far_apart = 5, close = 10; /* as fractions of the mean */
+    const uint64_t far_apart = 5, close = 10; /* thresholds, as divisors of the mean load */
     uint32_t slots = (uint32_t)shards_params(node)->slots, busiest = 0, idlest = 0;
     uint64_t *loads = node_alloc(node, shards->shards * sizeof *loads), sum = 0;
     for (uint32_t slot = 0; slot < slots; slot++) {

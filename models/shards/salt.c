@@ -1,7 +1,7 @@
 /* Salted counters: a hot key is stored on several shards. An increment goes to one of them, and a read asks all, and
  * adds up the values.
  *
- * So increments are spread, but a read costs as many requests as there are places. An increment does not return the
+ * So increments are spread, but a read costs as many requests as the key has shards. An increment does not return the
  * total, only the value at the shard that took it. A salted key has no slot, and stays in place when shards join or
  * leave. */
 #include "models/shards/shards.h"
@@ -28,7 +28,7 @@ void shards_operate_salted(struct node *node, struct shards *shards, const struc
     uint64_t id = ++shards->last_id;
     struct shards_salted *salted = node_table_add(node, &shards->salted, id, sizeof *salted);
     salted->request = *request;
-    if (request->kind == OP_INCREMENT) { /* a retry goes to the same place, which recognises it */
+    if (request->kind == OP_INCREMENT) { /* a retry goes to the same shard, which recognises it */
         uint64_t name = probe_hash(probe_hash(10, request->session), request->sequence);
         send_to_shard(node, shards, salted, (uint32_t)(name % places), request);
         return;

@@ -1,5 +1,5 @@
-/* A router in front of shards, each of which is a system of its own: the model's table, dispatch, and shared
- * functions. */
+/* A router in front of shards, each of which is a system of its own: the model's definition, the dispatch of events,
+ * and shared functions. */
 #include "models/shards/shards.h"
 
 const struct shards_params *shards_params(const struct node *node) {
@@ -65,7 +65,7 @@ void shards_write_map(struct node *node, struct shards *shards) {
     }
 }
 
-/* Fences of moves and transactions never repeat: if one is found twice, it has been there all the time. */
+/* Fences of moves and transactions are unique. So a fence that is found twice has been in place the whole time. */
 void shards_blocked(struct node *node, struct shards *shards, const struct shards_owner *owner, int64_t value) {
     struct shards_fence fence = shards_fence_of(value);
     struct shards_block *block = node_table_add(node, &shards->blocks, owner->slot, sizeof *block);
@@ -232,13 +232,13 @@ static const struct model_metric metrics[] = {
     [SHARDS_METRIC_AGAIN] = {"again", "A transaction found a slot locked or moved, and started again."},
     [SHARDS_METRIC_DOUBT] = {"doubt.time",
                              "How long routers waited for a slot before they unlocked it for a silent transaction."},
-    [SHARDS_METRIC_WAITED] = {"waited.time",
-                              "How long an operation that found its slot locked took from then on, until its reply."},
+    [SHARDS_METRIC_WAITED] = {"waited.time", "Time from when an operation found its slot locked until its reply."},
     [SHARDS_METRIC_DELAYED] =
         {"delayed.share",
-         "Share of operations that waited for a slot, among those that arrived while the router moved any."},
+         "Share of operations that waited for a slot, among those that arrived while the router was moving slots."},
     [SHARDS_METRIC_RESHARD] = {"reshard.time", "Time from `reshard_at` until all slots were in their new place."},
-    [SHARDS_METRIC_ENDED] = {"reshard.ended.time", "The same, counted from the start of the run."},
+    [SHARDS_METRIC_ENDED] = {"reshard.ended.time",
+                             "Time from the start of the run until all slots were in their new place."},
     [SHARDS_METRIC_RANGES] = {"ranges", "With scheme range, in each second: ranges of slots that are on one shard."},
     {NULL, NULL},
 };

@@ -22,7 +22,7 @@ struct shards_params {
     int32_t router; /* enum shards_router */
     int64_t slots, points, keys;
     double bound;
-    int64_t joins, leaves; /* number of shards, the last ones, that join or leave later */
+    int64_t joins, leaves; /* numbers of shards, counted from the end, that join or leave later */
     sim_time reshard_at, retry, patience;
     int32_t moving; /* enum shards_moving */
     int64_t moves;
@@ -58,13 +58,13 @@ enum {
 
 /* ---- scheme.c: which shard a slot belongs to ---- */
 
-/* The number of shards in service, out of `shards`: before and after slots move. At least one. */
+/* The number of shards in service, out of `shards`, before and after resharding. It is at least one. */
 uint32_t shards_first(const struct shards_params *params, uint32_t shards);
 uint32_t shards_then(const struct shards_params *params, uint32_t shards);
 bool shards_will_move(const struct shards_params *params);
 uint32_t shards_slot_of(const struct shards_params *params, uint64_t key);
-/* Assigns every slot to one of `count` shards. A directory starts from the current `owners`, with `before` shards;
- * 0: from nothing. `memory` has room for count * points of the ring. */
+/* Assigns every slot to one of `count` shards. A directory starts from the current `owners`, which use `before` shards,
+ * or from scratch if `before` is 0. `memory` has room for count * points ring points. */
 struct shards_point {
     uint64_t position;
     uint32_t shard;
@@ -76,7 +76,7 @@ uint64_t shards_salt(const struct node *node); /* for the hash functions */
 /* ---- map.c: the current and former owners of each slot ---- */
 
 /* An ownership: a shard has acquired a slot. Ownerships are numbered from 1 in the order in which the moves ended, as
- * in the map's store. Number 0 stands for the beginning. */
+ * in the map's store. Number 0 is the initial assignment. */
 struct shards_owner {
     uint32_t slot, number, epoch; /* epoch: how often the slot has moved */
     uint32_t before;              /* number of the slot's previous ownership */
@@ -93,15 +93,16 @@ struct shards_map {
 
 void shards_map_init(struct node *node, struct shards_map *map, uint32_t shards);
 struct shards_owner shards_owner_of(const struct shards_map *map, uint32_t slot);
-/* The slot's owner when the map had `count` moves; and the next one after `owner`, false if unknown. */
+/* The first function returns the slot's owner when the map had `count` moves. The second advances `owner` to the next
+ * owner, and returns false if none is known. */
 struct shards_owner shards_owner_then(const struct shards_map *map, uint32_t slot, uint64_t count);
 bool shards_owner_next(const struct shards_map *map, struct shards_owner *owner);
 /* Reads the newer entries of the map. */
 struct request shards_map_question(struct node *node, const struct shards_map *map);
-/* Returns whether there were any. */
+/* Returns whether the reply had new entries. */
 bool shards_map_learn(struct node *node, struct shards_map *map, const struct reply *reply);
-/* Adds an entry after `count` others of the same write, which succeeds only if all places after the last known entry
- * are free. */
+/* Adds a map entry to a write that already has `count` of them. The write succeeds only if its positions after the last
+ * known entry are all free. */
 uint32_t shards_map_add(const struct shards_map *map, struct operation_part *parts, uint32_t count, uint32_t slot,
                         uint32_t shard);
 
@@ -112,8 +113,9 @@ uint32_t shards_map_add(const struct shards_map *map, struct operation_part *par
 enum shards_gate { SHARDS_OPEN, SHARDS_CLOSED, SHARDS_COMING, SHARDS_LOCKED };
 struct shards_fence {
     enum shards_gate gate;
-    uint32_t epoch; /* of this ownership; closed: of the next one; coming: of the one that will begin here */
-    uint32_t with;  /* closed: the next shard; locked: the parts that name the transaction */
+    /* Epoch of this ownership; if closed, of the next one; if coming, of the one that will begin here. */
+    uint32_t epoch;
+    uint32_t with; /* if closed: the next shard; if locked: the name of the transaction's attempt */
 };
 
 int64_t shards_fence_value(struct shards_fence fence);
@@ -153,9 +155,9 @@ struct shards_operation {
     struct shards_owner owner; /* the shard that is being called */
     uint32_t slot, attempt;    /* attempt: number of calls to this owner */
     bool has_begun;            /* `owner` is set */
-    bool is_looking;           /* it reads the fence, because the shard rejected the operation */
+    bool is_looking;           /* the shard rejected the operation, so the router is reading the fence */
     bool is_counted;           /* slots were moving when it arrived */
-    sim_time wake_at;          /* SIM_NEVER: it waits for a reply */
+    sim_time wake_at;          /* when to retry; SIM_NEVER: the operation is waiting for a reply */
     sim_time waits_since;      /* when it began to wait for an unavailable slot; 0: it has not waited */
     struct shards_second {     /* the same write at the slot's next shard; see live_migration.c */
         int64_t version, seen; /* the key's version at the source and at the target; 0: not written there */
@@ -172,7 +174,7 @@ enum shards_step {
     SHARDS_STEP_CLOSE, /* closes the source, and reads the list of keys */
     SHARDS_STEP_LIST,  /* reads that list if another router has closed the source */
     SHARDS_STEP_READ,  /* reads the next values at the source */
-    SHARDS_STEP_SEE,   /* reads which of those the target already has, if the source is still open */
+    SHARDS_STEP_SEE,   /* if the source is still open, reads which of these values the target already has */
     SHARDS_STEP_WRITE, /* writes them to the target; the last batch makes it the owner */
     SHARDS_STEP_ENTER, /* waits until the move is in the map */
     SHARDS_STEP_RETURN /* only with a bug: returns the slot to the source */
@@ -191,8 +193,8 @@ struct shards_move {
     uint32_t entries, known; /* entries: length of the list; known: how many of them the target has copied */
     uint32_t rounds;         /* rounds of copying while the source is open */
     bool is_closed;          /* the source is closed */
-    int64_t values;          /* parts that were read, and still have to be written */
-    int64_t seen;            /* the same parts, as the target had them */
+    int64_t values;          /* values that were read from the source, and still have to be written */
+    int64_t seen;            /* the target's values for the same keys */
     uint32_t value_bytes, failures;
     sim_time wake_at, closed_at;
 };
@@ -200,7 +202,7 @@ struct shards_move {
 /* A transaction with keys on several shards. */
 enum { SHARDS_MOST_PARTS = 20 }; /* maximum number of parts in a transaction */
 enum shards_phase {
-    SHARDS_LOCKING,  /* locks its slots, and reads what is known about it */
+    SHARDS_LOCKING,  /* locks its slots, and reads the transaction's record */
     SHARDS_DECIDING, /* stores its outcome */
     SHARDS_CHECKING, /* reads the stored outcome */
     SHARDS_LOOKING,  /* checks whether its slots are unlocked */
@@ -210,7 +212,7 @@ enum shards_phase {
 struct shards_transaction {
     uint64_t id;
     struct request request;
-    int64_t name;    /* this attempt's name: parts that say where its outcome is stored */
+    int64_t name;    /* this attempt's name, encoded as parts that say where its outcome is stored */
     int64_t record;  /* the stored record; see commit_record.c */
     int64_t outcome; /* the outcome to store; see commit_record.c */
     enum shards_phase phase;
@@ -233,8 +235,8 @@ struct shards_lock_recovery {
     int64_t fence;
     enum { SHARDS_RECOVERY_READ, SHARDS_RECOVERY_MARK, SHARDS_RECOVERY_ASK, SHARDS_RECOVERY_SETTLE } step;
     int64_t record;
-    int64_t outcome; /* 0: no writes took effect */
-    sim_time since;  /* when others began to wait for it; 0: the router that locked it also unlocks it */
+    int64_t outcome; /* the transaction's outcome; 0: no writes took effect */
+    sim_time since;  /* when others began to wait for the slot; 0: the router that locked it is unlocking it */
     uint32_t failures;
     sim_time wake_at;
 };
@@ -243,7 +245,7 @@ struct shards_lock_recovery {
 struct shards_salted {
     uint64_t id;
     struct request request;
-    enum reply_status status; /* the worst one so far */
+    enum reply_status status; /* the worst status of the replies so far */
     int64_t sum;
     uint32_t value_bytes, open; /* open: calls without a reply */
 };
@@ -262,7 +264,7 @@ struct shards {
     struct wake_queue operation_wakes, operation_deadlines, transaction_wakes, recovery_wakes;
     uint16_t *plan;    /* owner of each slot after resharding */
     uint32_t planned;  /* slots of the plan that were checked */
-    uint32_t placed;   /* slots at the start of the plan that have been in place at some time */
+    uint32_t placed;   /* length of the prefix of the plan whose slots have all been in place at some time */
     bool has_left_out; /* the last check found a slot that was not in place */
     struct shards_span {
         uint32_t next, end, shard;
@@ -305,7 +307,7 @@ void shards_balance(struct node *node, struct shards *shards);
 /* ---- live_migration.c: moving a slot whose source stays open ---- */
 enum { SHARDS_LIVE_BATCH = 31 };
 bool shards_is_live(const struct node *node);
-/* Adds parts to a write so that a mover can detect the change. */
+/* Adds parts to a write so that a router that is moving the slot can detect the change. */
 uint32_t shards_note_write(struct operation_part *parts, uint32_t count, uint32_t slot, uint64_t key);
 /* A mover's requests: read keys and their versions at the source, read versions and the fence at the target, and
  * write newer values there, which may also open the target. */
@@ -315,8 +317,8 @@ struct request shards_live_see(struct node *node, const struct shards_move *move
 struct request shards_live_write(struct node *node, const struct shards_move *move, bool opens);
 bool shards_live_has_read(struct node *node, const struct shards_move *move);
 bool shards_live_has_news(struct node *node, const struct shards_move *move);
-/* Called after a write. Returns false if its slot is not moving. Otherwise, it writes to the target, too, and
- * replies then. */
+/* Called after a write. Returns false if its slot is not moving. Otherwise, it also writes to the target, and replies
+ * after that. */
 bool shards_write_twice(struct node *node, struct shards_operation *operation, const struct reply *written,
                         const struct reply *answer);
 bool shards_second_answered(struct node *node, struct shards_operation *operation, const struct reply *reply);
@@ -340,7 +342,7 @@ void shards_move_answered(struct node *node, struct shards *shards, uint64_t slo
 void shards_moves_entered(struct node *node, struct shards *shards); /* called when the map has new entries */
 void shards_moves_wake(struct node *node, struct shards *shards);
 
-/* Called when the slot is unavailable for this owner, with its `fence`: starts whatever action can unblock it. */
+/* Called when the slot's `fence` makes it unavailable at this owner. Starts whatever action can unblock it. */
 void shards_blocked(struct node *node, struct shards *shards, const struct shards_owner *owner, int64_t fence);
 
 /* ---- transaction.c ---- */
@@ -354,7 +356,7 @@ void shards_transactions_synced(struct node *node, struct shards *shards, disk_t
 /* Unlocks a slot, after applying its transaction's `outcome` to it. */
 void shards_settle(struct node *node, struct shards *shards, const struct shards_owner *owner, int64_t fence,
                    int64_t outcome);
-/* The same if the outcome is unknown, or not decided yet. `since`: when the wait began. */
+/* Like shards_settle, but the outcome is unknown or not decided yet. `since` is when the wait began. */
 void shards_recover_lock(struct node *node, struct shards *shards, const struct shards_owner *owner, int64_t fence,
                          sim_time since);
 void shards_lock_recovery_told(struct node *node, struct shards *shards, struct shards_lock_recovery *recovery,
@@ -364,9 +366,9 @@ void shards_lock_recoveries_wake(struct node *node, struct shards *shards);
 
 /* ---- commit_record.c: the outcome of a transaction, and where it is stored ---- */
 
-/* The name of an attempt, as in its locks. */
+/* The name of an attempt, as stored in its locks. */
 struct shards_name {
-    uint64_t transaction; /* the same for all attempts, also by other routers */
+    uint64_t transaction; /* the transaction's id; the same for all attempts, including those of other routers */
     int64_t attempt;      /* a random number */
     uint32_t coordinator; /* index of its router; UINT32_MAX: the outcome is in a record */
 };

@@ -5,7 +5,7 @@
  * there are no deadlocks. */
 #include "models/shards/shards.h"
 
-enum { PLACES = 2 * SHARDS_MOST }; /* places for requests: 1 + the shard, or 0 for all others */
+enum { PLACES = 2 * SHARDS_MOST }; /* range of request targets: 1 + the shard, or 0 for any other request */
 
 static const struct operation_part *parts_of(const struct node *node, const struct shards_transaction *transaction,
                                              uint32_t *count) {
@@ -40,7 +40,7 @@ static bool has_record(const struct node *node, const struct shards_transaction 
     return shards_params(node)->commit == SHARDS_IN_RECORDS && !only_reads(node, transaction);
 }
 
-static uint64_t name_of(const struct request *request) { /* the same for every retry */
+static uint64_t name_of(const struct request *request) { /* a transaction's name is the same for every retry */
     return probe_hash(probe_hash(7, request->session), request->sequence);
 }
 
@@ -158,7 +158,7 @@ static void reply_with_map_version(struct node *node, const struct shards *shard
                               .token = status == REPLY_OK ? shards->map.count : 0});
 }
 
-/* Unlocks all slots that it has locked, or may have. */
+/* Unlocks all slots that the transaction has locked, or may have locked. */
 static void let_go(struct node *node, struct shards *shards, struct shards_transaction *transaction, int64_t outcome) {
     for (uint32_t i = 0; i < transaction->slot_count; i++) {
         struct shards_hold *hold = &transaction->slots[i];
@@ -295,8 +295,8 @@ static void decide(struct node *node, struct shards *shards, struct shards_trans
     }
 }
 
-/* Whether the transaction may still commit: another attempt may have committed it, or another router may have waited
- * too long for its locks. */
+/* Whether the transaction may still commit. It may not if another attempt has committed it, or if another router has
+ * ended this attempt after waiting too long for its locks. */
 static bool may_decide(struct node *node, struct shards *shards, struct shards_transaction *transaction) {
     int64_t record = transaction->record;
     if (shards_record_is_outcome(record)) {
@@ -374,7 +374,7 @@ static void on_looked(struct node *node, struct shards *shards, struct shards_tr
     transaction->is_refused = transaction->is_refused || count == 0;
 }
 
-/* Continues until the stored outcome is known: its locks stay until then. */
+/* Retries until the stored outcome is known. The transaction keeps its locks until then. */
 static void on_decided(struct node *node, struct shards *shards, struct shards_transaction *transaction,
                        const struct reply *reply) {
     if (reply->status != REPLY_OK) {

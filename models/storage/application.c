@@ -1,6 +1,6 @@
 /* Answers users' queries with one or two rounds of requests to the database: the first returns what the data model
  * stores together, and the second everything that the first refers to, in parallel. All data models give the same
- * answer to the same query. Left out: caches, writes, and answers in pages. */
+ * answer to the same query. Left out: caches, writes, and pagination. */
 #include "models/storage/application.h"
 #include "models/storage/storage.h"
 
@@ -8,7 +8,7 @@
 
 /* How to answer a query: the first request, and what to request for each number in its reply. */
 struct way {
-    enum data_table first, then; /* TABLE_PLAIN: the query itself */
+    enum data_table first, then; /* tables for the two rounds; TABLE_PLAIN: send the query itself */
     bool has_second; /* a second round is needed; with `then` TABLE_PLAIN, it is one request for all numbers */
 };
 
@@ -27,7 +27,7 @@ static const struct way ways[DATA_COUNT][QUESTIONS] = {
 };
 
 struct task {
-    uint64_t number; /* key of the table */
+    uint64_t number; /* key in the table of tasks */
     struct request request;
     const struct way *way;
     struct data_list named, found; /* numbers in the first reply; results of the second round for each */
@@ -160,12 +160,12 @@ static void inspect(const void *state, struct inspector *to) {
 }
 
 static const char *const bugs[] = {"none", "A01", NULL};
-static const char *const bug_meanings[] = {
-    "no bug", "with key-value: a timeline has the posts of one author after the other, and not by their time", NULL};
+static const char *const bug_meanings[] = {"no bug",
+                                           "with key-value: a timeline is sorted by author instead of by time", NULL};
 
 static const struct parameter parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct application_params, data, "relational", data_models, data_model_meanings,
-                           "The data model of the database, as it is set there."),
+                           "The data model of the database, which must match the database's own setting."),
     SPACELIKE_PARAM_CHOICE(struct application_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule, so that a checker finds it."),
     {.name = NULL},
@@ -182,7 +182,7 @@ static const char *check_used(const void *given, uint32_t use, const struct mode
     const struct application_params *params = given;
     (void)use;
     return used == &storage_model && ((const struct storage_params *)used_params)->data != params->data
-               ? "its \"data\" is another one; expected the same \"data\" in the \"params\" of both"
+               ? "its \"data\" is different; expected the same \"data\" in the \"params\" of both"
                : NULL;
 }
 
@@ -205,7 +205,8 @@ static const struct companion companions[] = {
 
 #define OF_QUESTION(name)                                                                                              \
     {name ".rounds", "Times that the application waited for the database."},                                           \
-        {name ".requests", "What it asked the database for."}, {name ".bytes", "Size of the database's answers."}, {   \
+        {name ".requests", "Requests that it sent to the database."},                                                  \
+        {name ".bytes", "Size of the database's answers."}, {                                                          \
         name ".pages", "Pages that the database looked at."                                                            \
     }
 
@@ -215,8 +216,7 @@ static const struct model_metric metrics[] = {
 const struct model application_model = {
     .abi = SPACELIKE_ABI,
     .name = "application",
-    .summary =
-        "answers questions of users from a database, be it relational, key-value, document, wide-column or graph",
+    .summary = "answers users' queries from a relational, key-value, document, wide-column or graph database",
     .source = "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 2",
     .state_bytes = sizeof(struct application),
     .params_bytes = sizeof(struct application_params),

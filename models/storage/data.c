@@ -6,10 +6,10 @@
 const char *const data_models[] = {"none", "relational", "key-value", "document", "wide-column", "graph", NULL};
 const char *const data_model_meanings[] = {
     "no shop data: keys and values that clients write",
-    "tables without repetition, joined by their keys and an index (PostgreSQL, MySQL)",
+    "normalised tables, joined by their keys and an index (PostgreSQL, MySQL)",
     "a value for each key, opaque to the store (memcached, etcd)",
     "an order with everything that its page shows, a user with the users that they follow; indexes (MongoDB)",
-    "a partition for each question, written so that it is read in one piece (Cassandra)",
+    "a partition for each query, written so that it is read in one piece (Cassandra)",
     "records and the links between them (Neo4j)",
     NULL};
 
@@ -102,7 +102,7 @@ static void put_follows(const struct filling *to, uint64_t user) {
             put(to, data_key(TABLE_FOLLOWS, user, i), followees[i], NUMBER);
         }
     }
-    /* These rows go to the application, which reads them. */
+    /* These rows are sent to the application, so it must be able to read their lists. */
     bool is_sent = to->model != DATA_RELATIONAL && to->model != DATA_GRAPH;
     int64_t kept = is_sent ? data_list_keep(to->node, &list) : 0;
     uint32_t bytes = (uint32_t)count * NUMBER;

@@ -26,7 +26,7 @@ enum data_table {
 
 /* The key of a row: part `part` of the object `number`. */
 uint64_t data_key(enum data_table table, uint64_t number, uint32_t part);
-/* In a graph, the key of a link: number `part` of the object `number`. */
+/* In a graph, the key of link number `part` of the object `number`. */
 uint64_t data_link(enum data_table table, uint64_t number, uint32_t part);
 
 /* A list of numbers to request from a database, in the form of node_list. */
@@ -37,7 +37,7 @@ struct data_list {
 void data_list_add(struct node *node, struct data_list *list, int64_t item);
 void data_list_read(struct node *node, struct data_list *list, int64_t from); /* adds its elements in order */
 int64_t data_list_digest(const struct data_list *list, uint32_t most);
-/* The same, but a receiver of the digest can also read the list. */
+/* Returns the list's digest, and stores the list so that a receiver of the digest can read it. */
 int64_t data_list_keep(struct node *node, const struct data_list *list);
 
 /* Answers that are computed from lists, either in the database or in the application. Each function returns the

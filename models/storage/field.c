@@ -50,7 +50,7 @@ void storage_field_begin(struct node *node, struct storage *st) {
     for (uint32_t i = first_page(st); i < end_page(st); i++) {
         const struct storage_page *page = &st->pages[tree->pages[i]];
         job->to_read += page->cached > 0 ? 0 : storage_page_units(st, page) * (uint64_t)st->params->page;
-        /* New pages may move st->pages. */
+        /* Adding pages may reallocate st->pages, so no pointer into it is kept. */
         for (uint32_t k = 0; k < st->pages[tree->pages[i]].count; k++) {
             struct storage_row row = st->pages[tree->pages[i]].rows[k];
             is_due = is_due || storage_field_is_due(st, &row);

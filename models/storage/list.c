@@ -76,8 +76,8 @@ static bool has(const struct data_list *list, int64_t item) {
     return at < list->count;
 }
 
-/* Sorting puts equal numbers next to each other. Then it sorts by frequency, and lower numbers first: by number -
- * count << 32 ascending, or by its negative descending. */
+/* The first sort makes equal numbers adjacent. The second ranks them by frequency, with lower numbers first in a tie:
+ * it sorts by (count << 32) - number, descending. */
 int64_t data_common(struct node *node, uint64_t user, const struct data_list *followees, struct data_list *theirs) {
     struct data_list ranked = {0};
     sort(theirs);

@@ -1,5 +1,5 @@
-/* When pages are written, and runs are merged. A B-tree writes its changed pages once there are enough of them. An
- * LSM tree writes the collected rows as a run. The runs of a level are merged into one run of the next level,
+/* Decides when pages are written and runs are merged. A B-tree writes its changed pages once there are enough of them.
+ * An LSM tree writes the collected rows as a run. The runs of a level are merged into one run of the next level,
  * `fanout` times as large: levelled compaction also merges the run that is already there, tiered compaction does not
  * (O'Neil and others, 1996; Dayan and Idreos, Dostoevsky, 2018, 2). */
 #include "models/storage/storage.h"
@@ -20,7 +20,7 @@ static uint64_t level_bytes(const struct storage *st, uint32_t level) {
     return bytes;
 }
 
-/* Since the last checkpoint. A page that was written back and changed again counts twice. */
+/* Number of pages changed since the last checkpoint. A page that was written back and changed again counts twice. */
 static uint64_t changed_pages(const struct storage *st) {
     return st->changed + st->written_back;
 }
@@ -101,7 +101,7 @@ static void begin_merge(struct node *node, struct storage *st, uint32_t from, ui
         }
     }
     for (const struct storage_row *row; (row = storage_scan_next(&scan)) != NULL;) {
-        if (!row->is_gone || to < st->run_count) { /* older runs may still contain it */
+        if (!row->is_gone || to < st->run_count) { /* keep a deletion while older runs may contain the row */
             storage_tree_append(node, st, &job->output, *row);
         }
     }
@@ -188,7 +188,7 @@ void storage_install(struct node *node, struct storage *st, struct storage_job *
     }
 }
 
-/* ---- The beginning ---- */
+/* ---- Initial data ---- */
 
 void storage_load(struct node *node, struct storage *st) {
     struct storage_tree tree = {.name = ++st->names}, filled = {.is_in_memory = true};

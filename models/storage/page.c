@@ -35,7 +35,7 @@ uint32_t storage_page_units(const struct storage *st, const struct storage_page 
     return page->bytes <= size ? 1 : (uint32_t)((page->bytes + size - 1) / size);
 }
 
-/* ---- The cache: a ring through page 0 of the pages that can be evicted ---- */
+/* ---- The cache: evictable pages form a ring, with page 0 as its head ---- */
 
 static bool evicts_changed(const struct storage *st) {
     return st->params->engine == STORAGE_BTREE && st->params->cache_pages < st->params->buffer_pages;

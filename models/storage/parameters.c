@@ -5,7 +5,7 @@
 
 static const char *const engines[] = {"btree", "lsm", NULL};
 static const char *const engine_meanings[] = {
-    "rows stay in their page, which is written again after they change (InnoDB, PostgreSQL, WiredTiger)",
+    "rows stay in their page, which is rewritten when they change (InnoDB, PostgreSQL, WiredTiger)",
     "rows are written in runs, which are merged later (RocksDB, Cassandra, HBase)", NULL};
 static const char *const compactions[] = {"levelled", "tiered", NULL};
 static const char *const compaction_meanings[] = {"a run that reaches a level is merged with that level's rows",
@@ -39,19 +39,21 @@ const struct parameter storage_parameters[] = {
                           "shared_buffers). Pages above the leaves are always in memory."),
     SPACELIKE_PARAM_COUNT(struct storage_params, buffer_pages, "256", 1, 1e8,
                           "Pages that collect changes before they are written: with btree, changed pages in the cache; "
-                          "with lsm, memory of its own (RocksDB: write_buffer_size)."),
+                          "with lsm, a separate memtable (RocksDB: write_buffer_size)."),
     SPACELIKE_PARAM_COUNT(struct storage_params, fanout, "10", 2, 20,
                           "With lsm: size of a level, as a multiple of the one before."),
-    SPACELIKE_PARAM_COUNT(struct storage_params, bloom_bits, "10", 0, 16,
-                          "With lsm: bits for each row in the filters that say which runs may have it; 0: no filters."),
+    SPACELIKE_PARAM_COUNT(
+        struct storage_params, bloom_bits, "10", 0, 16,
+        "With lsm: bits per row in the Bloom filters that say which runs may contain a row; 0: no filters."),
     SPACELIKE_PARAM_COUNT(struct storage_params, rows, "0", 0, 2e7,
                           "Rows at the beginning of the run, with keys from 0 on. They read as 0."),
-    SPACELIKE_PARAM_BYTES(struct storage_params, row_size, "100B", 0, 1 << 20, "Size of the value in each of them."),
+    SPACELIKE_PARAM_BYTES(struct storage_params, row_size, "100B", 0, 1 << 20,
+                          "Size of the value in each initial row."),
     SPACELIKE_PARAM_BYTES(struct storage_params, piece, "256KiB", 512, 1e9,
                           "Bytes that flushes and merges read or write at a time. Between two pieces, the disk serves "
                           "other requests."),
     SPACELIKE_PARAM_BYTES(struct storage_params, merge_rate, "0B", 0, 1e12,
-                          "Most bytes that merges, and copies of a table, write per second; 0: no limit."),
+                          "Maximum bytes per second that merges and table copies write; 0: no limit."),
     SPACELIKE_PARAM_CHOICE(struct storage_params, new_field, "none", fields, field_meanings,
                            "With data, and btree: how posts get one more field."),
     SPACELIKE_PARAM_DURATION(struct storage_params, new_field_at, "10s", 0, 1e6, "When that begins."),

@@ -1,5 +1,5 @@
-/* Answers from a database: complete ones if its data model supports the query, otherwise parts that an application
- * combines. Each row that is needed is looked up in its page. */
+/* Answers queries in the database. An answer is complete if the data model supports the query; otherwise an application
+ * combines several partial answers. Each row that is needed is looked up in its page. */
 #include "models/storage/storage.h"
 
 struct answering {
@@ -41,7 +41,7 @@ static void scan(struct answering *to, enum data_table table, uint64_t number, s
     }
 }
 
-/* Each link contains the place of the next one, so no extra lookup finds the end. */
+/* Each link points to the next one, so finding the end needs no extra lookup. */
 static void follow_links(struct answering *to, enum data_table table, uint64_t number, struct data_list *list) {
     for (uint32_t i = 0; storage_row_find(to->st, data_link(table, number, i)) != NULL; i++) {
         data_list_add(to->node, list, get(to, data_link(table, number, i))->value);
@@ -156,7 +156,7 @@ static int64_t merge_posts(struct answering *to, const struct data_list *authors
     return digest;
 }
 
-/* `value` of the request: the users that this user follows, if the caller already knows them. */
+/* The request's `value` lists the users that this user follows, if the caller already knows them. */
 static int64_t answer_about_user(struct answering *to, const struct request *request) {
     struct data_list followees = {0}, theirs = {0};
     int64_t answer;

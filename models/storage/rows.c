@@ -1,4 +1,4 @@
-/* The current rows: those of all trees together. If several trees have the same key, the newest row counts. */
+/* The current rows, merged from all trees. If several trees have the same key, the newest row wins. */
 #include "models/storage/storage.h"
 
 #include <assert.h>

@@ -179,7 +179,7 @@ void storage_request(struct node *node, struct storage *st, const struct request
         node_reply(node, request, (struct reply){.status = REPLY_REDIRECT, .hint = node_peer(node, place)});
     } else if (request->kind == OP_READ || asks) {
         reply = storage_answer(node, st, request);
-        reply.token = st->cost.pages; /* as databases report the cost of a query on request */
+        reply.token = st->cost.pages; /* reports the query's cost, as databases do on request */
         reply_after_reads(node, st, request, reply);
     } else if (stored_state_recall(&st->clients, request, &reply)) {
         reply_after_reads(node, st, request, reply);
@@ -293,7 +293,7 @@ static const struct model_metric metrics[] = {
     {"write.amplification.factor", "Bytes written to the disk for each byte that clients wrote, second by second."},
     {"space.amplification.factor", "Bytes on the disk for each byte of the current rows."},
     {"log.bytes", "Bytes written to the log."},
-    {"flush.bytes", "Bytes written when collected changes go to the disk."},
+    {"flush.bytes", "Bytes written when buffered changes are flushed to disk."},
     {"merge.bytes", "Bytes written by merges of runs."},
     {"stall.time", "Time during which writes stalled because the disk could not keep up."},
     {"field.time", "Time to rewrite the table in which posts get one more field."},
@@ -301,7 +301,7 @@ static const struct model_metric metrics[] = {
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {
-    {STORAGE_STALL_TIME, "{node} holds writes back for up to {peak}, for its disk cannot keep up"},
+    {STORAGE_STALL_TIME, "{node} stalls writes for up to {peak}, because its disk cannot keep up"},
     {STORAGE_FIELD_TIME, "{} to rewrite the table with the new field"},
     {0, NULL},
 };

@@ -19,8 +19,8 @@ struct storage_params {
     int32_t bug;        /* enum storage_bug */
     bool purchases;
     int64_t page, cache_pages, buffer_pages, fanout, bloom_bits;
-    int64_t rows, row_size;    /* row size at the start of the run */
-    int64_t piece, merge_rate; /* in bytes; in bytes per second, 0: unlimited */
+    int64_t rows, row_size;    /* number of rows, and their size, at the start of the run */
+    int64_t piece, merge_rate; /* piece size in bytes; merge rate in bytes per second, 0: unlimited */
     sim_time new_field_at;
 };
 
@@ -56,7 +56,7 @@ struct storage_page {
     uint64_t bytes;        /* size of its rows on disk; one row may be larger than a page */
     uint32_t slot;         /* its place on the disk; 0: none */
     uint32_t cached;       /* cache space that it takes, in pages; 0: not cached */
-    uint32_t newer, older; /* in the cache, by last use; for a free page, `older` is the next free one */
+    uint32_t newer, older; /* neighbours in the cache, by last use; for a free page, `older` is the next free page */
     uint64_t read;         /* number of the disk read that loads it, or loaded it */
     bool is_changed;       /* changed since the last write to disk */
     disk_ticket ticket;    /* ticket of its write when it was evicted; 0: none, or a later write replaces it */
@@ -90,7 +90,8 @@ struct storage_numbers {
     uint32_t *items, count, capacity;
 };
 
-/* The trees include all log records up to `position`. `clients` are the sessions at that point. */
+/* The state that a root starts from: the trees include all log records up to `position`, and the clients' sessions are
+ * those at that point. */
 struct storage_base {
     uint64_t position;
     void *sessions;
@@ -116,7 +117,7 @@ struct storage_job {
     void *root;
     size_t root_bytes;
     uint64_t position;              /* once the root is durable, the log before this position can be removed */
-    struct storage_numbers garbage; /* these places on the disk then become free too */
+    struct storage_numbers garbage; /* these places on the disk become free at the same time */
 };
 
 /* ---- The node ---- */
@@ -148,7 +149,7 @@ struct storage {
     uint32_t slot_end;
     struct storage_numbers garbage; /* places of pages that the next root does not refer to */
 
-    struct storage_tree *runs; /* the newest first; a B-tree is the only one */
+    struct storage_tree *runs; /* the runs, newest first; a B-tree is a single run */
     uint32_t run_count, run_capacity;
     struct storage_tree fresh, frozen; /* LSM tree: rows that are not in a run yet; `frozen` ones are being written */
     uint64_t names;
@@ -156,11 +157,11 @@ struct storage {
     uint64_t written_back; /* changed pages that were evicted since the last checkpoint */
     uint64_t live_bytes;   /* size of the current rows */
 
-    struct stored_state clients; /* their sessions; their values are in pages */
-    uint64_t position;           /* log records whose effects are in the trees */
+    struct stored_state clients; /* the clients' sessions; the values themselves are in pages */
+    uint64_t position;           /* number of log records whose effects are in the trees */
     struct storage_base base;    /* the base of the last root */
     uint64_t sound_end;          /* the log is torn from this record on */
-    bool is_torn;                /* those records must be removed before new ones are appended */
+    bool is_torn;                /* the torn records must be removed before new ones are appended */
     disk_ticket cut;             /* the write that removes them */
 
     struct storage_job flush, merge;
@@ -168,10 +169,11 @@ struct storage {
     struct storage_queue locked; /* requests that wait while the table is rewritten */
     bool is_locked, is_lazy;
     sim_time changed_since;
-    uint64_t read_last, read_done; /* the disk's reads are numbered from 1, and end in this order */
+    /* The last disk read started, and the last one completed; reads are numbered from 1, and complete in order. */
+    uint64_t read_last, read_done;
     struct storage_cost cost;
-    sim_time stalled_since;       /* 0: writes are not stalled */
-    uint64_t written, user_bytes; /* since the last time that metrics were recorded */
+    sim_time stalled_since;       /* when writes began to stall; 0: they are not stalled */
+    uint64_t written, user_bytes; /* bytes written to disk, and by clients, since metrics were last recorded */
 };
 
 /* page.c */
@@ -183,28 +185,28 @@ uint32_t storage_page_units(const struct storage *st, const struct storage_page 
 /* An operation needs this page: counts the access, and plans a read if the page is not cached. */
 void storage_page_look(struct storage *st, uint32_t page);
 void storage_page_change(struct storage *st, uint32_t page);
-void storage_page_clean(struct storage *st, uint32_t page); /* a checkpoint is writing it */
-/* Its current contents are durable. */
+void storage_page_clean(struct storage *st, uint32_t page); /* called when a checkpoint writes the page */
+/* Whether the page's current contents are durable. */
 bool storage_page_is_written(const struct node *node, const struct storage_page *page);
 uint32_t storage_slot_take(struct storage *st);
 /* The page will be written to a new place. */
 void storage_slot_change(struct node *node, struct storage *st, struct storage_page *page);
-/* Starts to read the missing pages, and returns the cost of the operation, which ends here. */
+/* Ends an operation: starts to read its missing pages, and returns its cost. */
 struct storage_cost storage_cost_end(struct node *node, struct storage *st);
 uint64_t storage_disk_read(struct node *node, struct storage *st, uint32_t pieces, uint64_t bytes);
 
 /* tree.c */
-/* NULL: none; `*page`: the page where it belongs, 0: none */
+/* Returns the row, or NULL. Sets `*page` to the page where the key belongs, or to 0 if there is none. */
 const struct storage_row *storage_tree_find(const struct storage *st, const struct storage_tree *tree, uint64_t key,
                                             uint32_t *page);
 uint32_t storage_tree_page(const struct storage *st, const struct storage_tree *tree, uint64_t key); /* its place */
 uint32_t storage_tree_height(const struct storage *st, const struct storage_tree *tree); /* levels above the leaves */
 void storage_tree_put(struct node *node, struct storage *st, struct storage_tree *tree, struct storage_row row);
-/* The same for a row after all others. Fills pages completely. */
+/* Adds a row whose key is above all others. Fills pages completely. */
 void storage_tree_append(struct node *node, struct storage *st, struct storage_tree *tree, struct storage_row row);
 void storage_tree_clear(struct node *node, struct storage *st, struct storage_tree *tree); /* also frees its pages */
 
-/* rows.c: merges the rows of several trees. If keys are equal, the newest row counts. */
+/* rows.c: merges the rows of several trees. If keys are equal, the newest row wins. */
 enum { STORAGE_MOST_TREES = 128 };
 struct storage_scan {
     struct storage *st;
@@ -213,7 +215,7 @@ struct storage_scan {
         uint32_t page, row;
     } places[STORAGE_MOST_TREES]; /* the newest tree first */
     uint32_t count;
-    bool is_free; /* not for a client: accesses are not counted, and nothing is read from disk */
+    bool is_free; /* a background scan: accesses are not counted, and nothing is read from disk */
 };
 void storage_scan_add(struct storage_scan *scan, const struct storage_tree *tree, uint64_t from);
 const struct storage_row *storage_scan_next(struct storage_scan *scan); /* NULL: the end; includes deleted rows */
@@ -233,29 +235,31 @@ void storage_job_on_read(struct node *node, struct storage *st, uint64_t read);
 void storage_job_on_disk(struct node *node, struct storage *st, disk_ticket ticket, bool failed);
 void storage_job_on_timer(struct node *node, struct storage *st, uint32_t timer);
 
-/* order.c: when pages are written, and runs merged. */
+/* order.c: decides when pages are written and runs are merged. */
 void storage_keep_order(struct node *node, struct storage *st);
-void storage_load(struct node *node, struct storage *st); /* the initial data of the run */
-/* Called when its pages are durable. */
+void storage_load(struct node *node, struct storage *st); /* loads the initial data of the run */
+/* Called when the job's pages are durable. */
 void storage_install(struct node *node, struct storage *st, struct storage_job *job);
 
 /* root.c: the record that a restart begins with. */
 void storage_root_make(struct node *node, struct storage *st, struct storage_job *job, const struct storage_base *base);
 bool storage_root_load(struct node *node, struct storage *st); /* false: there is none */
 
-/* field.c: posts get one more field. */
+/* field.c: adds a field to all posts. */
 void storage_field_arm(struct node *node, const struct storage *st);
 void storage_field_begin(struct node *node, struct storage *st);
-void storage_field_end(struct node *node, struct storage *st); /* the new table is written, and replaces the old one */
-/* The row does not have the field yet. */
+/* Called when the new table is written; it replaces the old one. */
+void storage_field_end(struct node *node, struct storage *st);
+/* Whether the row still lacks the field. */
 bool storage_field_is_due(const struct storage *st, const struct storage_row *row);
 uint32_t storage_field_bytes(uint32_t bytes); /* size of a row with the field */
 bool storage_field_waits(struct node *node, struct storage *st, const struct request *request);
 
 /* data.c, questions.c: data models. */
 enum { DATA_POST = 300 }; /* bytes of a post, wherever one is kept */
-void storage_fill(struct node *node, struct storage *st, struct storage_tree *tree); /* with the shop's data */
-/* The answer to a query, or to a read of a key from data_key: a list in `value`. */
+/* Fills the tree with the shop's data. */
+void storage_fill(struct node *node, struct storage *st, struct storage_tree *tree);
+/* Answers a query, or a read of a key from data_key. The reply's `value` is a list. */
 struct reply storage_answer(struct node *node, struct storage *st, const struct request *request);
 
 /* storage.c */

@@ -112,7 +112,7 @@ static void remove_row(struct node *node, struct storage *st, struct storage_tre
     }
 }
 
-/* A B-tree removes a deleted row. A tree in memory keeps a marker, because older runs may have the row. */
+/* A B-tree removes a deleted row. A tree in memory keeps a tombstone, because older runs may have the row. */
 void storage_tree_put(struct node *node, struct storage *st, struct storage_tree *tree, struct storage_row row) {
     bool removes = row.is_gone && !tree->is_in_memory;
     if (tree->count == 0 && !removes) {

@@ -35,9 +35,9 @@ static enum tx_answer write_to_snapshot(struct node *node, struct tx_database *d
 
 /* ---- Timestamps ---- */
 
-/* The result must be as if the transactions had run one after another, in the order in which they began (Bernstein
- * and Goodman, 1981: basic timestamp ordering, strict). A transaction that comes too late for that is aborted; one
- * that comes early waits, and only for earlier ones. */
+/* The result must be as if the transactions had run one after another, in the order in which they began (Bernstein and
+ * Goodman, 1981: basic timestamp ordering, strict). A transaction that comes too late for that is aborted; one that
+ * comes early waits, but only for earlier transactions. */
 static enum tx_answer keep_in_order(struct node *node, const struct tx_database *db, struct tx *tx) {
     const struct tx_access *wanted = &tx->wanted;
     for (uint32_t i = 0; i < db->count; i++) {
@@ -59,8 +59,8 @@ static enum tx_answer keep_in_order(struct node *node, const struct tx_database 
 
 /* ---- Optimistic concurrency control ---- */
 
-/* Whether nothing that it read was replaced since it began (Kung and Robinson, 1981: serial validation).
- * Transactions whose commit is being written count as earlier. */
+/* Whether everything that the transaction read is unchanged since it began (Kung and Robinson, 1981: serial
+ * validation). Transactions whose commit is being written count as earlier. */
 static bool is_valid(const struct tx_params *params, const struct tx_database *db, const struct tx *tx) {
     bool looks_ahead = tx->has_changed && params->bug != TX_BUG_T03;
     for (uint32_t i = 0; i < db->count; i++) {

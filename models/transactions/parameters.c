@@ -6,16 +6,16 @@
 static const char *const controls[] = {"locks", "snapshot", "optimistic", "timestamps", NULL};
 static const char *const control_meanings[] = {
     "a transaction locks the keys that it reads or writes until it ends (SQL Server, DB2, MySQL's serializable)",
-    "readers see the state of one moment and lock nothing (PostgreSQL, Oracle)",
-    "no transaction waits; one that read a value that was replaced since is aborted at its commit",
+    "readers see a consistent snapshot and take no locks (PostgreSQL, Oracle)",
+    "no transaction waits; one that read a value that has since been replaced is aborted when it commits",
     "transactions take effect in the order of their start; one that comes too late is aborted", NULL};
 static const char *const levels[] = {"none", "read_uncommitted", "read_committed", "repeatable_read", "serializable",
                                      NULL};
 static const char *const level_meanings[] = {
     "each statement takes effect by itself, as in MySQL's MyISAM",
-    "writes are locked until the end, but others can read them before",
+    "writes are locked until the end, but others can read them before the commit",
     "each statement reads only committed values",
-    "with locks: keys that were read stay as they are, ranges do not; with snapshot: snapshot isolation",
+    "with locks: keys that were read cannot change, but ranges can; with snapshot: snapshot isolation",
     "as if transactions ran one after the other, in an order that respects real time",
     NULL};
 static const char *const deadlock_choices[] = {"detect", "wound_wait", NULL};
@@ -28,7 +28,7 @@ static const char *const bug_meanings[] = {
     "MySQL)",
     "with snapshot and serializable: if several transactions wrote a key after a reader's snapshot, only the last one "
     "is noted (PostgreSQL up to 12.3; Jepsen, 2020)",
-    "with optimistic: a transaction is not checked against those that are on their way to the disk",
+    "with optimistic: a transaction is not checked against those whose commit is still being written",
     "a transaction counts as committed before its record is on the disk",
     NULL};
 
@@ -46,7 +46,7 @@ const struct parameter tx_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct tx_params, deadlocks, "detect", deadlock_choices, deadlock_meanings,
                            "How the database resolves transactions that wait for each other."),
     SPACELIKE_PARAM_COUNT(struct tx_params, connections, "100", 1, 10000,
-                          "Most transactions that run at the same time; further ones are rejected."),
+                          "Maximum number of concurrent transactions; further ones are rejected."),
     SPACELIKE_PARAM_CHOICE(struct tx_params, bug, "none", bugs, bug_meanings,
                            "A rule to break on purpose, so that a checker finds it."),
     SPACELIKE_PARAM_FLAG(struct tx_params, commit_with_last, "false",
@@ -58,10 +58,10 @@ const char *tx_check_params(const void *given, size_t nodes) {
     const struct tx_params *params = given;
     (void)nodes;
     if (params->control == TX_SNAPSHOT && params->level < TX_READ_COMMITTED) {
-        return "snapshots hold only what is committed; expected the level read_committed or higher";
+        return "snapshots contain only committed data; expected the level read_committed or higher";
     }
     if ((params->control == TX_OPTIMISTIC || params->control == TX_TIMESTAMPS) && params->level != TX_SERIALIZABLE) {
-        return "optimistic control and timestamps know one level only; expected serializable";
+        return "optimistic control and timestamps support only one level; expected serializable";
     }
     return NULL;
 }
@@ -101,7 +101,8 @@ const struct claim tx_claims[] = {
 };
 
 const struct boundary tx_boundaries[] = {
-    {"read-uncommitted", NULL, "control=locks level=none", "Two overwrite each other's keys in opposite orders."},
+    {"read-uncommitted", NULL, "control=locks level=none",
+     "Two transactions overwrite each other's keys in opposite orders."},
     {"read-committed", NULL, "control=locks level=read_uncommitted",
      "A transaction reads a write that is rolled back."},
     {"snapshot-isolation", NULL, "level=read_committed", "Another transaction commits between two reads."},
@@ -110,7 +111,7 @@ const struct boundary tx_boundaries[] = {
     {"strict-serializable", NULL, "control=snapshot level=repeatable_read",
      "Two transactions each read what the other one replaces (write skew)."},
     {"exactly-once", NULL, "level=read_committed", "Two transactions increment the same value."},
-    {"no-lost-writes", "lying-sync crash", NULL, "The disk acknowledges log records that it loses."},
+    {"no-lost-writes", "lying-sync crash", NULL, "The disk acknowledges log records that it later loses."},
     {NULL, NULL, NULL, NULL},
 };
 

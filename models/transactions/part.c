@@ -49,7 +49,7 @@ static void change(struct node *node, struct tx_database *db, struct tx *tx, con
         *earlier = access;
         return;
     }
-    if (params->control == TX_OPTIMISTIC && part->kind != OP_WRITE) { /* it has also read the key */
+    if (params->control == TX_OPTIMISTIC && part->kind != OP_WRITE) { /* such a change also reads the key */
         add_access(node, tx, (struct tx_access){.low = part->key, .high = part->key});
     }
     add_access(node, tx, access);

@@ -17,7 +17,7 @@ static void forget(struct node *node, struct tx_database *db, struct tx *tx) {
     node_free(node, tx);
 }
 
-/* Removes ended transactions once all that began before their end have ended too. */
+/* Removes an ended transaction once all transactions that began before its end have ended too. */
 static void forget_past(struct node *node, struct tx_database *db) {
     uint64_t first = UINT64_MAX;
     for (uint32_t i = 0; i < db->count && first == UINT64_MAX; i++) {
@@ -219,7 +219,7 @@ void tx_go_on(struct node *node, struct tx_database *db) {
     }
 }
 
-/* ---- The beginning ---- */
+/* ---- Starting a transaction ---- */
 
 /* A single operation whose result depends on the key's value reads it first. */
 static void list_parts(struct node *node, struct tx *tx) {

@@ -14,7 +14,8 @@ static bool is_concurrent(const struct tx *a, const struct tx *b) {
     return a != b && (a->state != TX_PAST || a->ended > b->began) && (b->state != TX_PAST || b->ended > a->began);
 }
 
-/* T02: if several transactions wrote a key that the reader does not see at all, only the last one counts. */
+/* T02: if several transactions wrote a key that does not exist in the reader's snapshot, only the last writer is
+ * noticed. */
 static bool is_overlooked(const struct tx_database *db, const struct tx *reader, const struct tx *writer,
                           const struct tx_access *read) {
     bool has_successor = false;

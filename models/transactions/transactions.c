@@ -57,10 +57,10 @@ static const char *const timers[] = {"step", NULL};
 static const char *const records[] = {"base", NULL};
 static const char *const promises[] = {"level", NULL};
 static const struct model_metric metrics[] = {
-    [TX_METRIC_WAIT] = {"wait.time", "Wait of a statement for other transactions, if it waited."},
+    [TX_METRIC_WAIT] = {"wait.time", "Time that a blocked statement waited for other transactions."},
     [TX_METRIC_DEADLOCKS] = {"deadlocks", "Transactions aborted because of a deadlock (count)."},
     [TX_METRIC_WOUNDS] = {"wounds", "With wound_wait: transactions aborted by older ones (count)."},
-    [TX_METRIC_CONFLICTS] = {"conflicts", "Transactions aborted because of what others read or wrote (count)."},
+    [TX_METRIC_CONFLICTS] = {"conflicts", "Transactions aborted because of a read or write conflict (count)."},
     {NULL, NULL}};
 static const struct metric_story stories[] = {
     {TX_METRIC_DEADLOCKS, "{system} breaks {sum} deadlock{s}, each by aborting a transaction"},

@@ -27,16 +27,16 @@ enum { TX_METRIC_WAIT, TX_METRIC_DEADLOCKS, TX_METRIC_WOUNDS, TX_METRIC_CONFLICT
 /* A read or write of a transaction: the keys from `low` to `high`. With locks, also a lock that it holds. */
 struct tx_access {
     uint64_t low, high;
-    bool is_write; /* for a single key; a transaction has one for each key */
+    bool is_write; /* a write covers a single key; a transaction has one write access per key */
     uint32_t value_bytes;
     int64_t value; /* the new value */
 };
 
 enum tx_state {
     TX_RUNNING,    /* its next step is due at `due` */
-    TX_WAITING,    /* waits until another one ends */
+    TX_WAITING,    /* it waits until another transaction ends */
     TX_COMMITTING, /* its record is being written to the disk, and only a disk failure can stop it */
-    TX_PAST        /* committed; kept while transactions run that began before it ended */
+    TX_PAST        /* committed, but kept while transactions that began before its end are still running */
 };
 
 enum tx_search { TX_UNSEEN, TX_FOUND, TX_SEARCHED };
@@ -46,9 +46,9 @@ struct tx {
      * transaction's name, its timestamp, and the time of its snapshot. */
     uint64_t began, decided, ended;
     enum tx_state state;
-    sim_time due; /* if it waits: when it gives up */
+    sim_time due; /* when the next step is due or, if the transaction is waiting, when it gives up */
     struct request request;
-    struct operation_part *parts; /* with the results so far */
+    struct operation_part *parts; /* the transaction's parts, with their results so far */
     uint32_t part_count, next;
     bool has_changed;    /* it has something to log */
     bool is_rolled_back; /* rolled back because its own condition did not hold */
@@ -56,7 +56,7 @@ struct tx {
     struct tx_access *accesses;
     uint32_t access_count, access_capacity;
 
-    struct tx_access wanted; /* needed by its next step */
+    struct tx_access wanted; /* the access that its next step needs */
     uint64_t place;          /* position among the waiting transactions; 0: it does not wait */
     uint64_t waits_for;      /* the transaction that has to end before it tries again */
     sim_time waits_since;
@@ -83,9 +83,9 @@ struct tx_database {
     struct tx_replaced *replaced; /* in the order of the changes */
     uint32_t replaced_first, replaced_count, replaced_capacity;
     uint64_t log_length;     /* number of records since the last base */
-    disk_ticket base_ticket; /* when it is durable, the log up to base_end can be trimmed; 0: none */
+    disk_ticket base_ticket; /* once this write is durable, the log up to base_end can be trimmed; 0: none */
     uint64_t base_end;
-    disk_ticket cut_ticket; /* truncation at boot of the incomplete records after `cut_at` */
+    disk_ticket cut_ticket; /* the write at boot that removes the incomplete records after `cut_at` */
     uint64_t cut_at;
     bool is_torn; /* the truncation failed, and must be repeated before anything is written */
 };
@@ -96,7 +96,7 @@ const struct tx_params *tx_params(const struct node *node);
 void tx_on_request(struct node *node, struct tx_database *db, const struct request *request);
 /* Does everything that is due, and arms a timer for the rest. */
 void tx_go_on(struct node *node, struct tx_database *db);
-/* Leaves no effects, and sends the caller a reply. */
+/* Undoes the transaction's effects, and replies to the caller. */
 void tx_abort(struct node *node, struct tx_database *db, struct tx *tx);
 void tx_written(struct node *node, struct tx_database *db);
 void tx_not_written(struct node *node, struct tx_database *db, disk_ticket ticket);
@@ -106,12 +106,13 @@ enum tx_answer {
     TX_DONE,
     TX_WAIT, /* waits until `waits_for` ends */
     TX_ABORT,
-    TX_ROLLBACK /* because its own condition does not hold */
+    TX_ROLLBACK /* roll back, because the transaction's own condition does not hold */
 };
 enum tx_answer tx_do_part(struct node *node, struct tx_database *db, struct tx *tx);
 
 /* ---- control.c: which transactions may continue, which have to wait, and which are aborted ---- */
-enum tx_answer tx_admit(struct node *node, struct tx_database *db, struct tx *tx); /* for the data that it wants */
+/* Decides on the access in `wanted`. */
+enum tx_answer tx_admit(struct node *node, struct tx_database *db, struct tx *tx);
 bool tx_may_commit(const struct node *node, const struct tx_database *db, struct tx *tx);
 bool tx_keeps_read(const struct tx_params *params, const struct tx_access *read); /* until it ends */
 bool tx_overlap(const struct tx_access *a, const struct tx_access *b);
@@ -128,18 +129,18 @@ int64_t tx_committed(const struct tx_database *db, uint64_t key);
 int64_t tx_value_at(const struct tx_database *db, uint64_t key, uint64_t moment);
 bool tx_is_replaced(const struct tx_database *db, uint64_t key, uint64_t since);
 int64_t tx_see(const struct node *node, const struct tx_database *db, const struct tx *tx, uint64_t key);
-/* The greatest key between the two that has a value; 0: none. */
+/* Returns the greatest key in the range that has a value, or 0. */
 uint64_t tx_find_lower(const struct node *node, const struct tx_database *db, const struct tx *tx, uint64_t below,
                        uint64_t above);
 void tx_put(struct node *node, struct tx_database *db, const struct tx_access *write);
-void tx_forget_replaced(struct tx_database *db, uint64_t before);   /* values that no snapshot can see any more */
+void tx_forget_replaced(struct tx_database *db, uint64_t before);   /* drops values that no snapshot can see any more */
 struct tx_access *tx_find_write(const struct tx *tx, uint64_t key); /* NULL: none */
 
 /* ---- log.c: what survives a crash ---- */
 disk_ticket tx_log(struct node *node, struct tx_database *db, const struct tx_access *writes, uint32_t count,
                    const struct request *request, int64_t result);
 void tx_remember(struct node *node, struct tx_database *db, const struct request *request, int64_t result);
-void tx_save_base(struct node *node, struct tx_database *db); /* if the log has become long */
+void tx_save_base(struct node *node, struct tx_database *db); /* saves a base if the log has become long */
 void tx_trim_log(struct node *node, struct tx_database *db);
 void tx_read_disk(struct node *node, struct tx_database *db);
 void tx_log_failed(struct tx_database *db, disk_ticket ticket);
