@@ -28,7 +28,7 @@ static void find_work(struct node *node) {
 }
 
 static void on_work(struct node *node, struct payments *payments, const struct reply *reply) {
-    struct operation_part found[PAYMENTS_SLOTS]; /* copied, since parts may move when more are added */
+    struct operation_part found[PAYMENTS_SLOTS]; /* a copy, because adding parts may move the existing ones */
     uint32_t count = 0;
     const struct operation_part *parts = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
     if (count != PAYMENTS_SLOTS) {
@@ -91,11 +91,11 @@ static const char *const guards[] = {"none", "constraint", "keys", NULL};
 static const char *const guard_meanings[] = {
     "charge the customer, then record the order",
     "record the order first, under a unique constraint; an order that is already there counts as done",
-    "an idempotency key in the store says who works on an order, and how it ended", NULL};
+    "an idempotency key in the store records which server works on an order, and how it ended", NULL};
 static const char *const unsure_choices[] = {"repeat", "leave", NULL};
 static const char *const unsure_meanings[] = {
-    "ask the provider again: right if it recognises the order's number, and a second charge if not",
-    "do not ask again: the order stays as it is until people look at it", NULL};
+    "call the provider again: safe if it recognises the order's number, otherwise a second charge",
+    "do not retry: the order stays unfinished until a person resolves it", NULL};
 static const char *const bugs[] = {"none", "O03", NULL};
 static const char *const bug_meanings[] = {"no bug",
                                            "keys: the service looks for the key, charges the customer, and only then "
@@ -106,14 +106,15 @@ static const struct parameter parameters[] = {
                            "What keeps a repeated order from being processed twice."),
     SPACELIKE_PARAM_CHOICE(
         struct payments_params, unsure, "repeat", unsure_choices, unsure_meanings,
-        "With keys: what happens to an order if nobody knows whether the provider has charged the customer."),
+        "With keys: what happens to an order if it is unknown whether the provider has charged the customer."),
     SPACELIKE_PARAM_DURATION(struct payments_params, patience, "2s", 0.001, 1e6,
                              "How long the service waits for a reply."),
     SPACELIKE_PARAM_DURATION(
         struct payments_params, retry, "100ms", 0.001, 1e6,
         "With keys: time before the service asks again, or checks whether another server has finished the order."),
-    SPACELIKE_PARAM_DURATION(struct payments_params, takeover, "5s", 0.001, 1e6,
-                             "With keys: time after which a server takes over an order that another one works on."),
+    SPACELIKE_PARAM_DURATION(
+        struct payments_params, takeover, "5s", 0.001, 1e6,
+        "With keys: time after which a server takes over an order that another server is working on."),
     SPACELIKE_PARAM_CHOICE(struct payments_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule, to see a checker find it."),
     {.name = NULL},
@@ -132,7 +133,7 @@ static const struct boundary boundaries[] = {
      "The service crashes after it has charged the customer, and before it has recorded the order."},
     {"no-half-orders", "crash", "guard=constraint",
      "The service crashes after it has recorded the order, and before it has charged the customer."},
-    {"no-half-orders", "crash", "unsure=leave", "Nobody finishes the orders of a crashed service."},
+    {"no-half-orders", "crash", "unsure=leave", "No server finishes the orders of a crashed service."},
     {NULL, NULL, NULL, NULL},
 };
 

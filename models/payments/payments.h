@@ -13,7 +13,7 @@
 
 #define PAYMENTS_KEYS (UINT64_C(1) << 48)
 #define PAYMENTS_WORK (UINT64_C(2) << 48)
-enum { PAYMENTS_SLOTS = PARTS_MOST }; /* orders in progress at a node: it can read all of them at once */
+enum { PAYMENTS_SLOTS = PARTS_MOST }; /* maximum orders in progress at a node, so that one request can read them all */
 
 enum payments_guard { PAYMENTS_NO_GUARD, PAYMENTS_CONSTRAINT, PAYMENTS_IDEMPOTENT };
 enum payments_unsure { PAYMENTS_REPEAT, PAYMENTS_LEAVE };
@@ -31,7 +31,7 @@ enum { PAYMENTS_TIMER_AGAIN };
 
 enum payments_step {
     PAYMENTS_LOOK,   /* reads the state of the order */
-    PAYMENTS_CLAIM,  /* succeeds if the key or row is new: then the order is this node's */
+    PAYMENTS_CLAIM,  /* succeeds if the key or row is new; this node then owns the order */
     PAYMENTS_CHARGE, /* calls the provider */
     PAYMENTS_NOTE,   /* records the outcome */
 };
@@ -39,11 +39,11 @@ enum payments_step {
 /* An order that this node is processing. */
 struct payments_task {
     uint64_t id;
-    struct request request; /* the client's; for an order found after a crash, only the order itself */
-    int64_t name;           /* random and unique, even after a crash of this node */
+    struct request request; /* the client's request; an order recovered after a crash has only the order's own fields */
+    int64_t name;           /* a random id that is unique, even across crashes of this node */
     enum payments_step step;
     bool is_refused;        /* the provider rejected it */
-    uint32_t slot;          /* from 1; 0: it has none */
+    uint32_t slot;          /* slot number, counted from 1; 0: no slot */
     bool is_repeated;       /* the current step is a retry */
     sim_time pending_since; /* when another server was first seen working on it; 0: none */
 };
@@ -51,8 +51,8 @@ struct payments_task {
 struct payments {
     struct node_table tasks;
     uint64_t last_id;
-    uint64_t slots;                                  /* bits of the slots in use */
-    bool is_ready;                                   /* it has found its unfinished orders from before a crash */
+    uint64_t slots; /* bits of the slots in use */
+    bool is_ready;  /* the node has looked up its unfinished orders from before a crash */
     struct retry_queue again[PAYMENTS_PROVIDER + 1]; /* tasks whose next step has to be repeated, by system */
 };
 

@@ -4,12 +4,12 @@ enum { STREAM_TIME, STREAM_LOSES, STREAM_REFUSES };
 enum { TIMER_ANSWER };
 enum { METRIC_DONE, METRIC_KNOWN };
 
-/* What the provider knows about an order; also on disk, after each change. */
+/* What the provider knows about an order. It is written to disk after each change. */
 struct order {
     uint64_t number;
     int64_t amount; /* charged so far: twice the amount if it was charged twice */
     int64_t asked;  /* amount of the first request */
-    sim_time since; /* on the provider's monotonic clock */
+    sim_time since; /* when the provider began to remember the order, on its monotonic clock */
     bool was_refused;
     bool is_taken_back;
     /* Recent requests for the order. The network may deliver a request twice; over a real connection, the provider
@@ -45,7 +45,7 @@ static void start(struct node *node, void *state) {
     provider->nodes = node_count(node);
 }
 
-/* The last record of an order counts. */
+/* The last record of an order is the valid one. */
 static void recover(struct node *node, void *state) {
     struct provider *provider = state;
     start(node, state);
@@ -180,7 +180,8 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_DISTRIBUTION(struct provider_params, time, "50ms", "200ms", 0, 1e6,
                                  "Time until it replies. The order is executed at the beginning of that time."),
     SPACELIKE_PARAM_SHARE(struct provider_params, loses, "0", 0, 1, "Share of its replies that get lost."),
-    SPACELIKE_PARAM_SHARE(struct provider_params, refuses, "0", 0, 1, "Share of the orders that it rejects for good."),
+    SPACELIKE_PARAM_SHARE(struct provider_params, refuses, "0", 0, 1,
+                          "Share of the orders that it rejects permanently."),
     {.name = NULL},
 };
 static const struct message_type messages[] = {{NULL, NULL}};
@@ -188,7 +189,7 @@ static const char *const timers[] = {"answer", NULL};
 static const char *const no_names[] = {NULL};
 static const char *const promises[] = {"keys", NULL};
 static const struct model_metric metrics[] = {
-    [METRIC_DONE] = {"done", "An order is executed or rejected, not answered from memory."},
+    [METRIC_DONE] = {"done", "Orders that are executed or rejected, rather than answered with a remembered reply."},
     [METRIC_KNOWN] = {"known", "An order arrives again under a number that the provider remembers."},
     {NULL, NULL},
 };

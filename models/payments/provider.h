@@ -8,8 +8,8 @@
 #include "sim/spacelike.h"
 
 struct provider_params {
-    sim_time keys;           /* how long it remembers an order's number; 0: it ignores numbers */
-    const struct dist *time; /* time until it replies */
+    sim_time keys;           /* how long the provider remembers an order's number; 0: it ignores numbers */
+    const struct dist *time; /* time until the provider replies */
     double loses, refuses;
 };
 

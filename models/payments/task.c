@@ -115,7 +115,7 @@ static uint32_t free_slot(const struct payments *payments) {
 
 static void end(struct node *node, struct payments *payments, struct payments_task *task, enum reply_status status,
                 bool is_done) {
-    if (task->request.sequence != 0) { /* otherwise, no client waits */
+    if (task->request.sequence != 0) { /* no client waits for an order without a sequence number */
         node_reply(node, &task->request, (struct reply){.status = status, .value = is_done, .hint = NODE_NONE});
     }
     payments->slots &= task->slot != 0 ? ~(UINT64_C(1) << (task->slot - 1)) : UINT64_MAX;
@@ -157,7 +157,7 @@ static void wait(struct node *node, struct payments *payments, const struct paym
     retry_add(node, queue_of(payments, task), task->id, payments_params(node)->retry);
 }
 
-/* Another server works on the order, or did before it crashed. */
+/* Another server is working on the order, or was working on it when it crashed. */
 static void on_pending(struct node *node, struct payments *payments, struct payments_task *task) {
     const struct payments_params *params = payments_params(node);
     sim_time now = node_monotonic(node);

@@ -1,14 +1,14 @@
-/* Records that follow plans, like those of a name service in front of a load balancer: a planner writes one plan
- * after another, and enactors make the newest one the current plan and delete old ones. Clients that look up the
- * record get what the current plan says. The first node is the planner, the others are enactors.
+/* Name service records that are generated from plans, as in front of a load balancer. A planner writes one plan after
+ * another, and enactors make the newest one the current plan and delete old ones. Clients that look up the record get
+ * what the current plan says. The first node is the planner, the others are enactors.
  *
  * Based on the summary of the DynamoDB outage of 19 October 2025 (aws.amazon.com/message/101925): an enactor checks
- * that its plan is newer than the current one, but is late in writing it. Meanwhile, another enactor makes a newer
- * plan the current one, and deletes old plans. The late one restores its old plan, which has been deleted: the
- * record is gone, and every enactor that cannot read the current plan stops. */
+ * that its plan is newer than the current one, but is late in writing it. Meanwhile, another enactor makes a newer plan
+ * the current one, and deletes old plans. The late one restores its old plan, which has been deleted: the record is
+ * gone, and every enactor that cannot read the current plan stops. */
 #include "models/plans/plans.h"
 
-enum { KEY_COUNT = 1, KEY_NEWEST, KEY_IN_FORCE, KEY_PLANS = 1000 /* plus its number: the content of a plan */ };
+enum { KEY_COUNT = 1, KEY_NEWEST, KEY_IN_FORCE, KEY_PLANS = 1000 /* KEY_PLANS + n holds the content of plan n */ };
 enum { USE_STORE };
 enum { TIMER_PLAN, TIMER_ENACT, TIMER_APPLY };
 enum { STREAM_TIMES };
@@ -44,7 +44,7 @@ struct look { /* a client's lookup, by number */
 };
 
 struct plans {
-    int64_t plan, in_force; /* the plan that this node works on, and the one that was current when it checked */
+    int64_t plan, in_force; /* the plan that this node is working on, and the current plan at its last check */
     int64_t cleaned;        /* plans up to this one are deleted */
     uint64_t looks_begun;
     struct node_table looks;
@@ -171,7 +171,7 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
     enum step step = (enum step)(reply->call & ((1u << STEP_BITS) - 1));
     if (step >= STEP_LOOK) {
         go_on_looking(node, state, step, reply);
-    } else if (reply->status == REPLY_OK) { /* otherwise, it starts again in the next round */
+    } else if (reply->status == REPLY_OK) { /* after a failure, the node starts again in the next round */
         run_next_step(node, state, step, reply);
     }
 }
@@ -194,9 +194,8 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_DISTRIBUTION(
         struct plans_params, takes, "100ms", "500ms", 0, 0,
         "How long an enactor works on a plan, from reading the current one until it writes its own."),
-    SPACELIKE_PARAM_COUNT(
-        struct plans_params, keep, "5", 1, 100,
-        "Plans that are kept: an enactor that writes a plan deletes those that are older than this many."),
+    SPACELIKE_PARAM_COUNT(struct plans_params, keep, "5", 1, 100,
+                          "Number of earlier plans to keep: an enactor that writes a plan deletes all older ones."),
     SPACELIKE_PARAM_CHOICE(struct plans_params, guard, "compare", guards, guard_meanings,
                            "What keeps a late enactor from restoring an old plan."),
     {.name = NULL},
@@ -220,8 +219,8 @@ static const struct model_use uses[] = {
 const struct model plans_model = {
     .abi = SPACELIKE_ABI,
     .name = "plans",
-    .summary =
-        "records that follow plans: a planner writes plans, and enactors apply the newest one and delete old ones",
+    .summary = "name service records generated from plans: a planner writes plans, and enactors apply the newest one "
+               "and delete old ones",
     .source = "AWS, summary of the outage of DynamoDB in October 2025",
     .state_bytes = sizeof(struct plans),
     .params_bytes = sizeof(struct plans_params),

@@ -1,4 +1,4 @@
-/* Translates client operations into messages of Maelstrom's workloads, and replies as results:
+/* Translates client operations into messages of Maelstrom's workloads, and replies into results:
  *
  *   echo          echo                  read, write, cas   lin-kv
  *   id            unique-ids            transactions       txn-list-append, txn-rw-register
@@ -15,7 +15,7 @@
 /* How long a consumer waits before it asks for messages again. */
 static const sim_time poll_interval = 50 * SIM_MILLISECOND;
 
-/* Errors of the protocol. All other codes below 1000, except 0 and 13, mean that the operation was not done. */
+/* Errors of the protocol. All other codes below 1000, except 0 and 13, mean that the operation had no effect. */
 enum { ERROR_TIMEOUT = 0, ERROR_CRASH = 13, ERROR_NO_KEY = 20, ERROR_PRECONDITION = 22, ERROR_FIRST_OWN = 1000 };
 
 bool client_number(const char *name, uint32_t *number) {
@@ -57,7 +57,7 @@ static void add_receive(struct text *line, const struct program_state *state, st
     }
 }
 
-/* Messages are named by their offset plus 1. */
+/* A message's id is its offset plus 1. */
 static void add_acknowledge(struct text *line, const struct program_state *state, const struct request *request) {
     uint32_t count;
     const struct operation_part *parts = node_parts(state->node, request->value, &count);
@@ -128,7 +128,7 @@ static void ask(struct program_state *state, const struct request *request) {
     text_free(&line);
 }
 
-/* The protocol has no empty value that a client could write, or expect, and it appends only within transactions. */
+/* The protocol cannot express a write or a comparison with the empty value, nor an append outside a transaction. */
 static bool is_inexpressible(const struct request *request) {
     return request->kind == OP_APPEND || (request->kind == OP_WRITE && request->value == 0) ||
            (request->kind == OP_CAS && (request->value == 0 || request->expected == 0));
@@ -144,7 +144,7 @@ void clients_request(struct program_state *state, const struct request *request)
 
 /* ---- Replies ---- */
 
-/* The elements of an array as a list; sorted, for sets. */
+/* Converts an array to a list, which is sorted if it represents a set. */
 static int64_t list_of(const struct program_state *state, const cJSON *array, bool is_sorted) {
     size_t count = (size_t)cJSON_GetArraySize(array), at = 0;
     int64_t *elements = node_alloc(state->node, (count + 1) * sizeof *elements), list = 0;
@@ -162,8 +162,7 @@ static int64_t list_of(const struct program_state *state, const cJSON *array, bo
     return list;
 }
 
-/* Many programs keep registers in a table that has 0 for what is missing. Clients never write 0, so that is the empty
- * value. */
+/* Many programs keep registers in a table that returns 0 for missing keys. Clients never write 0, so 0 means empty. */
 static int64_t value_of_register(const cJSON *json) {
     int64_t number;
     return json_integer(json, &number) && number == 0 ? 0 : value_of_json(json);
@@ -229,8 +228,8 @@ static int64_t result_of(const struct program_state *state, const struct request
 
 /* ---- Consumers ---- */
 
-/* Where to continue: after the last committed message, or at the beginning. Many programs say 0 if none was committed,
- * so the first message is read again rather than left out. */
+/* Sets the consumer's position: after the last committed message, or at the beginning. Many programs reply 0 if nothing
+ * was committed, so the first message is read again rather than skipped. */
 static void learn_place(struct program_state *state, const struct request *request, const cJSON *body) {
     const cJSON *offsets = cJSON_GetObjectItemCaseSensitive(body, "offsets");
     const cJSON *committed = offsets != NULL ? offsets->child : NULL;
@@ -239,7 +238,7 @@ static void learn_place(struct program_state *state, const struct request *reque
     place->next = json_integer(committed, &offset) && offset > 0 ? offset + 1 : 0;
 }
 
-/* The messages of a reply, as parts; 0: none. */
+/* Returns the messages in a reply as parts, or 0 if there are none. */
 static int64_t take_messages(struct program_state *state, const struct request *request, const cJSON *body) {
     const cJSON *by_key = cJSON_GetObjectItemCaseSensitive(body, "msgs"), *pair;
     const cJSON *found = by_key != NULL ? by_key->child : NULL;
@@ -259,7 +258,7 @@ static int64_t take_messages(struct program_state *state, const struct request *
     return count > 0 ? node_parts_add(state->node, parts, count) : 0;
 }
 
-/* False: the consumer keeps waiting. */
+/* Returns false if the consumer has to keep waiting. */
 static bool receive(struct program_state *state, const struct open_request *open, const cJSON *body, int64_t *result) {
     struct request request = open->request;
     if (open->step == 1) {
@@ -294,7 +293,7 @@ static struct reply reply_to_error(const struct request *request, const cJSON *b
     int64_t code;
     json_integer(cJSON_GetObjectItemCaseSensitive(body, "code"), &code);
     if (request->kind == OP_CAS && (code == ERROR_NO_KEY || code == ERROR_PRECONDITION)) {
-        return (struct reply){.status = REPLY_OK, .value = 0}; /* it found a different value */
+        return (struct reply){.status = REPLY_OK, .value = 0}; /* the comparison found a different value */
     }
     if (request->kind == OP_READ && code == ERROR_NO_KEY) {
         return (struct reply){.status = REPLY_OK, .value = 0, .is_unwritten = true};
@@ -314,7 +313,7 @@ void clients_reply(struct program_state *state, const cJSON *body) {
     }
     struct open_request *found = node_table_find(&state->requests, (uint64_t)id);
     if (found == NULL) {
-        return; /* the reply to the greeting, or a second reply */
+        return; /* the reply to "init", or a duplicate reply */
     }
     struct open_request open = *found;
     struct reply reply = {.status = REPLY_OK, .hint = NODE_NONE};

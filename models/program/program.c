@@ -40,7 +40,8 @@ static void begin_life(struct node *node) {
     struct text name = {0};
     text_add(&name, "%s-%zu", node_system_name(node), node_index(node) + 1);
     const struct command_line *command = commands_of(node_system_name(node));
-    struct process_plan plan = {.command = command != NULL ? command->words : NULL, /* a web page has its own */
+    /* A web page brings its own program. */
+    struct process_plan plan = {.command = command != NULL ? command->words : NULL,
                                 .environment = command != NULL ? command->variables : NULL,
                                 .seed = node_system_id(node),
                                 .memory_bytes = (uint64_t)params->memory,
@@ -109,7 +110,7 @@ static void end_program(struct program_state *state, const char *reason) {
     node_probe(state->node, PROBE_MEASURE, PROGRAM_EXIT, 1, 0);
     node_report_exit(state->node, report.bytes);
     if (commands_of(node_system_name(state->node)) == NULL) {
-        program_note(report.bytes); /* a web page shows it beside the program's text */
+        program_note(report.bytes); /* a web page shows the report beside the program's source */
     }
     text_free(&report);
 }
@@ -125,7 +126,7 @@ static void count_message(struct program_state *state) {
     if (++state->sent > params->messages) {
         struct text reason = {0};
         text_add(&reason,
-                 "was ended, because it flooded the network: more than %" PRId64 " messages within a second\n"
+                 "was stopped because it flooded the network: more than %" PRId64 " messages within a second\n"
                  "the last one: %s\n"
                  "likely causes: it forwards messages that it has seen before, answers replies, or retries without "
                  "waiting; if it "
@@ -155,7 +156,7 @@ static void handle_line(struct program_state *state, const char *line, size_t le
     } else if (client_number(to, &client)) {
         clients_reply(state, body);
     } else if (service_named(to) < SERVICE_COUNT) {
-        count_message(state); /* first, because an error is answered at once */
+        count_message(state); /* count first, because an error gets an immediate reply */
         services_request(state, service_named(to), body);
     } else {
         program_warn(state,
@@ -176,7 +177,7 @@ static uint64_t hash_of(const char *line, size_t length) {
     return hash;
 }
 
-/* Passes on what the program has written, and sets the time at which it next wakes without input. */
+/* Forwards the program's output, and schedules the next time that it wakes without input. */
 static void follow(struct program_state *state) {
     struct process *process = life_process(life_of(state));
     const char *line;
@@ -209,12 +210,12 @@ void program_give(struct program_state *state, const char *line, size_t length) 
     }
 }
 
-/* ---- The beginning ---- */
+/* ---- Start-up ---- */
 
 /* Requests get different numbers after a restart, so that late replies to earlier ones are recognised. */
 enum { REQUESTS_IN_A_LIFE = 1000000 };
 
-/* The sides of a grid that is as close to a square as possible. */
+/* The width of a grid of `count` nodes that is as close to a square as possible. */
 static size_t grid_width(size_t count) {
     size_t width = 1;
     while (width * width < count) {
@@ -292,7 +293,8 @@ static void on_start(struct node *node, void *memory) {
 
 /* ---- Events ---- */
 
-static const sim_time longest_silence = 2 * SIM_SECOND; /* time from its start until the user is warned */
+/* The user is warned if a new program is silent for this long. */
+static const sim_time longest_silence = 2 * SIM_SECOND;
 
 static void on_message(struct node *node, void *memory, const struct message *message) {
     struct program_state *state = memory;
@@ -343,8 +345,8 @@ static void inspect(const void *memory, struct inspector *to) {
 
 static const char *const set_choices[] = {"add", "broadcast", NULL};
 static const char *const set_meanings[] = {
-    "as in Maelstrom's workload g-set", "as in its workload broadcast, in which nodes are also told their neighbours",
-    NULL};
+    "as in Maelstrom's workload g-set",
+    "as in Maelstrom's broadcast workload, in which nodes are also told their neighbours", NULL};
 static const char *const topologies[] = {"grid", "line", "tree", "total", NULL};
 static const char *const topology_meanings[] = {"rows and columns", "one after the other",
                                                 "each node has up to four children", "all know each other", NULL};
@@ -357,26 +359,27 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct program_params, sets, "add", set_choices, set_meanings,
                            "Messages with which clients put elements into a set and read it."),
     SPACELIKE_PARAM_CHOICE(struct program_params, topology, "grid", topologies, topology_meanings,
-                           "Neighbours that the program is told of, if sets are \"broadcast\"."),
+                           "Neighbours that the program is told about, if sets are \"broadcast\"."),
     SPACELIKE_PARAM_CHOICE(struct program_params, survives, "crashes", survival_choices, survival_meanings,
-                           "Faults for which the program is made: hunts try no others."),
+                           "Faults that the program is designed to tolerate; hunts try no others."),
     SPACELIKE_PARAM_BYTES(struct program_params, memory, "1GiB", 1 << 20, 0x1p40,
                           "Memory that the program may use on each node."),
     SPACELIKE_PARAM_COUNT(struct program_params, seconds, "10", 1, 3600,
-                          "Seconds of processor time that it may use for one message."),
-    SPACELIKE_PARAM_COUNT(struct program_params, messages, "10000", 1, 1e9,
-                          "Messages that it may send to nodes and services in one simulated second, on each node."),
+                          "Seconds of processor time that the program may use for one message."),
+    SPACELIKE_PARAM_COUNT(
+        struct program_params, messages, "10000", 1, 1e9,
+        "Messages that the program may send to nodes and services in one simulated second, on each node."),
     {0},
 };
 
 static const struct message_type messages[] = {{"program.message", "a line that a program wrote to another node"}, {0}};
 static const char *const timers[] = {"wake", "poll", NULL};
 
-static const struct model_metric metrics[] = {{"exits", "Programs that ended by themselves, or had to be ended."},
-                                              {"unreadable", "Lines on standard output that are no messages."},
+static const struct model_metric metrics[] = {{"exits", "Programs that exited by themselves, or had to be stopped."},
+                                              {"unreadable", "Lines on standard output that are not messages."},
                                               {0}};
 static const struct metric_story stories[] = {{PROGRAM_EXIT, "the program on {node} ends"},
-                                              {PROGRAM_UNREADABLE, "{node} writes {sum} line{s} that are no messages"},
+                                              {PROGRAM_UNREADABLE, "{node} writes {sum} line{s} that are not messages"},
                                               {0}};
 
 /* Maelstrom's nodes never crash, so many programs for it keep everything in memory. Such programs make claims only
@@ -403,10 +406,16 @@ static bool claim_stands(const struct claim *claim, const void *given, size_t no
 #define KEY_VALUE (1u << OP_READ | 1u << OP_WRITE | 1u << OP_CAS)
 static const struct model_use uses[] = {
     {.name = "lin-kv", .meaning = "A linearizable key-value store.", .operations = KEY_VALUE, .is_optional = true},
-    {.name = "seq-kv", .meaning = "A sequentially consistent one.", .operations = KEY_VALUE, .is_optional = true},
-    {.name = "lww-kv", .meaning = "One in which the last write wins.", .operations = KEY_VALUE, .is_optional = true},
+    {.name = "seq-kv",
+     .meaning = "A sequentially consistent key-value store.",
+     .operations = KEY_VALUE,
+     .is_optional = true},
+    {.name = "lww-kv",
+     .meaning = "A key-value store in which the last write wins.",
+     .operations = KEY_VALUE,
+     .is_optional = true},
     {.name = "lin-tso",
-     .meaning = "A source of ever greater numbers.",
+     .meaning = "A source of increasing numbers.",
      .operations = 1u << OP_INCREMENT,
      .is_optional = true},
     {0},

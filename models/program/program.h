@@ -34,14 +34,14 @@ enum { SERVICE_LIN_KV, SERVICE_SEQ_KV, SERVICE_LWW_KV, SERVICE_LIN_TSO, SERVICE_
 struct open_request {
     uint64_t id; /* "msg_id", unique across all nodes */
     struct request request;
-    uint32_t step; /* for a consumer: 1 if the program was asked where to continue */
+    uint32_t step; /* for a consumer: 1 while it queries the program for the committed offset */
 };
 
 /* The program's request to a service. */
 struct service_call {
     uint64_t tag;
     uint32_t use;
-    int64_t id; /* its "msg_id", as a value */
+    int64_t id; /* the request's "msg_id", encoded as a value */
     struct request request;
     bool may_create; /* a cas that creates the key if it is missing */
     uint32_t step;   /* enum cas_step */
@@ -66,12 +66,12 @@ struct program_state {
     struct node_table calls;    /* struct service_call */
     struct node_table places;   /* struct consumer_place */
     struct node_table waiting;  /* struct waiting_consumer */
-    sim_time started;           /* on the node's monotonic clock */
+    sim_time started;           /* start time, on the node's monotonic clock */
     sim_time count_began;       /* start of the second for which `sent` counts messages */
     int64_t sent;               /* messages sent to nodes and services */
     bool has_written, has_ended;
     char name[80];       /* the node's name, such as "mine/3" */
-    char last_said[120]; /* the beginning of its last line */
+    char last_said[120]; /* the beginning of the program's last output line */
 };
 
 /* program.c */
@@ -86,7 +86,7 @@ size_t program_node(const struct program_state *state, const char *name);
 void clients_request(struct program_state *state, const struct request *request);
 /* Called when the program has written a message to a client. */
 void clients_reply(struct program_state *state, const cJSON *body);
-void clients_poll(struct program_state *state);         /* for all consumers that wait */
+void clients_poll(struct program_state *state);         /* polls for all waiting consumers */
 bool client_number(const char *name, uint32_t *number); /* "c5" */
 
 /* services.c */
@@ -94,7 +94,7 @@ extern const char *const service_names[SERVICE_COUNT];
 void services_request(struct program_state *state, uint32_t service, const cJSON *body);
 void services_reply(struct program_state *state, const struct reply *reply);
 
-/* values.c: JSON as numbers, which stores can hold. */
+/* values.c: encodes JSON as numbers, so that stores can hold it. */
 /* NULL if the line is not JSON. Integers that a double would round are raw items, with all their digits. */
 cJSON *json_of_line(const char *line, size_t length);
 int64_t value_of_json(const cJSON *json); /* 0: null */

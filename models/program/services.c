@@ -1,4 +1,4 @@
-/* Maelstrom's services, which programs call like nodes: systems of the scenario represent them. */
+/* Maelstrom's services. Programs call them like nodes, and systems of the scenario implement them. */
 #include "models/program/program.h"
 
 #include "sim/process/commands.h"
@@ -10,9 +10,9 @@ const char *const service_names[SERVICE_COUNT] = {"lin-kv", "seq-kv", "lww-kv", 
 
 /* A cas of a key that may be missing takes up to three requests. */
 enum cas_step {
-    CAS_COMPARE, /* the key has the expected value */
-    CAS_CREATE,  /* the key is missing, and is created */
-    CAS_EXPLAIN  /* it was not done: is the key missing? */
+    CAS_COMPARE, /* writes if the key has the expected value */
+    CAS_CREATE,  /* creates the key if it is missing */
+    CAS_EXPLAIN  /* the cas failed: checks whether the key is missing */
 };
 
 enum { ERROR_NOT_SUPPORTED = 10, ERROR_UNAVAILABLE = 11, ERROR_NO_KEY = 20, ERROR_PRECONDITION = 22 };
@@ -89,7 +89,7 @@ void services_request(struct program_state *state, uint32_t service, const cJSON
 
 /* ---- Replies ---- */
 
-/* Adds the body of the reply. False: there is another request to make first. */
+/* Adds the body of the reply. Returns false if another request is needed first. */
 static bool end_cas(struct program_state *state, struct service_call *call, const struct reply *reply,
                     struct text *body) {
     if (call->step == CAS_EXPLAIN) {

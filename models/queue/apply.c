@@ -19,7 +19,7 @@ uint64_t mq_entry_hash(const struct mq_entry *entry) {
     return hash;
 }
 
-/* ---- Each operation once ---- */
+/* ---- Deduplicating operations ---- */
 
 bool mq_recall(const struct mq_node *mq, const struct mq_entry *entry, struct reply *reply) {
     struct request operation = {.session = entry->session, .sequence = entry->sequence};
@@ -39,7 +39,7 @@ void mq_remember(struct node *node, struct mq_node *mq, uint64_t session, uint64
 
 /* ---- A new leader ---- */
 
-/* Consumers that waited at the former leader poll again. */
+/* Consumers that were waiting at the former leader have to poll again. */
 static void begin(struct node *node, struct mq_node *mq) {
     const struct node_table *queues = &mq->broker.tables[MQ_QUEUES];
     for (uint32_t i = 0; i < queues->count; i++) {

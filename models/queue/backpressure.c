@@ -3,7 +3,7 @@
  * Only the leader knows the waiting senders: their messages are not in the log yet. */
 #include "models/queue/queue.h"
 
-/* Messages for this queue or topic that are in the log but not in the queue yet: they take room, too. */
+/* Counts the messages for this queue or topic that are in the log but not in the queue yet. They take up room too. */
 static uint64_t entering(const struct mq_node *mq, uint64_t key) {
     const struct mq_count *count = node_table_find(&mq->entering, key);
     return count != NULL ? count->count : 0;
@@ -23,7 +23,7 @@ void mq_note_entered(struct node *node, struct mq_node *mq, uint64_t key) {
     }
 }
 
-/* Earlier senders wait for the same room. */
+/* The messages of earlier senders that are still in the log count towards the length limit. */
 bool mq_must_wait(const struct node *node, const struct mq_node *mq, uint64_t key) {
     const struct mq_params *params = mq_params(node);
     return params->full == MQ_FULL_WAIT && mq_longest(mq, key) + entering(mq, key) >= (uint64_t)params->length;

@@ -1,7 +1,7 @@
 /* Dead letters, and queue length limits.
  *
- * A dead letter is published again, to the queue or topic that the parameter `dead_letters` names. Without mirrors
- * that may be on another node: then it is sent there without confirmation (as RabbitMQ does, too). */
+ * A dead letter is republished to the queue or topic named by the parameter `dead_letters`. Without mirrors, that queue
+ * may be on another node. The dead letter is then sent there without confirmation, as in RabbitMQ. */
 #include "models/queue/queue.h"
 
 static void publish(struct node *node, struct mq_node *mq, const struct mq_message *letter) {
@@ -56,7 +56,7 @@ void mq_bury(struct node *node, struct mq_node *mq, uint64_t id) {
     letter.deliveries = 0;
     if (!is_dropped && there == node_self(node)) {
         publish(node, mq, &letter);
-    } else if (!is_dropped && mq->role == MQ_LEADER) { /* not again when the log is replayed after a crash */
+    } else if (!is_dropped && mq->role == MQ_LEADER) { /* only a leader sends it, so a replay after a crash does not */
         send_away(node, mq, there, &letter);
     }
 }
@@ -72,7 +72,7 @@ bool mq_make_room(struct node *node, struct mq_node *mq, uint64_t id) {
         }
         mq_measure(node, mq, MQ_METRIC_DROPPED, 1);
         if (i == 3) {
-            return false; /* all messages wait behind others in flight */
+            return false; /* all messages are blocked by others in flight */
         }
         if (params->full == MQ_FULL_DEAD_LETTER) {
             mq_bury(node, mq, lists[i]->first);

@@ -147,7 +147,7 @@ void mq_receive(struct node *node, struct mq_node *mq, uint64_t index, const str
 
 /* ---- Acknowledging ---- */
 
-/* The message that this acknowledges; NULL: none. */
+/* Returns the message that this entry acknowledges, or NULL. */
 static struct mq_message *find_delivered(struct node *node, const struct mq_node *mq,
                                          const struct operation_part *part) {
     struct mq_message *message = mq_message(mq, (uint64_t)part->expected >> DELIVERY_BITS);

@@ -11,7 +11,7 @@ static void reply_to_append(struct node *node, struct mq_node *mq, node_id leade
                                       .body_bytes = sizeof appended});
 }
 
-/* False if the message comes from a former leader, which then learns the newer term. */
+/* Returns false if the message comes from a former leader, which is then told the newer term. */
 static bool heed(struct node *node, struct mq_node *mq, node_id from, uint64_t term) {
     if (term < mq->ballot.term) {
         reply_to_append(node, mq, from, 0, (struct mq_appended){.is_matching = false});
@@ -79,8 +79,8 @@ void mq_on_append(struct node *node, struct mq_node *mq, const struct message *m
                     (struct mq_appended){.is_matching = true, .index = end, .before = before});
 }
 
-/* A late snapshot must not replace entries that arrived since and were acknowledged: a node that has the snapshot's
- * last entry has everything in it (Raft, figure 13). */
+/* A late snapshot must not replace entries that arrived since and were acknowledged. A node that has the snapshot's
+ * last entry already has everything that the snapshot covers (Raft, figure 13). */
 void mq_on_snapshot(struct node *node, struct mq_node *mq, const struct message *message) {
     const struct mq_image *image = message->body;
     if (!heed(node, mq, message->from, image->term)) {

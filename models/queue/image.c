@@ -1,4 +1,4 @@
-/* The whole replicated state of a broker in one piece: its tables as they are, then the sessions of clients. */
+/* The whole replicated state of a broker in one block: its tables, unchanged, followed by the clients' sessions. */
 #include "models/queue/broker.h"
 
 #include <string.h>

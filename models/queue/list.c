@@ -18,7 +18,7 @@ void mq_list_push(const struct node_table *table, struct mq_list *list, struct m
     put_behind(table, list, list->last, link);
 }
 
-/* Most entries are the youngest, or return to a place near the beginning. */
+/* The search is short: most entries are new and go to the end, or return to a position near the beginning. */
 void mq_list_insert(const struct node_table *table, struct mq_list *list, struct mq_link *link) {
     uint64_t before = 0, next = list->first;
     if (list->last < link->id) {

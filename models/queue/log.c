@@ -1,9 +1,9 @@
-/* The log: entries in memory, and on disk in the order in which they were written. The last record of an index
- * counts, and invalidates all entries after that index.
+/* The log: entries in memory, and on disk in the order in which they were written. The last record of an index is the
+ * valid one, and invalidates all entries after that index.
  *
  * A crash during a write damages only data that was never acknowledged: it leaves a torn record, a gap, or records
  * without their predecessors. Each record names the term of the entry before it, so the log ends before the first
- * one that does not fit. */
+ * record whose predecessor does not match. */
 #include "models/queue/queue.h"
 
 struct record {

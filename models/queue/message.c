@@ -40,7 +40,7 @@ static void let_next_go(struct node *node, struct mq_node *mq, const struct mq_m
     mq_make_ready(node, mq, next);
 }
 
-/* ---- In and out ---- */
+/* ---- Adding and removing messages ---- */
 
 static struct mq_list *list_of(const struct mq_node *mq, const struct mq_message *message) {
     struct mq_queue *queue = mq_queue(mq, message->queue);

@@ -6,15 +6,15 @@
 
 enum { MQ_APPEND, MQ_APPENDED, MQ_VOTE, MQ_VOTED, MQ_SNAPSHOT, MQ_LETTER };
 
-/* Sizes on the wire: a header (length, type, both ends, term), 8 bytes for each further number, and the overhead of
- * an entry besides the bytes of its message. */
+/* Sizes on the wire. A message has a header (length, type, sender, receiver, term) and 8 bytes for each further number.
+ * An entry adds a fixed overhead to the size of its message. */
 enum { MQ_HEADER_BYTES = 24, MQ_NUMBER_BYTES = 8, MQ_ENTRY_BYTES = 56, MQ_PART_BYTES = 16 };
 
 enum mq_kind {
     MQ_SEND,
     MQ_RECEIVE,
     MQ_ACKNOWLEDGE,
-    MQ_TICK, /* time has passed: something is due */
+    MQ_TICK, /* advances the log's clock, because a timeout is due */
     MQ_BEGIN /* the first entry of a leader */
 };
 
@@ -23,7 +23,7 @@ enum mq_kind {
 struct mq_entry {
     uint64_t term;
     sim_time time;
-    uint64_t session, sequence, settled; /* as in the request */
+    uint64_t session, sequence, settled; /* copied from the client's request */
     uint64_t key;
     int64_t value, expected;
     uint64_t home;  /* MQ_SEND: for a dead letter, the queue that it was first sent to; else 0 */
@@ -43,18 +43,19 @@ struct mq_append {
 struct mq_appended {
     uint64_t term;
     uint64_t is_matching;
-    uint64_t index;  /* if it matches: equal to the leader's and durable up to here; else: where it may match */
+    /* On a match: last durable index that equals the leader's log; otherwise: where the logs may match. */
+    uint64_t index;
     uint64_t before; /* copied from the message that this replies to */
 };
 
 struct mq_vote {
     uint64_t term;
     uint64_t last, last_term;
-    uint64_t is_trial; /* only asks whether the vote would be given; one bit of the header */
+    uint64_t is_trial; /* a pre-vote, which only asks whether the vote would be granted; one bit of the header */
 };
 
 struct mq_voted {
-    uint64_t term; /* in a grant: the term asked for; in a refusal: the sender's */
+    uint64_t term; /* in a grant: the requested term; in a refusal: the sender's term */
     uint64_t is_granted;
     uint64_t is_trial;
 };
@@ -66,8 +67,8 @@ struct mq_letter { /* a dead letter, sent to the node that has the dead-letter q
     uint64_t value_bytes;
 };
 
-/* A node's whole state after an entry, in one piece: for its own disk, and for followers that need entries which the
- * log no longer has. */
+/* A snapshot of a node's whole state after an entry, in one block. It is written to the node's disk, and sent to
+ * followers that need entries that are no longer in the log. */
 struct mq_image {
     uint64_t term;         /* term of the leader that sends it */
     uint64_t first_record; /* on a node's own disk: the first log record after the image */

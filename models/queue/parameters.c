@@ -5,11 +5,11 @@
 
 static const char *const mirror_choices[] = {"none", "quorum", NULL};
 static const char *const mirror_meanings[] = {
-    "each queue is on one node, and unavailable while that is down",
+    "each queue is on one node, and unavailable while that node is down",
     "all nodes have all queues, and elect another leader as long as a majority is up", NULL};
 static const char *const confirm_choices[] = {"received", "durable", NULL};
-static const char *const confirm_meanings[] = {"the broker has the message in memory",
-                                               "it is on disk; with mirrors, on the disks of a majority", NULL};
+static const char *const confirm_meanings[] = {
+    "the broker has the message in memory", "the message is on disk; with mirrors, on the disks of a majority", NULL};
 static const char *const delivery_choices[] = {"at_least_once", "at_most_once", NULL};
 static const char *const delivery_meanings[] = {
     "a message stays until it is acknowledged, and is delivered again after `visibility`",
@@ -20,18 +20,19 @@ static const char *const late_ack_meanings[] = {
     "the consumer is told that it succeeded, but the message stays (SQS: DeleteMessage with an older receipt handle)",
     "the message is deleted, although another consumer has it (Redis Streams: XACK)", NULL};
 static const char *const full_choices[] = {"refuse", "wait", "drop", "dead_letter", NULL};
-static const char *const full_meanings[] = {"the message is rejected, for all groups if one has no room",
-                                            "the sender waits for the reply until there is room in all groups",
-                                            "the oldest waiting message is dropped",
-                                            "the oldest waiting message becomes a dead letter", NULL};
+static const char *const full_meanings[] = {
+    "the message is rejected; a topic rejects it for all groups if any group is full",
+    "the sender waits for the reply until there is room in all groups", "the oldest waiting message is dropped",
+    "the oldest waiting message becomes a dead letter", NULL};
 static const char *const subscriber_choices[] = {"durable", "volatile", NULL};
 static const char *const subscriber_meanings[] = {
-    "a group gets all messages from its first request on, also those that are sent while it has no consumers",
-    "a group gets messages while it has consumers, and starts again empty with another leader", NULL};
+    "a group gets all messages from its first request on, including those sent while it has no consumers",
+    "a group gets messages while it has consumers, and starts empty again after a leader change", NULL};
 
 static const char *const bugs[] = {"none", "M01", NULL};
 static const char *const bug_meanings[] = {
-    "no bug", "a message that was not acknowledged in time is not delivered again, although it is still there", NULL};
+    "no bug", "a message that was not acknowledged in time is not delivered again, although it is still in the queue",
+    NULL};
 
 const struct mq_params *mq_params(const struct node *node) {
     return node_params(node);
@@ -43,7 +44,7 @@ const struct mq_params *mq_params(const struct node *node) {
     SPACELIKE_PARAM_CHOICE(struct mq_params, mirrors, "quorum", mirror_choices, mirror_meanings,                       \
                            "Copies of a queue."),                                                                      \
         SPACELIKE_PARAM_CHOICE(struct mq_params, confirm, "durable", confirm_choices, confirm_meanings,                \
-                               "What is certain when a sender gets its confirmation."),                                \
+                               "What is guaranteed when a sender gets its confirmation."),                             \
         SPACELIKE_PARAM_CHOICE(struct mq_params, delivery, "at_least_once", delivery_choices, delivery_meanings,       \
                                "How often a consumer may get a message."),                                             \
         SPACELIKE_PARAM_DURATION(struct mq_params, visibility, "30s", 0.001, 43200,                                    \
@@ -53,7 +54,7 @@ const struct mq_params *mq_params(const struct node *node) {
                                "What happens if a slow consumer acknowledges a message that has been delivered again " \
                                "since."),                                                                              \
         SPACELIKE_PARAM_COUNT(struct mq_params, prefetch, "0", 0, 65535,                                               \
-                              "Most unacknowledged messages of a consumer; 0: no limit."),                             \
+                              "Maximum unacknowledged messages per consumer; 0: no limit."),                           \
         SPACELIKE_PARAM_COUNT(struct mq_params, max_deliveries, "0", 0, 1000,                                          \
                               "Deliveries without acknowledgement after which a message becomes a dead letter; 0: no " \
                               "limit. RabbitMQ's quorum queues: 21 since 4.0, before that no limit."),                 \
@@ -66,10 +67,10 @@ const struct mq_params *mq_params(const struct node *node) {
                               "Most messages in a queue, or for each group of a topic, not counting those in "         \
                               "flight."),                                                                              \
         SPACELIKE_PARAM_CHOICE(struct mq_params, full, "refuse", full_choices, full_meanings,                          \
-                               "What happens past that length. RabbitMQ: drop."),                                      \
+                               "What happens when a queue is full. RabbitMQ: drop."),                                  \
         SPACELIKE_PARAM_FLAG(struct mq_params, once_only, "true",                                                      \
                              "The broker recognises a message that its sender repeats because no reply came. "         \
-                             "Otherwise the repetition is a second message."),                                         \
+                             "Otherwise the retry becomes a second message."),                                         \
         SPACELIKE_PARAM_DURATION(struct mq_params, poll, "20s", 0, 3600,                                               \
                                  "Longest wait of a consumer for new messages. SQS: 0 s, and at most 20 s "            \
                                  "(WaitTimeSeconds)."),                                                                \
@@ -77,7 +78,7 @@ const struct mq_params *mq_params(const struct node *node) {
                                        "With mirrors, time without a leader after which a node stands for election; "  \
                                        "drawn again each time."),                                                      \
         SPACELIKE_PARAM_DURATION(struct mq_params, heartbeat, "50ms", 1e-6, 3600,                                      \
-                                 "Longest time between two messages of a leader to another node."),                    \
+                                 "Longest time between two messages from a leader to another node."),                  \
         SPACELIKE_PARAM_COUNT(struct mq_params, snapshot_every, "10000", 1, 1e9,                                       \
                               "Entries after which the log is compacted, if it has more of them than there are "       \
                               "messages."),                                                                            \
@@ -100,7 +101,7 @@ const struct parameter mq_pubsub_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct mq_params, absence, "10s", 0, 86400,
                              "With volatile subscribers, time without a request after which a group is removed."),
     SPACELIKE_PARAM_COUNT(struct mq_params, retained, "1000", 0, 1e6,
-                          "Newest messages of a topic that a durable group gets when it first asks."),
+                          "Number of a topic's newest messages that a durable group gets with its first request."),
     {.name = NULL},
 };
 
@@ -136,17 +137,17 @@ const struct claim mq_claims[] = {
 
 const struct boundary mq_boundaries[] = {
     {"at-least-once", "crash partition", "confirm=received",
-     "What only the leader has when it is gone is gone with it."},
+     "Messages that only the leader has are lost when it fails."},
     {"at-least-once", NULL, "full=drop length=1", "The oldest messages make way."},
     {"at-least-once", "lose-disk", "mirrors=none", "The only copy is gone."},
-    {"at-most-once", "crash", NULL, "What was handled and not acknowledged comes again."},
-    {"message-order", NULL, "ordered=false", "Consumers who work side by side overtake one another."},
+    {"at-most-once", "crash", NULL, "A message that was handled but not acknowledged is delivered again."},
+    {"message-order", NULL, "ordered=false", "Consumers that work in parallel finish messages out of order."},
     {"leader-completeness", "lose-disk", NULL, "A node that lost its log votes for one that lacks an entry."},
     {"leader-completeness", "lying-sync crash", NULL, "A copy that counted as durable is gone after a crash."},
     {NULL, NULL, NULL, NULL},
 };
 
-/* Consumers of the first queue never get these; other consumers may or may not read them later. */
+/* Consumers of the original queue never get dead letters; other consumers may or may not read them later. */
 static bool keeps_dead_letters(const struct mq_params *params) {
     return params->dead_letters != 0 && (params->max_deliveries > 0 || params->full == MQ_FULL_DEAD_LETTER);
 }
@@ -193,7 +194,7 @@ const char *mq_check_params(const void *given, size_t nodes) {
         return "at most 64 nodes";
     }
     if (params->heartbeat >= params->election_timeout[0]) {
-        return "heartbeat must be shorter than election_timeout, or nodes stand against a live leader";
+        return "heartbeat must be shorter than election_timeout, or nodes start elections against a working leader";
     }
     return NULL;
 }

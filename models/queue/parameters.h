@@ -1,4 +1,4 @@
-/* Parameters that a scenario may set, for queues and for topics. The text is in parameters.c. */
+/* Parameters that a scenario may set, for queues and for topics. Their descriptions are in parameters.c. */
 #ifndef MODELS_QUEUE_PARAMETERS_H
 #define MODELS_QUEUE_PARAMETERS_H
 

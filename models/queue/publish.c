@@ -17,7 +17,7 @@ void mq_publish(struct node *node, struct mq_node *mq, uint64_t index, const str
         return;
     }
     mq_drop_absent(node, mq, entry->key);
-    /* One full group makes the topic refuse a message: it is kept for all groups, or for none. */
+    /* If one group is full, the topic rejects the message, because it must go to all groups or to none. */
     if (params->full == MQ_FULL_REFUSE && mq_longest(mq, entry->key) >= (uint64_t)params->length) {
         mq_measure(node, mq, MQ_METRIC_REFUSED, 1);
         mq_answer(node, mq, index, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});

@@ -1,4 +1,4 @@
-/* Topics as a model: the same broker, where each group of consumers gets every message. */
+/* The publish/subscribe model: the same broker as for queues, but each group of consumers gets every message. */
 #include "models/queue/queue.h"
 
 static void start(struct node *node, void *state) {
@@ -14,20 +14,20 @@ static void recover(struct node *node, void *state) {
 }
 
 static const struct message_type messages[] = {
-    [MQ_APPEND] = {"pubsub.append", "entries of the log, or none as a heartbeat"},
+    [MQ_APPEND] = {"pubsub.append", "log entries, or a heartbeat if there are none"},
     [MQ_APPENDED] = {"pubsub.appended", "how far the log matches and is on disk"},
     [MQ_VOTE] = {"pubsub.vote", "a candidate asks for a vote"},
-    [MQ_VOTED] = {"pubsub.voted", "the vote, on disk, or a refusal"},
+    [MQ_VOTED] = {"pubsub.voted", "a durable vote, or a refusal"},
     [MQ_SNAPSHOT] = {"pubsub.snapshot",
                      "the contents of the topics, for a node that needs entries that the log no longer has"},
-    [MQ_LETTER] = {"pubsub.letter", "a dead letter, to the node that has the topic for them"},
+    [MQ_LETTER] = {"pubsub.letter", "a dead letter, sent to the node that has the dead-letter topic"},
     {NULL, NULL},
 };
 
 const struct model mq_pubsub_model = {
     .abi = SPACELIKE_ABI,
     .name = "pubsub",
-    .summary = "publish and subscribe: topics, durable and volatile subscribers, slow consumers, mirrors by Raft",
+    .summary = "publish and subscribe: topics, durable and volatile subscribers, slow consumers, mirroring with Raft",
     .source = "Eugster and others, The Many Faces of Publish/Subscribe, 2003; RabbitMQ, Google Cloud Pub/Sub and NATS",
     .state_bytes = sizeof(struct mq_node),
     .params_bytes = sizeof(struct mq_params),

@@ -1,4 +1,4 @@
-/* Queues as a model: boot, dispatch, and the table. */
+/* The queue model: start-up, the dispatch of events, and the model's definition. */
 #include "models/queue/queue.h"
 
 enum { SAMPLES_A_SECOND = 10 };
@@ -44,7 +44,7 @@ void mq_recover(struct node *node, void *state) {
     ballot_recover(node, &mq->ballot, mq_term_at(mq, mq_last(mq)));
     if (mq->is_alone) {
         mq->committed = mq_last(mq);
-        mq_apply(node, mq); /* a replay: no replies, no metrics */
+        mq_apply(node, mq); /* replays the log without replies or metrics */
         mq_lead_alone(node, mq);
     } else {
         mq_become_follower(node, mq, mq->ballot.term, NODE_NONE);
@@ -152,13 +152,13 @@ void mq_inspect(const void *state, struct inspector *to) {
 /* ---- The table ---- */
 
 static const struct message_type messages[] = {
-    [MQ_APPEND] = {"queue.append", "entries of the log, or none as a heartbeat"},
+    [MQ_APPEND] = {"queue.append", "log entries, or a heartbeat if there are none"},
     [MQ_APPENDED] = {"queue.appended", "how far the log matches and is on disk"},
     [MQ_VOTE] = {"queue.vote", "a candidate asks for a vote"},
-    [MQ_VOTED] = {"queue.voted", "the vote, on disk, or a refusal"},
+    [MQ_VOTED] = {"queue.voted", "a durable vote, or a refusal"},
     [MQ_SNAPSHOT] = {"queue.snapshot",
                      "the contents of the queues, for a node that needs entries that the log no longer has"},
-    [MQ_LETTER] = {"queue.letter", "a dead letter, to the node that has the queue for them"},
+    [MQ_LETTER] = {"queue.letter", "a dead letter, sent to the node that has the dead-letter queue"},
     {NULL, NULL},
 };
 
@@ -194,7 +194,7 @@ const struct model mq_queue_model = {
     .abi = SPACELIKE_ABI,
     .name = "queue",
     .summary = "a message queue, as RabbitMQ and SQS are: competing consumers, acknowledgements, redelivery, dead "
-               "letters, order, mirrors by Raft",
+               "letters, ordering, mirroring with Raft",
     .source = "RabbitMQ, Quorum Queues; Amazon SQS, Developer Guide; Ongaro and Ousterhout 2014",
     .state_bytes = sizeof(struct mq_node),
     .params_bytes = sizeof(struct mq_params),

@@ -29,16 +29,16 @@ enum {
 enum { MQ_MOST_WAITING = 1 << 16 }; /* requests waiting at one node; more are rejected */
 enum { MQ_BATCH = 256 };            /* maximum number of entries in one message */
 
-struct mq_peer {        /* in the order of node_peer */
+struct mq_peer {        /* another node; peers are stored in the order of node_peer */
     uint64_t next;      /* the next entry to send, or the first one in flight */
-    uint64_t match;     /* equal to the leader's and durable up to here */
+    uint64_t match;     /* last index that is durable at this peer and equals the leader's log */
     uint64_t under_way; /* the last entry of the unanswered message; 0: none */
     sim_time sent_at;   /* when that message was sent, on the leader's clock */
     sim_time patience;  /* how long to wait for its reply before sending again */
-    sim_time heard_at;  /* on the leader's clock */
+    sim_time heard_at;  /* when the leader last heard from this peer, on the leader's clock */
 };
 
-struct mq_waiter { /* a client, by the index of the entry that it waits for */
+struct mq_waiter { /* a waiting client, keyed by the index of its entry */
     uint64_t index;
     struct request request;
 };
@@ -47,11 +47,11 @@ enum mq_role {
     MQ_FOLLOWER,
     MQ_CANDIDATE,
     MQ_LEADER,
-    MQ_HALTED /* a disk write failed: silent until the restart */
+    MQ_HALTED /* a disk write failed; the node is silent until it restarts */
 };
 
 struct mq_node {
-    bool has_groups; /* topics, where each group of consumers gets every message */
+    bool has_groups; /* true for topics, where each group of consumers gets every message */
     bool is_alone;   /* no mirrors: it has its own log, which invariants do not compare with other nodes' */
 
     struct durable_log log;      /* struct mq_entry */
@@ -59,7 +59,7 @@ struct mq_node {
     uint64_t committed, applied; /* last committed and last applied index */
     uint64_t chain;              /* hash of the log up to `applied` */
     struct mq_broker broker;
-    struct mq_image *snapshot; /* the newest, or NULL */
+    struct mq_image *snapshot; /* the newest snapshot, or NULL */
     disk_ticket snapshot_ticket;
     bool is_trim_due; /* trim the log once the snapshot is durable */
 
@@ -67,18 +67,18 @@ struct mq_node {
     enum mq_role role;
     enum node_role published_role;
     uint64_t published_term;
-    bool is_trying; /* a follower that asks whether it would be elected */
+    bool is_trying; /* this follower is running a pre-vote */
     node_id leader; /* NODE_NONE if unknown */
     sim_time heard_at;
     struct mq_peer *peers;
     uint32_t peer_count, self;
 
     /* Only at a leader. */
-    sim_time led_since;        /* on this node's clock */
+    sim_time led_since;        /* when this node became leader, on its own clock */
     sim_time time_before;      /* time on the log's clock when this leader began */
-    sim_time due_at;           /* on the log's clock: when its timer expires; SIM_NEVER: not armed */
+    sim_time due_at;           /* when the timer expires, on the log's clock; SIM_NEVER: not armed */
     struct node_table waiters; /* struct mq_waiter */
-    void *outbox;              /* room for one message of a full batch */
+    void *outbox;              /* buffer for one message with a full batch */
     struct request *senders;   /* senders that wait for room */
     uint32_t sender_count, sender_capacity;
     struct node_table entering; /* struct mq_count, by key */
@@ -87,7 +87,8 @@ struct mq_node {
 /* ---- log.c: entries in memory and on disk ---- */
 const struct mq_entry *mq_entry_at(const struct mq_node *mq, uint64_t index); /* NULL: not in memory */
 uint64_t mq_last(const struct mq_node *mq);                                   /* index of the last entry */
-uint64_t mq_term_at(const struct mq_node *mq, uint64_t index); /* of an entry in memory, or of the one before them */
+/* `index` is an entry in memory, or the one just before them. */
+uint64_t mq_term_at(const struct mq_node *mq, uint64_t index);
 void mq_log_append(struct node *node, struct mq_node *mq, const struct mq_entry *entry);
 void mq_log_cut(struct node *node, struct mq_node *mq, uint64_t index); /* drops the entries from `index` on */
 void mq_log_forget(struct mq_node *mq, uint64_t index); /* drops the entries up to `index` from memory */
@@ -101,14 +102,14 @@ void mq_lead_alone(struct node *node, struct mq_node *mq);
 void mq_election_timeout(struct node *node, struct mq_node *mq);
 void mq_on_vote(struct node *node, struct mq_node *mq, const struct message *message);
 void mq_on_voted(struct node *node, struct mq_node *mq, const struct message *message);
-void mq_count_own_vote(struct node *node, struct mq_node *mq); /* once it is durable */
+void mq_count_own_vote(struct node *node, struct mq_node *mq); /* called once the vote is durable */
 
 /* ---- replicate.c: the leader ---- */
 void mq_propose(struct node *node, struct mq_node *mq, struct mq_entry *entry); /* fills in term and time */
-void mq_replicate(struct node *node, struct mq_node *mq); /* to followers with nothing in flight */
+void mq_replicate(struct node *node, struct mq_node *mq); /* sends entries to followers with nothing in flight */
 void mq_heartbeat(struct node *node, struct mq_node *mq);
 void mq_on_appended(struct node *node, struct mq_node *mq, const struct message *message);
-void mq_advance(struct node *node, struct mq_node *mq); /* commits what a majority has */
+void mq_advance(struct node *node, struct mq_node *mq); /* commits the entries that a majority has */
 void mq_send(struct node *node, const struct mq_node *mq, node_id to, uint32_t type, const void *body, size_t bytes,
              uint32_t numbers);
 
@@ -128,17 +129,18 @@ node_id mq_home(const struct node *node, uint64_t key); /* the node that has the
 /* Appends the request to the log. */
 void mq_take_in(struct node *node, struct mq_node *mq, const struct request *request);
 void mq_answer(struct node *node, struct mq_node *mq, uint64_t index, struct reply reply);
-void mq_forget_client(struct node *node, struct mq_node *mq, uint64_t index); /* because it has polled again */
-void mq_release_clients(struct node *node, struct mq_node *mq);               /* after this node has stepped down */
+/* Called when the client has polled again. */
+void mq_forget_client(struct node *node, struct mq_node *mq, uint64_t index);
+void mq_release_clients(struct node *node, struct mq_node *mq); /* called after this node has stepped down */
 
 /* ---- backpressure.c: senders wait for room ---- */
 bool mq_must_wait(const struct node *node, const struct mq_node *mq, uint64_t key);
 void mq_press_back(struct node *node, struct mq_node *mq, const struct request *request);
 void mq_let_in(struct node *node, struct mq_node *mq);
 void mq_release_senders(struct node *node, struct mq_node *mq);
-/* A message is in the log, but not in its queue yet. */
+/* Records that a message is in the log, but not in its queue yet. */
 void mq_note_entering(struct node *node, struct mq_node *mq, uint64_t key);
-void mq_note_entered(struct node *node, struct mq_node *mq, uint64_t key); /* the message is in its queue */
+void mq_note_entered(struct node *node, struct mq_node *mq, uint64_t key); /* records that it has reached its queue */
 
 /* ---- apply.c: applies the log ---- */
 void mq_apply(struct node *node, struct mq_node *mq);
@@ -148,7 +150,8 @@ bool mq_recall(const struct mq_node *mq, const struct mq_entry *entry, struct re
 void mq_remember(struct node *node, struct mq_node *mq, uint64_t session, uint64_t sequence, int64_t result);
 
 /* ---- timeouts.c: visibility timeouts, delays and lifetimes ---- */
-sim_time mq_time(const struct node *node, const struct mq_node *mq); /* on the log's clock; only at a leader */
+/* The time on the log's clock; only valid at a leader. */
+sim_time mq_time(const struct node *node, const struct mq_node *mq);
 void mq_note_due(struct node *node, struct mq_node *mq, sim_time due);
 void mq_due_timeout(struct node *node, struct mq_node *mq);
 void mq_tick(struct node *node, struct mq_node *mq);
@@ -163,16 +166,17 @@ struct mq_queue *mq_queue(const struct mq_node *mq, uint64_t id); /* NULL: there
 struct mq_queue *mq_open(struct node *node, struct mq_node *mq, uint64_t key, uint64_t group);
 /* Returns the group's queue. */
 uint64_t mq_subscribe(struct node *node, struct mq_node *mq, uint64_t key, uint64_t group);
-/* The first of the queues that a message for `key` goes to, 0: none; `next` leads to the others. */
+/* Returns the first queue that gets a message for `key`, or 0. Each queue's `next` links to the following one. */
 uint64_t mq_first_target(struct node *node, struct mq_node *mq, uint64_t key);
 uint64_t mq_waiting(const struct mq_queue *queue); /* messages that are not in flight */
 /* Length of the longest queue that a message for `key` goes to. */
 uint64_t mq_longest(const struct mq_node *mq, uint64_t key);
-/* Whether it keeps messages for groups that have not subscribed yet. */
+/* Whether this queue retains messages for groups that have not subscribed yet. */
 bool mq_is_retaining(const struct mq_node *mq, const struct mq_queue *queue);
 void mq_retain(struct node *node, struct mq_node *mq, const struct mq_message *message, uint64_t key);
-void mq_drop_absent(struct node *node, struct mq_node *mq, uint64_t key); /* volatile groups without consumers */
-void mq_drop_volatile(struct node *node, struct mq_node *mq);             /* all volatile groups */
+/* Drops volatile groups that have no consumers. */
+void mq_drop_absent(struct node *node, struct mq_node *mq, uint64_t key);
+void mq_drop_volatile(struct node *node, struct mq_node *mq); /* all volatile groups */
 bool mq_holds(const void *state, uint64_t key, uint64_t group, int64_t message);
 
 /* ---- message.c: where a message is in its queue ---- */
@@ -184,7 +188,7 @@ void mq_forget(struct node *node, struct mq_node *mq, uint64_t id);
 
 /* ---- dead_letters.c: dead letters, and messages beyond the length limit ---- */
 void mq_bury(struct node *node, struct mq_node *mq, uint64_t id); /* turns it into a dead letter */
-/* Makes room for one more message; false: there is no room. */
+/* Makes room for one more message. Returns false if that is not possible. */
 bool mq_make_room(struct node *node, struct mq_node *mq, uint64_t queue);
 void mq_on_letter(struct node *node, struct mq_node *mq, const struct message *message);
 

@@ -34,7 +34,7 @@ static void send_entries(struct node *node, struct mq_node *mq, uint32_t to, uin
                                       .body_bytes = sizeof *append + count * sizeof append->entries[0]});
 }
 
-/* For followers that need entries which the log no longer has. */
+/* A snapshot goes to followers that need entries that are no longer in the log. */
 static void send_snapshot(struct node *node, struct mq_node *mq, uint32_t to) {
     struct mq_image *image = mq->snapshot;
     size_t bytes = mq_image_bytes(image);
@@ -114,7 +114,7 @@ void mq_heartbeat(struct node *node, struct mq_node *mq) {
 
 /* ---- Replies ---- */
 
-/* A message to a node that has been silent for this long is lost. */
+/* If a peer was silent for a whole election timeout, the message in flight to it counts as lost. */
 static void hear(const struct node *node, struct mq_peer *peer) {
     const struct mq_params *params = mq_params(node);
     sim_time now = node_monotonic(node);
@@ -136,8 +136,8 @@ static void hear_match(const struct node *node, struct mq_peer *peer, uint64_t i
     }
 }
 
-/* Goes back, but not below what the follower is known to have. If the follower has lost that, nothing helps: then
- * the leader sends the same entries again after the timeout, and not at once. */
+/* Moves back in the log, but not below what the follower is known to have. If the follower has lost those entries, the
+ * leader cannot help it, and resends the same entries only after the timeout. */
 static void hear_refusal(struct mq_peer *peer, uint64_t index) {
     uint64_t next = index > peer->match ? index + 1 : peer->match + 1;
     if (next < peer->next) {

@@ -21,7 +21,7 @@ static struct mq_entry entry_of(const struct node *node, const struct mq_node *m
         entry.kind = MQ_ACKNOWLEDGE;
         entry.value_bytes = count * MQ_PART_BYTES;
     } else {
-        /* A tenth of the time is reserved for the reply, and for any waiting here. */
+        /* A tenth of the time is reserved for the reply, and for any waiting at this node. */
         sim_time most = mq_params(node)->poll, left = request->deadline - node_monotonic(node);
         sim_time wait = request->deadline != 0 && left / 10 * 9 < most ? left / 10 * 9 : most;
         entry.kind = MQ_RECEIVE;
@@ -60,7 +60,7 @@ void mq_take_in(struct node *node, struct mq_node *mq, const struct request *req
 }
 
 /* Without mirrors, an entry is applied before it is on disk. A client that hears that its operation is done must be
- * able to rely on it, so that reply waits; a delivery that may be repeated promises nothing. */
+ * able to rely on it, so that reply waits for the disk. A delivery need not wait, because it may be repeated anyway. */
 void mq_answer(struct node *node, struct mq_node *mq, uint64_t index, struct reply reply) {
     struct mq_waiter *waiter = node_table_find(&mq->waiters, index);
     if (waiter == NULL) {
@@ -80,7 +80,7 @@ void mq_forget_client(struct node *node, struct mq_node *mq, uint64_t index) {
     }
 }
 
-/* A consumer that waits for messages may ask elsewhere; the next leader knows the outcome of all other operations. */
+/* A waiting consumer can poll another node. For all other operations, the next leader knows the outcome. */
 void mq_release_clients(struct node *node, struct mq_node *mq) {
     for (uint32_t i = 0; i < mq->waiters.count; i++) {
         const struct request *request = &((const struct mq_waiter *)mq->waiters.entries)[i].request;

@@ -1,6 +1,6 @@
-/* Compaction: from time to time a node saves the state of its queues, and drops the log that led to it (Raft 7).
- * Acknowledged messages then take no room. All copies do so at the same entries; the more there is to write, the
- * further apart these are. */
+/* Compaction: from time to time a node saves the state of its queues, and drops the log that it covers (Raft 7).
+ * Acknowledged messages then take no room. All copies take snapshots at the same entries. The larger the state, the
+ * further apart the snapshots are. */
 #include "models/queue/queue.h"
 
 #include <string.h>
@@ -32,7 +32,7 @@ void mq_take_snapshot(struct node *node, struct mq_node *mq) {
     mq->snapshot = image;
     publish(node, mq);
     save(node, mq);
-    mq_log_forget(mq, last); /* the rest stays, for followers that lag only a little */
+    mq_log_forget(mq, last); /* later entries stay, for followers that lag only slightly */
 }
 
 void mq_snapshot_synced(struct node *node, struct mq_node *mq) {
@@ -57,7 +57,7 @@ static bool adopt(struct node *node, struct mq_node *mq, const struct mq_image *
     return true;
 }
 
-/* The snapshot replaces the log: no record that was written before counts any more. */
+/* The snapshot replaces the log, so all earlier records become invalid. */
 void mq_install_snapshot(struct node *node, struct mq_node *mq, const struct mq_image *image, size_t bytes) {
     mq_log_cut(node, mq, image->index + 1);
     if (adopt(node, mq, image, bytes)) {

@@ -98,7 +98,7 @@ static void look_at(struct node *node, struct mq_node *mq, uint64_t id) {
     }
 }
 
-/* A dead letter may create a queue, so it comes last. */
+/* A dead letter may create a queue, so the next due time is computed last. */
 void mq_tick(struct node *node, struct mq_node *mq) {
     const struct node_table *queues = &mq->broker.tables[MQ_QUEUES];
     for (uint32_t i = 0; i < queues->count; i++) {

@@ -127,7 +127,7 @@ void mq_drop_absent(struct node *node, struct mq_node *mq, uint64_t key) {
     }
 }
 
-/* Their connections end with the leader that served them. */
+/* Drops volatile groups, whose connections end with the leader that served them. */
 void mq_drop_volatile(struct node *node, struct mq_node *mq) {
     const struct node_table *queues = &mq->broker.tables[MQ_QUEUES];
     if (!mq->has_groups || mq_params(node)->subscribers != MQ_VOLATILE) {
@@ -145,7 +145,7 @@ void mq_drop_volatile(struct node *node, struct mq_node *mq) {
 
 /* ---- Messages that can still be received ---- */
 
-/* For a group that does not exist yet: what it would begin with. */
+/* For a group that does not exist yet, checks the retained messages that it would start with. */
 bool mq_holds(const void *state, uint64_t key, uint64_t group, int64_t message) {
     const struct mq_node *mq = state;
     uint64_t id = mq_queue_id(key, mq->has_groups ? group : 0);

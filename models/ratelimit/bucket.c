@@ -1,9 +1,9 @@
-/* Token bucket, GCRA and leaky bucket: one number, and one rule.
+/* Token bucket, GCRA and leaky bucket all need only one number and one rule.
  *
  * If a bucket fills at a steady rate, the time at which it will be full says how many tokens it has now. That is the
- * theoretical arrival time of the generic cell rate algorithm (ATM Forum, Traffic Management 4.1, 1999), so both
- * decide alike. A leaky bucket is a queue: requests that the others would admit at once wait there for their turn,
- * one token apart. */
+ * theoretical arrival time of the generic cell rate algorithm (ATM Forum, Traffic Management 4.1, 1999), so both decide
+ * alike. A leaky bucket is a queue: requests that the others would admit at once wait there for their turn, one token
+ * apart. */
 #include "models/ratelimit/ratelimit.h"
 
 bool bucket_admit(const struct limiter_rule *rule, sim_time now, sim_time *full_at, sim_time *delay) {

@@ -1,5 +1,5 @@
-/* A log of the times at which a user's requests were admitted: at most as many as the limit allows, each for the
- * time `per`. */
+/* A log of the times at which a user's requests were admitted. It holds at most as many times as the limit allows, and
+ * keeps each one for the duration `per`. */
 #include "models/ratelimit/ratelimit.h"
 
 bool log_admit(struct node *node, const struct limiter_rule *rule, sim_time now, struct limiter_user *user) {

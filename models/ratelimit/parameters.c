@@ -7,9 +7,9 @@ static const char *const algorithms[] = {"sliding_log",  "token_bucket",    "gcr
                                          "fixed_window", "sliding_counter", NULL};
 static const char *const algorithm_meanings[] = {
     "the times of a user's last `most` requests are kept",
-    "each request takes a token from a bucket of `burst`, which gets `most` new ones within `per`, evenly",
-    "the same, computed from a single timestamp for each user",
-    "requests wait in a queue of `burst`, which releases `most` of them within `per`, evenly",
+    "each request takes a token from a bucket of size `burst`, which refills at a steady `most` tokens per `per`",
+    "a token bucket that is computed from a single timestamp for each user",
+    "requests wait in a queue of size `burst`, which releases `most` of them, evenly spaced, within `per`",
     "a counter for each calendar window of length `per`",
     "the last window's counter counts in part, as if its requests had been spread evenly (Cloudflare)",
     NULL};
@@ -28,7 +28,7 @@ static const char *const bug_meanings[] = {
 const struct parameter limiter_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct limiter_params, most, "10", 1, 1e6, "Requests that a user may send within `per`."),
     SPACELIKE_PARAM_DURATION(struct limiter_params, per, "1s", 0.001, 86400,
-                             "Time for which the limit counts requests."),
+                             "Period over which the limit counts requests."),
     SPACELIKE_PARAM_CHOICE(struct limiter_params, algorithm, "sliding_log", algorithms, algorithm_meanings,
                            "Which requests are rejected."),
     SPACELIKE_PARAM_CHOICE(struct limiter_params, where, "local", places, place_meanings,
@@ -38,11 +38,11 @@ const struct parameter limiter_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct limiter_params, when_away, "closed", aways, away_meanings,
                            "With store: what happens to requests while the store does not reply."),
     SPACELIKE_PARAM_DURATION(struct limiter_params, patience, "1s", 0.001, 3600,
-                             "How long a node waits for a reply of the store."),
+                             "How long a node waits for a reply from the store."),
     SPACELIKE_PARAM_DURATION(struct limiter_params, sync_every, "100ms", 0.001, 3600,
-                             "With synced: time between two reports of a node to the store."),
+                             "With synced: time between two reports from a node to the store."),
     SPACELIKE_PARAM_COUNT(struct limiter_params, max_clock_drift_ppm, "500", 0, 500000,
-                          "With local and synced: error of a clock's rate that the limit tolerates, in parts per "
+                          "With local and synced: clock drift that the limit tolerates, in parts per "
                           "million: `per` is longer by that much."),
     SPACELIKE_PARAM_CHOICE(struct limiter_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule, to see a checker find it."),
@@ -65,8 +65,8 @@ const char *limiter_check_use(const void *given, uint32_t use, const struct mode
 const char *limiter_advise(const void *given, size_t nodes) {
     const struct limiter_params *params = given;
     if (params->where == LIMITER_LOCAL && params->most < (int64_t)nodes) {
-        return "there are more nodes than requests that a user may send: some nodes have no share, and reject "
-               "everybody";
+        return "there are more nodes than requests that a user may send: some nodes have no share, and reject all "
+               "requests";
     }
     return NULL;
 }
@@ -94,15 +94,15 @@ const struct claim limiter_claims[] = {
 
 const struct boundary limiter_boundaries[] = {
     {"rate-limit", NULL, "algorithm=fixed_window",
-     "Around the edge between two windows, twice the limit gets through."},
+     "Around the boundary between two windows, twice the limit gets through."},
     {"rate-limit", NULL, "algorithm=sliding_counter",
      "Requests from the end of the last window count as if they were spread over all of it."},
     {"rate-limit", NULL, "algorithm=token_bucket",
      "Users can empty a full bucket, and use the tokens that it gets in the meantime."},
-    {"rate-limit", NULL, "where=synced",
-     "Until the nodes hear of each other's requests, each admits as many as all together may."},
-    {"rate-limit", "crash", "where=local", "A node that restarts has forgotten what it admitted."},
-    {"rate-limit", "partition", "where=store when_away=open", "A node that cannot reach the store admits everybody."},
+    {"rate-limit", NULL, "where=synced", "Until the nodes hear of each other's requests, each admits the whole limit."},
+    {"rate-limit", "crash", "where=local", "A node that restarts forgets which requests it admitted."},
+    {"rate-limit", "partition", "where=store when_away=open",
+     "A node that cannot reach the store admits all requests."},
     {NULL, NULL, NULL, NULL},
 };
 

@@ -25,8 +25,8 @@ struct limiter_rule limiter_rule_of(const struct node *node) {
     return rule;
 }
 
-/* Nodes that count together only have their wall clocks in common. With the bug T03, a node that counts alone uses
- * its wall clock, too. A clock may show a time before the start of the run, at which a window begins. */
+/* Nodes that count together only have their wall clocks in common. With the bug T03, a node that counts alone uses its
+ * wall clock, too. A clock may show a time before the start of the run, so a whole number of windows is added. */
 sim_time limiter_clock(const struct node *node) {
     const struct limiter_params *params = node_params(node);
     bool is_wall = params->where == LIMITER_STORE || params->bug == LIMITER_BUG_T03;

@@ -43,10 +43,10 @@ struct limiter_user {
     sim_time full_at;      /* when the bucket will be full (bucket.c) */
     int64_t window;        /* number of the current window (window.c) */
     int64_t count, before; /* requests in the current window, and in the one before */
-    sim_time *free_at;     /* for the log: when each of its `most` places is free again */
-    uint32_t next;         /* place */
+    sim_time *free_at;     /* for the sliding log: when each of its `most` places is free again */
+    uint32_t next;         /* index of the next place in `free_at` */
     int64_t let_in, told,
-        heard;     /* for synced.c: admitted here; the part that the store knows; and the total that it last reported */
+        heard; /* for synced.c: requests admitted here, how many of them the store knows, and the store's last total */
     sim_time seen; /* time of the user's last request */
     bool is_telling, has_heard;
     bool is_repeated; /* the current report to the store is a retry, from `untold` */
@@ -83,7 +83,7 @@ sim_time limiter_clock(const struct node *node);
 struct limiter_rule limiter_rule_of(const struct node *node);
 struct limiter_user *limiter_user_of(struct node *node, struct limiter *limiter, uint64_t key);
 
-/* ---- Algorithms: whether a request is admitted, and after what `*delay` ---- */
+/* ---- Algorithms: each decides whether a request is admitted, and sets its `*delay` ---- */
 
 bool bucket_admit(const struct limiter_rule *rule, sim_time now, sim_time *full_at, sim_time *delay);
 bool window_admit(const struct limiter_rule *rule, sim_time now, struct limiter_user *user);

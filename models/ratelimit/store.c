@@ -1,10 +1,10 @@
-/* Requests are counted in a store that all nodes call, with the atomic operations of a real one: INCR, and SET with
- * NX and EX.
+/* Requests are counted in a store that all nodes call, with the atomic operations of a real one: INCR, and SET with NX
+ * and EX.
  *
- * For the log, the store has a place for each request that a user may send. A place that is taken expires after
- * `per`, by the store's own clock. Places are taken in turn, and contain the number of their request. So the next
- * place shows whether it is free, whether other nodes have gone further, or whether the user has reached the limit.
- * Each window has a key. A bucket has a single key, which is replaced only if no other node has changed it
+ * For the log, the store has one key, called a place, for each request that a user may send. A place that is taken
+ * expires after `per`, by the store's own clock. Places are taken in turn, and contain the number of their request. So
+ * reading the next place shows that it is free, that other nodes have already taken it, or that the user has reached
+ * the limit. Each window has a key. A bucket has a single key, which is replaced only if no other node has changed it
  * meanwhile. Windows and buckets use the clocks of the nodes. */
 #include "models/ratelimit/ratelimit.h"
 
@@ -103,8 +103,8 @@ static uint64_t key_of_window(const struct node *node, uint64_t user, int64_t wi
     return key_of(user, params->bug == LIMITER_BUG_T01 ? 0 : (uint64_t)window);
 }
 
-/* A window's key contains 1 plus its requests. The node that creates it also sets its lifetime; later requests only
- * increment it. With T01, there is one key for all windows, and a window ends when the key expires. */
+/* A window's key holds its number of requests plus 1. The node that creates it also sets its lifetime; later requests
+ * only increment it. With T01, there is one key for all windows, and a window ends when the key expires. */
 static void count_in_window(struct node *node, struct limiter *limiter, struct limiter_job *job) {
     const struct limiter_params *params = node_params(node);
     const struct limiter_rule rule = limiter_rule_of(node);

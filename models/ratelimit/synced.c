@@ -61,8 +61,8 @@ void limiter_sync(struct node *node, struct limiter *limiter) {
     node_arm(node, LIMITER_TIMER_SYNC, params->sync_every);
 }
 
-/* Reports that may be lost are repeated. When a node first hears of a user, it cannot know how old the earlier
- * requests are. */
+/* Reports that may have been lost are repeated. When a node first hears of a user, it does not count the earlier
+ * requests, because it cannot know how old they are. */
 void limiter_end_sync(struct node *node, struct limiter *limiter, const struct limiter_job *job,
                       const struct reply *reply) {
     struct limiter_user *user = limiter_user_of(node, limiter, job->request.key);

@@ -7,7 +7,7 @@ int64_t window_estimate(const struct limiter_rule *rule, sim_time now, int64_t b
     if (rule->algorithm == LIMITER_FIXED_WINDOW) {
         return count;
     }
-    sim_time left = rule->per - now % rule->per; /* in microseconds, so that the product does not overflow */
+    sim_time left = rule->per - now % rule->per; /* divided down to microseconds below, to avoid overflow */
     return count + before * (left / SIM_MICROSECOND) / (rule->per / SIM_MICROSECOND);
 }
 

@@ -36,7 +36,7 @@ void avro_put_record(struct byte_sink *sink, const struct schema *schema, const 
             put_value(sink, field, &values[i]);
             continue;
         }
-        /* One block with all elements, then an empty one. */
+        /* A list is one block with all elements, followed by an empty block. */
         if (values[i].count) {
             put_zigzag(sink, values[i].count);
         }

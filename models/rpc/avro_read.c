@@ -1,6 +1,7 @@
-/* Apache Avro, with its rules of schema resolution: the reader knows the writer's schema, and finds its own fields
- * in it by name. A field that was not written takes its default. Without a default, the record cannot be read. The
- * same holds if a field is optional for only one side, or has another type. An integer can be read as a fraction. */
+/* Apache Avro, with its rules of schema resolution: the reader knows the writer's schema, and finds its own fields in
+ * it by name. A field that was not written takes its default. Without a default, the record cannot be read. The same
+ * holds if a field is optional for only one side, or has another type. An integer can be read as a floating-point
+ * number. */
 #include "models/rpc/source.h"
 
 #include <string.h>

@@ -19,12 +19,13 @@ void put_double_big_endian(struct byte_sink *sink, double real);
 void put_double_little_endian(struct byte_sink *sink, double real);
 /* Seven bits per byte, the lowest first; the highest bit says that more follow. */
 void put_varint(struct byte_sink *sink, uint64_t number);
-/* The same for signed numbers: 0, -1, 1, -2, ... become 0, 1, 2, 3, ..., so that small negative numbers are short. */
+/* Like put_varint, for signed numbers: 0, -1, 1, -2, ... become 0, 1, 2, 3, ..., so that small negative numbers are
+ * short. */
 void put_zigzag(struct byte_sink *sink, int64_t number);
-/* In decimal digits, with a sign if negative. */
+/* Writes decimal digits, with a sign if the number is negative. */
 void put_decimal(struct byte_sink *sink, int64_t number);
 
-/* One for each format: writes a record's fields, without headers. */
+/* Each of these functions writes a record's fields in one format, without headers. */
 void json_put_record(struct byte_sink *sink, const struct schema *schema, const struct value *values);
 void messagepack_put_record(struct byte_sink *sink, const struct schema *schema, const struct value *values);
 void thrift_binary_put_record(struct byte_sink *sink, const struct schema *schema, const struct value *values);

@@ -6,7 +6,7 @@
 #include "models/rpc/rpc.h"
 
 enum { MOST_TRIES = 5, MOST_TIMEOUTS = 6 };
-enum { HELLO_BYTES = 300, CERTIFICATE_BYTES = 3000, DATAGRAM_BYTES = 1200 /* RFC 9000, 8.1: at least this long */ };
+enum { HELLO_BYTES = 300, CERTIFICATE_BYTES = 3000, DATAGRAM_BYTES = 1200 /* RFC 9000, 8.1: minimum size */ };
 
 struct greeting {
     uint64_t connection;

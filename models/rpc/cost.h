@@ -13,7 +13,7 @@ struct coding_cost {
     uint64_t read_ns;  /* time to decompress and read it */
 };
 
-/* The cost of a record of this size before compression: interpolated between the samples, and in proportion beyond
+/* The cost of a record of this uncompressed size. It is interpolated between the samples, and scaled linearly beyond
  * the largest one. It comes from a table, so it is the same on every machine. */
 struct coding_cost record_cost(enum format format, enum compression compression, size_t bytes);
 

@@ -32,7 +32,7 @@ static void put_text(struct byte_sink *sink, const char *text, size_t size) {
     put_byte(sink, '"');
 }
 
-/* Fifteen digits if they identify the number among its neighbours, and otherwise seventeen. */
+/* Writes fifteen digits if they identify the number exactly, and otherwise seventeen. */
 static void put_number(struct byte_sink *sink, double number) {
     double size = number < 0 ? -number : number;
     if (size < 1e15 && number == (double)(int64_t)number) {

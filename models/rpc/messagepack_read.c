@@ -1,6 +1,6 @@
-/* MessagePack, read by a program that asks for fields by name and checks their types. Unknown names are skipped, and
- * a field that was not written stays missing. An integer can be read as a fraction, but not a fraction as an
- * integer. */
+/* MessagePack, read by a program that asks for fields by name and checks their types. Unknown names are skipped, and a
+ * field that was not written stays missing. An integer can be read as a floating-point number, but not the other way
+ * round. */
 #include "models/rpc/source.h"
 
 enum kind { KIND_NIL, KIND_FLAG, KIND_NUMBER, KIND_REAL, KIND_TEXT, KIND_LIST, KIND_MAP };
@@ -57,7 +57,7 @@ static struct head get_head(struct byte_source *source) {
     case 0xde:
     case 0xdf:
         return (struct head){.kind = KIND_MAP, .number = (int64_t)get_big_endian(source, 2U << (first & 1))};
-    default: /* bytes, extensions and short fractions, which record_write never writes */
+    default: /* bytes, extensions and 32-bit floats, which record_write never writes */
         source_fail(source, READ_MALFORMED);
         return (struct head){0};
     }

@@ -8,7 +8,7 @@
 struct page {
     uint64_t number;
     struct request request;
-    uint64_t token; /* from the last reply */
+    uint64_t token; /* session token from the last reply */
     int64_t *rows;  /* rows of a list, the newest first */
     uint32_t row_count;
     sim_time begun;
@@ -94,9 +94,9 @@ static void end(struct node *node, struct rpc *rpc, struct page *page, enum repl
     node_table_remove(node, &rpc->pages, page);
 }
 
-/* The first number is the user. The orders take another round trip. */
+/* The list begins with the user's number. Requesting the orders takes another round trip. */
 static void ask_for_orders(struct node *node, struct rpc *rpc, struct page *page, int64_t list, uint32_t rounds) {
-    int64_t numbers[SHOP_PURCHASES + 1]; /* the last one comes first */
+    int64_t numbers[SHOP_PURCHASES + 1]; /* in reverse order */
     size_t count = node_list(node, list, numbers, SHOP_PURCHASES + 1);
     for (uint32_t i = 0; i + 1 < count; i++) {
         request_resource(node, rpc, page, rounds, RPC_ORDER, (uint64_t)numbers[count - 2 - i], i, 0);
@@ -124,7 +124,7 @@ static void add_rows(struct node *node, struct rpc *rpc, struct page *page, cons
         return;
     }
     page->rows = node_resize(node, page->rows, (page->row_count + count) * sizeof *page->rows);
-    for (uint32_t i = count; i-- > 0;) { /* the last one came first */
+    for (uint32_t i = count; i-- > 0;) { /* the rows arrive in reverse order */
         note_again(node, page, rows[i]);
         page->rows[page->row_count++] = after = rows[i];
     }

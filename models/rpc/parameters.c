@@ -4,7 +4,7 @@
 
 static const char *const styles[] = {"rest", "grpc", "graphql", NULL};
 static const char *const style_meanings[] = {"a resource at each address: first the user, then each order",
-                                             "calls at the same time on one connection; the orders arrive as a stream",
+                                             "concurrent calls on one connection; the orders arrive as a stream",
                                              "a single query, which names the fields of the page", NULL};
 static const char *const protocols[] = {"http1", "http2", "http3", NULL};
 static const char *const protocol_meanings[] = {
@@ -20,11 +20,13 @@ static const char *const resolver_meanings[] = {"with one database query for eac
                                                 "with one database query for all orders", NULL};
 static const char *const list_choices[] = {"whole", "offset", "cursor", NULL};
 static const char *const list_meanings[] = {
-    "all at once", "in pages, newest rows first: each one starts after the number of rows that the device has",
+    "all at once",
+    "in pages, newest rows first: each one starts at an offset, the number of rows that the device already has",
     "in pages, newest rows first: each one starts after the last row that the device has", NULL};
 static const char *const update_choices[] = {"ask", "poll", "stream", NULL};
-static const char *const update_meanings[] = {"it asks when a user looks", "it asks again and again",
-                                              "the server streams changes to it, for any number of keys", NULL};
+static const char *const update_meanings[] = {"the device requests the value when a user looks at it",
+                                              "it asks again and again",
+                                              "the server streams changes to the device, for any number of keys", NULL};
 static const char *const bugs[] = {"none", "P01", "P02", NULL};
 static const char *const bug_meanings[] = {
     "no bug", "the server treats a retry as a new call, and executes it twice",
@@ -59,15 +61,16 @@ const struct parameter rpc_parameters[] = {
         struct rpc_params, validates, "false",
         "With rest: devices keep replies, and ask whether they are still valid. Valid ones are not sent again."),
     SPACELIKE_PARAM_COUNT(struct rpc_params, servers, "1", 1, 10000,
-                          "Servers: the last nodes. The others are devices, which clients use."),
+                          "Number of servers, which are the last nodes. The others are devices, which clients use."),
     SPACELIKE_PARAM_COUNT(struct rpc_params, connections, "6", 1, 1000,
                           "With http1: maximum number of connections of a device."),
     SPACELIKE_PARAM_DURATION(struct rpc_params, keep, "1min", 0, 1e6,
                              "Time after which a device closes an idle connection."),
     SPACELIKE_PARAM_DURATION(struct rpc_params, age, "0s", 0, 1e6,
                              "Age after which a connection gets no new calls, and another one is opened; 0s: never."),
-    SPACELIKE_PARAM_DURATION(struct rpc_params, patience, "10s", 0.001, 1e6,
-                             "Silence after which a device that waits for a reply gives up the connection."),
+    SPACELIKE_PARAM_DURATION(
+        struct rpc_params, patience, "10s", 0.001, 1e6,
+        "Time without data after which a device that is waiting for a reply closes the connection."),
     SPACELIKE_PARAM_CHOICE(struct rpc_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule, to see a checker find it."),
     {.name = NULL},

@@ -59,7 +59,7 @@ void rpc_call(struct node *node, struct rpc *rpc, uint64_t page, uint32_t rounds
     rpc->waiting[rpc->waiting_count++] = number;
 }
 
-/* The next waiting call gets the connection, or a new one. */
+/* Gives the next waiting call this connection, or a new one. */
 static void go_on(struct node *node, struct rpc *rpc, uint32_t rounds) {
     while (rpc->waiting_count > 0) {
         struct rpc_call *call = node_table_find(&rpc->calls, rpc->waiting[0]);

@@ -45,7 +45,7 @@ static void read_segment(struct node *node, struct rpc *rpc, struct rpc_connecti
     }
 }
 
-/* In the order of their numbers: a segment can only wait for one with a lower number. */
+/* Segments are read in order of their numbers, because a segment can only wait for one with a lower number. */
 static void read_on(struct node *node, struct rpc *rpc, struct rpc_connection *connection, uint32_t from) {
     struct rpc_receiver *in = &connection->in;
     sim_time now = node_monotonic(node);

@@ -27,7 +27,7 @@ struct field {
     uint32_t tag; /* its number in Thrift and Protocol Buffers: from 1, ascending */
     enum field_type type;
     bool is_list;
-    bool is_optional;            /* may be missing; then it takes bytes only in Avro */
+    bool is_optional;            /* the field may be missing; a missing field takes bytes only in Avro */
     const struct schema *record; /* for FIELD_RECORD */
 };
 
@@ -61,12 +61,12 @@ enum read_problem {
     READ_ROOM       /* there is too little memory */
 };
 
-/* A program that reads. */
+/* A program that reads records. */
 struct reader {
     const struct schema *schema;  /* the fields that the program knows */
     const struct value *defaults; /* defaults of fields that were not written; NULL or a missing value: no default */
     const struct schema *writers; /* the writer's schema; only Avro needs it */
-    uint8_t *memory;              /* for lists, records and texts in JSON; other texts are not copied */
+    uint8_t *memory;              /* memory for lists, records, and texts in JSON; other texts are not copied */
     size_t room;
 };
 

@@ -1,5 +1,5 @@
-/* A list in pages: which rows a server sends to a device that scrolls. An offset counts from the newest row, so it
- * shifts with each new row; a cursor names a row. */
+/* Pagination: which rows a server sends to a device that scrolls through a list. An offset counts from the newest row,
+ * so it shifts with each new row; a cursor names a row. */
 #include "models/rpc/rpc.h"
 
 struct rows {

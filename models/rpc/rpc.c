@@ -1,4 +1,5 @@
-/* The same page in three styles, over realistic connections: the model's table, and dispatch. */
+/* The rpc model, which loads the same page in three styles over realistic connections: its definition, and the dispatch
+ * of events. */
 #include "models/rpc/rpc.h"
 
 #include <string.h>
@@ -95,7 +96,7 @@ static const struct message_type messages[] = {
 };
 
 static const struct model_metric metrics[] = {
-    [RPC_METRIC_ROUNDS] = {"page.rounds", "Round trips of a page, one after another, handshakes included."},
+    [RPC_METRIC_ROUNDS] = {"page.rounds", "Sequential round trips to load a page, including handshakes."},
     [RPC_METRIC_CALLS] = {"page.calls", "Calls for a page."},
     [RPC_METRIC_UP] = {"page.up.bytes", "Bytes of a page's requests, with their headers."},
     [RPC_METRIC_DOWN] = {"page.down.bytes", "Bytes of a page's replies."},
@@ -103,13 +104,13 @@ static const struct model_metric metrics[] = {
     [RPC_METRIC_QUERIES] = {"page.queries", "Database queries for a page."},
     [RPC_METRIC_CODING] = {"page.coding.time", "Processor time at both ends to write and read a page's replies."},
     [RPC_METRIC_FIRST] = {"first.time", "Time until the first order of a page arrives."},
-    [RPC_METRIC_ORDER] = {"order.time", "Time until an order of a page arrives, for each of them."},
+    [RPC_METRIC_ORDER] = {"order.time", "Time until each order of a page arrives."},
     [RPC_METRIC_BLOCKED] = {"blocked.time", "How long a segment that has arrived waits for a lost one."},
     [RPC_METRIC_AGAIN] = {"segments.again", "Segments that are sent again."},
     [RPC_METRIC_OPENED] = {"connections.opened", "Connections that devices open."},
     [RPC_METRIC_TWICE] = {"rows.twice", "Rows of a list that a device shows twice."},
     [RPC_METRIC_SERVED] = {"server.calls", "Calls that each server gets in each second."},
-    [RPC_METRIC_UPDATES] = {"updates.bytes", "Bytes that tell devices the values on their screens."},
+    [RPC_METRIC_UPDATES] = {"updates.bytes", "Bytes sent to keep the values on devices' screens up to date."},
     {.name = NULL},
 };
 
@@ -125,8 +126,8 @@ static const struct claim claims[] = {
 };
 static const struct boundary boundaries[] = {
     {"linearizable", NULL, "lists=offset", "New rows push the others down, and a device shows one twice."},
-    {"linearizable", NULL, "updates=poll", "A device shows the last value that it was told."},
-    {"linearizable", NULL, "updates=stream", "A device shows the last value that it was told."},
+    {"linearizable", NULL, "updates=poll", "A device shows the last value that it received."},
+    {"linearizable", NULL, "updates=stream", "A device shows the last value that it received."},
     {NULL, NULL, NULL, NULL},
 };
 static bool claim_stands(const struct claim *claim, const void *given, size_t nodes) {
@@ -172,7 +173,8 @@ static const char *check_used(const void *given, uint32_t use, const struct mode
 static const char *check_use(const void *given, uint32_t use, const struct model *used) {
     const struct rpc_params *params = given;
     return use == RPC_STORE && used != NULL && params->updates == RPC_STREAMED && !used->has_versions
-               ? "it cannot tell when a key changes; expected one whose keys have versions, or \"updates\": \"poll\""
+               ? "it cannot tell when a key changes; expected a store whose keys have versions, or \"updates\": "
+                 "\"poll\""
                : NULL;
 }
 

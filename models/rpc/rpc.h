@@ -59,7 +59,7 @@ enum rpc_endpoint {
     RPC_ORDER,   /* one order, with its products */
     RPC_FRIENDS, /* users to follow */
     RPC_ORDERS,  /* the newest orders, each in its own message */
-    RPC_QUERY,   /* everything that a page shows, in one reply; with an `argument`, more than that */
+    RPC_QUERY,   /* everything that a page shows, in one reply; a query with an `argument` asks for more */
     RPC_PASS,    /* a client's operation, unchanged */
     RPC_WATCH,   /* the value of a key, and each new one */
     RPC_ROWS     /* rows of a list, the newest first, after an offset or a cursor */
@@ -71,10 +71,10 @@ struct rpc_content {
     uint64_t call; /* the device's number for the call */
     uint32_t endpoint;
     uint32_t status;       /* in a reply: enum reply_status */
-    uint32_t place;        /* in a reply of several messages: its number, from 0 */
-    bool is_last, is_next; /* is_last: of a reply's messages; is_next: not the first of them */
+    uint32_t place;        /* in a reply of several messages: this message's number, from 0 */
+    bool is_last, is_next; /* whether this is the last message of a reply; whether it follows an earlier one */
     uint32_t bytes;        /* total size, including headers */
-    uint32_t unused;       /* bytes of them that no page shows */
+    uint32_t unused;       /* how many of these bytes no page shows */
     uint32_t queries;
     uint32_t write_ns, read_ns; /* processor time to write and read it */
     int64_t value;              /* value of the reply */
@@ -102,7 +102,7 @@ enum {
 struct rpc_segment {
     uint64_t connection;
     uint32_t number; /* per direction, from 1 */
-    uint32_t turn;   /* differs each time that the segment is sent */
+    uint32_t turn;   /* transmission number; changes each time the segment is sent */
     uint32_t after;  /* number of the segment that has to be read first; 0: none */
     uint32_t bytes;
     uint64_t stream;
@@ -121,12 +121,12 @@ struct rpc_sender {
     struct rpc_waiting *first, *last; /* messages that are not yet cut into segments */
     struct rpc_flying *flying[RPC_WINDOW];
     uint32_t acknowledged, next;       /* segments from `acknowledged` on, and before `next`, are in flight */
-    uint32_t turn, newest;             /* the last one given out, and the last one acknowledged */
+    uint32_t turn, newest;             /* the last transmission number used, and the last one acknowledged */
     uint32_t recovery;                 /* losses before this number have already reduced the window */
     uint32_t lost, timeouts;           /* lost: segments to send again; timeouts: consecutive ones */
     int64_t window, threshold, flight; /* bytes in flight */
     bool is_halved; /* the window was halved, and is not halved again until `recovery` is acknowledged */
-    sim_time round_trip, deviation; /* 0: not measured yet */
+    sim_time round_trip, deviation; /* estimated round-trip time and its deviation; 0: not measured yet */
     sim_time sent;                  /* when something was last sent */
 };
 
@@ -147,7 +147,7 @@ struct rpc_connection {
     uint32_t steps, step; /* round trips of the handshake: in total, and completed */
     uint32_t tries;
     uint32_t calls;    /* on a device: calls in progress */
-    uint32_t rounds;   /* on a device: round trips that a call has to wait for before its own */
+    uint32_t rounds;   /* on a device: round trips that precede a call's own round trip */
     sim_time deadline; /* when the timer has to act on this connection */
     sim_time opened;
     sim_time used; /* when something last arrived, or was queued */
@@ -212,7 +212,7 @@ void rpc_receiver_clear(struct node *node, struct rpc_receiver *in);
 /* ---- Devices (pool.c, page.c) ---- */
 
 struct rpc_call {
-    uint64_t number, page, connection; /* 0: the call waits for a connection */
+    uint64_t number, page, connection; /* connection 0: the call is waiting for one */
     uint32_t rounds;                   /* round trips before this call */
     struct rpc_content content;
 };
@@ -253,7 +253,7 @@ void rpc_watch_poll(struct node *node, struct rpc *rpc);
 
 /* ---- Processor time (coder.c) ---- */
 
-/* Sends a server's reply, or hands it to the device, after the processor time that it takes. */
+/* Waits for a reply's processor time, then sends it (on a server) or delivers it (on a device). */
 void rpc_code(struct node *node, struct rpc *rpc, uint64_t connection, uint64_t stream,
               const struct rpc_content *content);
 void rpc_coded(struct node *node, struct rpc *rpc);
@@ -264,12 +264,12 @@ void rpc_task_begin(struct node *node, struct rpc *rpc, const struct rpc_connect
                     const struct rpc_content *content);
 void rpc_task_reply(struct node *node, struct rpc *rpc, const struct reply *reply);
 
-/* Cuts the requested page out of a list from the store (rows.c). */
+/* Extracts the requested page from a list from the store (rows.c). */
 struct rpc_content rpc_cut_rows(struct node *node, int64_t list, int64_t after);
 
 /* ---- Sizes (size.c) ---- */
 
-/* Set the sizes, and the processor time. */
+/* These functions set a message's sizes and processor time. */
 void rpc_size_request(const struct node *node, struct rpc_content *content);
 void rpc_size_answer(const struct node *node, struct rpc_content *content);
 

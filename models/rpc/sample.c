@@ -93,7 +93,7 @@ static struct value text_of(struct maker *maker, int size) {
     return value;
 }
 
-/* Ids like those of Snowflake: their first digits are alike. */
+/* Makes ids like those of Snowflake, whose leading digits are similar. */
 static int64_t make_id(struct maker *maker) {
     int64_t time = pick(maker, 1U << 31);
     return INT64_C(1234567890123456789) + time * 4096 + pick(maker, 4096);

@@ -5,7 +5,7 @@
 
 #include "models/rpc/record.h"
 
-/* Each one is longer than the one before it, in every format. */
+/* Each sample is larger than the one before it, in every format. */
 enum sample {
     SAMPLE_KEY,            /* only an id: the shortest request */
     SAMPLE_USER,           /* a user with an address */

@@ -66,7 +66,7 @@ static size_t link_bytes(enum format format, const int64_t *numbers, uint32_t co
     return record_write(&links, &(struct value){.items = items, .count = shown}, format, NULL, 0);
 }
 
-/* `page`: as in the reply to OP_ASK_ORDER, with the last number first. */
+/* `page` has the form of the reply to OP_ASK_ORDER, in reverse order. */
 static size_t order_bytes(enum format format, bool is_shown, const int64_t *page, uint32_t count) {
     struct value fields[SHOP_MOST_ITEMS][PRODUCT_ALL], items[SHOP_MOST_ITEMS] = {{0}};
     uint32_t found = count > 0 ? (count - 1) / 2 : 0;
@@ -107,7 +107,7 @@ static size_t content_bytes(const struct node *node, const struct rpc_content *c
     uint32_t count = (uint32_t)node_list(node, content->value, numbers, sizeof numbers / sizeof numbers[0]);
     size_t bytes = 0;
     switch (content->endpoint) {
-    case RPC_USER: /* with the numbers of the orders */
+    case RPC_USER: /* the user, with the numbers of the orders */
         return user_bytes(format, is_shown, (int64_t)content->key) +
                (count > 1 ? link_bytes(format, numbers, count - 1) : 0);
     case RPC_FRIENDS:

@@ -16,7 +16,7 @@ struct byte_source {
 
 void source_fail(struct byte_source *source, enum read_problem problem);
 uint8_t get_byte(struct byte_source *source);
-/* A pointer to the bytes; NULL if there are too few. */
+/* Returns a pointer to the next `size` bytes, or NULL if too few are left. */
 const uint8_t *get_bytes(struct byte_source *source, uint64_t size);
 uint64_t get_big_endian(struct byte_source *source, uint32_t size);
 double get_double_big_endian(struct byte_source *source);
@@ -39,7 +39,7 @@ void values_begin(const struct schema *schema, struct value *values);
  * become zero, false or empty. */
 void values_end(const struct schema *schema, const struct value *defaults, bool are_zero, struct value *values);
 
-/* One for each format. */
+/* There is one such function for each format. */
 typedef void get_record(struct byte_source *source, const struct reader *reader, struct value *values);
 get_record json_get_record, messagepack_get_record, thrift_binary_get_record, thrift_compact_get_record,
     protobuf_get_record, avro_get_record;

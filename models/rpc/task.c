@@ -2,7 +2,7 @@
  * resolver for each field, or all at once, like a loader that collects lookups. */
 #include "models/rpc/rpc.h"
 
-/* What a query was for: the index of an order among the ten, or */
+/* What a query was for: either the index of one of the ten orders, or one of these values. */
 enum {
     ASKED_PURCHASES = SHOP_PURCHASES,
     ASKED_FRIENDS,
@@ -130,7 +130,7 @@ void rpc_task_begin(struct node *node, struct rpc *rpc, const struct rpc_connect
 
 /* ---- Replies ---- */
 
-/* Looks up orders. The list contains the numbers of the user and the orders, the last one first. */
+/* Looks up orders. The list contains the numbers of the user and the orders, in reverse order. */
 static void ask_for_orders(struct node *node, struct task *task, int64_t list) {
     int64_t numbers[SHOP_PURCHASES + 1];
     uint32_t count = (uint32_t)node_list(node, list, numbers, SHOP_PURCHASES + 1);

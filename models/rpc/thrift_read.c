@@ -3,7 +3,7 @@
  * definition, or is zero, unless it is `optional`. A list's elements are read as the expected type, without a check. */
 #include "models/rpc/source.h"
 
-/* With the numbers of the binary protocol. */
+/* The types, numbered as in the binary protocol. */
 enum type {
     TYPE_STOP = 0,
     TYPE_FLAG = 2,

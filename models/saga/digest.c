@@ -1,5 +1,5 @@
-/* The part of a state that decides what can happen from now on, for `spacelike explore`. With events in a queue, it
- * cannot be hashed. */
+/* Hashes the part of a state that determines its future, for `spacelike explore`. A state with events in a queue cannot
+ * be hashed. */
 #include "models/saga/saga.h"
 
 static uint64_t digest_run(const struct saga_run *run) {

@@ -14,7 +14,7 @@ enum { MOST_EVENTS = 1024 }; /* events in progress at one node */
 
 struct event {
     uint64_t id;
-    struct operation_part received; /* from the queue; value 0: from a client */
+    struct operation_part received; /* the message from the queue; its value is 0 if a client started the order */
     struct saga_order order;
     uint64_t origin; /* the node where the client waits */
     int64_t next;    /* next event, in flight to the queue; 0: the step is not over */
@@ -116,7 +116,7 @@ void saga_event_acted(struct node *node, struct saga *saga, const struct saga_ta
 static void received(struct node *node, struct saga *saga, const struct reply *reply) {
     uint32_t count = 0;
     const struct operation_part *parts = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
-    struct operation_part events[PARTS_MOST]; /* parts may move when others are added */
+    struct operation_part events[PARTS_MOST]; /* a copy, because adding parts may move the existing ones */
     if (count > 0) {
         memcpy(events, parts, count * sizeof *events);
     }

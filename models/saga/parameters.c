@@ -4,27 +4,28 @@
 static const char *const protocol_choices[] = {"orchestrated", "choreographed", "two-phase", "none", NULL};
 static const char *const protocol_meanings[] = {
     "one node does the steps of an order in turn, and compensates them if one is rejected or takes too long",
-    "the same without a coordinator: each step follows from an event in a queue",
+    "a saga without a coordinator: each step is triggered by an event in a queue",
     "all systems prepare, and hold a lock until they hear the decision",
-    "calls in a row; after an error, the node tries once to compensate, and nothing is recorded", NULL};
+    "one call after another; after an error, the node tries once to compensate, and nothing is recorded", NULL};
 static const char *const bug_choices[] = {"none", "O04", "O05", "unwritten-commit", NULL};
 static const char *const bug_meanings[] = {
-    "no bug", "orchestrated: only memory has the steps that were done, so after a crash the node compensates nothing",
-    "a store does not record a compensated step, so an attempt that arrives later is done",
-    "two-phase: only memory has the decision to commit, so after a crash the order is aborted", NULL};
+    "no bug",
+    "orchestrated: completed steps are recorded only in memory, so after a crash the node compensates nothing",
+    "a store does not record a compensated step, so a late attempt still takes effect",
+    "two-phase: the decision to commit is recorded only in memory, so after a crash the order is aborted", NULL};
 
 const struct parameter saga_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct saga_params, protocol, "orchestrated", protocol_choices, protocol_meanings,
-                           "How an order is kept whole."),
+                           "How an order is kept atomic."),
     SPACELIKE_PARAM_DURATION(
         struct saga_params, patience, "2s", 1e-6, 1e6,
         "Longest time for a step. Then the order is abandoned and compensated, unless it is choreographed."),
     SPACELIKE_PARAM_DURATION(struct saga_params, retry, "100ms", 1e-6, 1e6,
-                             "Wait before a step is repeated that got no reply or found a lock taken."),
+                             "Wait before retrying a step that got no reply or found a lock taken."),
     SPACELIKE_PARAM_SHARE(struct saga_params, refuses, "0.05", 0, 1,
                           "Share of orders that one of the steps rejects, if its system is a store."),
     SPACELIKE_PARAM_COUNT(struct saga_params, refused_step, "0", 0, 32,
-                          "Step that rejects them, counted from 1; 0 means the last one."),
+                          "Step that rejects those orders, counted from 1; 0 means the last one."),
     SPACELIKE_PARAM_CHOICE(struct saga_params, bug, "none", bug_choices, bug_meanings,
                            "Breaks one rule, so that a checker finds it."),
     {.name = NULL},
@@ -78,7 +79,7 @@ const char *saga_check_use(const void *given, uint32_t use, const struct model *
                                                 : NULL;
 }
 
-/* Stores that lose nothing, but do not recognise repeated requests: the saga has to. */
+/* Stores that lose nothing, but do not recognise retries, so the saga has to. */
 #define KEEPS_ALL "persist=always copies=0 wait=0 most_keys=0 remember=false clock=monotonic restart_delay=0s"
 
 const struct companion saga_companions[] = {

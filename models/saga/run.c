@@ -8,7 +8,7 @@
  * The state of an order is durable before the node acts on it, so a restart continues from there. */
 #include "models/saga/saga.h"
 
-/* A state of an order, as a record of the log. The last one counts. */
+/* The state of an order, as a log record. The last record of an order is the valid one. */
 struct record {
     struct saga_order order;
     int64_t state, is_given_up;
@@ -113,7 +113,7 @@ static void become(struct node *node, struct saga *saga, struct saga_run *run, e
     }
 }
 
-/* ---- Steps that have an outcome ---- */
+/* ---- Handling the outcome of a step ---- */
 
 static void voted(struct node *node, struct saga *saga, struct saga_run *run, const struct saga_task *task,
                   enum saga_outcome outcome) {
@@ -139,7 +139,7 @@ void saga_run_acted(struct node *node, struct saga *saga, const struct saga_task
     } else if (task->act != SAGA_DO) {
         voted(node, saga, run, task, outcome);
     } else if (outcome != SAGA_DONE) {
-        /* A system that rejects has done nothing. Later ones may have, before a crash. */
+        /* A system that rejects a step has done nothing. But later systems may have done their steps before a crash. */
         run->reached -= outcome == SAGA_REFUSED && run->reached == task->step + 1;
         run->is_given_up = outcome == SAGA_UNKNOWN;
         become(node, saga, run, SAGA_GOES_BACK);

@@ -1,4 +1,4 @@
-/* The model's table, and dispatch. */
+/* The saga model: its definition, and the dispatch of events. */
 #include "models/saga/saga.h"
 
 const struct saga_params *saga_params(const struct node *node) {

@@ -42,19 +42,19 @@ struct saga_place {
     struct retry_queue again; /* tasks that are repeated until they succeed */
 };
 
-/* An action at one of them. */
+/* An action at one of these systems. */
 struct saga_task {
     uint64_t id;
-    uint64_t owner; /* a run, or an event */
+    uint64_t owner; /* the run or event that the action belongs to */
     struct saga_order order;
     enum saga_act act;
     uint32_t step;
     int64_t fate;     /* enum fate: the outcome, as the store last reported it */
     bool is_looking;  /* reads the outcome, and changes nothing */
-    sim_time until;   /* when it is abandoned, and its outcome unknown; SIM_NEVER: never */
-    sim_time wake_at; /* time of its next attempt; SIM_NEVER: a reply will come */
+    sim_time until;   /* when the task is abandoned with an unknown outcome; SIM_NEVER: never */
+    sim_time wake_at; /* time of the next attempt; SIM_NEVER: the task is waiting for a reply */
     bool is_waiting;  /* in the queue `again` of its place */
-    bool is_repeated; /* in flight again, from that queue */
+    bool is_repeated; /* the task was taken from that queue, and is in flight again */
 };
 
 /* ---- An order that this node coordinates, or whose client waits here ---- */
@@ -77,8 +77,8 @@ struct saga_run {
     bool is_given_up; /* no system has rejected it, but it took too long */
     bool has_client;
     struct request client;
-    sim_time began;     /* on the monotonic clock */
-    disk_ticket ticket; /* its state has to be durable before it continues; 0: it is */
+    sim_time began;     /* start of the order, on the monotonic clock */
+    disk_ticket ticket; /* the write that must be durable before the order continues; 0: none */
     sim_time wake_at;   /* when to write its state again; SIM_NEVER: not needed */
 };
 
@@ -95,16 +95,16 @@ struct saga {
     struct wake_queue task_wakes, run_wakes;
     uint64_t last_id;
     sim_time next_wake;
-    bool is_receiving;               /* events, from their queue */
-    struct retry_queue events_again; /* events that could not be sent there */
+    bool is_receiving;               /* a request for events from the queue is in flight */
+    struct retry_queue events_again; /* events that could not be sent to the queue */
 };
 
 const struct saga_params *saga_params(const struct node *node);
 void saga_measure(struct node *node, uint32_t metric, int64_t value);
 void saga_wake(struct node *node, struct saga *saga, sim_time at); /* on_timer is called then, or earlier */
 
-/* Two-phase: the decision on an order, and its outcome at each system, are published as a decision on which all have to
- * agree. */
+/* Two-phase commit: the coordinator's decision on an order, and the outcome at each system, are all published as one
+ * decision, so that a check can verify that they agree. */
 enum saga_verdict { SAGA_COMMITTED = 1, SAGA_ABORTED };
 
 /* step.c. Reports the outcome to saga_run_acted or saga_event_acted. */

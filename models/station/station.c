@@ -15,7 +15,7 @@ struct step {
     uint64_t ask;
 };
 
-/* A request that waits without a core; the earliest end comes first. */
+/* A request that is waiting without a core. Pauses are ordered by their end. */
 struct pause {
     sim_time until;
     uint64_t number; /* number of its work */
@@ -23,12 +23,12 @@ struct pause {
 
 /* A request that waits, or that calls other systems. */
 struct work {
-    uint64_t number; /* key in the table; with the step, the tag of its calls */
+    uint64_t number; /* key in the table; together with the step, it forms the tag of the request's calls */
     struct request request;
     struct step *steps;
     uint32_t count, next, open;
     struct reply needed; /* the last reply of a system that the request needs */
-    bool lacks;          /* another system did not reply */
+    bool lacks;          /* a call to an optional system failed */
     bool fails;          /* it fails after its waits and calls */
     sim_time wait;
 };
@@ -37,7 +37,7 @@ struct station {
     struct node_table works;
     struct pause *pauses; /* a binary heap */
     uint32_t pause_count, pause_capacity;
-    uint64_t works_begun, works_admitted; /* the difference: requests that wait for a worker */
+    uint64_t works_begun, works_admitted; /* their difference is the number of requests waiting for a worker */
     struct node_table callers;            /* with `connects`: callers that have a connection */
     uint32_t use_count;
 };
@@ -150,7 +150,7 @@ static struct pause remove_first_pause(struct station *station) {
 
 /* ---- Calling ---- */
 
-/* A request with a single step is forwarded as it came, so that the other system recognises the client's operation. */
+/* A request with a single step is forwarded unchanged, so that the other system recognises the client's operation. */
 static void ask_next(struct node *node, struct work *work) {
     uint32_t number = work->next++;
     struct step *step = &work->steps[number];
@@ -184,7 +184,7 @@ static void finish(struct node *node, struct station *station, struct work *work
     node_table_remove(node, &station->works, work);
 }
 
-/* Requests for work have no value, so the field is free for the sender's version. */
+/* Requests for work have no value, so that field carries the sender's protocol version. */
 static bool is_understood(const struct station_params *params, const struct request *request) {
     return request->kind != OP_REQUEST || request->value == 0 || params->understands == 0 ||
            (request->value >= params->since && request->value <= params->understands);
@@ -309,7 +309,7 @@ static bool is_enough(const struct work *work, enum station_plan plan, const str
     }
 }
 
-/* The outcome of the request after this reply. A system that it can do without does not change it. */
+/* The outcome of the request after this reply. The reply of an optional system does not change it. */
 static struct reply weigh(const struct station_params *params, struct work *work, const struct reply *reply) {
     const struct step *step = &work->steps[reply->call & ((1u << STEP_BITS) - 1)];
     if (params->needed == 0 || step->use < params->needed) {
@@ -370,7 +370,7 @@ static const struct model_metric metrics[] = {
     [METRIC_LACKS] = {"reduced.share", "with `needed`: requests that succeeded although a system failed (the mean)"},
     {NULL, NULL}};
 static const struct model_use uses[] = {
-    {"*", "a system that requests need: each gets the request as it came", .is_optional = true, .is_passed_on = true},
+    {"*", "a system that requests need: each gets the request unchanged", .is_optional = true, .is_passed_on = true},
     {.name = NULL}};
 
 const struct model station_model = {

@@ -15,12 +15,12 @@ struct station_params {
     double fails;               /* share of requests that fail */
     int64_t speaks;             /* protocol version of its own requests; 0: any */
     int64_t since, understands; /* oldest and newest version that it accepts; 0 and 0: any */
-    const struct dist *waits;   /* time without a core before a request is done, or calls others */
+    const struct dist *waits;   /* time that a request waits without a core before it finishes or calls other systems */
     int64_t needed;             /* number of systems that a request needs; 0: all */
     bool fails_late;            /* a request that fails does so after its waits and calls */
     double ignores;             /* share of requests that get no reply */
     double affected;            /* share of operations that `fails` and `ignores` apply to */
-    sim_time affected_for;      /* time after which an operation is drawn again; 0: never */
+    sim_time affected_for;      /* time after which the affected operations are drawn again; 0: never */
     sim_time connects;          /* additional wait of each caller's first request */
     int64_t workers;            /* maximum requests that wait or call at a time; 0: no limit */
 };
