@@ -23,7 +23,7 @@ extern "C" {
 
 typedef int64_t sim_time; /* nanoseconds since the start of the run, or a duration */
 typedef uint32_t node_id; /* a node or client of the world; they are numbered together, from 0 */
-/* Identifies a disk write of one node; increases by one with each write, from 1; 0 is always done. */
+/* Identifies a disk write of one node. Tickets count up from 1; ticket 0 always counts as done. */
 typedef uint64_t disk_ticket;
 
 #define NODE_NONE UINT32_MAX
@@ -69,60 +69,67 @@ void node_send_after(struct node *node, disk_ticket ticket, node_id to, struct o
 /* ---- Operations: requests of clients and of other systems -------------------------------------------------- */
 
 enum operation_kind {
-    OP_READ,        /* result: the value of `key`; 0 if it was never written */
-    OP_WRITE,       /* key := value; 0 deletes the key */
-    OP_CAS,         /* key := value if it equals `expected`; result 1 if it did, otherwise 0 */
-    OP_INCREMENT,   /* key += value; result: the new value */
-    OP_APPEND,      /* key := operation_append(key, value): a list, kept as a digest; result: the new digest */
-    OP_REQUEST,     /* a unit of work without data; result 0 */
-    OP_KIND_COUNT,  /* number of the kinds above; few stores support those below */
-    OP_TRANSACTION, /* all operations in the parts `value` (node_parts), or none; result: the parts as they were done,
-                       or 0. `expected` is 1 if the caller says that it only reads: a store may then treat it like an
-                       OP_READ */
+    OP_READ,       /* result: the value of `key`; 0 if it was never written */
+    OP_WRITE,      /* key := value; 0 deletes the key */
+    OP_CAS,        /* key := value if it equals `expected`; result 1 if it did, otherwise 0 */
+    OP_INCREMENT,  /* key += value; result: the new value */
+    OP_APPEND,     /* key := operation_append(key, value): a list, kept as a digest; result: the new digest */
+    OP_REQUEST,    /* a unit of work without data; result 0 */
+    OP_KIND_COUNT, /* number of the kinds above; few stores support the kinds below */
+    /* Does all operations in the parts `value` (node_parts), or none of them; result: the parts with their results, or
+     * 0. `expected` is 1 if the caller declares the transaction read-only: a store may then treat it like an
+     * OP_READ. */
+    OP_TRANSACTION,
     /* For stores with ordered keys: */
-    OP_INSERT, /* writes `value` to a new key: the successor of the greatest key ever inserted above `key`, starting at
-                  key + 1; result: the new key */
-    OP_LOWER,  /* result: the greatest key with a value that is below `key` and above `expected`; 0: none */
+    OP_INSERT, /* writes `value` to a new key, which is one more than the greatest key ever inserted above `key`; the
+                  first is key + 1. Result: the new key */
+    OP_LOWER,  /* result: the greatest key that has a value, is below `key` and is above `expected`; 0: none */
     /* For queues and topics; `key` names the queue or topic. No two messages have the same `value`. */
-    OP_SEND,    /* stores the message `value`. Messages with the same `expected`, unless it is 0, stay in order; result:
-                   the message's position, if the system has one */
-    OP_RECEIVE, /* waits for up to `value` messages (0: one); `expected` is the consumer group that shares them (0: the
-                   only one). Result: for each message a part of kind OP_SEND, with the key under which it was stored,
-                   the message, and in `expected` the system's name for this delivery; or 0 if none came */
-    OP_ACKNOWLEDGE, /* the messages in the parts `value`, as they were received, have been processed; result 0 */
-    OP_HANDLE,      /* only in histories: a consumer's own work on the message `value`. Models never receive it */
+    OP_SEND, /* stores the message `value`. Messages with the same non-zero `expected` stay in order. Result: the
+                message's position, if the system has positions */
+    /* Waits for up to `value` messages (0 means one); `expected` is the consumer group that shares them (0: the only
+     * group). Result: one part of kind OP_SEND per message, or 0 if none arrived. A part holds the key under which the
+     * message was stored, the message, and in `expected` the system's id for this delivery. */
+    OP_RECEIVE,
+    /* Confirms that the messages in the parts `value` (as they were received) have been processed; result 0. */
+    OP_ACKNOWLEDGE,
+    OP_HANDLE, /* only in histories: a consumer's own work on the message `value`. Models never receive it */
     /* For feeds, in which users follow others and read their posts. Users are numbered from 1 (struct graph), and no
      * two posts have the same `value`. */
-    OP_POST,   /* user `key` posts `value`; result: the system's own number for the post, greater than those of earlier
-                  posts */
-    OP_LOAD,   /* the posts of user `key` and of all users they follow, newest first, up to `value` of them (0: 20).
-                  Result: for each post a part of kind OP_POST, with its author as `key` (0: unknown), the post, and in
-                  `expected` the system's number for it; or 0 if there are none */
-    OP_FOLLOW, /* user `key` follows user `value` from now on; result 0 */
+    OP_POST, /* user `key` posts `value`; result: the system's own number for the post, greater than those of earlier
+                posts */
+    /* Loads the newest `value` posts (0 means 20) of user `key` and of all users they follow, newest first. Result: one
+     * part of kind OP_POST per post, or 0 if there are none. A part holds the author in `key` (0: unknown), the post,
+     * and in `expected` the system's number for the post. */
+    OP_LOAD,
+    OP_FOLLOW,   /* user `key` follows user `value` from now on; result 0 */
     OP_UNFOLLOW, /* user `key` stops following `value`; result 0 */
     OP_RETRACT,  /* user `key` deletes their post `value`; `expected` is the system's number for it; result 0 */
-    OP_ID, /* a new id; result: a part of kind OP_ID, with its upper 64 bits as `key` and its lower ones as `value` */
+    /* Issues a new id; result: a part of kind OP_ID, with the id's upper 64 bits in `key` and its lower 64 bits in
+     * `value`. */
+    OP_ID,
     OP_ORDER, /* customer `expected` buys something for `value`; `key` is the order's number, which retries repeat.
                  Result: 1 if it is done; 0 if it is rejected permanently, without leaving anything behind. A `value` of
                  0 cancels the order, and later attempts at it are rejected; result 1 */
-    /* Queries to a database with the shop's data (struct shop_order). Result: the numbers of the reply as a list
-     * (OP_APPEND). */
+    /* Queries to a database with the shop's data (struct shop_order). The result is a list (OP_APPEND) of the numbers
+     * described below. */
     OP_ASK_ORDER,    /* the page of order `key`: its customer, then each product with its price. If `value` is a list of
-                        orders, their pages instead, as a list of lists */
+                        orders, the result is a list of their pages, each of which is a list */
     OP_ASK_TIMELINE, /* the newest posts of the users that user `key` follows, newest first */
     OP_ASK_FRIENDS,  /* suggestions for user `key`: the users most often followed by the users they follow, except
                         themselves and users they already follow; in a tie, the lower number comes first */
     OP_ASK_PURCHASES, /* customer `key`, then the numbers of their newest orders (shop_purchase), newest first */
-    OP_ASK_HOME, /* the start page of user `key`: the user, then as lists the page of each of their newest orders, and
-                    the suggestions (OP_ASK_FRIENDS) */
-    OP_ECHO,     /* result: `value` */
+    /* The home page of user `key`: the user, then one list for the page of each of their newest orders, then a list of
+     * suggestions (OP_ASK_FRIENDS). */
+    OP_ASK_HOME,
+    OP_ECHO, /* result: `value` */
     /* For counters and sets; `key` names the counter or set. Replicas may accept changes on their own, and merge them
      * later. */
-    OP_ADD,      /* adds `value`, which may be negative, to a counter; result 0 */
-    OP_SUM,      /* result: the value of a counter, as this node knows it */
-    OP_PUT,      /* puts `value` into a set; result 0 */
-    OP_ELEMENTS, /* result: the elements of a set, as this node knows them, as a list in ascending order (OP_APPEND);
-                    0: none */
+    OP_ADD, /* adds `value`, which may be negative, to a counter; result 0 */
+    OP_SUM, /* result: the value of a counter, as this node sees it */
+    OP_PUT, /* puts `value` into a set; result 0 */
+    /* Result: the elements of a set, as this node sees them, as a list in ascending order (OP_APPEND); 0: none. */
+    OP_ELEMENTS,
     OPERATION_COUNT
 };
 
@@ -148,8 +155,8 @@ struct operation_effect {
 
 struct operation_effect operation_apply(enum operation_kind kind, int64_t before, int64_t value, int64_t expected);
 
-/* The parts of an operation: what a transaction does to each of its keys, in this order. An OP_CAS is a condition on
- * the values from before the transaction; if one fails, the transaction does nothing. */
+/* One part of an operation: what a transaction does to one of its keys. Parts run in order. An OP_CAS is a condition on
+ * the values from before the transaction; if any condition fails, the transaction does nothing. */
 struct operation_part {
     /* OP_READ, OP_WRITE, OP_CAS, OP_INCREMENT or OP_APPEND; also OP_LOWER, if the store supports it. */
     enum operation_kind kind;
@@ -159,10 +166,10 @@ struct operation_part {
 };
 
 /* Parts are stored in the world, and never change. Requests, messages, logs, disks and replies refer to them by a
- * number. Equal parts have the same number on all nodes. 0: none, also for an unknown number. */
+ * number. Equal parts have the same number on all nodes. The number 0, like an unknown number, has no parts. */
 enum { PARTS_MOST = 64 }; /* maximum parts in one operation */
-/* Keys from here on are for data that a model stores in addition to the clients' values. Parts that change them are
- * small, and do not use any of the transaction's `value_bytes`. */
+/* Keys from this one upwards are reserved for data that a model stores in addition to the clients' values. Parts that
+ * change them are small, and do not use any of the transaction's `value_bytes`. */
 #define KEYS_RESERVED (UINT64_C(11) << 60)
 int64_t node_parts_add(struct node *node, const struct operation_part *parts, uint32_t count);
 const struct operation_part *node_parts(const struct node *node, int64_t number, uint32_t *count);
@@ -171,23 +178,24 @@ const struct operation_part *node_parts(const struct node *node, int64_t number,
 #define PARTS_LIFETIME (10 * SIM_SECOND)
 int64_t node_parts_lend(struct node *node, const struct operation_part *parts, uint32_t count);
 
-/* The last elements of a list, by its digest: newest first, at most `most`. Returns their number. */
+/* Gets the last elements of the list with this digest: at most `most`, newest first. Returns how many. */
 size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most);
-/* Like node_list, but also finds the greatest element before those, or 0 if there is no greater one; INT64_MAX if they
- * are unknown. A search for the greatest elements can stop there. */
+/* Like node_list, but also sets `*greatest_before` to the greatest of the earlier elements: 0 if none is above 0,
+ * INT64_MAX if they are unknown. It tells a search for the greatest elements whether it can stop. */
 size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, size_t most, int64_t *greatest_before);
-/* Like operation_append, but node_list also knows the new list. stored_apply calls it; a store with its own code for
- * OP_APPEND has to call it too. */
+/* Like operation_append, but also records the new list, so that node_list can read it. stored_apply calls it; a store
+ * with its own code for OP_APPEND has to call it too. */
 int64_t node_list_append(struct node *node, int64_t list, int64_t value);
 
 struct request {
     node_id from;             /* client or calling node */
     enum operation_kind kind; /**/
-    uint64_t call;            /* the caller's name for this attempt; the reply contains it too */
-    uint64_t session;         /* the caller; a retry has the same session and sequence, so it can be recognised */
-    uint64_t sequence;        /* number of the operation within its session, from 1 */
-    uint64_t settled; /* the caller has settled all operations of the session up to this sequence, and will not ask for
-                         their results again (Ongaro's dissertation, 6.3) */
+    uint64_t call;            /* the caller's id for this attempt; the reply carries it too */
+    uint64_t session;  /* identifies the caller; a retry has the same session and sequence, so it can be recognised */
+    uint64_t sequence; /* number of the operation within its session, from 1 */
+    /* The caller has finished all operations of the session up to this sequence, and will not request their results
+     * again (Ongaro's dissertation, 6.3). */
+    uint64_t settled;
     /* The greatest token in any reply to this session before the operation began; 0: none so far. The model gives it a
      * meaning, and clients return it, so that any node can tell what this session has seen. */
     uint64_t token;
@@ -197,8 +205,8 @@ struct request {
     int64_t expected;     /* for OP_CAS */
     uint32_t value_bytes; /* nominal size of the value; counts in messages and on disk */
     /* A version of the key (stored_value). An OP_CAS compares it instead of `expected`. An OP_READ watches the key: it
-     * gets its reply once the key has another version. An OP_WRITE only takes effect if the value has lived since this
-     * version, which is how keys expire. 0: no version. */
+     * gets its reply once the key has another version. An OP_WRITE takes effect only if the value's lifetime started at
+     * this version; this is how keys expire. 0: no version. */
     uint32_t version;
     sim_time lifetime; /* lifetime of the value of an OP_WRITE or OP_CAS, after which the key is empty; 0: unlimited */
     /* The fencing token of the lock that protects this operation; 0: none. A store with `has_fences` rejects a token
@@ -208,8 +216,7 @@ struct request {
      * remaining time, and so do forwarded copies. */
     sim_time deadline;
     bool is_asked; /* used internally: the reply goes to the code behind node_rpc, not to the model itself */
-    bool is_ping;  /* only checks whether the process replies: it does, with REPLY_OK, and its model does not see the
-                      request */
+    bool is_ping;  /* a liveness check: the process replies with REPLY_OK, and its model does not see the request */
 };
 
 enum reply_status {
@@ -222,22 +229,23 @@ enum reply_status {
 struct reply {
     node_id from;
     enum reply_status status;
-    uint64_t call; /* as in the request; node_reply fills it in */
+    uint64_t call; /* copied from the request by node_reply */
     int64_t value;
     node_id hint;
     uint32_t value_bytes;
-    uint64_t token; /* in a successful reply: the session sends it with its next requests; 0: none */
-    /* The machine replies because the called process has crashed: it rejects a later request (REPLY_FAIL), and
-     * resets one that had already arrived (REPLY_UNKNOWN). Models leave it false. */
+    uint64_t token; /* in a successful reply: a token that the session sends with its next requests; 0: none */
+    /* Set if the machine replies because the called process has crashed. The machine rejects a later request
+     * (REPLY_FAIL), and resets one that had already arrived (REPLY_UNKNOWN). Models leave it false. */
     bool is_disconnected;
-    /* In a successful reply: 1 + the node to call next, for clients that route by "leader"; 0: this one. */
+    /* In a successful reply, for clients that route by "leader": the id of the node to call next, plus 1; 0: this
+     * node. */
     uint32_t ask;
-    bool is_asked; /* as in the request; node_reply fills it in */
+    bool is_asked; /* copied from the request by node_reply */
     /* In the reply to an OP_READ: the key was never written, so it has the scenario's initial value
      * ("existing_keys"): 0, with a size that node_reply fills in. */
     bool is_unwritten;
-    /* In a reply to node_rpc, with any status: 1 + the first called node that rejected the request, or did not reply
-     * in time; 0: none. A redirect does not count as a failure. */
+    /* In a reply to node_rpc, with any status: the id, plus 1, of the first node that rejected the request or did not
+     * reply in time; 0: none. A redirect does not count as a failure. */
     uint32_t failed;
     /* In a reply to node_rpc: the original request, valid until the handler returns. So a node that forwards
      * requests need not store them: node_reply(node, reply->request, *reply) replies to the caller. NULL after
@@ -260,32 +268,32 @@ void node_reply_after(struct node *node, disk_ticket ticket, const struct reques
  * operation that this request needs, begin with node_step. For the node's own work, set only the operation, and leave
  * the rest zero.
  *
- * Returns a name for node_rpc_cancel. */
+ * Returns an id for node_rpc_cancel. */
 uint64_t node_rpc(struct node *node, uint32_t use, const struct request *request, uint64_t tag);
 
-/* Like node_rpc, but calls node number `first` of that system first. */
+/* Like node_rpc, but sends the first attempt to node number `first` of that system. */
 uint64_t node_rpc_at(struct node *node, uint32_t use, uint32_t first, const struct request *request, uint64_t tag);
 
-/* Begins an operation that is step number `step`, from 0, of the work for the request `of`. If the step is repeated,
- * on this node or another one of its system, it has the same identity, and gets the first reply. So a step must be
- * the same operation each time, and must not depend on data read in between; an increment does not. Fill in `kind`,
- * `key`, `value`, `expected` and `value_bytes`. */
+/* Returns a request for step number `step` (from 0) of the work for the request `of`. If the step is repeated, on this
+ * node or another one of its system, it has the same identity, and gets the first reply. So a step must be the same
+ * operation each time, and must not depend on data read in between (an increment is safe). Fill in `kind`, `key`,
+ * `value`, `expected` and `value_bytes`. */
 struct request node_step(const struct node *node, const struct request *of, uint32_t step);
 
 /* Cancels the call: no reply comes. Effects that the request already had are not undone. */
 void node_rpc_cancel(struct node *node, uint64_t ask);
 
-/* Requests that a node repeats until they succeed, although no client waits for them any more. If it sent all of
- * them at once, a system that was down might never recover. So only a few are in flight at a time: one more after
- * each success, and only one after a failure. Each failure doubles the wait before the next request, up to 2 s;
- * several that fail together count once. A success ends the wait. All zero: an empty queue. */
+/* A queue of requests that a node retries until they succeed, although no client waits for them any more. If it sent
+ * all of them at once, a system that was down might never recover. So only a few are in flight at a time: one more
+ * after each success, and only one after a failure. Each failure doubles the wait before the next request, up to 2 s;
+ * several that fail together count once. A success ends the wait. An all-zero struct is an empty queue. */
 struct retry_queue {
     struct retry {
-        uint64_t id; /* the model's name for it */
+        uint64_t id; /* the model's id for the request */
         sim_time at; /* earliest time to send it */
-    } * waiting;     /* a ring: the oldest is number `first` */
+    } * waiting;     /* a ring buffer; the oldest request is at index `first` */
     uint32_t first, count, capacity;
-    uint32_t in_flight, closed; /* closed: how much smaller the window is than its maximum */
+    uint32_t in_flight, closed; /* closed: how far the limit on requests in flight is below its maximum */
     sim_time wait, resumes_at;
 };
 
@@ -309,17 +317,18 @@ void node_send_request(struct node *node, node_id to, struct request request);
  * `pause`. False, without any effect, if the process is not running, or if a partition blocks the command. */
 bool node_restart(struct node *node, node_id server, sim_time pause);
 
-/* The nodes of the system that the scenario gives for the dependency `use` ("uses": {"db": "store"}). Returns the
- * first id, and their number in `*count`; ids are consecutive. NODE_NONE if the scenario gives no such system. */
+/* Finds the nodes of the system that the scenario assigns to the dependency `use` ("uses": {"db": "store"}). Returns
+ * the first id, and their number in `*count`; ids are consecutive. NODE_NONE if the scenario assigns no system. */
 node_id node_use(const struct node *node, const char *use, size_t *count);
 
 /* What the scenario says about dependency number `use` of the model's table; systems covered by "*" come last. */
 struct use_info {
-    const char *name; /* NULL: there are fewer dependencies */
-    size_t nodes;     /* 0: the scenario does not give one */
-    double share;     /* the share of requests that need it, and how often (`count`); only for "*" */
+    const char *name; /* NULL: there is no dependency with this number */
+    size_t nodes;     /* number of nodes; 0: the scenario assigns no system */
+    /* Only for "*": the share of requests that call it; `count` is the number of calls per such request. */
+    double share;
     uint32_t count;
-    bool is_spread;      /* it spreads its keys over its nodes (node_place) */
+    bool is_spread;      /* the system spreads its keys over its nodes (node_place) */
     uint32_t operations; /* bit 1 << kind for each operation that it supports */
 };
 struct use_info node_use_info(const struct node *node, uint32_t use);
@@ -344,10 +353,10 @@ uint32_t node_region(const struct node *node, size_t index);
 uint64_t node_system_id(const struct node *node);
 const char *node_system_name(const struct node *node); /* as in the scenario */
 /* Per-node pointers that survive crashes; initially NULL. They are for models that keep something outside of the
- * simulated world, such as a real process. When the run is over, the model's `release` gets the first one. */
+ * simulated world, such as a real process. When the run is over, the model's `release` receives the first pointer. */
 enum { NODE_LASTING = 2 };
 void **node_lasting(struct node *node);
-/* Reports that the node's software has ended although no fault stopped it. This violates the check "no-exits". The
+/* Reports that the node's software has exited although no fault stopped it. This violates the check "no-exits". The
  * system's first `report` becomes the explanation: one line that says what happened, then lines with evidence. */
 void node_report_exit(struct node *node, const char *report);
 /* Whether this client's process is down. For models whose nodes hold the state of a library that runs in the
@@ -364,20 +373,20 @@ const uint32_t *graph_followers(const struct graph *graph, uint64_t user, size_t
 const uint32_t *graph_followees(const struct graph *graph, uint64_t user, size_t *count); /* ascending */
 bool graph_is_active(const struct graph *graph, uint64_t user); /* false: an abandoned account */
 
-/* A shop, and the posts that its customers write to their followers. Everything is computed from the graph and from
- * numbers, so that all stores start with the same data, whatever their data model. Orders and products are numbered
- * from 1, like users. */
+/* A shop, and the posts that its customers write to their followers. Everything is computed from the graph and from the
+ * numbers of orders and users, so that all stores start with the same data, whatever their data model. Orders and
+ * products are numbered from 1, like users. */
 enum { SHOP_MOST_ITEMS = 6, SHOP_PURCHASES = 10, SHOP_POSTS = 10, ANSWER_MOST = 20 /* posts or users in a reply */ };
 struct shop_order {
     uint32_t customer, count;
     uint32_t products[SHOP_MOST_ITEMS];
 };
 struct shop_order shop_order(const struct graph *graph, uint64_t number);
-/* The customer's newest orders, by `number` from 0 (the newest) to SHOP_PURCHASES - 1. */
+/* Returns one of the customer's newest orders. `number` goes from 0 (the newest) to SHOP_PURCHASES - 1. */
 uint64_t shop_purchase(const struct graph *graph, uint64_t customer, uint32_t number);
 int64_t shop_price(uint64_t product);
-/* The user's SHOP_POSTS posts, by `number` from 0 (the newest). Of two posts, the greater one is newer, even if they
- * are from different users. */
+/* Returns one of the user's SHOP_POSTS posts; `number` 0 is the newest. Of two posts, the one with the greater value is
+ * newer, even if they are from different users. */
 int64_t shop_post(uint64_t user, uint32_t number);
 
 /* The data from the scenario's "inputs". It exists before the first boot, and no crash deletes it. */
@@ -389,7 +398,7 @@ const struct inputs *node_inputs(const struct node *node);
 /* ---- Time and random draws ---------------------------------------------------------------------------------- */
 
 sim_time node_monotonic(const struct node *node); /* never goes back; runs fast or slow by the node's drift */
-sim_time node_wall(const struct node *node);      /* may be wrong, and may jump in both directions */
+sim_time node_wall(const struct node *node);      /* may be skewed, and may jump in both directions */
 
 /* Arms timer `timer` (its index in the model's table) to fire after `delay` on the node's monotonic clock. This
  * replaces its previous time. Re-arming is very cheap. */
@@ -413,8 +422,8 @@ void *node_resize(struct node *node, void *memory, size_t bytes); /* as realloc;
 void node_free(struct node *node, void *memory);                  /* NULL is allowed */
 
 /* A table of entries in a node's memory, found by key, and listed in the order in which they were added. Each entry
- * begins with its key, a uint64_t; the model defines the rest. All zero is an empty table. Pointers to entries are
- * valid until the next one is added or removed. */
+ * begins with its key, a uint64_t; the model defines the rest. An all-zero struct is an empty table. Pointers to
+ * entries are valid until the next one is added or removed. */
 struct node_table {
     void *entries; /* `count` of them, one after another */
     uint32_t *places;
@@ -429,7 +438,8 @@ void node_table_clear(struct node *node, struct node_table *table);
 
 /* The times at which entries of a table need attention, on the node's monotonic clock. With it, one timer serves any
  * number of entries, and its handler looks only at those that are due. Each entry keeps its own time in a member. Add
- * the key whenever that member is set; nothing has to be removed when it changes. All zero: an empty queue. */
+ * the key whenever that member is set; nothing has to be removed when it changes. An all-zero struct is an empty
+ * queue. */
 struct wake_queue {
     struct wake {
         sim_time at;
@@ -438,27 +448,28 @@ struct wake_queue {
     uint32_t count, capacity;
 };
 
-enum wake_order { WAKE_FORWARDS, WAKE_BACKWARDS }; /* through the entries of the table */
+enum wake_order { WAKE_FORWARDS, WAKE_BACKWARDS }; /* direction in which the table's entries are visited */
 
 void wake_add(struct node *node, struct wake_queue *queue, uint64_t key, sim_time at);
-/* Removes a key whose time has come; false: there is none. */
+/* Removes a key that is due; returns false if there is none. */
 bool wake_take(const struct node *node, struct wake_queue *queue, uint64_t *key);
-/* Removes all keys whose time has come, and calls `visit` once for each that has an entry. The entry's time may have
- * changed since its key was added, so `visit` has to check it. It may change the table and add to the queue. */
+/* Removes all keys that are due, and calls `visit` once for each that has an entry. The entry's time may have changed
+ * since its key was added, so `visit` has to check it. It may change the table and add to the queue. */
 void wake_each_due(struct node *node, void *state, struct wake_queue *queue, const struct node_table *table,
                    enum wake_order order, void (*visit)(struct node *node, void *state, void *entry));
 /* The earliest queued time that still matches its entry's sim_time at `time_offset`; SIM_NEVER: none. */
 sim_time wake_next(struct wake_queue *queue, const struct node_table *table, size_t time_offset);
 
-/* An entry of a table of values by key, and the effect of an operation on such a table. It uses the operation's `kind`,
- * `key`, `value`, `expected`, `value_bytes`, `version` and `lifetime`, as in operation_apply. Returns the operation's
- * result. */
+/* An entry of a key-value table. stored_apply applies an operation to such a table, as operation_apply defines it, and
+ * returns the result. It uses the operation's `kind`, `key`, `value`, `expected`, `value_bytes`, `version` and
+ * `lifetime`. */
 struct stored_value {
     uint64_t key;
     int64_t value;
     uint32_t value_bytes;
     uint32_t version; /* increases by one with each change, even if the value stays the same; 1: never written */
-    /* As in the request that wrote it; OP_INCREMENT and OP_APPEND change neither the lifetime nor its start. */
+    /* The lifetime from the request that wrote the value. OP_INCREMENT and OP_APPEND change neither the lifetime nor
+     * its start. */
     sim_time lifetime;
     uint32_t lived_since; /* the version at which the lifetime started */
 };
@@ -468,8 +479,8 @@ struct reply stored_get(const struct node_table *store, uint64_t key); /* the re
 /* Whether the key of an OP_READ has a value, according to its reply. The value is not enough, because the initial data
  * has the value 0. */
 bool reply_has_value(const struct reply *reply);
-/* Whether a request is an OP_READ, or an OP_TRANSACTION that is marked as read-only and contains only reads; and the
- * reply to such a request. */
+/* Whether a request is an OP_READ, or an OP_TRANSACTION that is marked as read-only and contains only reads. The second
+ * function returns the reply to such a request. */
 bool stored_only_reads(const struct node *node, const struct request *request);
 struct reply stored_reply_to_read(struct node *node, const struct node_table *store, const struct request *request);
 
@@ -487,15 +498,15 @@ void stored_notify(struct node *node, struct stored_watches *watches, const stru
 /* Sends this reply to all waiting watches, because this node can no longer notify them. */
 void stored_release(struct node *node, struct stored_watches *watches, struct reply reply);
 
-/* The expiry of keys. For all copies of a store to agree on it, the leader alone puts expiries into the log that all
- * copies follow: it notes the operations that it has applied, arms a timer, and logs the operations that
+/* Key expiry. All replicas must agree on when a key expires, so only the leader decides, and it puts each expiry into
+ * the replicated log. The leader notes the operations that it has applied, arms a timer, and logs the operations that
  * stored_expire returns. */
 struct stored_expiries {
     struct stored_expiry *heap; /* the earliest expiry comes first */
     uint32_t count, capacity;
 };
 
-/* The clock for expiry has jumped forwards by `jump`, or backwards if that is negative. */
+/* Call it when the clock used for expiry has jumped forwards by `jump` (backwards if negative). */
 void stored_jump(struct stored_expiries *expiries, sim_time jump);
 
 /* Schedules the expiry of the key, if it has a lifetime, on this node's monotonic clock. The time is extended by the
@@ -503,18 +514,18 @@ void stored_jump(struct stored_expiries *expiries, sim_time jump);
  * next expiry, SIM_NEVER if there is none. */
 sim_time stored_schedule_expiry(struct node *node, struct stored_expiries *expiries, const struct node_table *store,
                                 uint64_t key, int64_t drift_ppm);
-/* The same for all keys, for a node that has become leader: their lifetimes start again. */
+/* Like stored_schedule_expiry, but for all keys. A node calls it when it becomes leader: all lifetimes start again. */
 sim_time stored_schedule_expiries(struct node *node, struct stored_expiries *expiries, const struct node_table *store,
                                   int64_t drift_ppm);
-/* The next key that has expired, as an operation that empties it unless it has a new value by then; false if there
- * is none. `*wait`: when to call this again, SIM_NEVER if nothing expires. */
+/* Finds the next expired key, and returns an operation that deletes it unless it has been written again by then.
+ * Returns false if no key has expired. `*wait`: when to call this again, SIM_NEVER if nothing expires. */
 bool stored_expire(struct node *node, struct stored_expiries *expiries, const struct node_table *store,
                    struct request *operation, sim_time *wait);
 
 /* A client session: the results that the client may still ask for with a retry (Ongaro's dissertation, 6.3). A retry
  * gets the first reply instead of having a second effect. Sessions never expire, and results are deleted once the
- * client has settled them (`settled` of a request). This is an entry of a table, or the start of one; if everything
- * except the key is zero, nothing is known about the session. */
+ * client has settled them (`settled` of a request). This struct is a table entry, or the first member of one. If
+ * everything except the key is zero, nothing is known about the session. */
 struct client_session {
     uint64_t id;      /* request.session */
     uint64_t settled; /* results up to this sequence have been deleted */
@@ -531,25 +542,27 @@ enum session_answer { SESSION_NEW, SESSION_DONE, SESSION_FORGOTTEN };
 enum session_answer session_find(const struct client_session *session, uint64_t sequence, int64_t *value);
 void session_keep(struct node *node, struct client_session *session, uint64_t sequence, int64_t value);
 void session_settle(struct client_session *session, uint64_t settled);
-void sessions_clear(struct node *node, struct node_table *sessions); /* entries that begin with a session */
+/* For a table whose entries begin with a struct client_session. */
+void sessions_clear(struct node *node, struct node_table *sessions);
 
 /* The state that all nodes of a replicated store share, because they apply the same operations in the same order:
- * values by key, and client sessions. All zero: nothing has been applied yet. */
+ * values by key, and client sessions. In an all-zero struct, nothing has been applied yet. */
 struct stored_state {
     struct node_table values;   /* struct stored_value, by key */
     struct node_table sessions; /* struct client_session */
 };
 
-/* Applies an operation, but each operation of a session (`session`, `sequence`; 0: none) only once: a retry gets the
- * first reply, or REPLY_UNKNOWN if that has been deleted. An OP_READ changes nothing. */
+/* Applies an operation. An operation of a session (`session`, `sequence`; 0: none) is applied only once: a retry gets
+ * the first reply, or REPLY_UNKNOWN if that has been deleted. An OP_READ changes nothing. */
 struct reply stored_state_apply(struct node *node, struct stored_state *state, const struct request *operation);
-/* The reply of stored_state_apply to an operation that was already done; false if it was not. */
+/* Gets the reply that stored_state_apply gives to an operation that was already applied; false if it was not
+ * applied. */
 bool stored_state_recall(const struct stored_state *state, const struct request *operation, struct reply *reply);
 uint64_t stored_state_hash(const struct stored_state *state); /* equal for equal states */
-/* The whole state as one block in the node's memory, for disks and messages; `*value_bytes`: the size of the values
- * that it represents. */
+/* Saves the whole state as one block in the node's memory, for disks and messages. Sets `*value_bytes` to the nominal
+ * size of its values. */
 void *stored_state_save(struct node *node, const struct stored_state *state, size_t *bytes, uint64_t *value_bytes);
-/* Replaces the state with a saved one. False, without any change, if that is damaged. */
+/* Replaces the state with a saved one. Returns false, and changes nothing, if the saved state is damaged. */
 bool stored_state_load(struct node *node, struct stored_state *state, const void *saved, size_t bytes);
 
 /* ---- Disk ---------------------------------------------------------------------------------------------------- */
@@ -572,8 +585,8 @@ disk_ticket node_log_truncate(struct node *node, uint64_t end); /* drops the rec
 disk_ticket node_log_trim(struct node *node, uint64_t first);   /* drops the records before number `first` */
 disk_ticket node_record_put(struct node *node, uint32_t record, const void *bytes, size_t size);
 
-/* A write's `bytes` may represent more data (a value of 4 KiB is stored as a number). The disk then adds `extra`
- * bytes to the next write. */
+/* Adds `extra` bytes to the size of the next write. Use it when a record represents more data than it holds, such as a
+ * value of 4 KiB that is stored as a number. */
 void node_disk_extra(struct node *node, size_t extra);
 
 bool node_disk_done(const struct node *node, disk_ticket ticket); /* never true if the write failed */
@@ -586,15 +599,15 @@ disk_ticket node_page_put(struct node *node, uint32_t page, const void *bytes, s
 const void *node_page_get(const struct node *node, uint32_t page, size_t *bytes);
 
 /* Simulates reading `pieces` pieces with `bytes` in total, one after another, once the disk has finished its earlier
- * work. Then the handler disk_read gets the name that this function returns. This only takes time, and returns no
- * data: the node has the data in its memory all the time, and the model's own cache decides when a disk is needed. */
+ * work. Then the handler disk_read gets the id that this function returns. This only takes time, and returns no data:
+ * the node has the data in its memory all the time, and the model's own cache decides when a disk is needed. */
 uint64_t node_disk_read(struct node *node, uint32_t pieces, size_t bytes);
 
-/* For reading in `recover`, which sees only durable records. Log records are numbered from 0, and exist from
- * node_log_first up to, but not including, node_log_end. Returns NULL and 0 bytes if there is no such record, or if the
- * disk cannot read it (a gap after a torn write, or detected corruption). A torn record is shorter than it was, with at
- * least one byte. Undetected corruption changes the bytes, but not their number. To continue after the records before
- * the first bad one, truncate the log there: new records are appended at node_log_end. */
+/* Functions that read the disk in `recover`; they see only durable records. Log records are numbered from 0, and exist
+ * from node_log_first up to, but not including, node_log_end. Returns NULL and 0 bytes if there is no such record, or
+ * if the disk cannot read it (a gap after a torn write, or detected corruption). A torn record is shorter than it was,
+ * with at least one byte. Undetected corruption changes the bytes, but not their number. To continue after the last
+ * good record, truncate the log at the first bad one: new records are appended at node_log_end. */
 uint64_t node_log_first(const struct node *node);
 uint64_t node_log_end(const struct node *node);
 const void *node_log_read(const struct node *node, uint64_t number, size_t *bytes);
@@ -606,7 +619,7 @@ const void *node_record_get(const struct node *node, uint32_t record, size_t *by
  * model must stop until it is restarted. The model defines the type of an entry. Pointers to entries are valid until
  * the log changes. */
 struct durable_log {
-    void *entries; /* `count` of them, one after another, from index `first` on */
+    void *entries; /* `count` consecutive entries, starting at index `first` */
     struct durable_place {
         disk_ticket ticket; /* ticket of the entry's newest write */
         uint64_t record;    /* record number in the disk's log */
@@ -626,9 +639,9 @@ uint64_t durable_log_record(const struct durable_log *log, uint64_t index);
 
 /* Appends an entry and writes its first `bytes`. */
 void durable_log_append(struct node *node, struct durable_log *log, const void *entry, size_t bytes);
-/* The same in two steps, for records that differ from entries, or are written later. The first function returns the
- * entry; if there is none, it creates this one and all missing ones before it, zeroed and unwritten. The second one
- * may be called again: the newest record counts. */
+/* Like durable_log_append, but in two steps, for records that differ from their entries or are written later. The first
+ * function returns the entry. If the entry does not exist, it creates it and all missing earlier ones, zeroed and
+ * unwritten. The second function writes the record. It may be called again: the newest record counts. */
 void *durable_log_make(struct node *node, struct durable_log *log, uint64_t index);
 void durable_log_write(struct node *node, struct durable_log *log, uint64_t index, const void *record, size_t bytes);
 
@@ -646,7 +659,7 @@ void durable_log_advance(const struct node *node, struct durable_log *log); /* u
  * returns the record's size, at most `room`, and zeroes the rest of the room; 0: the record does not exist, or the
  * disk cannot read it. */
 size_t durable_log_read(const struct node *node, const struct durable_log *log, void *record, size_t room);
-/* The entry, for the caller to fill in. */
+/* Restores the entry at `index`, and returns it for the caller to fill in. */
 void *durable_log_restore(struct node *node, struct durable_log *log, uint64_t index);
 void durable_log_recovered(struct node *node, struct durable_log *log);
 
@@ -664,7 +677,7 @@ struct admin_request {
 
 enum admin_answer {
     ADMIN_REFUSED,  /* this node cannot do it, or not now: try again later */
-    ADMIN_ACCEPTED, /* it has begun; send the request again to find out whether it is done, or for the next step */
+    ADMIN_ACCEPTED, /* it has begun; repeat the request to find out whether it is done, or to start the next step */
     ADMIN_DONE      /* the system is in the requested state */
 };
 
@@ -682,27 +695,27 @@ enum probe_kind {
     PROBE_COMMIT,    /* the node knows that entries up to index a are committed; b is its current term */
     PROBE_APPLY,     /* the node applied the entry at index a, with content hash c, to its state machine */
     PROBE_VOTE,      /* the node voted for node a in term b */
-    /* The node has a snapshot of everything up to index a: one that it took itself, installed, or found at boot. b
-     * is the hash of the log up to there, begun with 0 and continued with each entry: hash =
-     * probe_hash(probe_hash(hash, term), content hash). c is a hash of the state after applying a, the same on every
-     * node that holds the same state. From now on, the log up to a is the one in the snapshot, and applied. Later
-     * entries stay, unless they were truncated first. */
+    /* The node has a snapshot of everything up to index a: one that it took itself, installed, or found at boot. b is
+     * the hash of the log up to there. It starts at 0 and is updated for each entry: hash = probe_hash(probe_hash(hash,
+     * term), content hash). c is a hash of the state after applying a, the same on every node that holds the same
+     * state. From now on, the log up to a is the one in the snapshot, and counts as applied. Later entries stay, unless
+     * they were truncated first. */
     PROBE_SNAPSHOT,
     /* A sample of one of the model's metrics: number a of its table `metrics`, with the value b (an int64_t; 1 if
-     * something is only counted). If c is 1, it is not part of the trace hash: for metrics that are added to a model
-     * later. */
+     * something is only counted). If c is 1, the sample is left out of the trace hash; use that for metrics that are
+     * added to a model later. */
     PROBE_MEASURE,
     PROBE_SUSPECT, /* the node now assigns node a the status b (enum suspicion) */
-    /* For protocols that agree on one value per slot, in any order of slots. The first: the node proposes content c
-     * for slot a in ballot b. The second: the node knows that content c was decided for slot a. */
+    /* For protocols that agree on one value per slot, in any order of slots. PROBE_PROPOSE: the node proposes content c
+     * for slot a in ballot b. PROBE_DECIDE: the node knows that content c was decided for slot a. */
     PROBE_PROPOSE,
     PROBE_DECIDE,
-    /* The node starts or ends work on something that only one node may work on at a time: number a. b identifies
-     * this piece of work. A crash ends it too. */
+    /* The node starts or ends work on resource a, which only one node may work on at a time. b identifies this piece of
+     * work. A crash also ends the work. */
     PROBE_ENTER,
     PROBE_LEAVE,
-    /* b of the c readers of content a have received it, as reported by any node of the system. If b and c are 0, the
-     * content has just been published, and no reader has it yet. */
+    /* Content a has reached b of its c readers; any node of the system may report this. If b and c are 0, the content
+     * has just been published, and no reader has it yet. */
     PROBE_REACH,
     PROBE_KIND_COUNT
 };
@@ -714,8 +727,8 @@ struct probe {
     uint64_t a, b, c;
 };
 
-/* Adds a word to the run's trace hash: for models whose messages come from outside of the simulated world, so that a
- * run that is not reproducible is detected. */
+/* Adds a word to the run's trace hash. Models whose messages come from outside the simulated world use it to detect
+ * runs that are not reproducible. */
 void node_fold(struct node *node, uint64_t word);
 
 /* Publishes a fact, for invariants, metrics and pictures. */
@@ -723,7 +736,7 @@ void node_probe(struct node *node, enum probe_kind kind, uint64_t a, uint64_t b,
 
 /* A hash for the contents of probes: the same bits on every machine. Start with hash 0. */
 uint64_t probe_hash(uint64_t hash, uint64_t word);
-uint64_t probe_hash_words(uint64_t hash, const uint64_t *words, size_t count); /* one after the other */
+uint64_t probe_hash_words(uint64_t hash, const uint64_t *words, size_t count); /* adds the words in order */
 
 /* ---- Inspection ---------------------------------------------------------------------------------------------- */
 
@@ -789,11 +802,11 @@ struct message_type {
     const char *meaning;
 };
 
-/* A metric that the model defines. From the samples that nodes report (PROBE_MEASURE), users get
- * MODEL.NAME.STATISTIC, with count, sum, mean, min, p50, p99, max, and variation: how unevenly the samples are
- * distributed over the nodes, as the standard deviation of the nodes' sums divided by their mean. If the name ends
- * with ".time", samples are in nanoseconds, and are shown in seconds; if it ends with ".share" or ".factor", they
- * are in billionths. */
+/* A metric that the model defines. From the samples that nodes report (PROBE_MEASURE), users get MODEL.NAME.STATISTIC.
+ * The statistics are count, sum, mean, min, p50, p99, max and variation. Variation says how unevenly the samples are
+ * distributed over the nodes, as the standard deviation of the nodes' sums divided by their mean. If the name ends with
+ * ".time", samples are in nanoseconds, and are shown in seconds; if it ends with ".share" or ".factor", they are in
+ * billionths. */
 struct model_metric {
     const char *name;    /* "detection.time" */
     const char *meaning; /* a sentence */
@@ -816,7 +829,7 @@ struct metric_story {
 /* A claim of a model: `check` holds under any faults of these kinds, if the parameters meet the condition. */
 struct claim {
     const char *check;
-    const char *faults; /* kinds of faults that it tolerates, separated by spaces; "*" for all within the list */
+    const char *faults; /* kinds of faults that the claim tolerates, separated by spaces; "*" means all kinds */
     const char *unless; /* parameter values that void the claim, in words; NULL: none */
 };
 
@@ -831,12 +844,13 @@ struct claim {
     "partition crash restart pause torn-write slow-disk stall-disk clock-jump clock-drift slow-node degrade "          \
     "drop-messages"
 
-/* The boundary of a claim: what breaks `check`, according to theory, when it is added to what the claim allows. A
- * test hunts at every boundary, to make sure that claims end where they should. */
+/* The boundary of a claim: a fault or setting beyond what the claim allows, which in theory breaks `check`. A test
+ * hunts at every boundary, to make sure that claims end where they should. */
 struct boundary {
     const char *check;
-    const char *faults; /* kinds of faults needed, including those that the claim tolerates; clock-drift is then faster
-                           than max_clock_drift_ppm. Separated by spaces; NULL: none */
+    /* Kinds of faults that break the claim, including any tolerated kinds that are also needed; separated by spaces;
+     * NULL: none. Here clock-drift exceeds max_clock_drift_ppm. */
+    const char *faults;
     const char *params; /* settings needed: "reads=lease batch=1"; NULL: none */
     const char *why;    /* a sentence */
 };
@@ -852,25 +866,27 @@ struct companion {
 
 /* A dependency of a model: a system that its nodes call, as scenarios name it in "uses". */
 struct model_use {
-    const char *name;    /* the last row may have "*": all others that the scenario gives, in its order */
+    const char *name; /* the last row may be "*", which covers all other dependencies in the scenario, in their order */
     const char *meaning; /* a sentence */
-    uint32_t operations; /* operations that it gets: bit 1 << kind; 0: those that this system itself gets */
-    bool is_optional;    /* node_use says whether it exists */
-    bool is_passed_on;   /* clients' operations go there unchanged, so their effects are found there */
-    bool is_apart;       /* a separate system: no other dependency of this model with this mark may be the same one */
-    /* For models that support OP_ORDER: the part of an order that is stored there ("charge"). If the order is done, the
-     * key `order_keys` + its number has its amount at the end, otherwise nothing; checks inspect that key. The first
-     * such row is the order itself. Without any, the called nodes store it. If the last row, "*", also has parts, a
-     * scenario may name all systems of an order itself, and leave out those of the other rows. NULL: no part. */
+    /* Operations sent to it, as bits 1 << kind; 0: the operations that this system itself receives. */
+    uint32_t operations;
+    bool is_optional;  /* node_use says whether it exists */
+    bool is_passed_on; /* clients' operations are forwarded to it unchanged, so their effects are found there */
+    bool is_apart;     /* dependencies of this model that have this flag must all be different systems */
+    /* For models that support OP_ORDER: the name of the part of an order that this dependency stores ("charge"); NULL:
+     * it stores no part. Checks inspect the key `order_keys` + the order's number. At the end, that key holds the
+     * amount if the order is done, and is empty otherwise. The first row with a part stores the order itself; if no row
+     * has a part, the called nodes store it. If the last row, "*", also has a part, a scenario may name all systems of
+     * an order itself, and omit the dependencies of the other rows. */
     const char *order_part;
     uint64_t order_keys;
 };
 
-/* The scenario's plans for a system, other than the parameters. */
+/* What the scenario specifies for a system, apart from its parameters. */
 struct run_plan {
     sim_time duration; /* duration of the run */
-    uint32_t uses;     /* number of systems given for the dependency "*" */
-    uint32_t given;    /* bit 1 << index for each of the model's `uses` for which there is a system */
+    uint32_t uses;     /* number of systems assigned to the dependency "*" */
+    uint32_t given;    /* bit 1 << index for each of the model's `uses` that has a system assigned */
 };
 
 /* A model. Start with `abi`, `name`, `summary` and these five:
@@ -914,11 +930,11 @@ struct model {
     bool has_leader;                     /* clients that route by "leader" can find one */
 
     /* Checks conditions that involve several parameters: returns NULL, or a static sentence that says what is wrong.
-     * "{nodes}" in it stands for the number of nodes. */
+     * "{nodes}" in the sentence is replaced by the number of nodes. */
     const char *(*check_params)(const void *params, size_t nodes);
 
-    /* Whether one of the claims holds with these parameters, as `unless` says in words; NULL: all of them always do.
-     * `bug` must not void a claim here, because a hunt looks for the claims that the bug breaks. */
+    /* Whether a claim applies with these parameters: the code for what `unless` says in words. NULL: all claims always
+     * apply. `bug` must not void a claim here, because a hunt looks for the claims that the bug breaks. */
     bool (*claim_stands)(const struct claim *claim, const void *params, size_t nodes);
 
     /* Names of the parameters that decide what is claimed, rather than how the model achieves it. Hunts mostly leave
@@ -926,14 +942,15 @@ struct model {
     const char *const *promises;
 
     /* Whether the model's code runs in the client: the node that a client calls acts on the client's machine. Requests
-     * and replies between the two take no time and use no network. But a message from such a node to itself does,
-     * because it goes from the client to that node. NULL: never. */
+     * and replies between the two take no time and use no network. But a message from such a node to itself does use
+     * the network, because it represents a message from the client to that node. NULL: never. */
     bool (*acts_at_client)(const void *params);
 
-    /* First boot, or the boot after the disk was lost, which the node cannot distinguish. The state is zeroed, and
-     * the disk is empty. */
+    /* Called at the first boot, and at the boot after a disk loss; the node cannot tell the two apart. The state is
+     * zeroed, and the disk is empty. */
     void (*start)(struct node *node, void *state);
-    /* Boot after a crash: the state is zeroed, and the disk is as it survived. NULL: like `start`. */
+    /* Called at the boot after a crash. The state is zeroed, and the disk holds what survived. NULL: `start` is called
+     * instead. */
     void (*recover)(struct node *node, void *state);
     void (*message)(struct node *node, void *state, const struct message *message);
     void (*timer)(struct node *node, void *state, uint32_t timer);
@@ -948,44 +965,44 @@ struct model {
 
     /* Read-only views of a state, for users and metrics. Any of them may be NULL. */
     void (*inspect)(const void *state, struct inspector *to);
-    /* The value that this node would hold for `key` if everything stopped now. True with 0 if it should have a value
-     * but does not, so that it differs from its replicas; false if this node is not responsible for the key. */
+    /* The value that this node would hold for `key` if everything stopped now. If the node should have a value but has
+     * none, it returns true with the value 0, so that it differs from its replicas. It returns false if this node is
+     * not responsible for the key. */
     bool (*peek)(const void *state, uint64_t key, int64_t *value);
-    /* For systems that keep concurrent values: all of them, at most `room`; returns their number. NULL: there is
-     * only the value from `peek`. */
+    /* For systems that keep concurrent values: writes all values of the key, at most `room`, and returns how many.
+     * NULL: there is only the value from `peek`. */
     size_t (*siblings)(const void *state, uint64_t key, int64_t *values, size_t room);
 
-    /* A surprising effect of these parameters, as a static sentence that is shown as a note next to the results;
-     * NULL: none. The whole handler may be NULL. */
+    /* Describes a surprising effect of these parameters. Returns a static sentence, which is shown as a note next to
+     * the results, or NULL if there is none. The handler may be NULL. */
     const char *(*advise)(const void *params, size_t nodes);
     /* At a leader: the role of the system's node number `index`: ROLE_FOLLOWER if it has a vote, ROLE_LEARNER, or
      * ROLE_NONE. NULL: operators have to rely on the replies of `admin`. */
     enum node_role (*member)(const void *state, size_t index);
 
-    /* Boot of a new machine with an empty disk, which replaces one that was removed from the system (the fault
-     * replace), and will be added. NULL: like `start`. */
+    /* Called at the boot of a new machine with an empty disk. It replaces a machine that was removed from the system
+     * (the fault "replace"), and is about to be added as a member. NULL: `start` is called instead. */
     void (*join)(struct node *node, void *state);
-    const struct model_use
-        *uses;          /* ends with a NULL name; NULL: any systems that the scenario gives, found with node_use */
-    bool has_versions;  /* it supports `version` in requests, and returns it in replies */
-    bool has_lifetimes; /* it supports `lifetime` in requests */
+    const struct model_use *uses; /* ends with a NULL name; NULL: the scenario may assign any systems (see node_use) */
+    bool has_versions;            /* it supports `version` in requests, and returns it in replies */
+    bool has_lifetimes;           /* it supports `lifetime` in requests */
     /* For queues and topics: whether this node has the message, and `group` can still receive it, for the first time
      * or again. */
     bool (*holds)(const void *state, uint64_t key, uint64_t group, int64_t message);
-    bool has_groups; /* for topics: each consumer group gets every message, instead of a single group */
+    bool has_groups; /* for topics: it supports several consumer groups, each of which gets every message */
     bool is_spread;  /* keys are spread over the nodes: node_place */
     bool has_fences; /* it supports `fence` in requests */
-    /* Whether the model `used` is suitable for dependency number `use` with these parameters (`used` is NULL if none
-     * is given): NULL, or a static sentence that says what is wrong. The handler may be NULL: then any model that
+    /* Whether the model `used` is suitable for dependency number `use` with these parameters (`used` is NULL if none is
+     * given). Returns NULL, or a static sentence that says what is wrong. The handler may be NULL: then any model that
      * supports the operations in `uses` is suitable. */
     const char *(*check_use)(const void *params, uint32_t use, const struct model *used);
     /* Like check_use, for the parameters of the dependency. The handler may be NULL. */
     const char *(*check_used)(const void *params, uint32_t use, const struct model *used, const void *used_params);
     const struct companion *companions; /* ends with a NULL model; NULL: none */
     bool is_single;                     /* its systems have only one node */
-    /* For a model that spreads requests over several systems: the index of the dependency that has this key, as far
-     * as this node knows, and how recent that is. If nodes disagree, the one with the greatest `since` counts.
-     * False: unknown. NULL: checks cannot tell where the data is. */
+    /* For a model that spreads requests over several systems: sets `*use` to the dependency that has this key,
+     * according to this node, and `*since` to how recent that information is. If nodes disagree, the one with the
+     * greatest `since` counts. False: unknown. NULL: checks cannot tell where the data is. */
     bool (*home)(const void *state, const void *params, uint64_t key, uint32_t *use, uint64_t *since);
     /* A read that node_disk_read started has finished. */
     void (*disk_read)(struct node *node, void *state, uint64_t read);
@@ -993,23 +1010,23 @@ struct model {
     const char *(*advise_run)(const void *params, const struct run_plan *plan);
     const struct metric_story *stories; /* ends with a NULL text; NULL: none */
     /* For `spacelike explore`, which tries every order of events: a hash of everything in a state (or in `message`,
-     * unless that is NULL) that can still matter, without times. Two states with the same hash count as equal.
-     * False: this one cannot be hashed. NULL: none can. */
+     * unless that is NULL) that can still matter, without times. Two states with the same hash count as equal. Returns
+     * false if this state cannot be hashed. NULL: no state can be hashed. */
     bool (*digest)(const struct node *node, const void *state, const struct message *message, uint64_t *hash);
     /* Also for `spacelike explore`: whether the receiver of `message`, which is in flight, will neither act on it nor
      * reply, whenever it arrives, and even if the node crashes first. An example is a reply that only counts in an
      * earlier term. NULL: never. */
     bool (*ignores)(const struct node *node, const void *state, const struct message *message);
-    /* Also for `spacelike explore`: whether all nodes of a system with these parameters are equivalent. If two of
-     * them are swapped everywhere, the system continues as before, except for their names. The handler may be NULL:
-     * they are not. */
+    /* Also for `spacelike explore`: whether all nodes of a system with these parameters are equivalent. If two of them
+     * are swapped everywhere, the system continues as before, except for their names. The handler may be NULL: the
+     * nodes then count as different. */
     bool (*has_equal_nodes)(const void *params);
     /* For a model whose log is never trimmed: reports every write that this node has, including those that later
      * ones replaced, so that a check can find acknowledged writes that were discarded. NULL: only the final values
      * are known. */
     void (*writes)(const void *state, void (*tell)(void *context, uint64_t session, uint64_t sequence), void *context);
-    /* Whether the model can run a system of this name: NULL, or a static sentence that says what is wrong. "{system}"
-     * in it stands for the name. The handler may be NULL. */
+    /* Whether the model can run a system of this name. Returns NULL, or a static sentence that says what is wrong.
+     * "{system}" in the sentence is replaced by the name. The handler may be NULL. */
     const char *(*check_system)(const char *name);
     /* Clients write only small numbers, because the nodes cannot handle large ones. */
     bool has_small_values;

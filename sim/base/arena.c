@@ -107,7 +107,7 @@ void arena_free(struct arena *arena, void *memory, size_t bytes) {
         return;
     }
     unsigned class = class_of(bytes);
-    assert(class < ARENA_CLASSES); /* memory of that size was never handed out */
+    assert(class < ARENA_CLASSES); /* no block of this size was ever allocated */
     memcpy(memory, &arena->free_lists[class], sizeof(void *));
     arena->free_lists[class] = memory;
 }
@@ -123,9 +123,9 @@ void arena_each_free(const struct arena *arena, size_t least, void (*visit)(void
     }
 }
 
-/* Extends the last block in place. False if it is not the last, needs another alignment, or could move to a free block.
- * Without that last rule, a node that frees all its memory and grows again, as in a restart, would take new memory each
- * time. */
+/* Extends the last block in place. False if the block is not the last, needs a different alignment, or could move to a
+ * free block. Without that last rule, a node that frees all its memory and grows again, as in a restart, would take new
+ * memory each time. */
 static bool extend(struct arena *arena, void *memory, size_t old_bytes, size_t new_bytes) {
     unsigned old_class = class_of(old_bytes), new_class = class_of(new_bytes);
     if (new_class < old_class || new_class >= ARENA_CLASSES || arena->free_lists[new_class] != NULL) {
@@ -169,7 +169,7 @@ void *arena_array_reserve(struct arena *arena, void *array, uint32_t count, uint
         wanted *= 2;
     }
     if (wanted > UINT32_MAX) {
-        wanted = UINT32_MAX; /* the last doubling of a 32-bit capacity; element UINT32_MAX itself has no room */
+        wanted = UINT32_MAX; /* the last doubling of a 32-bit capacity; there is no room for element UINT32_MAX */
     }
     if (wanted <= count) {
         die(arena, (size_t)count * element);

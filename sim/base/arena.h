@@ -4,7 +4,7 @@
  * belongs to a run lives elsewhere, so that a run can be copied and restored as bytes. Allocation in the event loop
  * goes through arena_alloc and arena_free, which reuse memory by size class and hardly ever call the system.
  *
- * The block handed out last grows in place, so an array with an arena of its own never moves. */
+ * The most recently allocated block grows in place, so an array with an arena of its own never moves. */
 #ifndef SIM_BASE_ARENA_H
 #define SIM_BASE_ARENA_H
 
@@ -17,8 +17,9 @@ enum { ARENA_CLASSES = 64 }; /* up to 64 GiB in one piece */
 
 struct arena {
     uint8_t *base; /* start of the range; 64-byte aligned */
-    size_t used;   /* bytes handed out so far, free lists included; the rest is zero (code that lowers `used` must clear
-                      it) */
+    /* Bytes allocated so far, including free blocks; the rest is zero (code that lowers `used` must clear what it
+     * releases). */
+    size_t used;
     size_t reserved;                 /* size of the range */
     size_t mapped;                   /* accessible part of the range */
     const char *name;                /* for the report when the arena is exhausted */
@@ -34,7 +35,7 @@ void arena_free_all(struct arena *arena);
  * range: do not call arena_free_all. */
 void arena_init_in(struct arena *arena, const char *name, struct range range, size_t start, size_t bytes);
 
-/* Calls `visit` for each free block of at least `least` bytes. Only the first pointer in a block has a meaning. */
+/* Calls `visit` for each free block of at least `least` bytes. Only the first pointer in a block is meaningful. */
 void arena_each_free(const struct arena *arena, size_t least, void (*visit)(void *context, void *block, size_t bytes),
                      void *context);
 

@@ -1,5 +1,5 @@
-/* Samples of durations. Everything is computed in doubles of nanoseconds from our own log and exp, and rounded once at
- * the end; C leaves the order of two calls in one expression open, so each draw has its own statement. */
+/* Samples of durations. Everything is computed in nanoseconds, as doubles, with our own log and exp, and is rounded
+ * once at the end. C does not define the order of two calls in one expression, so each draw has its own statement. */
 #include "sim/base/dist.h"
 
 #include "sim/base/maths.h"
@@ -56,19 +56,19 @@ static double sample_gamma_from_one(double shape, struct draw *draw) {
 
 static double sample_gamma(double shape, double mean, struct draw *draw) {
     if (!(shape > 0)) {
-        return mean; /* also a NaN, which would never be accepted */
+        return mean; /* also returns a NaN, which the loop would never accept */
     }
     if (shape >= 1) {
         return mean / shape * sample_gamma_from_one(shape, draw);
     }
-    /* The boost of the same paper, section 6: gamma(a) is gamma(a + 1) times u^(1/a). */
+    /* For shapes below 1 (Marsaglia and Tsang, section 6): gamma(a) is gamma(a + 1) times u^(1/a). */
     double sample = sample_gamma_from_one(shape + 1, draw);
     return mean / shape * sample * maths_exp(-ziggurat_exponential(draw) / shape);
 }
 
 static const struct dist *choose_part(const struct dist *dist, struct draw *draw) {
     double u = draw_unit(draw);
-    uint32_t last = dist->count - 1; /* takes the rest if the weights sum to slightly less than 1 */
+    uint32_t last = dist->count - 1; /* the last part is chosen if the weights sum to slightly less than 1 */
     for (uint32_t i = 0; i < last; i++) {
         if (u < dist->values[i]) {
             return &dist->parts[i];

@@ -8,9 +8,10 @@
 #include <stdint.h>
 
 enum dist_kind {
-    DIST_CONSTANT,    /* a */
-    DIST_UNIFORM,     /* a to b */
-    DIST_NORMAL,      /* mean a, standard deviation b, cut at 0: negative samples are drawn again (after 64, it is 0) */
+    DIST_CONSTANT, /* a */
+    DIST_UNIFORM,  /* a to b */
+    /* Mean a, standard deviation b, truncated at 0: negative samples are redrawn (after 64 draws, the result is 0). */
+    DIST_NORMAL,
     DIST_LOGNORMAL,   /* median a, sigma b (of the logarithm) */
     DIST_EXPONENTIAL, /* mean a */
     DIST_PARETO,      /* scale a, shape b: P(X > x) = (a/x)^b */
@@ -22,7 +23,8 @@ enum dist_kind {
     DIST_KIND_COUNT
 };
 
-/* Durations in nanoseconds, as doubles: sigma, shape and weights are plain numbers. Zeroed, it is the constant 0. */
+/* Durations are nanoseconds, stored as doubles; sigma, shape and weights are plain numbers. An all-zero struct is the
+ * constant 0. */
 struct dist {
     enum dist_kind kind;
     uint32_t count;
@@ -39,7 +41,8 @@ struct dist dist_constant(int64_t value_ns);
 int64_t dist_draw(const struct dist *dist, struct draw *draw);
 
 /* The expected value in nanoseconds, before the rounding and the bounds of dist_draw; infinity if there is none (Pareto
- * of shape at most 1). For a normal distribution it is the mean after the cut at 0, so it is above the parameter a. */
+ * of shape at most 1). For a normal distribution it is the mean after truncation at 0, so it is above the parameter
+ * a. */
 double dist_mean(const struct dist *dist);
 
 /* Whether every draw gives the same value. */

@@ -1,4 +1,4 @@
-/* Addressed randomness: a draw is a function of where it is used, not of what was drawn before.
+/* Addressed randomness: a draw depends on where it is used, not on what was drawn before.
  *
  * The address is (seed, purpose, entity, counter): message n on link a-b, operation n of client k. So removing one
  * client or one message leaves every other draw as it was. An address gives a short private stream, because some

@@ -127,7 +127,7 @@ static double exp_of_sum(double x, double low) {
         return 0;
     }
     int steps = (int)(x * (STEPS * 0x1.71547652b82fep+0) + (x < 0 ? -0.5 : 0.5));
-    double high = x - steps * (LN2_HIGH / STEPS); /* exact: so is the product, and the difference cancels */
+    double high = x - steps * (LN2_HIGH / STEPS); /* exact: the product is exact, and the subtraction cancels */
     double correction = steps * (LN2_LOW / STEPS) - low;
     double r = high - correction;
     correction = (high - r) - correction; /* the rounding error of r */
@@ -137,7 +137,7 @@ static double exp_of_sum(double x, double low) {
     double grown = r + (square * sum + correction);
     int step = steps & (STEPS - 1), exponent = (steps - step) / STEPS;
     double value = step_high[step] + (step_low[step] + step_high[step] * grown);
-    /* In two steps, because 2^exponent alone may be beyond the range; only the last product can round. */
+    /* Scales in two steps, because 2^exponent alone may be out of range; only the last product can round. */
     int half = exponent / 2;
     return value * power_of_two(half) * power_of_two(exponent - half);
 }
@@ -164,8 +164,8 @@ static struct pair product_of_pairs(struct pair a, struct pair b) {
     return fast_sum(p.high, p.low + (a.high * b.low + a.low * b.high));
 }
 
-/* The logarithm of a positive finite x with an error near 2^-68 of it: a power multiplies the logarithm's error by up
- * to 745. */
+/* The logarithm of a positive finite x, with a relative error near 2^-68. This precision is needed because a power
+ * multiplies the logarithm's error by up to 745. */
 static struct pair log_of(double x) {
     int exponent;
     double f = split(x, &exponent) - 1;
@@ -205,7 +205,8 @@ double maths_pow(double base, double power) {
         return (base == 0) == (power > 0) ? 0 : MATHS_INFINITY;
     }
     struct pair log = log_of(base);
-    double estimate = log.high * power; /* |log| is at least 2^-53, so a power that passes here is below 2^63 */
+    /* |log| is at least 2^-53, so any power that passes the range check is below 2^63. */
+    double estimate = log.high * power;
     if (estimate > 710) {
         return MATHS_INFINITY;
     }
@@ -297,7 +298,7 @@ double maths_gamma(double x) {
     }
     double w = 1 / (x * x); /* Stirling's series; the first term left out is below 2^-58 */
     double series = (1.0 / 12 - w * (1.0 / 360 - w * (1.0 / 1260 - w * (1.0 / 1680 - w * (1.0 / 1188))))) / x;
-    double root = maths_pow(x * 0x1.78b56362cef38p-2, x / 2); /* (x/e)^(x/2): its square may be beyond the range */
+    double root = maths_pow(x * 0x1.78b56362cef38p-2, x / 2); /* (x/e)^(x/2): its square may overflow */
     return root * (maths_sqrt(0x1.921fb54442d18p+2 / x) * maths_exp(series) / divisor) * root;
 }
 

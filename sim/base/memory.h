@@ -1,4 +1,4 @@
-/* Memory of the program outside a run. If there is not enough, the program ends. A world has arenas instead
+/* Heap memory for use outside a run. If memory runs out, the program ends. A world has arenas instead
  * (sim/base/arena.h). */
 #ifndef SIM_BASE_MEMORY_H
 #define SIM_BASE_MEMORY_H
@@ -15,7 +15,7 @@ void *memory_resize(void *old, size_t count, size_t size);
  * from 8 on. */
 void *memory_grow(void *array, size_t count, size_t size);
 
-/* Copies of a text, and of its first `length` bytes. */
+/* Return a copy of a text, or of its first `length` bytes. */
 char *memory_text(const char *text);
 char *memory_part(const char *text, size_t length);
 

@@ -18,7 +18,8 @@ static void *map(void *at, size_t bytes, int flags) {
     return mmap(at, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | flags, -1, 0);
 }
 
-/* Whether addresses are scarce: by a limit, or because the system counts them as memory. Not called during a run. */
+/* Whether address space is scarce, because of a limit or because the system counts it as memory. Not called during a
+ * run. */
 static bool is_limited(void) {
     const size_t plenty = (size_t)128 << 30;
     void *probe = map(NULL, plenty, 0);
@@ -28,8 +29,8 @@ static bool is_limited(void) {
     return probe == MAP_FAILED;
 }
 
-/* Places for ranges that are not mapped as a whole, where neither the system nor a sanitizer puts anything. Mapping the
- * first page of a place claims all of it. */
+/* Address regions for ranges that are only partly mapped. Neither the system nor a sanitizer puts anything there.
+ * Mapping the first page of a region claims the whole region. */
 static const struct {
     uint64_t first, bytes, count;
 } places[] = {{UINT64_C(0x210000000000), (uint64_t)4 << 30, 1024}, {UINT64_C(0x250000000000), (uint64_t)128 << 30, 40}};
@@ -72,7 +73,7 @@ void range_give_back(struct range range, bool is_zero) {
     }
 }
 
-/* A kept range of that size; its base is NULL if there is none. */
+/* Takes a released range of this size; the result's base is NULL if there is none. */
 static struct range take_kept(size_t bytes) {
     struct range range = {0};
     for (int i = 0; i < MOST_KEPT && range.base == NULL; i++) {
@@ -113,7 +114,8 @@ void range_prefer_large_pages(struct range range) {
 }
 
 size_t range_map(const char *name, struct range range, size_t end) {
-    for (size_t spare = end / 8;; spare = 0) { /* large steps need few calls, but the last bytes must be usable too */
+    /* Maps an eighth more, to save calls; if that fails, maps only what is needed. */
+    for (size_t spare = end / 8;; spare = 0) {
         size_t wanted = (end + spare + RANGE_PAGE - 1) & ~(size_t)(RANGE_PAGE - 1);
         wanted = wanted < range.bytes ? wanted : range.bytes;
         if (map(range.base + range.mapped, wanted - range.mapped, MAP_FIXED) != MAP_FAILED) {

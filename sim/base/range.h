@@ -1,8 +1,9 @@
 /* Ranges of addresses for arenas: range.c gets them from the operating system, web/range.c from the memory of a module
  * in a web page. The build chooses one.
  *
- * Where the system limits addresses (ulimit -v), a range is only a place far from everything else, and an arena maps
- * just the part that it hands out. This does not affect a run, unless it needs more than the limit allows. */
+ * Where the system limits addresses (ulimit -v), a range is not reserved, but only placed far from everything else, and
+ * an arena maps just the part that it allocates. This does not affect a run, unless it needs more than the limit
+ * allows. */
 #ifndef SIM_BASE_RANGE_H
 #define SIM_BASE_RANGE_H
 
@@ -35,7 +36,7 @@ bool range_is_worth_clearing(size_t used);
 /* Call it if much of the range will be used: a few large pages are cheaper than many small ones. */
 void range_prefer_large_pages(struct range range);
 
-/* Maps more of the range, at least up to `end`, and returns how much is mapped then. Ends the program like
+/* Maps more of the range, at least up to `end`, and returns the mapped size. On failure it ends the program, like
  * range_reserve. After a restore, an arena may have forgotten that pages are mapped, and maps them again, which is
  * safe: all memory that an arena does not use must be zero anyway. */
 size_t range_map(const char *name, struct range range, size_t end);

@@ -104,7 +104,8 @@ bool text_decode(const char *bytes, size_t length, struct text *out) {
         return false;
     }
     bool has_mark = (at[0] == 0xff && at[1] == 0xfe) || (at[0] == 0xfe && at[1] == 0xff);
-    bool is_big = at[0] == 0xfe || at[0] == 0; /* without a byte order mark, the zero is half of an ASCII character */
+    /* Without a byte order mark, the position of an ASCII character's zero byte gives the order. */
+    bool is_big = at[0] == 0xfe || at[0] == 0;
     if (!has_mark && (at[0] == 0) == (at[1] == 0)) {
         return false;
     }
@@ -180,7 +181,7 @@ bool text_is_utf8(const char *bytes, size_t length, size_t *at) {
 
 /* Adds a character that JSON strings must escape. */
 static void add_json_escape(struct text *text, unsigned char c) {
-    /* pairs: the character, and the one after the backslash. */
+    /* Pairs of a character and the letter that escapes it. */
     static const char short_forms[] = "\"\"\\\\\bb\ff\nn\rr\tt";
     for (size_t i = 0; short_forms[i] != '\0'; i += 2) {
         if ((unsigned char)short_forms[i] == c) {
@@ -192,7 +193,8 @@ static void add_json_escape(struct text *text, unsigned char c) {
 }
 
 void text_add_json(struct text *text, const char *string) {
-    const unsigned char *at = (const unsigned char *)string, *plain = at; /* bytes from `plain` on are not added yet */
+    /* Bytes from `plain` on have not been added yet. */
+    const unsigned char *at = (const unsigned char *)string, *plain = at;
     size_t left = strlen(string);
     text_add_bytes(text, "\"", 1);
     while (left > 0) {
@@ -222,7 +224,7 @@ void text_add_json_number(struct text *text, double number) {
     }
     double magnitude = number < 0 ? -number : number;
     if (magnitude >= 1 && magnitude < 1e15 && number == (double)(int64_t)number) {
-        text_add(text, "%" PRId64, (int64_t)number); /* what the search below finds, too */
+        text_add(text, "%" PRId64, (int64_t)number); /* a shortcut: the search below gives the same result */
         return;
     }
     /* Fifteen digits reproduce any shorter decimal, except for subnormal numbers, which hold fewer digits. */
@@ -293,7 +295,7 @@ const char *text_suggest(const char *word, const char *const *names, size_t coun
     return best;
 }
 
-/* Whether one of the two is part of the other, and long enough to be meaningful. */
+/* Whether one word contains the other, and the shorter one is long enough to be meaningful. */
 static bool is_part(const char *word, const char *name) {
     const size_t least_part = 3;
     return (strlen(word) >= least_part && strstr(name, word) != NULL) ||

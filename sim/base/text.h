@@ -22,8 +22,8 @@ void text_add_json_number(struct text *text, double number);
 void text_add_csv(struct text *text, const char *cell);
 void text_free(struct text *text);
 
-/* The name of `names` (`count` of them) that `word` most likely meant, or NULL when none is close (edit distance with
- * transpositions at most a third of the length of `word`, at least 1; upper and lower case count as equal). In a tie,
+/* Returns the one of the `count` names that `word` most likely meant, or NULL if none is close. A name is close if its
+ * edit distance, with transpositions and ignoring case, is at most a third of the length of `word`, or is 1. In a tie,
  * the first name wins. */
 const char *text_suggest(const char *word, const char *const *names, size_t count);
 

@@ -1,5 +1,6 @@
 /* Reading is exact. The digits become one integer and a power of ten, the unit is a ratio of integers, and the only
- * division, at the end, rounds once. strtod would round "0.235ms" to binary, and depends on the locale. */
+ * division, at the end, rounds once. We avoid strtod: it would round "0.235ms" to binary, and it depends on the
+ * locale. */
 #include "sim/base/units.h"
 
 #include <float.h>
@@ -9,7 +10,7 @@
 
 typedef unsigned __int128 uint128;
 
-/* Most digits that a number may have: 10^25 times the largest unit still fits in 128 bits. */
+/* Maximum number of digits: 10^25 times the largest unit still fits in 128 bits. */
 enum { MOST_DIGITS = 25 };
 
 /* A unit is `times` base units, divided by `per`. */
@@ -381,7 +382,7 @@ char *units_print_share(char *text, size_t size, double share) {
         static const struct scale scales[] = {{"%", 1}};
         return print_scaled(text, size, percent, scales, 1);
     }
-    /* Near 100%, the digits of the missing part matter: 99.95%, and never 100% unless nothing is missing. */
+    /* Near 100%, the distance from 100% matters: prints 99.95%, and never rounds up to 100%. */
     int decimals = 1;
     for (double step = 0.1; missing < 10 * step && decimals < 12; step /= 10) {
         decimals++;

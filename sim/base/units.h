@@ -6,12 +6,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Each reads the whole of `text`: digits, with decimals if need be ("0.235ms", but not "1e3us", ".5s" or "+5s"), at
- * most one space, and a unit; units are case-sensitive. Some units have several names: µs with either of the two
- * characters that look like µ, m for min, KB for kB, Mbps for Mbit/s. A duration may have several parts, "1m30s". On an
- * error it returns false, leaves the result unchanged, and writes to `error`, of `size` bytes, what is wrong and what
- * was expected ("unknown unit \"parsecs\"; expected ns, us, ms, s, min, h or d"). The decimals are read exactly; half
- * of a nanosecond or byte rounds away from 0. */
+/* Each function parses the whole of `text`: digits, with decimals if needed ("0.235ms", but not "1e3us", ".5s" or
+ * "+5s"), at most one space, and a unit; units are case-sensitive. Some units have several names: µs with either of the
+ * two characters that look like µ, m for min, KB for kB, Mbps for Mbit/s. A duration may have several parts, "1m30s".
+ * On an error it returns false, leaves the result unchanged, and writes what is wrong and what was expected into
+ * `error`, which has `size` bytes ("unknown unit \"parsecs\"; expected ns, us, ms, s, min, h or d"). The decimals are
+ * read exactly; half of a nanosecond or byte rounds away from 0. */
 /* Rounds to the nanosecond; may be negative. */
 bool units_read_duration(const char *text, int64_t *ns, char *error, size_t size);
 /* B, kB, KiB, MB, ... TiB; rounds to the byte; >= 0. */
@@ -23,8 +23,8 @@ bool units_read_rate(const char *text, double *per_second, char *error,
 bool units_read_share(const char *text, double *share, char *error, size_t size); /* "5%" is 0.05; may be negative */
 
 /* Human-readable output: three significant digits, trailing zeros dropped: "3.2 ms", "150 us", "1.2 M", "99.95%". A
- * share from 99% to 100% shows two digits of what is missing, and is never rounded to 100%. Each writes at most `size`
- * bytes and returns `text`. */
+ * share from 99% to 100% shows two digits of its distance from 100%, and is never rounded to 100%. Each function writes
+ * at most `size` bytes and returns `text`. */
 char *units_print_duration(char *text, size_t size, double seconds);
 char *units_print_count(char *text, size_t size, double count);
 char *units_print_share(char *text, size_t size, double share);

@@ -7,10 +7,10 @@
 
 enum { VISIBLE_SIGN_BYTES = 4 };
 
-/* The length of the invisible character at `at` (NUL-terminated UTF-8), with a sign to print in its place; 0: there is
- * none. */
+/* Returns the length of the invisible character at `at` (NUL-terminated UTF-8), or 0 if there is none. Writes a symbol
+ * to print in its place into `sign`. */
 size_t visible_sign(const char *at, char sign[VISIBLE_SIGN_BYTES]);
 
-void text_add_visible(struct text *out, const char *text); /* with signs in place of invisible characters */
+void text_add_visible(struct text *out, const char *text); /* replaces invisible characters with symbols */
 
 #endif

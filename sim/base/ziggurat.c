@@ -236,7 +236,8 @@ static inline double place(uint64_t bits, double width) {
     return ((double)(int64_t)(bits >> 12) + 0.5) * 0x1p-52 * width;
 }
 
-/* Whether a point at a random height of its layer lies below the curve, whose height at the point is given. */
+/* Whether a point at a random height within the layer lies below the curve. `height` is the curve's height at that
+ * point. */
 static bool is_below(const double *heights, uint32_t layer, double height, struct draw *draw) {
     return heights[layer] + draw_unit(draw) * (heights[layer + 1] - heights[layer]) < height;
 }

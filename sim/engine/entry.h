@@ -22,8 +22,8 @@ static inline uint64_t queue_entry_sequence(const struct queue_entry *entry) {
     return entry->order >> QUEUE_SLOT_BITS;
 }
 
-/* Time and order as one number, so that comparing two entries takes no branch: a processor would mispredict every other
- * one. */
+/* Combines time and order into one number, so that comparing two entries needs no branch. A processor would mispredict
+ * half of these branches. */
 static inline unsigned __int128 entry_rank(const struct queue_entry *entry) {
     return (unsigned __int128)(uint64_t)entry->time << 64 | entry->order;
 }

@@ -13,7 +13,7 @@ static inline uint32_t earliest_child(const struct queue_entry *entries, uint32_
     return best;
 }
 
-/* Puts an entry in at the free root, and moves earlier ones up until the entry is in its place. */
+/* Inserts an entry at the empty root, and sifts it down to its place. */
 static void sink(struct heap *heap, struct queue_entry entry) {
     struct queue_entry *entries = heap->entries;
     uint32_t end = heap->count + HEAP_FIRST, at = HEAP_FIRST;

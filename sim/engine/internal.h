@@ -13,7 +13,7 @@ enum { SNAPSHOT_PAGE = 4096 }; /* the unit that snapshots share; a multiple of t
 struct world_outside {
     world_watcher watcher;
     void *watcher_context;
-    uint64_t running;            /* tie-break position of the last event that the watcher saw */
+    uint64_t running;            /* tie-break position of the last event passed to the watcher */
     struct snapshots *snapshots; /* NULL before the first save */
 };
 
@@ -28,7 +28,7 @@ struct world {
     uint32_t slot_count, slot_capacity;
     uint32_t *free_slots; /* a stack */
     uint32_t free_count, free_capacity;
-    uint32_t left_slot; /* slot of the timer that fires now, until it is armed again; 0: none */
+    uint32_t left_slot; /* slot of the timer that is firing, reserved until it is armed again; 0: none */
     bool is_stopped, is_interrupted;
     world_handler handlers[WORLD_EVENT_KINDS];
     void *contexts[WORLD_EVENT_KINDS];

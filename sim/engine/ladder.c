@@ -9,17 +9,17 @@ enum {
     CHUNK_ENTRIES = CHUNK_BYTES / sizeof(struct queue_entry) - 1,
     CHUNKS_AT_ONCE = 63,
     LEAST_BUCKETS = 64,  /* makes a rung at least this many times finer than the bucket that it comes from */
-    MOST_BUCKETS = 1024, /* the ends of all buckets of a rung stay in the cache */
-    FEW = 32,            /* with no more entries left than this, the ladder costs more than it saves */
+    MOST_BUCKETS = 1024, /* few enough that the ends of all buckets of a rung stay in the cache */
+    FEW = 32,            /* with this many entries or fewer, the ladder costs more than it saves */
     USUAL_ROW = 256,     /* entries in a bucket of a lower rung, if they are spread evenly */
-    FEW_SORTED = 24,     /* sorted by comparing all pairs; fewer than in a chunk */
+    FEW_SORTED = 24,     /* up to this many entries are sorted by comparing all pairs; less than a chunk holds */
     LEAST_DEALT = 64,    /* a bucket with fewer entries is sorted directly */
     MOST_SORTED = 2048   /* a bucket with more entries is distributed over a new rung */
 };
 
 struct chunk {
     struct chunk *before; /* the full chunk before this one; for a free chunk: the next free one */
-    uint64_t count;       /* entries in all chunks before */
+    uint64_t count;       /* number of entries in all earlier chunks */
     struct queue_entry entries[CHUNK_ENTRIES];
 };
 
@@ -101,8 +101,8 @@ static uint32_t shift_for(uint64_t range, uint32_t places) {
     return shift + ((range >> shift) >= places);
 }
 
-/* The most entries that a bucket may have. A bucket with an eighth of its rung's entries is too wide: many new entries
- * would then fall into the time of the row, and go to the heap. */
+/* The maximum number of entries in a bucket. A bucket with an eighth of its rung's entries is too wide: many new
+ * entries would then fall within the row's time span, and go to the heap. */
 static uint32_t most_sorted(uint32_t entries) {
     uint32_t share = entries / 8;
     return share < LEAST_DEALT ? LEAST_DEALT : share > MOST_SORTED ? MOST_SORTED : share;
@@ -113,8 +113,8 @@ static struct rung *rung_begin(struct ladder *ladder, uint64_t start, uint64_t e
     if (rung->buckets == NULL) {
         rung->buckets = arena_alloc(ladder->arena, MOST_BUCKETS * sizeof *rung->buckets);
     }
-    /* The first rung reaches up to the latest entry of all, far beyond most of them, so its first buckets hold many
-     * times more. */
+    /* The first rung extends to the latest entry, which is far later than most. So its first buckets hold many times
+     * the average. */
     uint32_t buckets = ladder->rung_count == 1 ? entries : entries / USUAL_ROW;
     buckets = buckets < LEAST_BUCKETS ? LEAST_BUCKETS : buckets > MOST_BUCKETS ? MOST_BUCKETS : buckets;
     rung->start = start;
@@ -171,7 +171,7 @@ static bool is_sorted(const struct queue_entry *entries, uint32_t count) {
     return true;
 }
 
-/* By order, then stably by time. */
+/* Sorts by `order`, then stably by time. */
 static void sort_ties(struct queue_entry *entries, struct queue_entry *spare, uint32_t count) {
     struct sort_entry *sorted = (struct sort_entry *)entries;
     for (uint32_t i = 0; i < count; i++) {
@@ -195,8 +195,8 @@ static void insertion_sort(struct queue_entry *entries, uint32_t count) {
     }
 }
 
-/* Puts each entry at the index that is the number of entries before it. That takes no branch that a processor would
- * mispredict. */
+/* Sorts by rank: an entry's index is the number of entries that come before it. This needs no branch that a processor
+ * would mispredict. */
 static void rank_few(const struct queue_entry *from, struct queue_entry *row, uint32_t count) {
     uint32_t places[FEW_SORTED];
     for (uint32_t i = 0; i < count; i++) {

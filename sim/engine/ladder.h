@@ -17,17 +17,17 @@ struct rung {
     uint32_t shift;      /* a bucket is 2^shift ns wide */
     uint32_t at, count;  /* buckets before `at` are used up */
     uint32_t most;       /* a bucket with more entries is split before it is sorted */
-    /* Next free place in each bucket; at the end of a chunk, or NULL: a new chunk is needed. */
+    /* The next free place in each bucket. If it is NULL or at the end of a chunk, the bucket needs a new chunk. */
     struct queue_entry **buckets;
 };
 
 struct ladder {
     struct rung rungs[LADDER_RUNGS]; /* each covers one bucket of the rung before it */
     uint32_t rung_count;
-    struct queue_entry *top; /* in the form of a bucket */
+    struct queue_entry *top; /* unsorted entries beyond the rungs, stored like a bucket */
     struct chunk *free;
     struct queue_entry *row, *loose; /* the row returned last, and a buffer of the same size */
-    uint32_t capacity;               /* capacity of each of the two */
+    uint32_t capacity;               /* capacity of `row` and of `loose` */
     uint32_t *cells;                 /* scratch space for sorting */
     struct arena *arena;
 };

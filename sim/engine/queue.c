@@ -9,11 +9,11 @@ void queue_init(struct queue *queue, struct arena *arena, bool only_heap) {
     queue->heap.arena = queue->ladder.arena = arena;
 }
 
-/* The heap has too many entries: moves them onto the ladder, with the rest of the row. */
+/* Called when the heap has too many entries: moves them onto the ladder, with the rest of the row. */
 static void relieve(struct queue *queue) {
     struct heap *heap = &queue->heap;
     if (heap->count <= queue->row_end - queue->row_at) {
-        return; /* a long row is taken back only after as many new entries */
+        return; /* moving a long row back pays off only after as many new entries */
     }
     while (queue->row_at < queue->row_end) {
         heap_push(heap, queue->row[queue->row_at++]);
@@ -71,7 +71,7 @@ void queue_push(struct queue *queue, sim_time time, uint64_t sequence, uint32_t 
     }
 }
 
-/* Row and heap are empty: takes the next row from the ladder. False if that is empty, too. */
+/* Called when the row and the heap are empty: takes the next row from the ladder. False if the ladder is empty, too. */
 static bool refill(struct queue *queue) {
     if (queue->horizon == UINT64_MAX) {
         return false;

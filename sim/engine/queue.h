@@ -1,14 +1,14 @@
 /* The event queue: entries ordered by (time, sequence), and by nothing else.
  *
- * An entry has 16 bytes: time 64 bits, then sequence 40 and slot 24 in one word, so that comparing two entries is
- * comparing two pairs of words. The slot identifies the event; the queue does not look at it.
+ * An entry has 16 bytes: one word for the time, and one for the sequence (40 bits) and the slot (24 bits). So comparing
+ * two entries means comparing two pairs of words. The slot identifies the event; the queue does not look at it.
  *
- * Few entries are kept in a heap. With many, only those before the horizon are in order: in a sorted row, and in a heap
- * for entries added since. The others wait on a ladder, in buckets of time, until their turn comes.
+ * A small queue is just a heap. In a large queue, only the entries before the horizon are kept in order: in a sorted
+ * row, and in a heap for entries added since. The others wait on a ladder, in buckets of time, until they are needed.
  *
- * Ties: entries of equal time leave in the order of their sequences, which is the order in which they were drawn. With
- * a salt other than 0, sequences are scrambled by a bijection of their 40 bits, so that ties leave in another order,
- * the same for the same salt. */
+ * Ties: entries of equal time leave in the order of their sequences, which is the order in which they were scheduled.
+ * With a salt other than 0, sequences are scrambled by a bijection of their 40 bits, so that ties leave in a different
+ * order, which depends only on the salt. */
 #ifndef SIM_ENGINE_QUEUE_H
 #define SIM_ENGINE_QUEUE_H
 
@@ -22,7 +22,7 @@ struct queue {
     struct queue_entry *row; /* sorted; the remaining entries are row[row_at] .. row[row_end - 1] */
     uint32_t row_at, row_end;
     uint32_t row_near;     /* how far prefetching of events has advanced in the row; 0 in a new row */
-    uint32_t most_in_heap; /* further entries go onto the ladder */
+    uint32_t most_in_heap; /* size limit of the heap; further entries go onto the ladder */
     struct heap heap;
     struct ladder ladder;
 };

@@ -1,7 +1,7 @@
 /* Snapshots as pages: the state is compared with an earlier snapshot page by page, and pages that differ are copied.
  *
- * The copies lie in an address range of their own, outside the world's, so that a restore cannot touch them. A page is
- * counted by the snapshots that share it. Pages inside a free block of the state's arena hold nothing and are left
+ * The copies lie in an address range of their own, outside the world's, so that a restore cannot touch them. Each page
+ * has a count of the snapshots that share it. Pages inside a free block of the state's arena hold nothing and are left
  * out. */
 #include "sim/engine/snapshot.h"
 
@@ -10,10 +10,10 @@
 #include <assert.h>
 #include <string.h>
 
-/* Addresses for the pages of all snapshots of one world. Their descriptions get as many again. */
+/* Address space for the pages of all snapshots of one world. The same amount is reserved for their metadata. */
 #define STORE_BYTES range_affordable(UINT64_C(64) << 30)
 
-/* All snapshots of a world; lies in its own arena. */
+/* All snapshots of a world. This struct is stored in its own arena. */
 struct snapshots {
     struct arena arena;
     struct arena pages; /* contiguous, with nothing else in the arena */
@@ -52,7 +52,7 @@ static struct snapshots *store_of(struct world *world) {
         arena_init(&store->pages, "snapshots", STORE_BYTES);
         arena_alloc(&store->pages, SNAPSHOT_PAGE);
         store->page_count = 1;
-        /* The first touch of a small page costs more than its copy. */
+        /* The page fault on the first access to a small page costs more than copying the page. */
         range_prefer_large_pages((struct range){store->pages.base, store->pages.reserved, store->pages.mapped});
         world->outside.snapshots = store;
     }
@@ -98,7 +98,7 @@ static void page_release(struct snapshots *store, uint32_t page) {
 
 /* ---- Saving ---- */
 
-/* In a free block, only the first pointer has a meaning. The pages after the one that holds it can be left out. */
+/* In a free block, only the first pointer is meaningful. The pages after the one that holds it can be left out. */
 struct leaving_out {
     struct snapshot *snapshot;
     const uint8_t *base;
@@ -202,7 +202,7 @@ void world_restore(struct world *world, const struct snapshot *snapshot) {
     clear_beyond(&world->state, state_used);
     clear_beyond(&world->inputs, inputs_used);
     for (uint32_t i = 0; i < WORLD_STREAMS; i++) {
-        size_t stream_used = streams[i].used; /* a stream made since the save is cleared as a whole */
+        size_t stream_used = streams[i].used; /* a stream created since the save is cleared completely */
         streams[i].used = world->streams[i].used;
         clear_beyond(&streams[i], stream_used);
     }

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Kinds of slots that are not events of a layer. */
+/* Slot kinds that belong to the engine itself, not to a higher layer. */
 enum { SLOT_TIMER = 254, SLOT_DEAD = 255 };
 
 /* The preferred address of the first world of a process: equal addresses in every run help in a debugger. The
@@ -37,7 +37,7 @@ struct world *world_new(struct world_options options) {
     return world;
 }
 
-/* All arenas of a world; its own comes last, because it holds the world itself. */
+/* Lists all arenas of a world. The arena that holds the world itself comes last. */
 static uint32_t arenas_of(struct world *world, struct arena *arenas[WORLD_STREAMS + 2]) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < world->stream_count; i++) {
@@ -93,7 +93,7 @@ void world_shrink(struct world *world) {
             arena->mapped = arena->mapped < kept ? arena->mapped : kept;
         }
     }
-    world->range.base = NULL; /* each arena has its own now */
+    world->range.base = NULL; /* each arena now has its own range */
 }
 
 uint64_t world_seed(const struct world *world) {
@@ -247,7 +247,7 @@ static void timer_enqueue(struct world *world, struct timer *timer, uint32_t slo
     queue_push(&world->queue, timer->deadline, tie_place(world, timer->sequence), slot);
 }
 
-/* A slot for the timer's entry: the one that it just left, if it is firing. */
+/* Returns a slot for the timer's entry. A timer that is firing reuses the slot that it just left. */
 static uint32_t timer_slot(struct world *world, struct timer *timer) {
     uint32_t slot = world->left_slot;
     if (slot != 0 && world->slots[slot].payload == timer) {
@@ -293,15 +293,15 @@ void timer_forget(struct world *world, struct timer *timer) {
     timer_abandon_entry(world, timer);
 }
 
-/* Copies word by word: a processor stalls when it reads as one word what was written in pieces. */
+/* Copies word by word: a processor stalls when it reads a word that was just written in smaller pieces. */
 static inline void timer_event(const struct timer *timer, struct event *event) {
     memcpy(event, &timer->kind, sizeof(uint64_t));
     event->word = timer->word;
     event->payload = NULL;
 }
 
-/* The live entry of a timer has left the queue. True if the timer fires now. Then `event` is its event, and the slot
- * stays reserved for the timer's next entry until the handler returns. */
+/* Called when a timer's live entry has left the queue. True if the timer fires now. Then `event` is its event, and the
+ * slot stays reserved for the timer's next entry until the handler returns. */
 static bool timer_pop(struct world *world, uint32_t slot, struct event *event) {
     struct timer *timer = world->slots[slot].payload;
     timer->slot = 0;
@@ -367,7 +367,7 @@ static bool take_event(struct world *world, uint32_t slot, struct event *event) 
 
 enum {
     FETCHED_AT_ONCE = 64,
-    NEAR_SLOTS = 4096 /* with fewer slots, all data of the events is in a near cache already */
+    NEAR_SLOTS = 4096 /* with fewer slots, all event data is already in a fast cache */
 };
 
 static uint32_t least(uint32_t a, uint32_t b) {
@@ -379,8 +379,8 @@ void world_on_fetch(struct world *world, world_fetcher fetcher, void *context) {
     world->fetcher_context = context;
 }
 
-/* Prefetches the data of the next events, many at once, so that the waits for memory overlap: the events themselves one
- * stretch ahead, and what they point to when their stretch begins. */
+/* Prefetches the data of the next events in batches, so that the memory accesses overlap. The events themselves are
+ * fetched one batch ahead, and the data that they point to when their batch begins. */
 static void fetch_ahead(struct world *world) {
     struct queue *queue = &world->queue;
     const struct queue_entry *row = queue->row;
@@ -402,7 +402,7 @@ static void fetch_ahead(struct world *world) {
     queue->row_near = middle;
 }
 
-/* Prefetches into the nearest cache what the next event of the row needs, while the present one runs. */
+/* Prefetches the data of the row's next event into the fastest cache, while the current event runs. */
 static inline void fetch_next(const struct world *world) {
     const struct queue *queue = &world->queue;
     const struct event *next = &world->slots[queue_entry_slot(&queue->row[queue->row_at])];
@@ -478,7 +478,7 @@ static void look(void *context, const struct queue_entry *entry) {
     }
 }
 
-/* Leaves the entry in the queue, where it will find no event when its turn comes. */
+/* The entry stays in the queue, and causes no event when it is popped. */
 static bool take_out(struct world *world, struct wanted *wanted, struct event *event) {
     queue_each(&world->queue, look, wanted);
     if (wanted->slot == 0) {

@@ -26,16 +26,16 @@ struct event {
 
 /* A timer has at most one live entry in the queue, however often it is re-armed.
  *
- * Arming draws a sequence, as scheduling an event would. A new entry is queued only if the new deadline comes before
- * the queued one; else the queued entry fires early, finds that the timer is due later, and puts itself back at the
- * deadline with the sequence drawn at arming. So every timer fires at the place in the order that an eager queue would
- * give it. Early firings are not events: they are neither hashed nor counted. */
+ * Arming takes a sequence number, as scheduling an event would. A new entry is queued only if the new deadline comes
+ * before the queued one. Otherwise the queued entry fires early, finds that the timer is due later, and puts itself
+ * back at the deadline with the sequence taken at arming. So every timer fires at the place in the order that an eager
+ * queue would give it. Early firings are not events: they are neither hashed nor counted. */
 struct timer {
     sim_time deadline;  /* SIM_NEVER when not armed */
     uint64_t sequence;  /* drawn at arming */
     sim_time queued_at; /* time and sequence of the live entry; valid if slot is not 0 */
     uint64_t queued_sequence;
-    uint8_t kind, flags; /* as in struct event, and in the same order up to `word` */
+    uint8_t kind, flags; /* same fields and layout as struct event, up to `word` */
     uint16_t small;
     uint32_t node;
     uint64_t word;
@@ -57,7 +57,7 @@ typedef void (*world_watcher)(void *context, sim_time now, const struct event *e
 struct world_options {
     uint64_t seed;
     uint64_t tie_salt;   /* 0: ties in the order of scheduling */
-    size_t state_bytes;  /* addresses reserved for state and inputs, an eighth of them for inputs; 0: 16 GiB */
+    size_t state_bytes;  /* address space for state and inputs, an eighth of it for inputs; 0: 16 GiB */
     size_t record_bytes; /* addresses reserved for all streams; 0: 64 GiB */
     bool eager_timers;   /* queue every arming; tests use it as a reference for the lazy timers */
     bool only_heap;      /* no ladder in the event queue; tests use it as a reference */
@@ -65,8 +65,8 @@ struct world_options {
 
 struct world *world_new(struct world_options options);
 void world_free(struct world *world);
-/* Releases the addresses that a finished run did not need, on platforms where addresses are scarce. Afterwards, little
- * can be added to the world. */
+/* Releases the addresses that a finished run did not need, on platforms where addresses are scarce. Afterwards, the
+ * world can allocate only a little more memory. */
 void world_shrink(struct world *world);
 
 uint64_t world_seed(const struct world *world);
@@ -95,16 +95,16 @@ void world_on(struct world *world, uint8_t kind, world_handler handler, void *co
 void world_watch(struct world *world, world_watcher watcher, void *context); /* NULL: no watcher */
 bool world_is_watched(const struct world *world);
 
-/* For exploring other orders of events, between two calls of world_run. world_execute makes the pending event or timer
- * at this place happen now; if it is due later, the time moves there. world_drop makes it never happen. Events due
- * before it then happen late, and only by these two calls: world_run may not be called again until the world is
- * restored. False if there is no such event. */
-bool world_execute(struct world *world, uint64_t place); /* `place`: among ties, as world_each_pending reports it */
+/* For exploring other orders of events, between two calls of world_run. world_execute runs the pending event or timer
+ * at this place now; if it is due later, the time advances to it. world_drop discards it. Events that were due earlier
+ * then run late, and only through these two functions: world_run may not be called again until the world is restored.
+ * False if there is no such event. */
+bool world_execute(struct world *world, uint64_t place); /* `place`: the tie-break position from world_each_pending */
 bool world_drop(struct world *world, uint64_t place);
 
-/* The sequence that the next scheduled event or armed timer gets. With it, a recorder can tell what caused what:
- * everything that an event causes has sequences from world_next_sequence at the event's beginning on. The event's own
- * sequence is available to a watcher, and until the next event. */
+/* The sequence that the next scheduled event or armed timer gets. With it, a recorder can tell what caused what: the
+ * events that an event causes have consecutive sequences, starting at the value of world_next_sequence when it began.
+ * The event's own sequence is available from the watcher's call until the next event. */
 uint64_t world_next_sequence(const struct world *world);
 uint64_t world_own_sequence(const struct world *world);
 

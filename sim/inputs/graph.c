@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* One direction: the neighbours of user u, whose index is u - 1 here, are others[from[u - 1]] .. others[from[u] -
- * 1]. */
+/* The edges in one direction. User u has index u - 1 here, and its neighbours are others[from[u - 1]] .. others[from[u]
+ * - 1]. */
 struct side {
     uint64_t *from;
     uint32_t *others;
@@ -74,7 +74,7 @@ static void make_followees(struct graph *graph) {
             others[from[followers->others[i]]++] = user;
         }
     }
-    graph->followees = (struct side){from, others}; /* each start has moved to that of the next user */
+    graph->followees = (struct side){from, others}; /* each entry of `from` has advanced to the next user's start */
 }
 
 /* ---- Generated graphs ---- */
@@ -126,8 +126,8 @@ static bool is_prime(uint32_t number) {
     return number > 1;
 }
 
-/* Followers lie on a line modulo a prime, start + i * step. They are all different, each user is equally likely to
- * be one, and any two are independent (Carter and Wegman 1979). */
+/* The followers are start + i * step, modulo a prime. They are all different, each user is equally likely to be one,
+ * and any two are independent (Carter and Wegman 1979). */
 static void draw_neighbours(struct graph *graph, uint32_t prime, uint32_t user, uint32_t *to, uint32_t count) {
     struct draw draw = draw_at(hash_add(graph->config->seed, 1), user);
     uint32_t at = (uint32_t)draw_below(&draw, prime), step = 1 + (uint32_t)draw_below(&draw, prime - 1);

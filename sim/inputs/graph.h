@@ -23,7 +23,7 @@ struct graph_config {
     enum graph_law law;
     double exponent, median, sigma;
     uint32_t least, most;        /* most 0: no limit */
-    const uint32_t *celebrities; /* numbers of followers of the first users, descending */
+    const uint32_t *celebrities; /* follower counts of the first users, descending */
     uint32_t celebrity_count;
     double active; /* share of active users */
     uint64_t seed; /* the graph's own seed, so that all seeds of a sweep have the same graph */
@@ -39,7 +39,7 @@ struct graph_config {
 const struct graph *graph_of(const struct graph_config *config);
 void graph_drop(const struct graph_config *config);
 
-/* The user's name in the given edges; NULL: only the number. */
+/* The user's name in the given edges; NULL if users have only numbers. */
 const char *graph_name(const struct graph *graph, uint64_t user);
 uint64_t graph_edges(const struct graph *graph);
 

@@ -1,5 +1,5 @@
-/* A shop whose customers are the users of a graph. Nothing is stored: orders and posts follow from their numbers by
- * a hash. */
+/* A shop whose customers are the users of a graph. Nothing is stored: orders and posts are computed by hashing their
+ * numbers. */
 #include "sim/base/hash.h"
 #include "sim/spacelike.h"
 
