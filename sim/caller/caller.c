@@ -13,7 +13,7 @@ struct calls {
     struct cluster *cluster;
     struct world *world;
     struct arena *arena;
-    struct call **pool; /* addresses never move: timers live in them */
+    struct call **pool; /* calls never move in memory, because they contain timers */
     uint32_t pool_count, pool_capacity;
     uint32_t *free_slots;
     uint32_t free_count, free_capacity;
@@ -218,7 +218,7 @@ static bool is_late(const struct calls *calls, const struct call *call) {
     return call->has_deadline && call->deadline.deadline <= world_now(calls->world);
 }
 
-/* An attempt is over: the breaker records the outcome, and the call that has waited longest gets its connection. */
+/* Ends an attempt: the breaker records the outcome, and the call that has waited longest gets its connection. */
 static void end_try(struct calls *calls, struct call *call, bool has_failed) {
     struct limits *limits = call->caller->limits;
     const struct call_policy *policy = call->caller->policy;
@@ -234,7 +234,7 @@ static void end_try(struct calls *calls, struct call *call, bool has_failed) {
     }
     limits->under_way--;
     uint32_t next = limits->first_waiting;
-    while (next != UINT32_MAX && is_late(calls, calls->pool[next])) { /* it ends at this same instant */
+    while (next != UINT32_MAX && is_late(calls, calls->pool[next])) { /* skips calls that end at this same instant */
         next = calls->pool[next]->next_waiting;
     }
     if (next != UINT32_MAX) {
@@ -269,7 +269,7 @@ static void note_failed(struct call *call, node_id node) {
     call->failed = call->failed == NODE_NONE ? node : call->failed;
 }
 
-/* Whether the call needs more than a leader that can read. */
+/* Whether the call changes data, and so needs more than a leader that can serve reads. */
 static bool changes(const struct call *call) {
     const struct request *request = &call->request;
     return !operation_kinds[request->kind].reads && (request->kind != OP_TRANSACTION || request->expected == 0);
@@ -339,7 +339,7 @@ static sim_time draw_backoff(const struct calls *calls, struct caller *caller, u
     return retries->full_jitter ? draw_between(&draw, 0, wait) : wait;
 }
 
-/* This attempt failed without a result. */
+/* Handles an attempt that failed without a result. */
 static void try_again(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
     struct caller *caller = call->caller;
@@ -356,7 +356,7 @@ static void try_again(struct calls *calls, uint32_t slot) {
     timer_arm(calls->world, &call->attempt, world_now(calls->world) + wait);
 }
 
-/* Asks a second node; the first may still reply. */
+/* Sends the request to a second node; the first may still reply. */
 static void hedge(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
     const struct call_policy *policy = call->caller->policy;
@@ -404,7 +404,7 @@ static void on_timer(void *context, const struct event *event) {
     }
 }
 
-/* By now both timers may have run out, or a reply has come and the next attempt is in flight. */
+/* By now both timers may have expired, or a reply may have arrived and started the next attempt. */
 void call_act(struct calls *calls, node_id endpoint, uint64_t name) {
     uint32_t slot = call_find(calls, endpoint, name);
     if (slot == UINT32_MAX) {
@@ -443,7 +443,7 @@ static void succeed(struct calls *calls, uint32_t slot, const struct reply *repl
     if (is_of_last && (caller->route.fastest == 0 || took < caller->route.fastest)) {
         caller->route.fastest = took;
     }
-    if (caller->oldest != caller->newest) { /* other calls may still time out */
+    if (caller->oldest != caller->newest) { /* the success matters only if other open calls can still time out */
         route_note_success(&caller->route, calls->arena, by, changes(call), world_now(calls->world));
     }
     if (call->state == CALL_ASKING && call->is_hedged && call->asked_before != NODE_NONE) {
@@ -454,14 +454,14 @@ static void succeed(struct calls *calls, uint32_t slot, const struct reply *repl
     finish(calls, slot, reply);
 }
 
-/* The other attempt of a hedged try; 0: there is none. */
+/* The id of the other request of a hedged attempt; 0: there is none. */
 static uint64_t hedged_name(const struct call *call, uint32_t slot) {
     bool has_two = call->state == CALL_ASKING && call->asked_before != NODE_NONE;
     return has_two ? attempt_name(call, slot, call->number - 1) : 0;
 }
 
-/* A caller that cancels has closed the connection of an attempt that it gave up. Otherwise a late reply is as good as
- * any. */
+/* A caller that cancels attempts has closed their connections, so it ignores late replies. Other callers accept a late
+ * reply like any other. */
 void call_answered(struct calls *calls, node_id endpoint, const struct reply *reply) {
     uint32_t slot = call_find(calls, endpoint, reply->call);
     if (slot == UINT32_MAX) {
@@ -480,7 +480,8 @@ void call_answered(struct calls *calls, node_id endpoint, const struct reply *re
         call->may_be_done = call->may_be_done || reply->status == REPLY_UNKNOWN;
         call->is_disconnected = reply->is_disconnected;
         note_failed(call, call->asked);
-        bool is_by_key = call->caller->route.kind == ROUTE_KEY; /* the node may have been replaced */
+        /* A failure may mean that another node now serves the key. */
+        bool is_by_key = call->caller->route.kind == ROUTE_KEY;
         if (reply->is_disconnected || (is_by_key && reply->status == REPLY_FAIL)) {
             route_unanswered(&call->caller->route, calls->arena, routed_key(calls, call), call->asked);
         }

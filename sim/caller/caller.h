@@ -1,10 +1,10 @@
-/* Calls to a system on behalf of a client, or of a node that depends on another system (ask.h). The caller only learns
- * the outcome of a call.
+/* Calls to a system on behalf of a client, or of a node that depends on another system (node_calls.h). The caller only
+ * learns the outcome of a call.
  *
  * A call is one or more attempts, each a request to one node. A redirect is followed at once; an attempt that is
- * refused, unknown or unanswered is retried as the policy says. The call ends as REPLY_FAIL only if no attempt can have
- * been executed: every attempt got a definite reply, and the network cannot deliver a request a second time without the
- * caller's knowledge. */
+ * refused, unknown or unanswered is retried according to the policy. The call ends as REPLY_FAIL only if no attempt can
+ * have been executed: every attempt got a definite reply, and the network cannot deliver a request a second time
+ * without the caller's knowledge. */
 #ifndef SIM_CALLER_CALLER_H
 #define SIM_CALLER_CALLER_H
 
@@ -16,7 +16,7 @@ struct call;
 /* The owner of calls: all clients together, or all nodes. */
 struct call_owner {
     void *context;
-    /* The time set with call_plan has come: the owner fills in the call and begins it. */
+    /* Called at the time set with call_plan: the owner fills in the call and begins it. */
     void (*due)(void *context, uint32_t slot);
     /* The call has ended with REPLY_OK, REPLY_FAIL or REPLY_UNKNOWN. Its slot is free, but `call` keeps its contents
      * until another call takes the slot. */
@@ -56,20 +56,20 @@ struct call {
     struct timer deadline, attempt;
     struct caller *caller;
     struct request request; /* without `from` and `call`, which each attempt fills in */
-    uint32_t index;         /* set by the owner; part of the call's name, which identifies late replies */
-    uint32_t number;        /* number of the attempt; also part of that name */
+    uint32_t index;         /* set by the owner; part of the attempt's id, which identifies late replies */
+    uint32_t number;        /* number of the attempt; also part of its id */
     uint32_t tries, hops;   /* attempts that count against retries.attempts; redirects followed in this attempt */
     uint32_t attempts;      /* requests sent */
     enum call_state state;
-    bool is_named; /* identified by its caller's session, else by the request on whose behalf it was made */
+    bool is_named; /* true: identified by its caller's session; false: by the request on whose behalf it was made */
     bool may_be_done, is_probe, is_hedged, has_deadline;
     bool is_disconnected;        /* the last reply came from a machine whose process is down */
     node_id failed;              /* the first node that refused or did not reply; NODE_NONE: none */
-    node_id asked, asked_before; /* the first node of a hedged attempt; otherwise NODE_NONE */
+    node_id asked, asked_before; /* asked_before: the first node of a hedged attempt, otherwise NODE_NONE */
     sim_time sent;               /* time of the last request */
     uint32_t next, previous;     /* neighbours in the list of the caller's calls, oldest first; UINT32_MAX ends it */
     uint32_t next_waiting, previous_waiting;
-    uint64_t wait; /* the recorder's name for the wait for a connection */
+    uint64_t wait; /* the recorder's id for the wait for a connection */
     uint64_t tag;  /* free for the owner's use */
 };
 
@@ -87,7 +87,7 @@ void call_plan(struct calls *calls, uint32_t slot, sim_time at); /* calls owner-
 void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id first);
 /* Ends a call whose outcome no longer matters. Frees the slot, and may notify the nodes that were called. */
 void call_drop(struct calls *calls, uint32_t slot);
-/* Frees the slot of a caller that crashed and lost its state. */
+/* Frees the slot of a call whose caller crashed and lost its state. */
 void call_forget(struct calls *calls, uint32_t slot);
 /* Moves the call's deadline to now. */
 void call_end_soon(struct calls *calls, uint32_t slot);
@@ -96,19 +96,19 @@ static inline bool call_is_open(const struct call *call) {
     return call->state >= CALL_QUEUED;
 }
 
-/* The name of the current attempt, which replies carry back. */
+/* The id of the current attempt, which replies carry back. */
 uint64_t call_name(const struct calls *calls, uint32_t slot);
-/* The slot of the open call that has an attempt with this name; UINT32_MAX: none. */
+/* The slot of the open call that has an attempt with this id; UINT32_MAX: none. */
 uint32_t call_find(const struct calls *calls, node_id endpoint, uint64_t name);
 
 void call_act(struct calls *calls, node_id endpoint, uint64_t name); /* for owners with `wake` */
 void call_answered(struct calls *calls, node_id endpoint, const struct reply *reply);
 
-/* Whether the node that the call waits for has served another call of this caller since then. If the call changes data,
- * only others that change data count. */
+/* Whether the node that the call waits for has served another call of this caller since the given time. If the call
+ * changes data, only calls that change data count. */
 bool call_is_overtaken(const struct call *call, sim_time since);
 
-/* Hashes of the state that matters: of one call; and of a caller, with its open calls and its route. */
+/* Hash the state that matters: of one call, and of a caller with its open calls and its route. */
 uint64_t call_digest(const struct call *call);
 uint64_t caller_digest(const struct calls *calls, const struct caller *caller);
 

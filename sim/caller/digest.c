@@ -1,4 +1,4 @@
-/* Hashes of the state of calls that can influence the rest of a run, for exploring every order of events. */
+/* Hashes of the call state that can influence the rest of a run, for exploring every order of events. */
 #include "sim/base/hash.h"
 #include "sim/caller/caller.h"
 

@@ -7,10 +7,10 @@
 #include "sim/caller/policy.h"
 
 struct breaker {
-    uint8_t *failed; /* ring of the last attempts: 1 for a failed one */
+    uint8_t *failed; /* ring buffer of the last attempts: 1 for a failed one */
     uint32_t at, count, failures;
     sim_time open_until; /* 0: closed */
-    bool is_probing;     /* the single trial attempt after a pause is in flight */
+    bool is_probing;     /* the single trial attempt of a half-open breaker is in flight */
 };
 
 struct limits {
@@ -20,13 +20,14 @@ struct limits {
     uint32_t first_waiting, last_waiting; /* queue of calls that wait for a connection, by slot; UINT32_MAX: none */
 };
 
-/* `limits` is all zero, or was used before and is reset. */
+/* `limits` must be all zero, or previously initialised; in that case it is reset. */
 void limits_init(struct limits *limits, struct arena *arena, const struct call_policy *policy);
 
 void limits_note_call(struct limits *limits, const struct call_policy *policy);  /* counts a first attempt */
 bool limits_take_retry(struct limits *limits, const struct call_policy *policy); /* false: the budget is spent */
 
-/* Whether an attempt may be made. `*is_probe`: it is the one that tests whether the system has recovered. */
+/* Whether an attempt may be made. Sets `*is_probe` if it is the trial attempt that tests whether the system has
+ * recovered. */
 bool limits_may_ask(struct limits *limits, const struct call_policy *policy, sim_time now, bool *is_probe);
 void limits_note_outcome(struct limits *limits, const struct call_policy *policy, sim_time now, bool has_failed,
                          bool was_probe);

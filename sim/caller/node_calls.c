@@ -14,7 +14,7 @@ struct call_index {
     struct bucket {
         uint32_t first, last; /* places in `calls`, plus 1; 0: none */
     } * buckets;
-    uint32_t count, capacity; /* there are `capacity` buckets, too: a power of two, or 0 */
+    uint32_t count, capacity; /* `capacity` is also the number of buckets: a power of two, or 0 */
 };
 
 /* A node and one of its dependencies. */
@@ -23,7 +23,7 @@ struct user {
     struct limits limits;
     struct node_call_counts counts;
     struct call_index index;
-    uint64_t session, sequence; /* for the node's own work, since its last start */
+    uint64_t session, sequence; /* identify calls for the node's own work, since its last start */
 };
 
 struct node_calls {
@@ -33,7 +33,7 @@ struct node_calls {
     uint32_t serial;
 };
 
-/* Timeout where neither the scenario nor a client sets one. */
+/* The timeout if neither the scenario nor a client sets one. */
 static const sim_time own_patience = SIM_SECOND;
 
 static struct user *user_of(struct caller *caller) { /* `caller` is its first member */
@@ -55,7 +55,8 @@ static void init_user(struct node_calls *node_calls, node_id node, uint32_t use)
         return;
     }
     limits_init(&user->limits, world_state(cluster_world(cluster)), config->policy);
-    uint64_t draws[2] = {user->caller.route_draws, user->caller.backoffs}; /* a restart does not repeat them */
+    /* Kept, so that a restart does not repeat the same draws. */
+    uint64_t draws[2] = {user->caller.route_draws, user->caller.backoffs};
     user->caller = (struct caller){.owner = &node_calls->owner, .limits = &user->limits};
     caller_init(&user->caller, cluster, config->policy, config->system, node, node - system->first_node);
     user->caller.route_key = hash_add(user->caller.route_key, use);
@@ -81,7 +82,7 @@ static void restart(struct node_calls *node_calls, node_id node) {
     }
 }
 
-/* ---- Calls by their requests ---- */
+/* ---- Index of calls by request ---- */
 
 static uint64_t count_open(const struct node_calls *node_calls, const struct user *user) {
     uint64_t open = 0;
@@ -103,7 +104,7 @@ static void index_call(struct call_index *index, uint32_t slot, const struct cal
     bucket->last = index->count;
 }
 
-/* Leaves room for as many calls as are open, so that building takes constant time per call. */
+/* Leaves as much spare room as there are open calls, so that rebuilding takes amortised constant time per call. */
 static void build_index(const struct node_calls *node_calls, struct user *user) {
     struct arena *arena = world_state(cluster_world(calls_cluster(node_calls->calls)));
     struct call_index *index = &user->index;
@@ -186,7 +187,7 @@ static uint64_t digest_call(void *context, node_id node, uint64_t name) {
     }
     bool is_newest = call_name(node_calls->calls, slot) == name;
     const struct call *call = calls_at(node_calls->calls, slot);
-    /* A client's own digest has its calls; the reply only has to say which one it ends. */
+    /* A client's own digest already covers its calls, so the reply only needs to identify the call. */
     bool is_client = node >= cluster_node_count(calls_cluster(node_calls->calls));
     return hash_add(is_client ? call->request.sequence : call_digest(call), is_newest) | 1;
 }

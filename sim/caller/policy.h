@@ -13,25 +13,24 @@ struct retries_config {
     struct dist backoff; /* wait before the second attempt */
     double multiplier;   /* factor on the backoff for each further attempt */
     bool full_jitter;    /* the wait is uniform in 0..backoff, else the backoff itself */
-    double budget;    /* retries are at most this share of first attempts, in the long run (token bucket of 10); 0: no
-                         bound */
-    sim_time timeout; /* how long an attempt waits for a reply; SIM_NEVER: until the deadline */
+    double budget;       /* long-run limit on retries, as a share of first attempts (token bucket of 10); 0: no limit */
+    sim_time timeout;    /* how long an attempt waits for a reply; SIM_NEVER: until the deadline */
 };
 
 /* A circuit breaker: when too many of the last attempts have failed, the caller sends no requests for a while. Then one
  * attempt tests whether the system has recovered. */
 struct breaker_config {
-    double open_at;   /* share of failed attempts that opens it */
-    uint32_t of_last; /* number of recent attempts that it considers; 0: no breaker */
-    sim_time length;  /* length of the pause */
+    double open_at;   /* share of failed attempts at which the breaker opens */
+    uint32_t of_last; /* number of recent attempts that count; 0: no breaker */
+    sim_time length;  /* how long the breaker stays open */
 };
 
 struct call_policy {
     enum route_kind route;
-    sim_time deadline; /* time from the start of the call; SIM_NEVER: only the deadline of the request on whose behalf a
-                          node calls */
+    /* Time from the start of the call; SIM_NEVER: a node uses only the deadline of the request that it is serving. */
+    sim_time deadline;
     struct retries_config retries;
-    sim_time hedge; /* wait for a reply before a second node is also called; 0: never */
+    sim_time hedge; /* how long to wait for a reply before also calling a second node; 0: never */
     struct breaker_config breaker;
     uint32_t pool; /* maximum concurrent attempts; further ones wait; 0: no limit */
     bool cancels;  /* notifies nodes when their reply is no longer needed */

@@ -22,7 +22,7 @@ void route_init(struct route *route, const struct cluster *cluster, enum route_k
     }
 }
 
-/* ---- Routes by key: a map of which node serves which keys, as clients of a cluster keep it ---- */
+/* ---- Routes by key: the caller's map of which node serves which keys ---- */
 
 static node_id server_of(const struct route *route, uint64_t key) {
     size_t place = node_place(key, route->count);
@@ -85,7 +85,8 @@ void route_unanswered(struct route *route, struct arena *arena, uint64_t key, no
     if (route->kind == ROUTE_LEADER && route->preferred == asked) {
         route->preferred = next_node(route, asked);
     } else if (route->kind == ROUTE_KEY && server_of(route, key) == asked) {
-        learn_server(route, arena, key, next_node(route, asked)); /* it redirects if it does not serve the key */
+        /* The next node redirects if it does not serve the key. */
+        learn_server(route, arena, key, next_node(route, asked));
     }
 }
 

@@ -12,15 +12,15 @@ struct route {
     uint32_t count;
     node_id preferred; /* the presumed leader, the nearest node, or the caller's sticky node */
     uint32_t turn;     /* round-robin position */
-    node_id *servers; /* for "key": the node that serves each node's keys, as far as known; NULL: each serves its own */
-    sim_time fastest; /* shortest time from a request to its success, so no reply comes sooner; 0: none so far */
+    node_id *servers;  /* for "key", by node: the node believed to serve its keys; NULL: each serves its own */
+    sim_time fastest;  /* shortest round trip of a successful request so far; 0: none yet */
     struct last_success {
         sim_time change, any;
     } * successes; /* by node, while several calls are open; NULL: none so far */
 };
 
-/* A route from `endpoint` to a system. `index` is the caller's number among several: at first it prefers the node of
- * that number, modulo the number of nodes. */
+/* A route from `endpoint` to a system. `index` is the caller's number. Initially the route prefers the node with that
+ * number, modulo the number of nodes. */
 void route_init(struct route *route, const struct cluster *cluster, enum route_kind kind, uint32_t system,
                 node_id endpoint, uint32_t index);
 
@@ -30,9 +30,10 @@ node_id route_redirect(struct route *route, node_id asked, node_id hint);  /* af
 /* `key`: the operation's key. The arena holds what a route by "key" learns. */
 void route_served(struct route *route, struct arena *arena, uint64_t key, node_id by);
 void route_unanswered(struct route *route, struct arena *arena, uint64_t key, node_id asked);
-/* A node has served a call. `changes`: it was a write or another change, which needs a leader with followers. */
+/* Records that a node has served a call. `changes`: the call was a write or another change, which needs a leader with
+ * followers. */
 void route_note_success(struct route *route, struct arena *arena, node_id by, bool changes, sim_time now);
-/* Whether the node has served a call since then; if `changes`, a call that changes data. */
+/* Whether the node has served a call since the given time. If `changes` is set, only calls that change data count. */
 bool route_has_succeeded(const struct route *route, node_id node, bool changes, sim_time since);
 
 #endif

@@ -20,7 +20,7 @@ static uint32_t steps_until(const struct arrivals *arrivals, sim_time at) {
     return low;
 }
 
-/* The same for the points of the ramp. */
+/* The number of ramp points that have been reached at this time. */
 static uint32_t points_until(const struct workload_config *workload, sim_time at) {
     uint32_t low = 0, high = workload->ramp_count;
     while (low < high) {
@@ -87,7 +87,7 @@ struct arrivals arrivals_prepare(struct arena *arena, const struct workload_conf
     }
     if (config->phase_count > 0) {
         list_steps(&arrivals, arena, config);
-        arrivals.most *= multiply_rates(&arrivals, config, 1); /* without the phases that lower the rate */
+        arrivals.most *= multiply_rates(&arrivals, config, 1); /* the upper bound ignores phases that lower the rate */
         multiply_rates(&arrivals, config, 0);
     }
     return arrivals;
@@ -116,8 +116,8 @@ double arrivals_factor(const struct arrivals *arrivals, sim_time at) {
 
 /* ---- Arrivals ---- */
 
-/* Thinning (Lewis and Shedler 1979): candidates come at the highest rate, and each is kept with probability rate over
- * highest rate. */
+/* Thinning (Lewis and Shedler 1979): candidates come at the highest rate, and each is kept with a probability of the
+ * current rate divided by the highest rate. */
 static sim_time next_poisson(const struct arrivals *arrivals, sim_time before, uint64_t key, uint64_t *number) {
     const struct workload_config *workload = arrivals->workload;
     double most = arrivals->most;
@@ -146,8 +146,8 @@ static sim_time next_bend(const struct arrivals *arrivals, sim_time at) {
     return of_ramp < of_phases ? of_ramp : of_phases;
 }
 
-/* The time at which the integral of the factor from `at` on reaches `wanted`, piece by piece; within each piece the
- * factor is linear, so the time solves a quadratic equation. */
+/* The time at which the integral of the factor from `at` on reaches `wanted`. The factor is piecewise linear, so within
+ * each piece the time is the solution of a quadratic equation. */
 static sim_time integrate(const struct arrivals *arrivals, sim_time at, double wanted) {
     while (at < arrivals->duration) {
         sim_time bend = next_bend(arrivals, at);
@@ -166,7 +166,8 @@ static sim_time integrate(const struct arrivals *arrivals, sim_time at, double w
     return SIM_NEVER;
 }
 
-/* Evenly spaced over the workload, closer together where the rate is higher; the clients take turns. */
+/* Arrivals are evenly spaced over the whole workload, closer together where the rate is higher. They go to the clients
+ * in rotation. */
 static sim_time next_uniform(const struct arrivals *arrivals, uint32_t client, sim_time before, uint64_t *number) {
     const struct workload_config *workload = arrivals->workload;
     double gap = 1e9 / workload->rate;

@@ -6,14 +6,15 @@
 
 #include "sim/load/load.h"
 
-/* The rate of a workload over time, prepared so that an arrival takes about the same time with any number of phases. */
+/* The rate of a workload over time, prepared so that computing an arrival costs about the same for any number of
+ * phases. */
 struct arrivals {
     const struct workload_config *workload;
     sim_time duration;
     struct phase_step {
-        sim_time from; /* a phase begins or ends; it lasts until the next step */
+        sim_time from; /* start of the step, when a phase begins or ends; it lasts until the next step */
         double factor; /* product of the rates of all phases in progress */
-    } * steps;         /* by time; before the first, the factor is 1 */
+    } * steps;         /* ordered by time; before the first step, the factor is 1 */
     uint32_t step_count;
     double most; /* the greatest factor */
 };

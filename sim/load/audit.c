@@ -1,8 +1,8 @@
-/* The audit at the end of a run. Clients stop, and after a quiet period they read once more. What is missing then is
- * lost for good. */
+/* The audit at the end of a run. Clients stop, and after a quiet period they read once more. Data that is missing then
+ * is permanently lost. */
 #include "sim/load/internal.h"
 
-/* It leaves two deadlines until the end of the run, or a quarter of a short run. */
+/* The audit starts two deadlines before the end of the run, or after three quarters of a short run. */
 sim_time load_audit_at(const struct workload_config *workload, sim_time duration) {
     sim_time deadline = workload->policy.deadline;
     return duration - (deadline < duration / 8 ? 2 * deadline : duration / 4);
@@ -16,7 +16,8 @@ sim_time load_audit_end(const struct workload_config *workload, sim_time duratio
     return load_audit_at(workload, duration) - load_settles(workload, duration);
 }
 
-/* Reads every key from every node of the system, within the first half of the time that is left. Clients take turns. */
+/* Reads every key from every node of the system, within the first half of the time that is left. The reads go to the
+ * clients in rotation. */
 void load_read_all_nodes(struct load *load, uint32_t workload) {
     const struct workload_config *config = &load->config->workloads[workload];
     const struct system_config *system = &cluster_configuration(load->cluster)->systems[config->target];

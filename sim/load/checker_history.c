@@ -1,6 +1,7 @@
 /* The history as checkers need it, with changes that no client made. A key with a lifetime expires at some time after
- * it. To a checker that is one more operation, by a client of its own, which may or may not have happened. It has no
- * sequence. A compare-and-set that was refused because of the key's version says nothing about the key's value. */
+ * that lifetime. To a checker that is one more operation, by a client of its own, which may or may not have happened.
+ * This operation has no sequence number. A compare-and-set that was refused because of the key's version says nothing
+ * about the key's value. */
 #include "sim/load/internal.h"
 
 #include <stdlib.h>
@@ -11,9 +12,10 @@ struct lease {
     int64_t value;
     sim_time until;
     uint32_t operation;
-    bool is_counted; /* made by an increment or append: the value before it expires earlier, and this one may occur
-                        again */
-    bool is_sure;    /* the write or renewal certainly happened */
+    /* The value is the result of an increment or append. It inherits the previous value's lifetime, and may occur
+     * again. */
+    bool is_counted;
+    bool is_sure; /* the write or renewal certainly happened */
 };
 
 static struct lease lease_of(const struct load *load, uint32_t index) {
@@ -39,8 +41,8 @@ static int compare(int64_t a, int64_t b) {
     return (a > b) - (a < b);
 }
 
-/* Orders leases so that, of those with the same value, the one that counts comes first: the last that is sure, else the
- * first of all. */
+/* Orders leases so that, among those with the same value, the relevant one comes first: the last certain one, or else
+ * the earliest. */
 static int compare_leases(const void *left, const void *right) {
     const struct lease *a = left, *b = right;
     int order = compare((int64_t)a->key, (int64_t)b->key);

@@ -5,7 +5,7 @@
 #include "sim/caller/policy.h"
 #include "sim/load/workload_kind.h"
 
-enum compared_by { COMPARED_BY_VALUE, COMPARED_BY_VERSION }; /* what a compare-and-set expects of its key */
+enum compared_by { COMPARED_BY_VALUE, COMPARED_BY_VERSION }; /* what a compare-and-set compares */
 
 enum acknowledge {
     ACKNOWLEDGE_AFTER_WORK,
@@ -17,7 +17,7 @@ enum acknowledge {
 /* Consumers of the messages that a workload's clients send (consume.c). */
 struct consumers_config {
     uint32_t count;
-    uint32_t groups, group; /* number of groups, and the first one; consumers join them in turn */
+    uint32_t groups, group; /* number of groups, and the first group; consumers are assigned round-robin */
     uint32_t batch;         /* maximum messages that a consumer receives at a time */
     int32_t acknowledge;    /* enum acknowledge */
     struct dist work;       /* time to process a message */
@@ -28,7 +28,8 @@ struct consumers_config {
 
 enum arrivals_kind { ARRIVALS_POISSON, ARRIVALS_UNIFORM, ARRIVALS_CLOSED, ARRIVALS_TRACE };
 
-struct ramp_point { /* the rate is multiplied by `factor` from `at` on, linearly towards the next point */
+/* From `at` on, the rate is multiplied by `factor`, which changes linearly towards the next point. */
+struct ramp_point {
     sim_time at;
     double factor;
 };
@@ -68,10 +69,10 @@ struct objective_config {
 struct workload_config {
     const char *name; /* "" for the only workload */
     enum workload_kind kind;
-    uint32_t target;      /* system */
-    uint32_t clients;     /* at least 1 */
-    node_id first_client; /* endpoint ids follow those of all nodes: workload by workload, each one's clients and then
-                             its consumers */
+    uint32_t target;  /* system */
+    uint32_t clients; /* at least 1 */
+    /* Client ids follow all node ids, workload by workload. Within a workload, clients come before consumers. */
+    node_id first_client;
     const uint32_t *client_regions; /* by client, then by consumer; NULL or CONFIG_NO_REGION: none */
 
     enum arrivals_kind arrivals;
@@ -81,14 +82,14 @@ struct workload_config {
     uint32_t trace_count;
     const struct ramp_point *ramp;
     uint32_t ramp_count;
-    const sim_time *besides; /* times of additional operations; the clients take turns */
+    const sim_time *besides; /* times of additional operations, assigned to the clients in rotation */
     uint32_t besides_count;
     sim_time from, until; /* operations are invoked in from <= t < until */
 
     double mix[OPERATION_COUNT]; /* probabilities, sum 1; for transactions: those of their parts */
-    double deletions;            /* share of all operations; part of the writes */
-    double insertions, renewals; /* shares of all operations; part of the compare-and-sets */
-    uint32_t parts;              /* maximum parts of a transaction; for messages, 0: no transactions */
+    double deletions;            /* share of all operations; included in the share of writes */
+    double insertions, renewals; /* shares of all operations; included in the share of compare-and-sets */
+    uint32_t parts;              /* maximum parts of a transaction; for message workloads, 0 means no transactions */
     uint32_t least_parts;        /* minimum parts of a transaction without messages */
     bool has_distinct_keys;      /* no key occurs twice in a transaction */
     bool has_lasting_keys;       /* keys are not replaced after a number of changes */
@@ -99,11 +100,11 @@ struct workload_config {
     struct keys_config keys;
     uint64_t existing_keys; /* number of keys, from the first on, that hold a value when the run begins */
     uint32_t value_bytes;
-    struct call_policy policy;      /* an operation without a reply at its deadline ends as info */
+    struct call_policy policy;      /* an operation without a reply by its deadline ends with an unknown outcome */
     const sim_time *after;          /* WORKLOAD_STALENESS: reads at these offsets from the acknowledgement */
     const char *const *after_texts; /* the same offsets as the scenario writes them: "5ms"; NULL: unknown */
     uint32_t after_count;
-    uint64_t topic; /* for queues and logs: where messages go; `keys` are then the keys that messages are ordered by */
+    uint64_t topic; /* for queues and logs: where messages go; `keys` are then the messages' ordering keys */
     struct consumers_config consumers;
     struct feed_config feed;
     struct limit_config limit;

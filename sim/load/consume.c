@@ -11,7 +11,7 @@
 
 struct consumer {
     struct timer crash;
-    uint64_t key, draws; /* address of its random draws */
+    uint64_t key, draws; /* key and counter of its random draws */
     int64_t group;
     int64_t messages; /* the batch: parts that it received and has not finished; 0: none */
     uint32_t count;   /* messages in the batch */
@@ -59,7 +59,7 @@ static void begin_life(struct load *load, uint32_t client, sim_time at) {
     consumer->is_away = false;
     cluster_set_client_crashed(load->cluster, load->first_client + client, false);
     if (!dist_is_constant(lives) || lives->a > 0) {
-        /* At least a moment, or it would crash forever at one instant. */
+        /* The lifetime must be above 0, or the consumer would crash forever at one instant. */
         sim_time life = draw_from(load, consumer, lives);
         timer_arm(load->world, &consumer->crash, at + (life > SIM_MILLISECOND ? life : SIM_MILLISECOND));
     }
@@ -286,7 +286,7 @@ void load_consumer_answered(struct load *load, uint32_t client, uint32_t index) 
         } else {
             work(load, client);
         }
-    } else { /* after a refusal or an empty reply it waits a moment, or it would ask forever at one instant */
+    } else { /* after a rejection or an empty reply it waits briefly, or it would poll forever at one instant */
         for (uint32_t i = 0; i < consumer->count && operation.kind == OP_TRANSACTION && is_good; i++) {
             finish_work(load, client, i);
         }

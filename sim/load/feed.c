@@ -1,6 +1,6 @@
 /* The users of a feed. They load their pages, post, retract posts, follow and unfollow others. A client acts for a
  * different user each time. After a quiet period at the end, some users load their pages once more: a post that is
- * missing then is lost for good (sim/check/timelines.c). */
+ * missing then is permanently lost (sim/check/timelines.c). */
 #include "sim/load/internal.h"
 
 #include "sim/base/hash.h"
@@ -14,7 +14,7 @@ struct feed {
         int64_t value, number;
     } posts[KNOWN_POSTS];
     uint32_t post_count; /* posts so far; `posts` holds the last ones */
-    uint64_t key, draws; /* address of its random draws */
+    uint64_t key, draws; /* key and counter of its random draws */
 };
 
 void load_feed_init(struct load *load, uint32_t workload) {
@@ -91,10 +91,10 @@ void load_feed_succeeded(struct load *load, const struct client *client, struct 
         struct feed *feed = load->states[client->workload].feed;
         feed->posts[feed->post_count++ % KNOWN_POSTS] =
             (struct known_post){operation->key, operation->value, operation->result};
-    } else if (operation->kind == OP_LOAD && operation->sequence > 0) { /* else the history does not have it */
+    } else if (operation->kind == OP_LOAD && operation->sequence > 0) { /* otherwise it is not in the history */
         uint32_t count = 0;
         const struct operation_part *parts = cluster_parts(load->cluster, operation->result, &count);
-        bool is_lost = operation->result != 0 && count == 0; /* the reply took too long to arrive */
+        bool is_lost = operation->result != 0 && count == 0; /* the reply arrived after its parts had expired */
         operation->result = cluster_parts_add(load->cluster, parts, count);
         operation->offset = is_lost ? PAGE_DROPPED : operation->offset != 0 ? operation->offset : PAGE_KEPT;
     }
@@ -115,8 +115,8 @@ static uint64_t draw_audited(const struct load *load, const struct graph *graph,
     return user;
 }
 
-/* Plans the audit: of all users if they are few, else of as many as configured. They load their pages within the first
- * half of the time that is left. */
+/* Plans the audit, which covers the configured number of users, or all users if there are fewer. They load their pages
+ * within the first half of the remaining time. */
 void load_feed_start(struct load *load, uint32_t workload) {
     const struct workload_config *config = &load->config->workloads[workload];
     const struct graph *graph = graph_of_load(load);

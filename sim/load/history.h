@@ -1,6 +1,6 @@
 /* The history of a run: every client operation with its invocation, completion and result, in order of invocation.
  * Checkers and metrics read it; it does not depend on the system that served the operations. The messages that a
- * transaction sends follow it, each as an operation of its own that ends with the transaction. */
+ * transaction sends come right after it, each as an operation of its own that ends with the transaction. */
 #ifndef SIM_LOAD_HISTORY_H
 #define SIM_LOAD_HISTORY_H
 
@@ -17,32 +17,32 @@ enum outcome {
 enum page_fate {
     PAGE_DROPPED, /* its contents are unknown: `result` is 0 */
     PAGE_KEPT,    /* `result` holds its parts for the rest of the run */
-    PAGE_AUDITED  /* the same, for a page loaded after the quiet period */
+    PAGE_AUDITED  /* like PAGE_KEPT, for a page loaded after the quiet period */
 };
 
 struct operation {
     sim_time invoked;
-    sim_time completed; /* SIM_NEVER for an OUTCOME_INFO without any reply; for one that ended at its deadline: the
-                           deadline */
+    sim_time completed; /* for OUTCOME_INFO: the deadline if the operation timed out, or SIM_NEVER if it never ended */
     uint64_t key;
     int64_t value;    /* argument of write, increment, append; new value of cas; parts of a transaction */
     int64_t expected; /* for cas */
     int64_t result; /* result of an OK operation, as spacelike.h defines it for each kind; for OP_HANDLE: the partition
                        or queue of the message */
-    uint32_t process;    /* the client; one client may have several operations open */
-    uint32_t sequence;   /* number within the client's session, from 1 */
-    node_id served_by;   /* node whose reply completed it, or NODE_NONE */
-    uint8_t kind;        /* enum operation_kind */
-    uint8_t outcome;     /* enum outcome */
-    uint16_t attempts;   /* requests sent, redirects included; 65535: that many or more */
-    uint16_t workload;   /* index of the workload in the scenario */
-    uint16_t offset;     /* for a read of a staleness workload: its place in `after`, from 1; for a load, and for
-                            reads of counters and sets: enum page_fate */
-    uint16_t stands_for; /* number of loads that this one represents, if the history holds only a random sample; 0: only
-                            itself */
-    bool is_by_version;  /* a cas that compared the key's version: if it failed, the value may still have been the
-                            expected one */
-    bool is_expiry;      /* not a client's operation: the key may have expired (load_checker_history) */
+    uint32_t process;  /* the client; one client may have several operations open */
+    uint32_t sequence; /* number within the client's session, from 1 */
+    node_id served_by; /* node whose reply completed it, or NODE_NONE */
+    uint8_t kind;      /* enum operation_kind */
+    uint8_t outcome;   /* enum outcome */
+    uint16_t attempts; /* requests sent, redirects included; 65535: that many or more */
+    uint16_t workload; /* index of the workload in the scenario */
+    /* For a read of a staleness workload: its position in `after`, from 1; for a page load, or a read of a counter or
+     * set: enum page_fate. */
+    uint16_t offset;
+    /* Number of page loads that this one represents, if the history holds only a random sample; 0: only itself. */
+    uint16_t stands_for;
+    bool is_by_version; /* a cas that compared the key's version: if it failed, the value may still have been the
+                           expected one */
+    bool is_expiry;     /* not a client's operation: the key may have expired (load_checker_history) */
 };
 
 struct history {
@@ -51,7 +51,7 @@ struct history {
     struct arena *arena;
 };
 
-/* The kind of an expiry in files. Its `expected` is the value that expires; 0: any. */
+/* The name of an expiry operation in files. Its `expected` is the value that expires; 0: any. */
 #define EXPIRY_NAME "expire"
 
 const char *outcome_name(enum outcome outcome); /* "ok", "fail", "info" */

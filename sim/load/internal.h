@@ -16,16 +16,18 @@ struct plan {
     enum operation_kind kind;
     uint64_t key;
     int64_t expected; /* for a cas */
-    uint16_t offset;  /* for a staleness workload: index in `after`, from 1; in a write, that of the read to come */
+    /* For a staleness workload: index in `after`, from 1; a write holds the index for the read that follows. */
+    uint16_t offset;
     bool is_half;     /* a read that a cas will follow */
     bool deletes;     /* a write of the value 0 */
     bool renews;      /* a cas to the value that it expects */
     uint32_t version; /* the version that a cas expects, if it compares versions; else 0 */
-    int64_t parts; /* of a transaction, or of acknowledged messages; for a receive: the most messages; for an order: its
-                      amount */
+    /* The parts of a transaction or of an acknowledgement; for a receive: the maximum number of messages; for an order:
+     * its amount. */
+    int64_t parts;
     uint32_t appends; /* appends or writes among the parts */
     bool is_audit;    /* a read of the audit */
-    uint32_t first;   /* 1 + the node to call first; 0: as the workload routes its operations */
+    uint32_t first;   /* id of the node to call first, plus 1; 0: the workload's route chooses */
 };
 
 /* The load's record of a client's call, indexed by the call's slot. */
@@ -47,18 +49,18 @@ struct client {
         int64_t value;
     } seen[SEEN_KEYS];         /* the last value that the client saw for each key, which its cas expects */
     uint32_t *versions;        /* versions of the keys in `seen`; NULL: not compared */
-    uint32_t trials;           /* for a staleness workload */
+    uint32_t trials;           /* staleness workload: number of writes planned so far */
     struct consumer *consumer; /* NULL: the client is not a consumer */
 };
 
 struct workload_state {
     struct keys keys;
     struct arrivals arrivals;
-    uint32_t *changes; /* changes by transactions of all clients so far: by key for WORKLOAD_APPEND, in total for
-                          WORKLOAD_ROWS */
+    /* Number of changes made by all clients' transactions: per key for WORKLOAD_APPEND, in total for WORKLOAD_ROWS. */
+    uint32_t *changes;
     struct feed *feed; /* for WORKLOAD_FEED */
-    /* A client that sends messages in transactions has one open at a time. The next one waits for it, as for a
-     * connection. */
+    /* A client that sends messages in transactions has only one transaction open at a time. The next one waits, as if
+     * for a connection. */
     struct call_policy one_by_one;
     struct limits limits;
 };
@@ -102,7 +104,7 @@ void load_plan_id(struct load *load, struct client *client, struct draw *draw, s
 void load_plan_trial(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
 bool load_plan_read_after(const struct workload_config *workload, const struct plan *done,
                           const struct operation *operation, struct plan *plan, sim_time *wait);
-/* Plans the cas after a read, if each write is a read and a cas. */
+/* Plans the cas that follows a read, in workloads where each write is a read and then a cas. */
 bool load_plan_swap(const struct workload_config *workload, const struct plan *done, const struct operation *operation,
                     struct plan *plan, sim_time *wait);
 
@@ -113,7 +115,7 @@ void load_on_due(void *context, uint32_t slot);
 void load_on_end(void *context, const struct call *call, const struct reply *reply);
 struct operation *load_operation(const struct load *load, uint32_t index); /* NULL: not in the history */
 void load_give_up(const struct load *load, uint32_t slot);                 /* the client crashed, and no longer waits */
-uint16_t load_attempts(const struct call *call);                           /* as the history stores them */
+uint16_t load_attempts(const struct call *call); /* number of attempts, as the history stores it */
 
 /* transact.c */
 void load_plan_transaction(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
@@ -122,7 +124,8 @@ void load_plan_messages(struct load *load, struct client *client, struct draw *d
 /* The value that the client's operation with this sequence writes. No other operation writes it. */
 int64_t load_value(const struct load *load, uint32_t client, uint32_t sequence);
 int64_t load_next_message(struct load *load, struct client *client); /* a new value each time */
-/* Adds the messages of a transaction to the history, after it, as operations of their own. They end with it. */
+/* Adds the messages of a transaction to the history as separate operations, right after the transaction. They end when
+ * it ends. */
 void load_note_messages(struct load *load, const struct operation *transaction);
 uint32_t load_count_messages(const struct load *load, const struct operation *transaction);
 void load_end_messages(struct load *load, uint32_t transaction);
@@ -150,7 +153,7 @@ void load_consumer_init(struct load *load, uint32_t client, uint32_t number);
 void load_consumer_start(struct load *load, uint32_t client);
 void load_consumer_redraw(struct load *load, uint32_t client);
 void load_consumer_go_on(struct load *load, uint32_t client);                    /* when its timer fires */
-void load_consumer_answered(struct load *load, uint32_t client, uint32_t index); /* an operation of the history */
+void load_consumer_answered(struct load *load, uint32_t client, uint32_t index); /* for an operation in the history */
 void load_consumer_on_crash(void *context, const struct event *event);
 void load_consumer_save(const struct load *load, uint32_t client, struct snapshot *snapshot);
 

@@ -225,7 +225,7 @@ static void reschedule(struct load *load, uint32_t index) {
     sim_time begins = now > workload->from ? now : workload->from;
     if (workload->arrivals != ARRIVALS_CLOSED) {
         arrange_next(load, index, begins);
-    } else if (client->caller.oldest == UINT32_MAX) { /* else the next one follows when that operation ends */
+    } else if (client->caller.oldest == UINT32_MAX) { /* otherwise the next operation starts when the open one ends */
         struct draw draw = draw_at(world_key(load->world, client->arrival_key), client->arrivals++);
         load_arrange_arrival(load, index, begins - now + dist_draw(&workload->think, &draw));
     }

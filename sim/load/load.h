@@ -23,14 +23,14 @@ void load_start(struct load *load);
  * routes must stay the same; arrivals, mix, sizes, deadlines and retries may change. Open operations continue as they
  * began. */
 void load_change(struct load *load, const struct load_config *config);
-/* Call it after world_choose_future, between two calls of world_run. Redraws arrivals, pauses of clients and lifetimes
- * of consumers that are exponential; others end as they were drawn. */
+/* Call it after world_choose_future, between two calls of world_run. Redraws arrivals, think times and consumer
+ * lifetimes if they are exponential; all others keep their drawn times. */
 void load_redraw(struct load *load);
 
 /* Whether this event makes a client begin its next operation. */
 bool load_is_arrival(const struct event *event);
 
-/* Ends the run: operations still open end as info, completed SIM_NEVER. */
+/* Ends the run. Operations that are still open end with an unknown outcome, and with `completed` set to SIM_NEVER. */
 void load_finish(struct load *load);
 
 const struct history *load_history(const struct load *load);
@@ -41,7 +41,7 @@ struct load_ended {
 };
 struct load_ended load_ended(const struct load *load);
 
-/* Called when a client's operation ends without success. NULL, as at the beginning: no callback. */
+/* Called when a client's operation ends without success. NULL, the default, means no callback. */
 typedef void (*load_failure_handler)(void *context, const struct call *call, const struct reply *reply);
 void load_on_failure(struct load *load, load_failure_handler handler, void *context);
 
@@ -54,8 +54,8 @@ uint64_t load_session_of(const struct load *load, uint32_t client);
 /* The number of open client operations. Also counts each in `asked`, under the node that got its last request. */
 uint32_t load_under_way(const struct load *load, uint32_t *asked);
 
-/* For exploring every order of events: a hash of what clients wait for. If they may begin more operations, it includes
- * what they have requested and received. */
+/* For exploring every order of events: a hash of what clients are waiting for. If they may begin more operations, the
+ * hash also covers their past requests and replies. */
 uint64_t load_digest(const struct load *load, bool may_begin);
 
 /* The time that a consumer was down after a crash. */

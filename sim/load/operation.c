@@ -13,7 +13,7 @@ static uint32_t index_of(const struct load *load, const struct caller *caller) {
     return caller->endpoint - load->first_client;
 }
 
-/* Every value is written once: client 3's operation 12 writes 3000000012. */
+/* Every written value is unique: client 3's operation 12 writes 3000000012. */
 int64_t load_value(const struct load *load, uint32_t client, uint32_t sequence) {
     uint32_t target = load_workload_of(load, &load->clients[client])->target;
     bool is_small = cluster_system(load->cluster, target)->model->has_small_values;
@@ -152,7 +152,7 @@ static sim_time think(struct load *load, struct client *client, const struct ope
     const struct workload_config *workload = load_workload_of(load, client);
     struct draw draw = draw_at(world_key(load->world, client->arrival_key), client->arrivals++);
     sim_time wait = dist_draw(&workload->think, &draw);
-    /* After an instant reply or a refusal, a client waits a moment, or it would act forever at one instant. */
+    /* After an instant reply or a rejection, a client waits briefly, or it would act forever at one instant. */
     sim_time least = operation->outcome != OUTCOME_OK ? SIM_MILLISECOND : SIM_MICROSECOND;
     return operation->completed == operation->invoked && wait < least ? least : wait;
 }

@@ -12,7 +12,7 @@ void load_plan_order(struct load *load, struct client *client, struct draw *draw
     plan->parts = draw_between(draw, 1, MOST_AMOUNT);
 }
 
-/* Leaves time for open orders to end: up to a quarter of a short run. */
+/* Clients stop early, by at most a quarter of the run, so that open orders can finish. */
 sim_time load_orders_end(const struct workload_config *workload, sim_time duration) {
     (void)workload;
     return duration - (duration / 4 < ORDERS_PATIENCE ? duration / 4 : ORDERS_PATIENCE);

@@ -1,11 +1,11 @@
-/* Transactions. Some read lists and append to them: with this workload Elle finds most anomalies (Kingsbury and Alvaro,
- * VLDB 2020), because a list shows the order of all appends before the read. Others read and write rows, and scan
- * ranges of them, so that rows may appear during a scan. Still others send messages. */
+/* Transactions. Some read lists and append to them. This is the workload with which Elle finds the most anomalies
+ * (Kingsbury and Alvaro, VLDB 2020), because a list shows the order of all appends before the read. Others read and
+ * write rows, and scan ranges of them, so that rows may appear during a scan. Still others send messages. */
 #include "sim/load/internal.h"
 
-/* After MOST_APPENDS appends to a list, a new key replaces it, because each read returns the whole list. Rows are
- * replaced all together, after MOST_WRITES writes for each on average. So there are always rows that do not exist yet,
- * and may appear while a transaction looks for them. */
+/* After MOST_APPENDS appends to a list, a new key replaces it, because each read returns the whole list. All rows are
+ * replaced at once, after an average of MOST_WRITES writes per row. So there are always rows that do not exist yet, and
+ * may appear while a transaction looks for them. */
 enum { MOST_APPENDS = 32, MOST_WRITES = 2 };
 
 /* Each workload has its own keys for lists or rows, so that it can be checked by itself: they start at one billion, two
@@ -23,8 +23,8 @@ static bool is_among(uint64_t place, const uint64_t *places, uint32_t count) {
     return false;
 }
 
-/* Draws a place that is not among the `count` places before it. If nearly all draws fall on few keys, it takes the next
- * free one. */
+/* Draws a key position that differs from the `count` earlier ones. If nearly all draws hit the same few keys, it takes
+ * the next free position. */
 static uint64_t choose_other_place(const struct workload_config *workload, struct workload_state *state,
                                    struct draw *draw, bool is_change, const uint64_t *places, uint32_t count) {
     enum { MOST_DRAWS = 100 };
@@ -41,7 +41,8 @@ static uint64_t choose_other_place(const struct workload_config *workload, struc
 static uint64_t key_at(const struct workload_config *workload, struct workload_state *state, uint64_t place,
                        bool is_change) {
     bool has_lists = workload->kind == WORKLOAD_APPEND;
-    /* With the latest keys, each append starts a new list: none grows long, and places exceed the number of keys. */
+    /* With the distribution "latest", each append starts a new list. So no list grows long, and `place` can exceed the
+     * number of keys. */
     if (workload->has_lasting_keys || (has_lists && workload->keys.kind == KEYS_LATEST)) {
         return place;
     }

@@ -1,7 +1,8 @@
-/* The kinds of workloads, each described once: scenarios, clients, metrics and checks learn everything about a kind
- * from its row.
+/* The table of workload kinds. Scenarios, clients, metrics and checks get all their information about a kind from its
+ * row.
  *
- * A new kind is a constant below, a row in workload_kind.c, and the function that plans its clients' operations. */
+ * To add a kind, add a constant below, a row in workload_kind.c, and the function that plans its clients'
+ * operations. */
 #ifndef SIM_LOAD_WORKLOAD_KIND_H
 #define SIM_LOAD_WORKLOAD_KIND_H
 
@@ -43,10 +44,10 @@ enum { MIX_MOST = 4 };
 
 struct workload_description {
     const char *name;
-    const char *meaning; /* for the schema, which lists neighbours with the same meaning together */
+    const char *meaning; /* description for the schema, which groups adjacent kinds with the same description */
 
     /* The scenario's fields. */
-    const char *const *fields; /* fields that only this kind, and others that list them, may have; ends with NULL */
+    const char *const *fields; /* scenario keys that are allowed only for the kinds that list them; ends with NULL */
     uint32_t operations;       /* operations that "mix" may contain: bit 1 << kind for each */
     struct operation_share mix[MIX_MOST]; /* default mix; ends with a share of 0 */
     const char *fixed_mix;                /* why the scenario may not set a mix; NULL: it may */
@@ -55,7 +56,7 @@ struct workload_description {
     bool has_users;                       /* keys are users, and the scenario says who follows whom */
     bool takes_batches;                   /* consumers receive as many messages at a time as possible */
 
-    /* The checks and metrics that apply: those of this family, and those for any. */
+    /* Selects the checks and metrics that apply, in addition to those for all families. */
     enum operation_family family;
     bool is_apart;     /* no other workload reads or changes what it writes */
     bool has_own_data; /* only workloads of the same kind read or change what it writes */

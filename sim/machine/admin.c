@@ -1,30 +1,30 @@
-/* What operators ask of a system: more members, fewer members, another leader, or a new machine in a member's place.
+/* Operators' requests: add members, remove members, transfer leadership, or replace a member's machine.
  *
- * The request goes to the node that says it leads, or to any node if the system has no leader. It does not use the
- * network: an operator sits at the machine. If the leader is down or paused, if there is none, or if it refuses, the
- * request is repeated a little later. A request about members is repeated even if the leader has accepted it, since the
- * leader may crash before it is done, and since some systems change one member at a time. The requests end when the
- * system reports the requested state, or with the fault.
+ * The request goes to the node that claims to be leader, or to any node if the system has no leader. It does not use
+ * the network: an operator sits at the machine. If the leader is down or paused, if there is none, or if it refuses,
+ * the request is repeated a little later. A request about members is repeated even if the leader has accepted it, since
+ * the leader may crash before it is done, and since some systems change one member at a time. The requests end when the
+ * system reports the requested state, or when the fault ends.
  *
- * Only results count: a node that the leader now counts as a member, or no longer does; or a requested node that
- * becomes leader. */
+ * A fault counts only its results: members that were added or removed, and requested nodes that became leader. */
 #include "sim/machine/internal.h"
 
 #include <string.h>
 
 static const sim_time patience = 20 * SIM_MILLISECOND; /* time between two requests */
 
-/* Time between a machine's removal and the return of the new one: by then, no message to the old one is in flight. */
+/* Time between a machine's removal and the arrival of its replacement. By then, no message to the old one is in
+ * flight. */
 static const sim_time pause_of_operator = SIM_SECOND;
 
-enum { IS_OPEN = 1, IS_COUNTED }; /* in the set `to`: not as requested when it was checked; as requested since */
+/* States of a node in the set `to`. IS_OPEN: the requested change is pending. IS_COUNTED: it is done. */
+enum { IS_OPEN = 1, IS_COUNTED };
 
 static struct node *leader_of(struct cluster *cluster, uint32_t system) {
     node_id leader = cluster_leader(cluster, system);
     return leader == NODE_NONE || cluster->nodes[leader].pauses > 0 ? NULL : &cluster->nodes[leader];
 }
 
-/* If no node leads: the first live node that does not refuse, and that the request does not concern. */
 static bool is_among(node_id id, const node_id *targets, size_t count) {
     size_t i = 0;
     while (i < count && targets[i] != id) {
@@ -33,6 +33,8 @@ static bool is_among(node_id id, const node_id *targets, size_t count) {
     return i < count;
 }
 
+/* Sends the request to the leader. In a system without leaders, it goes to the first live node that is not a target and
+ * does not refuse. */
 static enum admin_answer ask_system(struct cluster *cluster, uint32_t system, enum admin_kind kind,
                                     const node_id *targets, size_t count) {
     const struct system_config *config = cluster_system(cluster, system);
@@ -50,7 +52,7 @@ static enum admin_answer ask_system(struct cluster *cluster, uint32_t system, en
     return answer;
 }
 
-/* The nodes of a system that are in the set, and how many. */
+/* Lists the system's nodes that are in the set; returns how many. */
 static size_t list_nodes(const struct system_config *config, const uint8_t *set, node_id *nodes) {
     size_t count = 0;
     for (node_id id = config->first_node; id < config->first_node + config->nodes; id++) {
@@ -84,7 +86,7 @@ static void look_at_members(struct cluster *cluster, struct active_fault *active
     }
 }
 
-/* If a model does not show its members, its reply is trusted. */
+/* If a model does not report its members, its reply is trusted. */
 static void believe(struct cluster *cluster, struct active_fault *active, enum admin_answer answer,
                     const node_id *targets, size_t count) {
     for (size_t i = 0; i < count; i++) {
@@ -114,8 +116,8 @@ static bool change_members(struct cluster *cluster, struct active_fault *active,
 
 /* ---- Leaders ---- */
 
-/* Repeated until the leader begins to hand over: another request after a successor that did not take over would delay
- * the writes once more. */
+/* The request is repeated only until the leader begins to hand over. If the successor then fails to take over, another
+ * request would delay writes again. */
 static bool change_leader(struct cluster *cluster, struct active_fault *active, uint32_t system, node_id *targets) {
     size_t count = list_nodes(cluster_system(cluster, system), active->from, targets);
     if (count == 0) {
@@ -142,9 +144,9 @@ void admin_note_leader(struct cluster *cluster, const struct node *node) {
 
 /* ---- Machines ---- */
 
-/* Nodes in `from` are down, and the leader is to remove them; nodes in `to` run again, with an empty disk, and are to
- * become members again. The new machine may reply only when the removal is certain, because the old one's promises
- * counted. */
+/* Nodes in `from` are down, and the leader must remove them. Nodes in `to` are running again with an empty disk, and
+ * must become members again. The new machine may reply only when the removal is certain, because the system relied on
+ * the old machine's promises. */
 static bool replace(struct cluster *cluster, struct active_fault *active, uint32_t system, node_id *targets) {
     const struct system_config *config = cluster_system(cluster, system);
     sim_time now = world_now(cluster->world);

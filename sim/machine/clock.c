@@ -67,7 +67,7 @@ sim_time cluster_wall_at(const struct cluster *cluster, node_id endpoint, sim_ti
     return past->base_local + passed + drift_of(passed, past->rate_ppb) + past->wall_offset;
 }
 
-/* For use right before the clock is changed. */
+/* Saves the clock's state. Call it right before the clock is changed. */
 static void keep_past(const struct node *node, struct clock *clock) {
     struct clock_past *past = arena_alloc(node->cluster->arena, sizeof *past);
     *past = (struct clock_past){.before = clock->past,
@@ -85,7 +85,7 @@ void node_jump_clock(struct node *node, sim_time by) {
     clock->wall_offset += by;
 }
 
-/* How long the clock takes to advance by that much, rounded up. */
+/* The true time in which the clock advances by `local_delay`, rounded up. */
 static sim_time true_delay(const struct clock *clock, sim_time local_delay) {
     const __int128 rate = (__int128)1000000000 + clock->rate_ppb;
     const __int128 delay = ((__int128)local_delay * 1000000000 + rate - 1) / rate;

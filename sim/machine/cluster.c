@@ -71,7 +71,7 @@ static void on_fault_ask(void *context, const struct event *event) {
     admin_ask_again(context, event);
 }
 
-enum { LINKS_FETCHED = 4 }; /* with more, most would be fetched for nothing */
+enum { LINKS_FETCHED = 4 }; /* with more links, most prefetches would be wasted */
 
 static void fetch(void *context, uint32_t id, bool is_near) {
     const struct cluster *cluster = context;
@@ -124,7 +124,7 @@ static uint32_t count_types(const struct model *model) {
     return count;
 }
 
-/* Systems of the same model have types of their own: a message never leaves its system. */
+/* Each system has its own message types, even if systems share a model: a message never leaves its system. */
 static void number_types(struct cluster *cluster) {
     const struct cluster_config *config = cluster->config;
     cluster->type_count = TYPE_FIRST_OF_MODELS;
@@ -323,7 +323,7 @@ uint32_t cluster_home(const struct cluster *cluster, uint32_t system, uint64_t k
     return home == UINT32_MAX ? home : cluster_home(cluster, home, key); /* dependencies have no cycles */
 }
 
-/* Follows the dependencies of the system, or only those to which operations are passed on. */
+/* Follows the dependencies of the system, or only those to which it forwards operations. */
 static void follow_uses(const struct cluster *cluster, uint32_t system, bool only_passed_on, bool *reached) {
     uint32_t count = cluster->config->system_count;
     memset(reached, 0, count * sizeof *reached);
@@ -430,7 +430,7 @@ bool cluster_is_member(const struct cluster *cluster, node_id id) {
     if (system->model->member == NULL) {
         return true;
     }
-    node_id leader = cluster_leader(cluster, cluster_system_of(cluster, id)); /* looks at all nodes */
+    node_id leader = cluster_leader(cluster, cluster_system_of(cluster, id)); /* scans all nodes */
     return leader == NODE_NONE ||
            system->model->member(cluster->nodes[leader].state, id - system->first_node) != ROLE_NONE;
 }

@@ -32,11 +32,11 @@ struct message_notice {
     node_id from, to;
     const char *type; /* "raft.append", "request", "reply" */
     uint32_t encoded_bytes;
-    sim_time arrives; /* SIM_NEVER: lost in flight; `lost` is then also called at once */
+    sim_time arrives; /* SIM_NEVER: it is lost in flight, and `lost` is also called at once */
 };
 
-/* Called at once, in the order given. Any function may be NULL. Messages cost nothing unless an observer subscribes to
- * them. */
+/* Observers are called immediately, in the order in which they were added. Any function may be NULL. Message notices
+ * cost nothing unless an observer subscribes to them. */
 struct cluster_observer {
     void *context;
     void (*probe)(void *context, const struct probe *probe);
@@ -52,17 +52,19 @@ struct cluster_observer {
 };
 
 /* Causes of events. The cause of an event is the event that scheduled it, except for work that waited in a machine:
- * that work continues with its old cause. A recorder of causes names the running work (`hold`, never 0) whenever a wait
- * begins, and is given that name (`go_on`) right before the work continues; 0: the event itself is the cause again. */
+ * that work continues with its old cause. When a wait begins, the recorder's `hold` returns an id for the running work,
+ * never 0. Right before the work continues, `go_on` receives that id. The id 0 means that the event itself is the cause
+ * again. */
 enum wait_kind {
     WAIT_NONE,
     WAIT_INPUT, /* waits for a core */
     WAIT_SEND,  /* a message or reply waits for a write */
-    /* Waits for a sync; never continued by `go_on`: the disk's event represents all writes that it covers. */
+    /* Waits for a sync. `go_on` is never called for it, because the disk's event represents all writes that the sync
+     * covers. */
     WAIT_WRITE,
     WAIT_READ,      /* waits for a read from the disk */
-    WAIT_SEGMENT,   /* waits in a connection until it has arrived */
-    WAIT_CONNECTION /* a call waits for a free connection; 0 then returns to the work that continued before */
+    WAIT_SEGMENT,   /* a TCP segment waits in its connection until it has arrived */
+    WAIT_CONNECTION /* a call waits for a free connection; afterwards, id 0 restores the previous cause */
 };
 struct cluster_recorder {
     void *context;
@@ -74,7 +76,7 @@ void cluster_record(struct cluster *cluster, struct cluster_recorder recorder);
 uint64_t cluster_wait_begins(const struct cluster *cluster, enum wait_kind what);
 void cluster_wait_ends(const struct cluster *cluster, enum wait_kind what, uint64_t name);
 
-/* The work that ends with an event. */
+/* The kind of work that an event completes. */
 enum account_kind {
     EVENT_SUMMARY_MESSAGE,
     EVENT_SUMMARY_SERVICE,
@@ -88,7 +90,7 @@ struct event_summary {
     node_id node;     /* where it happens; NODE_NONE: at a client, or nowhere */
     node_id from;     /* sender of a message */
     const char *name; /* type of message, or name of a timer; else NULL */
-    uint64_t call;    /* the caller's name for the request, if a request or reply arrives; else 0 */
+    uint64_t call;    /* the caller's id for the request, if a request or reply arrives; else 0 */
     int status;       /* enum reply_status, if a reply arrives; else -1 */
 };
 /* Call it before the event's handler runs. */
@@ -103,12 +105,13 @@ void cluster_start(struct cluster *cluster);
 /* Call it when the run is over. Frees what models keep outside the world. */
 void cluster_release(const struct cluster *cluster);
 
-/* Applies another configuration from now on; for use between two calls of world_run. It has the same systems, models,
- * parameters, nodes, clients and faults; network, disks, services and queues may differ, and faults may have been added
- * at the end, none of which begins before now. The previous configuration has to outlive the world as well. */
+/* Applies another configuration from now on; for use between two calls of world_run. The new configuration must have
+ * the same systems, models, parameters, nodes, clients and faults; network, disks, services and queues may differ, and
+ * faults may have been added at the end, none of which begins before now. The previous configuration has to outlive the
+ * world as well. */
 void cluster_change(struct cluster *cluster, const struct cluster_config *config);
 /* Redraws when random faults begin and end, given the time that has passed; for use after world_choose_future, between
- * two calls of world_run. Messages, syncs, services and timers in progress end as they were drawn. */
+ * two calls of world_run. Messages, syncs, services and timers in progress keep their drawn times. */
 void cluster_redraw(struct cluster *cluster);
 
 struct world *cluster_world(const struct cluster *cluster);
@@ -128,18 +131,18 @@ struct exits {
 };
 struct exits cluster_exits(const struct cluster *cluster, uint32_t system);
 
-/* The row of the model's table for a dependency; if a model lets the scenario name its dependencies, its last row
- * describes those. */
+/* The row of the model's table that describes a dependency. If the model lets the scenario name dependencies, the last
+ * row describes all of these. */
 const struct model_use *model_use_at(const struct model *model, uint32_t use);
 
 /* The system that holds the data for operations that clients send to a system: either that system itself, or the only
  * one to which it forwards them unchanged. */
 uint32_t cluster_keeper(const struct cluster *cluster, uint32_t system);
-/* The same for one key, if a keeper spreads its keys over other systems; UINT32_MAX: unknown. */
+/* Like cluster_keeper, but for one key, if the keeper spreads its keys over other systems; UINT32_MAX: unknown. */
 uint32_t cluster_home(const struct cluster *cluster, uint32_t system, uint64_t key);
-/* Marks all systems that may hold data of such operations; `reached` has a place for each system. */
+/* Marks all systems that may hold data from operations sent to `system`. `reached` has one flag per system. */
 void cluster_reach(const struct cluster *cluster, uint32_t system, bool *reached);
-/* Marks the system and its direct and indirect dependencies; `needed` has a place for each system. */
+/* Marks the system and its direct and indirect dependencies. `needed` has one flag per system. */
 void cluster_depend(const struct cluster *cluster, uint32_t system, bool *needed);
 
 /* ---- Nodes, seen from outside ---- */
@@ -149,10 +152,10 @@ bool cluster_is_paused(const struct cluster *cluster, node_id node);
 /* The node's role, according to its last probe. */
 enum node_role cluster_role(const struct cluster *cluster, node_id node, uint64_t *term);
 sim_time cluster_wall(const struct cluster *cluster, node_id endpoint); /* like node_wall; clients' clocks are exact */
-/* The same at an earlier time; at the time of a change, the value before it. */
+/* Like cluster_wall, but at an earlier time. At the instant of a change, it returns the value before the change. */
 sim_time cluster_wall_at(const struct cluster *cluster, node_id endpoint, sim_time at);
 node_id cluster_leader(const struct cluster *cluster, uint32_t system); /* live, with the highest term; or NODE_NONE */
-/* The model's handler that is running; false if none is. Safe in a signal handler, for crash reports. */
+/* Reports which model handler is running; false if none is. Safe to call in a signal handler, for crash reports. */
 struct running_handler {
     const char *model;   /* its name */
     const char *handler; /* as in struct model: "message" */
@@ -165,16 +168,16 @@ bool cluster_running(const struct cluster *cluster, struct running_handler *runn
 /* Parts of operations, as in node_parts_add and node_parts. */
 int64_t cluster_parts_add(struct cluster *cluster, const struct operation_part *parts, uint32_t count);
 const struct operation_part *cluster_parts(const struct cluster *cluster, int64_t number, uint32_t *count);
-/* The element that a transaction appended last to get this list, and the list before it; false if no transaction
- * did. */
+/* Gets the last element of a list, and the list before that append. False if no transaction created this list. */
 bool cluster_list(const struct cluster *cluster, int64_t list, int64_t *before, int64_t *element);
 
-/* "store/1, 2, 3" for the bits that an inspector got from `node`; "nobody" if no bit is set. Returns `text`. */
+/* Prints the bits that an inspector got from `node`, as in "store/1, 2, 3"; "nobody" if no bit is set. Returns
+ * `text`. */
 const char *cluster_print_members(const struct cluster *cluster, node_id node, uint64_t bits, char *text, size_t size);
 /* Does nothing if the node is down. */
 void cluster_inspect(const struct cluster *cluster, node_id node, struct inspector *to);
 bool cluster_peek(const struct cluster *cluster, node_id node, uint64_t key, int64_t *value);
-/* Whether a node has a message of a queue or topic for a group; `*is_known`: false if the node cannot be asked. */
+/* Whether a node has a message of a queue or topic for a group. `*is_known` is false if the node cannot report that. */
 bool cluster_holds(const struct cluster *cluster, node_id node, uint64_t topic, uint64_t group, int64_t message,
                    bool *is_known);
 /* False if the leader of the node's system knows that the node is not a member. */
@@ -200,11 +203,12 @@ void cluster_request(struct cluster *cluster, node_id client, node_id to, const 
 struct call_hooks {
     void *context;
     void (*booted)(void *context, node_id node); /* right before the model's first handler: its memory is empty */
-    void (*answered)(void *context, node_id node, const struct reply *reply); /* on a core of the node */
-    void (*woken)(void *context, node_id node, uint64_t word); /* as requested by cluster_wake; on a core too */
-    void (*cancelled)(void *context, node_id node, node_id from, uint64_t call); /* a request to the node */
-    /* For cluster_digest: everything that the node waits for; and what it does with a reply to `call`, 0 for
-     * nothing. */
+    void (*answered)(void *context, node_id node, const struct reply *reply); /* runs on a core of the node */
+    void (*woken)(void *context, node_id node, uint64_t word); /* requested by cluster_wake; also runs on a core */
+    /* A request to the node was cancelled. */
+    void (*cancelled)(void *context, node_id node, node_id from, uint64_t call);
+    /* For cluster_digest. The first function hashes everything that the node waits for. The second hashes what the node
+     * does with a reply to `call`, and returns 0 if it ignores the reply. */
     uint64_t (*digest)(void *context, node_id node);
     uint64_t (*digest_call)(void *context, node_id node, uint64_t call);
 };
@@ -222,18 +226,17 @@ void cluster_check_use(const struct node *node, uint32_t use, const struct reque
  * there, it is dropped. Work that has begun is not undone. */
 void cluster_cancel(struct cluster *cluster, node_id from, node_id to, uint64_t call);
 
-/* The node that a client's requests are routed to: for partitions that name {"clients": node}. */
+/* Records the node that a client's requests are routed to, for partitions that name {"clients": node}. */
 void cluster_set_route(struct cluster *cluster, node_id client, node_id node);
 
-/* A client's process has crashed, or has restarted: for models that keep the client's library
+/* Records that a client's process has crashed or restarted, for models that hold the state of a client library
  * (node_has_client_crashed). */
 void cluster_set_client_crashed(struct cluster *cluster, node_id client, bool has_crashed);
 
 /* ---- Direct faults, for tests ---- */
 void cluster_crash(struct cluster *cluster, node_id node);
 void cluster_restart(struct cluster *cluster, node_id node);
-/* When a node's machine was started, before it read its disk. For use while observers are told that the node has
- * booted. */
+/* The time at which a node's machine started, before it read its disk. Call it from an observer's `booted` function. */
 sim_time cluster_boot_began(const struct cluster *cluster, node_id node);
 
 /* ---- Records of the run ---- */
@@ -245,8 +248,9 @@ struct fault_occurrence {
     sim_time end;              /* SIM_NEVER while it lasts */
     uint64_t messages_stopped; /* lost, refused, or never sent because a write failed */
     uint64_t messages_changed; /* delayed, duplicated, or served more slowly */
-    uint64_t nodes; /* nodes that crashed, were paused, restarted or cut off, or whose clock or disk was changed; for an
-                       administrator's request: members added or removed, leaders that took over */
+    /* Nodes that crashed, were paused, restarted or cut off, or whose clock or disk was changed; for an operator's
+     * request: members added or removed, or leaders that took over. */
+    uint64_t nodes;
     uint64_t disk_writes; /* writes and reads that were dropped, torn, delayed, failed or falsely acknowledged; durable
                              records that were lost or corrupted */
     const node_id *targets; /* nodes hit, ascending */
@@ -256,15 +260,16 @@ struct fault_occurrence {
 
 uint32_t cluster_occurrence_count(const struct cluster *cluster);
 const struct fault_occurrence *cluster_occurrence(const struct cluster *cluster, uint32_t index);
-/* While an occurrence of a partition, degrade or drop-messages lasts: true if it acts on messages from `from` to `to`.
- */
+/* For an active occurrence of a partition, degrade or drop-messages: whether it acts on messages from `from` to
+ * `to`. */
 bool cluster_occurrence_acts(const struct cluster *cluster, uint32_t index, node_id from, node_id to);
-/* messages + nodes + disk writes. The nodes of a partition or degrade do not count by themselves: a partition that
- * stopped no message touched nothing. */
+/* The sum of the affected messages, nodes and disk writes. The nodes of a partition or degrade fault do not count by
+ * themselves: a partition that stopped no message touched nothing. */
 uint64_t fault_touched_total(const struct fault_config *fault, const struct fault_occurrence *occurrence);
 
-struct traffic { /* without a node's messages to itself; since the start, or since cluster_reset_traffic (the end of the
-                    warm-up) */
+/* Counted since the start, or since cluster_reset_traffic (the end of the warm-up). A node's messages to itself are
+ * excluded. */
+struct traffic {
     /* Lost messages: dropped by a partition, random loss, a node that is down, or a full queue. */
     uint64_t messages_sent, messages_delivered, messages_lost, messages_duplicated;
     uint64_t bytes_sent, cross_region_bytes;
@@ -279,7 +284,7 @@ const struct traffic *cluster_traffic_of_systems(const struct cluster *cluster);
 uint64_t cluster_messages_cut(const struct cluster *cluster, uint32_t system);
 void cluster_reset_traffic(struct cluster *cluster);
 
-struct queue_measures {    /* a node's cores, since the reset */
+struct queue_measures {    /* statistics of a node's cores, since the last reset */
     double mean_length;    /* time-averaged number of waiting inputs */
     double mean_number;    /* time-averaged number of inputs waiting or in service */
     double mean_wait_s;    /* mean wait of inputs that began service */
@@ -301,10 +306,10 @@ sim_time cluster_core_time(const struct cluster *cluster, node_id node);
 uint64_t cluster_served(const struct cluster *cluster, node_id node); /* requests answered successfully so far */
 uint64_t cluster_disk_syncs(const struct cluster *cluster, node_id node);
 
-/* Little's law for a node's cores, since the reset. The number of inputs, summed over time, equals the time that they
- * stayed, summed over the inputs: L T = (lambda T) W. This is exact, and includes inputs that are still there or were
- * lost in a crash. The two sums are counted separately: the first when the number changes, the second when an input
- * leaves. */
+/* Little's law for a node's cores, since the reset. The integral of the number of inputs over time equals the total
+ * time that inputs spent at the node: L T = (lambda T) W. This is exact, and includes inputs that are still there or
+ * were lost in a crash. The two sums are counted separately: the first when the number changes, the second when an
+ * input leaves. */
 struct queue_balance {
     uint64_t inputs; /* inputs that arrived */
     bool is_balanced;
@@ -315,10 +320,10 @@ struct queue_balance cluster_queue_balance(const struct cluster *cluster, node_i
 
 /* ---- Hashes of states, for exploring every order of events ---- */
 
-/* Hashes of a state, for exploring: states with equal hashes count as the same. Times are left out. False: a model has
- * no digest, and the hash means nothing. A node's hash covers its armed timers, and its disk if a crash is still
- * possible. Models and disks refer to the parts of operations by number; the hash of the parts covers their content. A
- * pending event's hash leaves out which node it is for. */
+/* Hashes of a state, for exploring: states with equal hashes count as the same. Times are left out. The functions
+ * return false if a model has no digest; the hash is then meaningless. A node's hash covers its armed timers, and its
+ * disk if a crash is still possible. Models and disks refer to the parts of operations by number; the hash of the parts
+ * covers their content. A pending event's hash leaves out which node it is for. */
 bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_crashes, uint64_t *hash);
 bool cluster_digest_parts(const struct cluster *cluster, uint64_t *hash);
 bool cluster_digest_event(const struct cluster *cluster, const struct event *event, uint64_t *hash);
@@ -330,13 +335,14 @@ bool cluster_ignores(const struct cluster *cluster, const struct event *event);
 /* True if the event is the delivery of a message; `*from` is the sender, and the event's node is the receiver. */
 bool cluster_event_is_delivery(const struct event *event, node_id *from);
 
-/* True if the event is the cluster's: a delivery, a node's timer, core or disk, a fault; false if it is a client's. */
+/* True if the event belongs to the cluster (a delivery, a node's timer, core or disk, or a fault); false if it belongs
+ * to a client. */
 bool cluster_event_is_own(const struct event *event);
 
-/* Names the action of an endpoint in events of a kind that a higher layer defines: "begins an operation". */
+/* Sets the text that describes events of a kind that a higher layer defines, such as "begins an operation". */
 void cluster_name_kind(struct cluster *cluster, uint8_t kind, const char *what);
 
-/* One line for people: "24.318 s  deliver raft.append store/2 -> store/1 (312 B)". */
+/* Describes an event in one line: "24.318 s deliver raft.append store/2 -> store/1 (312 B)". */
 void cluster_describe(const struct cluster *cluster, sim_time at, const struct event *event, char *text, size_t size);
 
 #endif

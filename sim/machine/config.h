@@ -14,7 +14,7 @@
 enum full_queue_policy {
     FULL_DROP,
     FULL_REJECT
-}; /* reject: a request is answered REPLY_FAIL at once; others are dropped */
+}; /* reject: a request gets REPLY_FAIL at once; other messages are dropped */
 
 enum queue_order { QUEUE_FIRST_IN, QUEUE_LAST_IN };
 
@@ -22,14 +22,15 @@ enum queue_order { QUEUE_FIRST_IN, QUEUE_LAST_IN };
  * time when an input arrives, but not when one leaves. */
 enum queue_bug { QUEUE_BUG_NONE, QUEUE_BUG_LATE_COUNT };
 
-/* In the order of the model's table, including dependencies that the scenario leaves out; if the model has no table, in
- * the order of the scenario. */
+/* Dependencies are in the order of the model's table, including those that the scenario omits. If the model has no
+ * table, they are in the order of the scenario. */
 struct use_config {
     const char *name;                 /* the model's name for it */
     uint32_t system;                  /* index; UINT32_MAX: not given in the scenario */
     const struct call_policy *policy; /* how nodes call it (sim/caller); NULL: by node_send_request only */
-    double share; /* share of requests that call it, and how often: for models that let the scenario name their
-                     dependencies */
+    /* Share of requests that call it, and number of calls per request. Only for models that let the scenario name their
+     * dependencies. */
+    double share;
     uint32_t count;
 };
 
@@ -46,8 +47,9 @@ struct system_config {
                               later writes wait for the next */
     struct dist disk_read; /* time for each piece that a running node reads, in addition to the time for its bytes */
     double disk_bits_per_second; /* bandwidth for syncs and reads; 0: unlimited */
-    sim_time disk_delay; /* how long the operating system may cache a write before it syncs; such a write counts as done
-                            at once. 0: every write requests a sync, and is done when that has ended */
+    /* How long the operating system may cache a write before it syncs; such a write counts as done at once. 0: every
+     * write requests a sync, and is done when the sync ends. */
+    sim_time disk_delay;
 
     const sim_time *clock_offsets; /* wall clock minus true time, one per node; NULL: 0 */
     const double *clock_drifts;    /* parts per million, one per node; NULL: 0 */
@@ -55,10 +57,10 @@ struct system_config {
     double port_bits_per_second; /* speed of each node's port, in each direction; 0: the network's base speed */
 
     uint32_t cores;
-    struct dist service;              /* service time for inputs without one of their own */
+    struct dist service;              /* default service time, for inputs that have no specific one */
     const struct dist *type_services; /* one per message type of the model; NULL: `service` for all */
     const bool *type_has_service;     /* by message type: whether its entry in `type_services` applies */
-    /* Service times of requests, and of replies from other systems if those differ. */
+    /* Service times of requests, and of replies from other systems. */
     struct dist request_service, reply_service;
     struct dist timer_service; /* service time of timers and of disk completions */
     bool has_request_service, has_reply_service, has_timer_service;
@@ -95,10 +97,11 @@ struct path_config {
     uint32_t given;         /* PATH_* bits */
     struct dist latency;    /* one way */
     double loss, duplicate; /* probability per message */
-    double bits_per_second; /* for a link or type of message: 0: the speed of the ports; for the base: the speed of
-                               ports, 0: unlimited */
-    bool ordered;           /* first in, first out, for each pair of endpoints */
-    int32_t transport;      /* enum transport: whether lost messages are retransmitted */
+    /* For a link or message type, 0 means the speed of the ports. In the base, this is the speed of the ports, and 0
+     * means unlimited. */
+    double bits_per_second;
+    bool ordered;      /* first in, first out, for each pair of endpoints */
+    int32_t transport; /* enum transport: whether lost messages are retransmitted */
 };
 
 enum selector_kind {
@@ -118,7 +121,8 @@ enum selector_kind {
 struct selector {
     enum selector_kind kind;
     uint32_t index;
-    uint32_t system; /* for kinds about one system; UINT32_MAX: the first (leader, followers: any) */
+    /* For kinds that refer to one system; UINT32_MAX: the first system, or any system for leader and followers. */
+    uint32_t system;
 };
 
 struct link_config {
@@ -135,14 +139,14 @@ struct network_config {
     struct path_config base; /* has all properties set */
     const char *const *regions;
     uint32_t region_count;
-    const sim_time *round_trip;      /* region_count squared, row by row; one way is half */
+    const sim_time *round_trip;      /* matrix of region_count by region_count, row by row; one way takes half */
     struct dist region_jitter;       /* added to each one-way latency between regions or within one */
     const struct link_config *links; /* later links override earlier ones */
     uint32_t link_count;
     const struct message_path_config *messages;
     uint32_t message_count;
     sim_time tcp_rto_min; /* minimum retransmission timeout; 0: 200 ms */
-    /* Timeout of a connection without a measured round trip; 0: the same as after a handshake. */
+    /* Retransmission timeout of a connection that has no measured round trip yet; 0: the same as after a handshake. */
     sim_time tcp_rto_initial;
 };
 
@@ -188,12 +192,12 @@ struct fault_config {
     struct selector_group targets; /* targets of a fault without a direction; for degrade: `from` */
     struct selector_group to;      /* for degrade */
     double times;                  /* slow-disk, slow-node */
-    double ppm;                    /* clock-drift: the rate while it lasts */
+    double ppm;                    /* clock-drift: the drift while the fault lasts */
     sim_time by;                   /* clock-jump */
-    double loss, duplicate;        /* degrade, added to the link's own; probabilities combine as independent */
+    double loss, duplicate;        /* degrade: probabilities that combine with the link's own, as independent events */
     struct dist delay;             /* degrade, added to the latency */
     struct dist replay_after;      /* degrade, added to the latency of a second copy */
-    bool is_detected;              /* corrupt-disk: reading reports it */
+    bool is_detected;              /* corrupt-disk: reads report the corruption */
     uint32_t records;              /* corrupt-disk: number of records on each disk */
     const char *message;           /* drop-messages: type; NULL: all */
     double probability;            /* drop-messages */

@@ -114,7 +114,7 @@ uint64_t cluster_served(const struct cluster *cluster, node_id id) {
     return cluster_node(cluster, id)->served;
 }
 
-/* How long an input has been at the node, since the reset. */
+/* How long an input has been at the node; time before the last reset does not count. */
 static uint64_t stay_of(const struct node *node, const struct input *input) {
     const struct cores *cores = node->cores;
     sim_time from = input->arrived > cores->measured_from ? input->arrived : cores->measured_from;
@@ -229,7 +229,7 @@ static bool is_request(const struct input *input) {
     return input->kind == INPUT_PACKET && input->packet->type == TYPE_REQUEST;
 }
 
-/* Inputs after it move up. */
+/* Removes a waiting input; the inputs behind it move up. */
 static struct input take_waiting(struct cores *cores, uint32_t place) {
     struct input input = *waiting_at(cores, place);
     if (place == 0) {
@@ -243,8 +243,8 @@ static struct input take_waiting(struct cores *cores, uint32_t place) {
     return input;
 }
 
-/* The place of the next input to serve. If the newest request comes first, it takes the turn of any other; the rest
- * keep their order. */
+/* The index of the next input to serve. In last-in order, the newest request is served in place of the oldest; other
+ * inputs keep their order. */
 static uint32_t next_waiting(const struct node *node) {
     const struct cores *cores = node->cores;
     uint32_t last = cores->count - 1;
@@ -274,7 +274,7 @@ static void put_waiting(struct node *node, const struct input *input) {
     cores->message_count += input->kind == INPUT_PACKET;
 }
 
-/* True if the input was rejected. Timers and disk completions are the node's own and never are. */
+/* True if the input was rejected. Timers and disk completions are never rejected. */
 static bool reject_input(struct node *node, struct input *input) {
     struct cores *cores = node->cores;
     if (input->kind != INPUT_PACKET || cores->message_count < node->system->queue_limit) {
@@ -418,7 +418,8 @@ void cores_pause(struct node *node) {
 }
 
 /* Timers that expired during a pause come before all waiting inputs: an event loop checks its clock before it reads
- * from its connections. So a node that was paused gives up on others whose replies wait there unread. */
+ * from its connections. So a node that was paused times out on peers whose replies have arrived but are still
+ * unread. */
 static void put_timers_first(struct node *node) {
     struct cores *cores = node->cores;
     uint32_t mask = cores->capacity - 1, timers = cores->count - cores->message_count;

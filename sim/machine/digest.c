@@ -1,4 +1,4 @@
-/* Hashes of a cluster's state, as far as its models say that it matters (`digest` of struct model). */
+/* Hashes of the parts of a cluster's state that matter according to its models (`digest` of struct model). */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -115,7 +115,7 @@ static uint64_t digest_durable(const struct disk *disk) {
     return hash;
 }
 
-/* `may_boot`: what is durable counts only if the node may read it again. */
+/* Durable data counts only if the node may boot and read it again (`may_boot`). */
 static bool digest_disk(const struct cluster *cluster, const struct disk *disk, bool may_boot, uint64_t *hash) {
     bool is_known = true;
     *hash = hash_add(may_boot ? digest_durable(disk) : 0, disk->syncing > 0 ? disk->syncing - disk->done : 0);
@@ -144,7 +144,7 @@ bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_cra
     for (uint32_t i = 0; i < node->timer_count; i++) {
         armed |= (uint64_t)timer_is_armed(&node->timers[i].timer) << (i & 63);
     }
-    /* A node's calls to others contain the number of its boot. */
+    /* A node's calls to other systems contain its boot count. */
     bool asks = node->system->use_count > 0 && cluster->call_hooks.digest != NULL;
     uint64_t asked = asks && node->is_up ? cluster->call_hooks.digest(cluster->call_hooks.context, node->id) : 0;
     *hash =
@@ -158,5 +158,5 @@ bool cluster_digest_parts(const struct cluster *cluster, uint64_t *hash) {
     for (uint32_t i = 0; i < parts->item_count; i++) {
         *hash = hash_add(*hash, digest_part(&parts->items[i]));
     }
-    return cluster->lent.end == 0; /* these numbers are only valid for a while */
+    return cluster->lent.end == 0; /* the numbers of lent parts are temporary, so they cannot be hashed */
 }

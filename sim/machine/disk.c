@@ -1,10 +1,10 @@
 /* Disk: an append log and named records. Writes wait in order until a sync covers them; a crash drops the rest.
  *
  * One sync runs at a time, and covers everything that was written before it began. It begins at the end of the handler
- * that wrote, or when the previous sync ends: all writes until then share it (group commit). It takes the time of a
- * sync, and that of the bytes that it writes, and waits for reads that came before. A write to a full disk takes its
- * place among the others, and fails when the sync that covers it ends. disk_cache.c is about disks that sync later than
- * that, disk_read.c about reads. */
+ * that wrote, or when the previous sync ends: all writes until then share it (group commit). It waits for earlier
+ * reads, and then takes the sync time plus the time to write its bytes. A write to a full disk is queued like any
+ * other, and fails when the sync that covers it ends. disk_cache.c handles disks that delay their syncs, and
+ * disk_read.c handles reads. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -53,7 +53,7 @@ void disk_block_free(struct node *node, struct disk_block *block) {
 
 /* ---- Writing ---- */
 
-/* Once a write has failed, later ones fail too until the model has been told: a model that waits for a later
+/* Once a write has failed, later ones fail too until the model has been notified. So a model that waits for a later
  * ticket may trust that everything before it is durable. */
 static bool is_failing(const struct disk *disk) {
     return disk->fulls > 0 || disk->untold > 0;
@@ -378,7 +378,8 @@ uint32_t disk_crash(struct node *node) {
     disk->is_stalled_sync = false;
     disk->extra = 0;
     disk->unsynced_bytes = 0;
-    disk->durable = disk->done = disk->last; /* lost writes are never done: holders of their tickets crashed */
+    /* Lost writes are never reported: the process that held their tickets crashed. */
+    disk->durable = disk->done = disk->last;
     disk->failed_count = disk->untold = 0;
     timer_cancel(&disk->sync);
     timer_cancel(&disk->flush);

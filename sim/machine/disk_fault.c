@@ -1,9 +1,9 @@
 /* What faults do to disks: stalls, lying syncs, full disks, torn writes, corruption and loss.
  *
  * A torn write follows SQLite's test6.c: when the power fails, each write since the last sync may or may not have
- * reached the disk, in any order, and the oldest record is cut short. Two things are simpler than there. A named record
- * is replaced as a file is by rename: it is the old or the new one, never a mixture. And if a truncation or trimming
- * did not reach the disk, no later write to the log did, as in a file system that journals its own data. Corruption
+ * reached the disk, in any order, and the oldest record is cut short. Our model is simpler in two ways. A named record
+ * is replaced atomically, like a renamed file: it is the old or the new one, never a mixture. And if a truncation or
+ * trimming did not reach the disk, no later write to the log did, as in a file system that has a journal. Corruption
  * hits whole records; there are no sectors that two records share. */
 #include "sim/machine/internal.h"
 
@@ -54,7 +54,7 @@ void disk_begin_lie(struct node *node) {
     disk_of(node)->lies++;
 }
 
-/* An honest disk soon makes durable what the lying one left in its cache. */
+/* When the disk stops lying, it soon syncs the writes that are still in its cache. */
 void disk_end_lie(struct node *node) {
     if (--node->disk->lies == 0 && node->is_up) {
         disk_kick(node);
@@ -75,8 +75,8 @@ void disk_end_full(struct node *node) {
 struct tear {
     uint64_t end;      /* the end of the log, if every write so far had been done */
     bool is_cut;       /* a truncation or trimming did not reach the disk, so no later write to the log did */
-    bool is_first;     /* of the writes in progress */
-    struct draw *draw; /* of the current write */
+    bool is_first;     /* this is the oldest write in progress */
+    struct draw *draw; /* random draws for the current write */
 };
 
 /* Leaves a prefix of the record, or nothing. */

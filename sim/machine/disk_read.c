@@ -1,4 +1,4 @@
-/* Reads while a node runs: each takes its turn among the syncs, because a disk does one thing at a time.
+/* Disk reads of a running node. They queue with the syncs, because a disk does one thing at a time.
  *
  * A read begins when all earlier work of the disk is done, so its end is known when it is requested; only faults move
  * it. The model handles the content: the disk only adds the time that the read takes. */
@@ -99,7 +99,7 @@ void disk_read_done(struct node *node) {
     core_submit(node, (struct input){.kind = INPUT_READ, .word = read.name});
 }
 
-/* Reads behind a stalled read wait for as long as it did. */
+/* Resumes reads after a stall. Reads behind the stalled one are delayed by as long as it was. */
 void disk_reads_go_on(struct node *node) {
     struct disk *disk = node->disk;
     if (disk->is_stalled_read) {

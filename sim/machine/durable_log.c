@@ -32,7 +32,7 @@ uint64_t durable_log_record(const struct durable_log *log, uint64_t index) {
 
 /* ---- Entries in memory ---- */
 
-/* The room beyond the entries is not zeroed: durable_log_make does that when it is needed. */
+/* The space beyond the entries is not zeroed: durable_log_make does that when it is needed. */
 static void *move_array(struct node *node, void *array, size_t used_bytes, size_t bytes) {
     void *moved = node_take(node, bytes);
     if (used_bytes > 0) {
@@ -152,7 +152,7 @@ size_t durable_log_read(const struct node *node, const struct durable_log *log, 
 
 void *durable_log_restore(struct node *node, struct durable_log *log, uint64_t index) {
     assert(node->disk != NULL && log->next_record >= node->disk->first && log->next_record < node->disk->end);
-    if (log->capacity == 0) { /* most records that follow are entries, too */
+    if (log->capacity == 0) { /* reserves room for all remaining records, because most of them are entries */
         reserve(node, log, node->disk->end - log->next_record);
     }
     void *entry = durable_log_make(node, log, index);

@@ -41,7 +41,7 @@ static void remove_active(struct cluster *cluster, struct active_fault *active) 
     arena_free(arena, active->ring_sizes, cluster->endpoint_count * sizeof *active->ring_sizes);
     arena_free(arena, active->rings, cluster->endpoint_count * sizeof *active->rings);
     uint32_t at = (uint32_t)(active - cluster->active);
-    for (uint32_t i = at; i + 1 < cluster->active_count; i++) { /* keeps the order of beginning */
+    for (uint32_t i = at; i + 1 < cluster->active_count; i++) { /* keeps the faults in the order in which they began */
         cluster->active[i] = cluster->active[i + 1];
     }
     cluster->active_count--;
@@ -55,7 +55,7 @@ static uint32_t count_nodes(const struct cluster *cluster, const uint8_t *member
     return count;
 }
 
-/* In a one-way partition, the smaller of the two ends is hit: the one that cannot receive, or cannot send. */
+/* In a one-way partition, the smaller side counts as the target, whether it cannot receive or cannot send. */
 static void keep_targets(struct cluster *cluster, const struct active_fault *active) {
     struct fault_occurrence *occurrence = &cluster->occurrences[active->occurrence];
     const struct fault_config *config = active->config;
@@ -122,7 +122,7 @@ static void begin_occurrence(struct cluster *cluster, struct active_fault *activ
     fault_schedule_end(cluster, active, number, node);
 }
 
-/* If there is no node to hit, there is one occurrence, which says so. */
+/* If the fault hits no node, it gets a single occurrence, which reports that. */
 static void begin_for_each(struct cluster *cluster, struct active_fault *active, uint32_t fault, uint64_t number) {
     uint8_t *hit = arena_alloc(cluster->arena, cluster->node_count);
     memcpy(hit, active->from, cluster->node_count);
@@ -152,7 +152,7 @@ static void begin(struct cluster *cluster, uint32_t fault, uint64_t number) {
     }
 }
 
-enum { IS_LAST = 1 }; /* flag of an event: everything due at this moment has happened */
+enum { IS_LAST = 1 }; /* event flag: all other events due at this instant have happened */
 
 /* Events due at the moment at which a fault begins happen first: a node that sends a request every second, and is
  * paused at a full second, has sent that request. */

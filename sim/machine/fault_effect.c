@@ -74,7 +74,7 @@ bool effect_tear_write(struct cluster *cluster, const struct active_fault *activ
     return effect_crash(cluster, active, id);
 }
 
-/* Ends the effects of every crash on the node, so that none of them boots or counts it later. */
+/* Restarts the node, and removes it from every active crash fault, so that none of them boots or counts it later. */
 bool effect_restart(struct cluster *cluster, const struct active_fault *active, node_id id) {
     (void)active;
     if (node_is_alive(cluster_node(cluster, id)) || cluster_node(cluster, id)->is_awaited) {
@@ -89,10 +89,9 @@ bool effect_restart(struct cluster *cluster, const struct active_fault *active, 
     return true;
 }
 
-/* ---- Nodes, disks and clocks out of step ---- */
+/* ---- Slow or misbehaving nodes, disks and clocks ---- */
 
-/* If several faults of one kind hold the node, only the worst counts: two neighbours that use half a core each leave as
- * much as a single one that takes all it can get. */
+/* If several faults of one kind affect the node, only the worst factor counts; the factors do not multiply. */
 static double worst_factor(const struct cluster *cluster, enum fault_kind kind, node_id node,
                            const struct active_fault *without) {
     double factor = 1;

@@ -16,7 +16,8 @@ effect_end effect_end_slow_node, effect_end_slow_disk, effect_end_drift;
 effect_begin effect_corrupt_disk, effect_stall_disk, effect_lie, effect_full_disk;
 effect_end effect_end_stall_disk, effect_end_lie, effect_end_full_disk;
 
-/* Whether a fault, other than `without`, keeps the node down, or also keeps its machine without power. */
+/* Whether a fault other than `without` keeps the node down. With `is_dark`, the fault must also keep the node's machine
+ * without power. */
 bool fault_holds_down(const struct cluster *cluster, node_id node, const struct active_fault *without, bool is_dark);
 
 typedef bool effect_touches(const struct active_fault *active, node_id from, node_id to);

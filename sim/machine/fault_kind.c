@@ -1,4 +1,4 @@
-/* The rows of the kinds of faults. Their effects are in fault_effect.c, and those on disks in disk_fault.c. */
+/* The table of fault kinds. Their effects are in fault_effect.c, and their effects on disks in disk_fault.c. */
 #include "sim/machine/fault_kind.h"
 
 #include "sim/base/text.h"
@@ -37,7 +37,7 @@ static const struct fault_argument corrupt_arguments[] = {
      .least = 1,
      .most = 5,
      .preset = "1",
-     .meaning = "Number of durable records per disk, chosen at random from the log and the named records"},
+     .meaning = "Number of durable records to corrupt per disk, chosen at random from the log and the named records"},
     {.name = NULL}};
 static const struct fault_argument jump_arguments[] = {
     OF,
@@ -99,12 +99,12 @@ static const struct fault_argument timer_arguments[] = {
     {.name = "timer",
      .type = ARGUMENT_TIMER,
      AT(timer),
-     .meaning = "Name of the timer in the model, such as \"election\". Default all active timers"},
+     .meaning = "Name of the timer in the model, such as \"election\". Default: all active timers"},
     {.name = "after",
      .type = ARGUMENT_DIST,
      AT(after),
      .preset = "\"0ms\"",
-     .meaning = "Time until they fire, on the node's clock, instead of the time that was set"},
+     .meaning = "New delay until the timers fire, on the node's clock"},
     {.name = NULL}};
 
 /* ---- Kinds ---- */
@@ -319,18 +319,19 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                        .write = "record lost",
                        .writes = "records lost",
                        .begin = effect_replace},
-    [FAULT_FIRE_TIMER] = {.name = "fire-timer",
-                          .meaning =
-                              "Fires active timers of nodes now: a timeout too early, or several at the same moment",
-                          .acts_on = FAULT_ON_NODES,
-                          .span = FAULT_INSTANT,
-                          .arguments = timer_arguments,
-                          .expected = "an object with \"of\" and \"timer\"",
-                          .may_be_bare = true,
-                          .story = "fires timers of {}",
-                          .harm = HARM_SPEED,
-                          .is_never_hunted = true,
-                          .begin = effect_fire_timer},
+    [FAULT_FIRE_TIMER] =
+        {.name = "fire-timer",
+         .meaning =
+             "Fires active timers of nodes now: to cause an early timeout, or several timeouts at the same moment",
+         .acts_on = FAULT_ON_NODES,
+         .span = FAULT_INSTANT,
+         .arguments = timer_arguments,
+         .expected = "an object with \"of\" and \"timer\"",
+         .may_be_bare = true,
+         .story = "fires timers of {}",
+         .harm = HARM_SPEED,
+         .is_never_hunted = true,
+         .begin = effect_fire_timer},
 };
 
 uint32_t fault_hunted_count(void) {

@@ -1,7 +1,7 @@
-/* The kinds of faults, each described once: a kind's row is all that scenarios, the schema, stories, hunts, shrinking,
- * reports and pictures know about it, and defines its effect on the machines.
+/* The table of fault kinds. A kind's row defines its effect on the machines. Scenarios, the schema, stories, hunts,
+ * shrinking, reports and pictures get all their information about a kind from that row.
  *
- * A new kind is a constant below, and a row with its functions in fault_kind.c. */
+ * To add a kind, add a constant below, and a row with its functions in fault_kind.c. */
 #ifndef SIM_MACHINE_FAULT_KIND_H
 #define SIM_MACHINE_FAULT_KIND_H
 
@@ -57,16 +57,16 @@ enum fault_span {
     FAULT_INSTANT /* takes no time */
 };
 
-/* The kinds of damage that it does, as bits. */
+/* The kinds of damage that a fault does, as bits. */
 enum fault_harm {
-    HARM_DOWN = 1,      /* nodes crash, and stay down while any fault of this harm holds them, or until a restart */
-    HARM_PAUSE = 2,     /* nodes are paused, with their memory intact */
-    HARM_PARTITION = 4, /* the network splits into sides that cannot reach each other */
-    HARM_DISK = 8,      /* disks lose, corrupt or refuse data, or acknowledge it falsely */
+    HARM_DOWN = 1,           /* nodes crash, and stay down until all such faults on them end, or until a restart */
+    HARM_PAUSE = 2,          /* nodes are paused, with their memory intact */
+    HARM_PARTITION = 4,      /* the network splits into sides that cannot reach each other */
+    HARM_DISK = 8,           /* disks lose, corrupt or refuse data, or acknowledge it falsely */
     HARM_UNTIL_RESTART = 16, /* only a restart repairs its damage */
-    HARM_SPEED = 32,         /* something is slower or faster: systems can tolerate it all the time */
-    HARM_CHANCE = 64,        /* each message is affected at random: systems can tolerate that all the time, too */
-    HARM_COMMON = 128        /* can happen to any machine: the faults to expect if a model claims nothing */
+    HARM_SPEED = 32,         /* something runs slower or faster; systems can tolerate this permanently */
+    HARM_CHANCE = 64,        /* each message is affected at random; systems can tolerate this permanently, too */
+    HARM_COMMON = 128        /* can happen to any machine; these faults are assumed if a model makes no claims */
 };
 
 enum argument_type {
@@ -77,7 +77,7 @@ enum argument_type {
     ARGUMENT_FLAG,            /* bool */
     ARGUMENT_COUNT,           /* uint32_t */
     ARGUMENT_REAL,            /* double */
-    ARGUMENT_RATE,            /* double: of clocks, in parts per million; models limit what they tolerate */
+    ARGUMENT_RATE,            /* double: clock drift in parts per million; models limit how much they tolerate */
     ARGUMENT_SHARE,           /* double, 0 to 1 */
     ARGUMENT_SIGNED_DURATION, /* sim_time */
     ARGUMENT_DIST             /* struct dist: a duration */
@@ -104,17 +104,18 @@ struct fault_description {
     const char *meaning; /* a sentence without its full stop, for the schema */
     enum fault_object acts_on;
     enum fault_span span;
-    const struct fault_argument *arguments; /* ends with a NULL name; NULL: nodes, and nothing else */
-    const char *expected; /* for messages about a kind with arguments: "an object with \"of\" and \"times\"" */
+    const struct fault_argument *arguments; /* ends with a NULL name; NULL: the only argument is the target nodes */
+    const char *expected; /* for error messages about a kind with arguments: "an object with \"of\" and \"times\"" */
     bool may_be_bare;     /* the first argument may be given alone */
 
-    const char *story; /* "crashes {}": {} is the targets, or the type of messages if that is its first argument */
+    const char *story; /* "crashes {}": {} becomes the targets, or the message type if that is the first argument */
     uint32_t harm;     /* bits of enum fault_harm */
     const char *milder_than; /* a kind that is at least as severe: a system that tolerates that one tolerates this one,
                                 too; NULL: none */
     const char *write, *writes; /* the effect on writes or records, for one and for several: "write lost" */
-    uint32_t hunted;      /* greatest number of faults of this kind that a hunt draws together; if it is above 0, hunts
-                             rarely draw none. 0: at most one */
+    /* Maximum number of faults of this kind that a hunt draws at once. If it is above 0, hunts nearly always draw at
+     * least one; 0 means at most one. */
+    uint32_t hunted;
     bool is_never_hunted; /* hunts never draw it; only scenarios can request it */
 
     enum admin_kind request; /* for members and leaders: the request to the leader */
@@ -133,7 +134,7 @@ struct fault_description {
 
 extern const struct fault_description fault_kinds[FAULT_KIND_COUNT];
 
-/* The kinds that hunts draw, by numbers from 0, in the order of enum fault_kind. */
+/* The kinds that hunts draw, numbered from 0 in the order of enum fault_kind. */
 uint32_t fault_hunted_count(void);
 enum fault_kind fault_hunted(uint32_t number);
 
@@ -144,7 +145,7 @@ bool fault_is_named(const char *names, enum fault_kind kind);
 /* Whether a claim with that list tolerates the kind: the list has the kind itself, or a more severe one. */
 bool fault_is_borne(const char *names, enum fault_kind kind);
 bool fault_harms(enum fault_kind kind, uint32_t harm); /* whether it does any of these kinds of harm */
-/* Not every leader accepts operators' requests. */
+/* Whether the model supports the fault: not every model accepts operators' requests. */
 bool fault_is_understood(const struct model *model, enum fault_kind kind);
 
 #endif

@@ -1,4 +1,4 @@
-/* When faults begin and end: at fixed times, or at drawn ones. */
+/* When faults begin and end: at fixed or random times. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -35,7 +35,7 @@ static void schedule_end(struct cluster *cluster, struct active_fault *active, s
                        .word = active->occurrence});
 }
 
-/* Whether all its occurrences have begun. */
+/* Whether all occurrences of the fault have begun. */
 static bool is_over(const struct fault_config *config, uint64_t started) {
     return started > 0 && (config->schedule == FAULT_ONCE || (config->count != 0 && started >= config->count));
 }
@@ -47,7 +47,7 @@ static sim_time draw_jitter(const struct fault_config *config, struct draw *draw
     return config->jitter > 0 ? draw_between(draw, 0, config->jitter) : 0;
 }
 
-/* The start of occurrence `number` of a fault, given the start before it (without its jitter). */
+/* Schedules the start of occurrence `number` of a fault, given the previous start (without its jitter). */
 void fault_schedule_next(struct cluster *cluster, uint32_t fault, sim_time before, uint64_t number) {
     const struct fault_config *config = &cluster->config->faults[fault];
     struct draw draw = draw_time(cluster, config, number);
@@ -87,8 +87,8 @@ void faults_add(struct cluster *cluster, uint32_t first) {
     }
 }
 
-/* `node`: the node of this occurrence, if the fault has one for each node: its length does not depend on the others.
- * Else NODE_NONE. */
+/* If the fault has one occurrence per node, `node` is this occurrence's node, so that each length is drawn
+ * independently. Otherwise it is NODE_NONE. */
 static struct draw draw_for_length(struct cluster *cluster, const struct fault_config *config, uint64_t number,
                                    node_id node) {
     if (node == NODE_NONE) {
@@ -121,7 +121,7 @@ void fault_schedule_end(struct cluster *cluster, struct active_fault *active, ui
 
 /* ---- Redrawing ---- */
 
-/* The next start is in the future: within the remaining jitter, if that has begun. */
+/* Redraws the jitter of the next start. If part of the jitter has already passed, it draws from the remaining part. */
 static void redraw_jitter(struct cluster *cluster, uint32_t fault) {
     const struct fault_config *config = &cluster->config->faults[fault];
     struct fault_state *state = &cluster->fault_states[fault];
@@ -134,8 +134,8 @@ static void redraw_jitter(struct cluster *cluster, uint32_t fault) {
     }
 }
 
-/* Redraws the end of a duration that began at `since`, from those that are long enough. If these are too rare to be
- * drawn, it ends as planned. */
+/* Redraws the end of a duration that began at `since`, among the durations that have not ended yet. If these are too
+ * rare to be drawn, the planned end stays. */
 static sim_time redraw_end(struct cluster *cluster, const struct dist *dist, struct draw draw, sim_time since,
                            sim_time planned) {
     enum { TRIES = 1000 };
@@ -168,7 +168,7 @@ static void redraw_start(struct cluster *cluster, uint32_t fault) {
 }
 
 void faults_redraw(struct cluster *cluster) {
-    const uint64_t later = UINT64_C(1) << 32; /* numbers beyond those of all occurrences */
+    const uint64_t later = UINT64_C(1) << 32; /* offset for draw numbers, beyond those that occurrences use */
     sim_time now = world_now(cluster->world);
     for (uint32_t i = 0; i < cluster->config->fault_count; i++) {
         if (!fault_is_random(&cluster->config->faults[i])) {
@@ -176,7 +176,7 @@ void faults_redraw(struct cluster *cluster) {
         } else if (cluster->config->faults[i].schedule != FAULT_RANDOM) {
             redraw_start(cluster, i);
         } else {
-            /* Exponential times have no memory: the rest of one is distributed like a new one. */
+            /* Exponential times are memoryless: the remaining time has the same distribution as a new one. */
             cluster->fault_states[i].redraws++;
             fault_schedule_next(cluster, i, now, cluster->fault_states[i].started);
         }

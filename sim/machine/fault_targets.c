@@ -15,7 +15,7 @@ void fault_targets_shuffle(struct cluster *cluster, uint64_t fault_hash, uint64_
     }
 }
 
-/* `wanted` nodes of one system (UINT32_MAX: of all), drawn without replacement. */
+/* Selects `wanted` nodes of one system (UINT32_MAX: of all systems), without replacement. */
 static void select_drawn(struct cluster *cluster, uint32_t system, uint32_t wanted, uint64_t fault_hash, uint64_t use,
                          uint8_t *members) {
     node_id *nodes = arena_alloc(cluster->arena, cluster->node_count * sizeof *nodes);

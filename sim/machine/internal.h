@@ -25,7 +25,7 @@ enum {
 
 /* ---- Packets: messages, requests and replies in flight ---- */
 
-enum { TYPE_REQUEST, TYPE_REPLY, TYPE_FIRST_OF_MODELS }; /* numbers of message types over all systems */
+enum { TYPE_REQUEST, TYPE_REPLY, TYPE_FIRST_OF_MODELS }; /* message types are numbered across all systems */
 
 struct packet {
     uint32_t references;
@@ -49,11 +49,11 @@ enum input_kind { INPUT_PACKET, INPUT_TIMER, INPUT_DISK, INPUT_CALL, INPUT_READ 
 struct input {
     enum input_kind kind;
     uint32_t number; /* INPUT_TIMER: the timer; INPUT_DISK: 1 if the write failed */
-    uint64_t word;   /* INPUT_TIMER: its generation; INPUT_DISK: the ticket; INPUT_CALL: the caller's word; INPUT_READ:
-                        the read's name */
+    /* INPUT_TIMER: its generation; INPUT_DISK: the ticket; INPUT_CALL: the caller's word; INPUT_READ: the read's id. */
+    uint64_t word;
     struct packet *packet; /* INPUT_PACKET: owned */
     sim_time arrived;
-    uint64_t cause; /* the recorder's name for it */
+    uint64_t cause; /* the recorder's id for its cause */
 };
 
 struct cores {
@@ -64,13 +64,13 @@ struct cores {
     struct timer *timers;     /* one per core: when its service ends */
     sim_time *left;           /* while the node is paused: remaining service time; -1: idle */
     uint64_t draw_key, draws;
-    double slow; /* factor of slow-node faults */
+    double slow; /* slowdown factor from slow-node faults */
     /* Metrics. */
     sim_time since;
-    unsigned __int128 area_waiting, area_busy, sum_wait, sum_sojourn; /* number times ns; ns */
-    uint64_t busy_before;                                             /* ns of all cores together, up to the reset */
-    /* Time spent by inputs that left the queue, and the node, for any reason; excludes the time before the reset. For
-     * Little's law. */
+    unsigned __int128 area_waiting, area_busy, sum_wait, sum_sojourn; /* areas: inputs times ns; sums: ns */
+    uint64_t busy_before; /* total busy time of all cores before the last reset, ns */
+    /* Total time that departed inputs spent in the queue, and at the node, whatever their reason for leaving. Time
+     * before the last reset is excluded. For Little's law. */
     unsigned __int128 stay_waiting, stay;
     uint64_t arrivals, begun, served, dropped;
     sim_time measured_from;
@@ -98,13 +98,13 @@ struct held_send {
     disk_ticket ticket;
     node_id to;
     struct packet *packet;
-    uint64_t cause; /* the recorder's name for it */
+    uint64_t cause; /* the recorder's id for its cause */
 };
 
 struct disk_read {
     uint64_t name;
     sim_time until;
-    uint64_t cause; /* the recorder's name for it */
+    uint64_t cause; /* the recorder's id for its cause */
 };
 
 struct ticket_range {
@@ -112,20 +112,20 @@ struct ticket_range {
 };
 
 struct disk {
-    struct timer booting;       /* a restart first reads the disk */
-    sim_time boot_began;        /* when the last boot began, before that read */
-    struct disk_write *pending; /* a ring: writes durable+1 .. last */
+    struct timer booting;       /* fires when a restarting node has read its disk */
+    sim_time boot_began;        /* when the last boot began, before the disk was read */
+    struct disk_write *pending; /* a ring buffer of the writes durable+1 .. last */
     uint32_t head, count, capacity;
-    disk_ticket last, done, durable; /* done: according to the model; ahead of `durable` only if a disk lied */
+    disk_ticket last, done, durable; /* done: as reported to the model; ahead of `durable` only if a disk lied */
     disk_ticket syncing;             /* the current sync covers tickets up to it; 0: no sync */
     struct timer sync;
     uint64_t unsynced_bytes;     /* size of writes that no sync covers yet */
-    uint64_t syncs;              /* begun since the start of the run */
-    struct timer flush;          /* disk with delayed syncs: when the next sync begins, then when it ends */
-    disk_ticket flushing;        /* this sync covers tickets up to here; 0: it has not begun */
-    disk_ticket lied;            /* newest ticket that such a sync claimed to cover while the disk lied */
+    uint64_t syncs;              /* number of syncs begun since the start of the run */
+    struct timer flush;          /* for delayed syncs: fires when the next sync begins, and again when it ends */
+    disk_ticket flushing;        /* the delayed sync covers tickets up to this one; 0: it has not begun */
+    disk_ticket lied;            /* newest ticket that a delayed sync claimed to cover while the disk lied */
     uint32_t stalls;             /* number of active stall-disk faults */
-    bool is_stalled_sync;        /* a sync ended while stalled, and waits */
+    bool is_stalled_sync;        /* a sync was due to end during a stall, and waits for the stall to end */
     uint32_t lies;               /* number of active lying-sync faults */
     uint32_t fulls;              /* number of active full-disk faults */
     uint32_t full_by;            /* latest occurrence of those faults */
@@ -133,7 +133,7 @@ struct disk {
     struct ticket_range *failed; /* tickets that failed since the boot, ascending */
     uint32_t failed_count, failed_capacity;
     bool is_lost; /* emptied by a lose-disk fault, and nothing has become durable since */
-    double slow;  /* factor of slow-disk faults */
+    double slow;  /* slowdown factor from slow-disk faults */
     uint64_t draw_key, draws;
     size_t extra;
     struct disk_block *log; /* durable records first .. end-1, at log[number - first] */
@@ -143,11 +143,11 @@ struct disk {
     uint32_t record_count, record_capacity;
     uint32_t named_count;
     struct timer reading;    /* fires when the oldest read ends */
-    struct disk_read *reads; /* a ring: reads in progress and waiting */
+    struct disk_read *reads; /* a ring buffer of the reads that are in progress or waiting */
     uint32_t read_head, read_count, read_capacity;
-    uint64_t read_last; /* name of the newest read */
+    uint64_t read_last; /* id of the newest read */
     uint64_t read_key, read_draws;
-    sim_time read_stalled_at; /* when the oldest should have ended */
+    sim_time read_stalled_at; /* when the stalled read should have ended */
     bool is_stalled_read;     /* the read waits for the end of a stall */
     struct held_send *held;   /* sends that wait for a ticket, in the order of the calls */
     uint32_t held_count, held_capacity;
@@ -161,7 +161,8 @@ struct clock {
     int64_t own_ppb;                /* its rate when no fault changes it */
     sim_time wall_offset;           /* wall clock minus monotonic clock */
     const struct clock_past *past;  /* its state before the last change; NULL: it never changed */
-    sim_time deadlines[]; /* deadlines of the node's timers on its monotonic clock; valid while that clock drifts */
+    /* Deadlines of the node's timers, on its monotonic clock; valid only while that clock drifts. */
+    sim_time deadlines[];
 };
 
 /* A clock as it was until it was changed. */
@@ -190,8 +191,8 @@ struct node_timer {
     uint64_t generation; /* incremented at each arm and cancel, so that a queued firing can tell that it is stale */
 };
 
-/* The first cache line of 64 bytes holds what every message and timer needs; the second holds the rest. What many nodes
- * never need is allocated on first use: a run may have a million nodes. */
+/* The first cache line of 64 bytes holds what every message and timer needs; the second holds the rest. Data that many
+ * nodes never need is allocated on first use, because a run may have a million nodes. */
 struct node {
     struct cluster *cluster;
     const struct system_config *system;
@@ -206,16 +207,16 @@ struct node {
     uint16_t type_count;  /* number of the model's message types */
     bool is_up : 1;
     bool has_service : 1; /* false: handling takes no time, and only inputs that arrived during a pause wait */
-    bool is_drifting : 1; /* its clock has a rate of its own */
+    bool is_drifting : 1; /* its clock runs faster or slower than true time */
     bool is_dark : 1;     /* its machine has no power: callers get no reply */
-    bool is_newcomer : 1; /* a new machine in a member's place, with an empty disk */
+    bool is_newcomer : 1; /* a new machine with an empty disk that replaces a member */
     bool is_awaited : 1;  /* the new machine has not arrived yet, so nothing boots the node */
 
-    struct clock *clock;      /* NULL: both show true time */
+    struct clock *clock;      /* NULL: both clocks show true time */
     struct node_draws *draws; /* NULL: none yet */
     struct memory_block *memory;
     uint64_t term;
-    /* Time from which the system is known to run without the node; SIM_NEVER: the node is part of it. */
+    /* The time since which the node is known to be removed from its system; SIM_NEVER: it is a member. */
     sim_time out_since;
     uint32_t system_index;
     uint32_t boots;
@@ -228,7 +229,8 @@ _Static_assert(sizeof(struct node) <= 128, "a node fits into two cache lines: ru
 /* ---- Network ---- */
 
 struct port_side {
-    sim_time until, short_until; /* when the last waiting bit will have passed: of all packets, and of single packets */
+    /* When the last queued bit will have passed: for all messages, and for messages that fit into one packet. */
+    sim_time until, short_until;
 };
 
 struct port {
@@ -240,7 +242,7 @@ struct port {
 struct link {
     uint64_t key; /* from << 32 | to; UINT64_MAX: an empty slot */
     const struct path_config *path;
-    uint64_t name; /* a hash from which draw keys are made; the key for latencies is stored */
+    uint64_t name; /* hash from which the link's draw keys are derived; only the key for latencies is stored */
     uint64_t latency_key;
     sim_time busy_until, last_delivery;
     struct connection *connection; /* TCP connection; NULL: none needed so far */
@@ -250,7 +252,7 @@ struct link {
 
 /* An endpoint's links are adjacent in memory, so that they can be prefetched before it sends. */
 struct sender {
-    struct link *links; /* open addressing; never iterated in order */
+    struct link *links; /* hash table with open addressing; its order never matters */
     uint32_t count, places;
 };
 
@@ -267,30 +269,32 @@ struct net {
 struct active_fault {
     uint32_t occurrence;
     const struct fault_config *config;
-    uint64_t draw_key; /* for its effects on single messages and disks */
+    uint64_t draw_key; /* key for draws that affect individual messages and disks */
     uint64_t draws;
-    sim_time until;       /* planned end; SIM_NEVER: the end of the run */
-    sim_time last_delay;  /* degrade: delay of the message being sent */
-    uint8_t *from, *to;   /* degrade, drop-messages, one-way: members; others: `from` holds the targets, those of an
-                             administrator's request until it is done, and `to` their outcomes (admin.c) */
-    int32_t *groups;      /* partition: group of each endpoint, -1: none; ring: position on it */
-    uint32_t *ring_sizes; /* ring: number of nodes on each endpoint's ring, 0: on none; NULL: `groups` holds groups */
-    uint32_t *rings;      /* the ring of each endpoint: its system */
+    sim_time until;      /* planned end; SIM_NEVER: the end of the run */
+    sim_time last_delay; /* degrade: delay of the message being sent */
+    /* For degrade, drop-messages and one-way: the senders and the receivers. For other kinds, `from` holds the targets.
+     * An operator's request keeps its targets in `from` until it is done, and their outcomes in `to` (admin.c). */
+    uint8_t *from, *to;
+    int32_t *groups; /* partition: group of each endpoint, -1: none; ring: position on it */
+    /* ring: number of nodes on each endpoint's ring, 0 if it is on none; NULL: the partition is not a ring. */
+    uint32_t *ring_sizes;
+    uint32_t *rings; /* the ring of each endpoint: its system */
 };
 
 struct fault_state {
-    uint64_t started; /* starts so far, skipped ones included: the counter of its draws */
+    uint64_t started; /* number of starts so far, including skipped ones; also the counter for its draws */
     sim_time next;    /* next start; SIM_NEVER: none */
     sim_time since;   /* start of the gap before `next`, if `every` is drawn */
     uint32_t active;  /* occurrences in progress */
-    uint16_t redraws; /* how often its schedule was redrawn: events of an older schedule are void */
+    uint16_t redraws; /* how often its schedule was redrawn; events from an older schedule are ignored */
 };
 
-/* Requests that a process has received and that have no reply yet, in order of arrival, except that the last one takes
- * the place of a removed one; process.c. */
+/* Requests that a process has received but not replied to (process.c). They are in order of arrival, except that the
+ * last one takes the place of a removed one. */
 struct open_calls {
     struct open_call *entries;
-    uint32_t *places; /* open addressing: the number of an entry, plus 1 */
+    uint32_t *places; /* hash table with open addressing: entry numbers plus 1 */
     uint32_t count, capacity, place_count;
     uint32_t most; /* number of entries at which old ones are removed */
 };
@@ -310,18 +314,21 @@ struct parts {
     } * spans;
     struct appended_list {
         int64_t list, element; /* `list` is the previous one with `element` appended */
-        uint32_t previous;     /* its number plus 1; 0: the empty list; UINT32_MAX: only the digest `list` is known */
-        uint32_t greatest;     /* number of the list that ends with the greatest element; UINT32_MAX: unknown */
+        /* Number of the previous list, plus 1; 0: the empty list; UINT32_MAX: only the digest `list` is known. */
+        uint32_t previous;
+        uint32_t greatest; /* number of the list that ends with the greatest element; UINT32_MAX: unknown */
     } * lists;
     uint32_t *places, *list_places;
     uint32_t item_count, item_capacity, span_count, span_capacity, place_count;
     uint32_t list_count, list_capacity, list_place_count;
 };
 
-/* Parts that are kept only for a while; parts.c. Positions only grow; their lowest bits are the place in the ring. */
+/* Parts that are kept only for a while (parts.c). Positions only grow; their lowest bits are the index in the ring
+ * buffer. */
 struct lent {
-    struct operation_part *items; /* `capacity` of them, a power of two. A head has `value` parts behind it, which are
-                                     there until `expected` */
+    /* A ring buffer of `capacity` items, a power of two. Each span starts with a header item, whose `value` is the
+     * number of parts and whose `expected` is their expiry time. */
+    struct operation_part *items;
     uint64_t first, end;
     uint32_t capacity;
 };
@@ -337,8 +344,9 @@ struct cluster {
     node_id *routes;          /* by client: the node that its requests go to */
     bool *has_client_crashed; /* by client; true until it restarts */
     uint32_t node_count, endpoint_count;
-    const char **type_names;                   /* names of the message types of all systems */
-    const char *kind_names[WORLD_EVENT_KINDS]; /* for higher layers: what an endpoint does; NULL: unknown */
+    const char **type_names; /* names of the message types of all systems */
+    /* Descriptions of event kinds that higher layers define; NULL: unknown. */
+    const char *kind_names[WORLD_EVENT_KINDS];
     uint32_t type_count;
     uint32_t cancel_type; /* the last one */
     struct call_hooks call_hooks;
@@ -353,7 +361,7 @@ struct cluster {
     struct active_fault *active;
     uint32_t active_count, active_capacity;
     bool *acts_at_client;    /* by system */
-    bool any_acts_at_client; /* some system's model acts at its clients */
+    bool any_acts_at_client; /* some system's model runs in its clients (acts_at_client) */
     struct fault_occurrence *occurrences;
     uint32_t occurrence_count, occurrence_capacity;
     struct cluster_observer observers[10];
@@ -372,7 +380,7 @@ struct cluster {
 /* Notes that `element` was appended to the list `before`, so that readers of the new list can find its elements
  * (cluster_list). */
 void parts_note_list(struct cluster *cluster, int64_t before, int64_t element);
-bool parts_are_lent(int64_t number); /* by node_parts_lend, whether they are still kept or not */
+bool parts_are_lent(int64_t number); /* whether the number is from node_parts_lend, even if it has expired */
 
 static inline struct node *cluster_node(const struct cluster *cluster, node_id id) {
     return &cluster->nodes[id];
@@ -384,8 +392,8 @@ static inline bool node_is_free(const struct node *node) {
            (node->cores == NULL || (node->cores->count == 0 && node->cores->busy == 0));
 }
 
-/* Sums of times stop at the last possible moment, because draws, factors and bandwidths of a scenario may exceed it.
- * Neither argument is negative. */
+/* Adds times and saturates at the greatest time, because a scenario's draws, factors and bandwidths could overflow it.
+ * Neither argument may be negative. */
 static inline sim_time time_add(sim_time a, sim_time b) {
     return a < SIM_NEVER - 1 - b ? a + b : SIM_NEVER - 1;
 }
@@ -397,13 +405,14 @@ static inline sim_time time_of(double ns) {
 /* node.c */
 void *node_take(struct node *node, size_t bytes); /* like node_alloc, but not zeroed */
 void node_init(struct cluster *cluster, struct node *node, node_id id, uint32_t system, uint32_t first_type);
-/* Brackets every call of a model's code. Takes the handler's name in struct model, and what it is about, or NULL. */
+/* node_enter and node_leave surround every call into a model. `handler` is the handler's name in struct model; `about`
+ * is the message type or timer, or NULL. */
 void node_enter(const struct node *node, const char *handler, const char *about);
 void node_leave(const struct node *node);
 /* Ends the run because a model gave `call` an invalid number: "timer 5, but has 2". */
 void node_refuse(const struct node *node, const char *call, const char *what, uint64_t number, uint64_t count)
     __attribute__((noreturn));
-void node_run(struct node *node, struct input *input); /* calls the model; takes over the input's packet */
+void node_run(struct node *node, struct input *input); /* calls the model; takes ownership of the input's packet */
 enum admin_answer node_admin(struct node *node, const struct admin_request *request); /* the node must be up */
 /* `waited` is the time that the packet waited for a core. */
 void node_run_packet(struct node *node, struct packet *packet, sim_time waited);
@@ -419,10 +428,11 @@ void node_kill(struct node *node);           /* the process ends, but its machin
 void process_restart(struct cluster *cluster, const struct event *event); /* restart.c */
 void node_pause(struct node *node);
 void node_resume(struct node *node);
-/* From now on, the request must be answered or reset. */
+/* Records an open request, which must later get a reply or be reset. */
 void process_accept(struct node *node, const struct packet *request);
-void process_send(struct node *node, node_id to, struct packet *packet); /* net_send; a reply also closes its call */
-/* For a packet that arrives at a node that is down. */
+/* Like net_send, but a reply also closes its call. */
+void process_send(struct node *node, node_id to, struct packet *packet);
+/* Handles a packet that arrives at a node that is down. */
 void process_refuse(struct node *node, const struct packet *packet);
 /* Whether a fault makes the process refuse this request, which then gets a reply. */
 bool process_is_refusing(struct node *node, const struct packet *request);
@@ -435,9 +445,9 @@ void node_jump_clock(struct node *node, sim_time by);                    /* move
 void node_arm_locally(struct node *node, uint32_t timer, sim_time left); /* left: on the node's monotonic clock */
 
 /* core.c */
-void cores_init(struct node *node);                      /* also after the configuration of its system changed */
+void cores_init(struct node *node);                      /* call it again after the system's configuration changes */
 struct cores *cores_of(struct node *node);               /* creates them if necessary */
-void core_submit(struct node *node, struct input input); /* from a timer or the disk */
+void core_submit(struct node *node, struct input input); /* for inputs from a timer or the disk */
 void core_submit_packet(struct node *node, struct packet *packet);
 void core_served(struct node *node, uint32_t core);
 void core_cancelled(struct node *node, node_id from, uint64_t call); /* the caller no longer waits for this request */
@@ -466,8 +476,9 @@ bool disk_has_failed(const struct disk *disk, disk_ticket ticket);
 uint64_t disk_writes_waiting(const struct node *node);
 sim_time disk_begin_sync(struct node *node); /* covers everything written so far; returns how long it takes */
 void disk_make_durable(struct node *node, disk_ticket upto);
-sim_time disk_reading_time(const struct node *node);                            /* time to read all durable data */
-void disk_log_set(struct node *node, uint64_t number, struct disk_block block); /* number >= first; gaps: unreadable */
+sim_time disk_reading_time(const struct node *node); /* time to read all durable data */
+/* `number` must be at least the log's first record; skipped records become unreadable. */
+void disk_log_set(struct node *node, uint64_t number, struct disk_block block);
 void disk_log_truncate(struct node *node, uint64_t end);
 void disk_log_trim(struct node *node, uint64_t first);
 struct disk_block disk_block_new(struct node *node, const void *bytes, size_t size);
@@ -507,17 +518,17 @@ uint32_t disk_empty(struct node *node);          /* only for nodes that are down
 uint32_t disk_corrupt(struct node *node, uint64_t key, uint32_t wanted, bool is_detected);
 
 /* port.c */
-/* The time at which a message's last bit has left its sender, through its port and a link of that speed (0: as fast as
- * the port). */
+/* The time at which a message's last bit has left its sender, after passing the port and a link of the given speed (0:
+ * as fast as the port). */
 sim_time port_leave(struct cluster *cluster, node_id from, struct link *link, double link_speed, uint32_t bytes);
-/* The time at which a message that arrives now is complete. */
+/* The time at which a message that starts to arrive now has passed the receiver's port. */
 sim_time port_enter(struct cluster *cluster, node_id to, uint32_t bytes);
 void port_lose_power(struct cluster *cluster, node_id node);
 
 /* path.c */
-void paths_init(struct cluster *cluster); /* also after the configuration of the network changed */
+void paths_init(struct cluster *cluster); /* call it again after the network's configuration changes */
 const struct path_config *path_resolve(struct cluster *cluster, node_id from, node_id to);
-/* The link's path, in which the settings of the message's type take precedence; in `merged`. */
+/* The link's path, overridden by the settings of the message's type. `merged` is storage for the result. */
 const struct path_config *path_of_type(const struct cluster *cluster, const struct link *link, uint32_t type,
                                        struct path_config *merged);
 static inline const struct path_config *path_of(const struct cluster *cluster, const struct link *link, uint32_t type,
@@ -534,7 +545,7 @@ struct link *net_link(struct cluster *cluster, node_id from, node_id to);
 uint32_t net_request_bytes(const struct request *request);
 uint32_t net_reply_bytes(const struct reply *reply);
 
-/* For tcp.c: the outcome of one attempt to send a packet, draw `number`; the packet is kept. */
+/* For tcp.c: whether one attempt to send a packet is lost, according to draw `number`. Does not release the packet. */
 bool net_loses(struct cluster *cluster, struct link *link, const struct path_config *path, const struct packet *packet,
                uint64_t number, sim_time *arrives);
 /* Counts the packet's bytes again, because it is sent again. */
@@ -542,7 +553,7 @@ void net_count_again(struct cluster *cluster, const struct packet *packet, node_
 void net_hand_over(struct cluster *cluster, node_id to, struct packet *packet); /* called when the packet has arrived */
 
 /* tcp.c */
-/* For a packet that leaves now; takes one reference. */
+/* Sends a packet that leaves now; takes ownership of one reference. */
 void tcp_send(struct cluster *cluster, struct link *link, const struct path_config *path, struct packet *packet,
               uint32_t number);
 void tcp_arrive(struct cluster *cluster, const struct event *event);
@@ -576,11 +587,11 @@ void fault_schedule_end(struct cluster *cluster, struct active_fault *active, ui
 /* admin.c: sends the fault's request to the leaders, and repeats the request until it is done. */
 void admin_ask(struct cluster *cluster, struct active_fault *active);
 void admin_ask_again(struct cluster *cluster, const struct event *event);
-/* True while a machine is being replaced: its operator finishes the replacement, however short the fault is meant to
- * be. */
+/* True while a machine is being replaced: its operator finishes the replacement, even if the fault's duration is
+ * over. */
 bool admin_is_busy(const struct cluster *cluster, const struct active_fault *active);
 void admin_end(struct cluster *cluster, struct active_fault *active);
-void admin_note_leader(struct cluster *cluster, const struct node *node); /* the node has just become leader */
+void admin_note_leader(struct cluster *cluster, const struct node *node); /* call it when the node has become leader */
 
 /* True if an active partition or filter stops this message; counts that for the fault. */
 bool faults_stop_message(struct cluster *cluster, const struct packet *packet, node_id to, bool at_send);

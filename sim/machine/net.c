@@ -1,17 +1,18 @@
 /* The network: what happens to a packet between its send and its delivery.
  *
  * In this order: a partition or filter may stop it; it waits for the sender's port and the link (port.c) and leaves; it
- * may be lost; it travels for a drawn latency, and on an ordered link does not overtake the packet before it; a
- * duplicate travels by itself; a partition in force at its arrival stops it too; it passes the receiver's port. A
- * packet from a node to itself does not use the network. Over TCP, stopped and lost packets are sent again (tcp.c). */
+ * may be lost; it travels with a random latency, and on an ordered link does not overtake the packet before it; a
+ * duplicate travels independently; a partition that is active when it arrives also stops it; it passes the receiver's
+ * port. A packet from a node to itself does not use the network. Over TCP, stopped and lost packets are sent again
+ * (tcp.c). */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 #include "sim/machine/operation.h"
 
 #include <string.h>
 
-/* Work that most messages do not need is in separate functions that are not inlined: the short functions that remain
- * need not save registers. */
+/* Work that most messages do not need is in separate functions that are not inlined, so that the short functions on the
+ * common path need not save registers. */
 #define SELDOM __attribute__((noinline))
 
 /* ---- Packets ---- */
@@ -40,8 +41,8 @@ void packet_release(struct cluster *cluster, struct packet *packet) {
     }
 }
 
-/* A request or reply: a header of 32 bytes (addresses, call, session, sequence), 8 of key or result, and the value it
- * carries. */
+/* The size of a request or reply: a 32-byte header (addresses, call, session, sequence), 8 bytes for the key or result,
+ * and the value that it carries. */
 uint32_t net_request_bytes(const struct request *request) {
     return 40 + (request->token != 0 ? 8u : 0u) + (request->fence != 0 ? 8u : 0u) +
            (operation_kinds[request->kind].carries_value ? request->value_bytes : 0);
@@ -53,7 +54,7 @@ uint32_t net_reply_bytes(const struct reply *reply) {
 
 /* ---- Links ---- */
 
-/* The link to `to` among those of its sender, or the free place where it belongs; NULL if there is neither. */
+/* Finds the sender's link to `to`, or the free slot where it belongs; NULL if there is neither. */
 static inline struct link *link_place(const struct sender *sender, node_id to) {
     uint32_t mask = sender->places - 1, first = (uint32_t)(to * UINT64_C(0x9e3779b97f4a7c15) >> 32);
     for (uint32_t i = 0; i < sender->places; i++) {
@@ -72,7 +73,7 @@ static void grow_links(struct cluster *cluster, struct sender *sender) {
     for (uint32_t i = 0; i < sender->places; i++) {
         sender->links[i].key = UINT64_MAX;
     }
-    for (uint32_t i = 0; i < old.places; i++) { /* the order does not matter: nothing depends on places */
+    for (uint32_t i = 0; i < old.places; i++) { /* the order does not matter: nothing depends on a link's slot */
         if (old.links[i].key != UINT64_MAX) {
             *link_place(sender, (node_id)old.links[i].key) = old.links[i];
         }
@@ -82,12 +83,12 @@ static void grow_links(struct cluster *cluster, struct sender *sender) {
 
 static SELDOM struct link *link_new(struct cluster *cluster, node_id from, node_id to) {
     struct sender *sender = &cluster->net.senders[from];
-    if (sender->count >= sender->places - sender->places / 5) { /* few links may fill all places */
+    if (sender->count >= sender->places - sender->places / 5) { /* small tables may fill up completely */
         grow_links(cluster, sender);
     }
     struct link *link = link_place(sender, to);
     sender->count++;
-    /* The two directions are two links: the first name is mixed before the second one joins it. */
+    /* Each direction is a separate link, so the hash is asymmetric: the sender's name is mixed first. */
     uint64_t name = hash_add(hash_mix(cluster->name_hashes[from]), cluster->name_hashes[to]);
     *link = (struct link){.key = (uint64_t)from << 32 | to,
                           .path = path_resolve(cluster, from, to),
@@ -96,8 +97,8 @@ static SELDOM struct link *link_new(struct cluster *cluster, node_id from, node_
     return link;
 }
 
-/* Most endpoints have few links. Among four, the right one is found without a jump, which a processor would mispredict
- * every other time. */
+/* Most endpoints have few links. This searches four of them without a branch, which a processor would mispredict half
+ * of the time. */
 static inline struct link *link_among_four(struct link *links, node_id to) {
     return &links[((node_id)links[1].key == to) + 2 * ((node_id)links[2].key == to) +
                   3 * ((node_id)links[3].key == to)];
@@ -125,8 +126,8 @@ void net_change(struct cluster *cluster) {
 
 /* ---- Sending ---- */
 
-/* Whether the message does not use the network. A node that acts at its clients is located there: its messages to them
- * are local, and those to itself are not. */
+/* Whether the message bypasses the network. A node whose model runs in its clients counts as located there: its
+ * messages to them are local, and its messages to itself are not. */
 static bool is_local(const struct cluster *cluster, const struct packet *packet, node_id to) {
     if (!cluster->any_acts_at_client) {
         return to == packet->from;
@@ -173,8 +174,8 @@ static SELDOM void tell_of_message(const struct cluster *cluster, enum news news
     }
 }
 
-/* A message belongs to the system whose node sends it; a client's request, to the system that it asks. The node's
- * system_index is not used: it is outside the cache line that was fetched for the message. */
+/* A message belongs to the system whose node sends it; a client's request belongs to the system that receives it. The
+ * node's system_index is not used: it is outside the cache line that was fetched for the message. */
 static inline uint32_t system_of_message(const struct cluster *cluster, node_id from, node_id to) {
     return (uint32_t)(cluster->nodes[from < cluster->node_count ? from : to].system - cluster->config->systems);
 }
@@ -188,7 +189,7 @@ static SELDOM void lose(struct cluster *cluster, struct packet *packet, node_id 
     packet_release(cluster, packet);
 }
 
-/* The message has passed the receiver's port, or the network: flags of an event. */
+/* Event flags. IS_IN: the message has passed the receiver's port. IS_RECEIVED: it has already crossed the network. */
 enum { IS_IN = 1, IS_RECEIVED = 2 };
 
 static inline void schedule_delivery(struct cluster *cluster, sim_time at, node_id to, struct packet *packet) {
@@ -203,7 +204,8 @@ static inline void schedule_delivery(struct cluster *cluster, sim_time at, node_
                                   .payload = packet});
 }
 
-/* A replay ignores the order of its link, and delays no other message: it is an old message out of place. */
+/* A replayed message ignores the order of its link and delays no other message, because it is an old copy that arrives
+ * late. */
 static sim_time arrival(const struct cluster *cluster, struct link *link, const struct path_config *path, sim_time left,
                         sim_time delay, sim_time replay_after, bool is_first, uint64_t number) {
     struct draw draw = draw_at(world_key(cluster->world, link->latency_key), is_first ? number : ~number);
@@ -301,7 +303,7 @@ static SELDOM void travel_badly(struct cluster *cluster, node_id to, struct pack
     schedule_delivery(cluster, arrival(cluster, link, path, now, worse.delay, 0, true, number), to, packet);
 }
 
-/* The message has just left its sender. */
+/* Sends a message that has just left its sender across the link. */
 static inline void travel(struct cluster *cluster, node_id to, struct packet *packet, struct link *link,
                           const struct path_config *path, uint64_t number) {
     if (cluster->active_count > 0 || path->loss > 0 || path->duplicate > 0 || path->transport == TRANSPORT_TCP) {
@@ -311,7 +313,7 @@ static inline void travel(struct cluster *cluster, node_id to, struct packet *pa
     schedule_delivery(cluster, arrival(cluster, link, path, world_now(cluster->world), 0, 0, true, number), to, packet);
 }
 
-/* The message waits for its sender's port. */
+/* Queues the message at its sender's port. */
 static SELDOM void depart(struct cluster *cluster, node_id to, struct packet *packet, struct link *link,
                           const struct path_config *path, uint32_t number) {
     sim_time leaves = port_leave(cluster, packet->from, link, path->bits_per_second, packet->encoded_bytes);
@@ -340,7 +342,7 @@ void net_send(struct cluster *cluster, node_id to, struct packet *packet) {
     struct link *link = net_link(cluster, packet->from, to);
     struct path_config merged;
     const struct path_config *path = path_of(cluster, link, packet->type, &merged);
-    uint32_t number = link->messages++; /* position in the draws: no link carries four billion messages */
+    uint32_t number = link->messages++; /* counter for the link's draws; no link carries four billion messages */
     if (cluster->active_count > 0 && path->transport != TRANSPORT_TCP &&
         faults_stop_message(cluster, packet, to, true)) {
         lose(cluster, packet, to);
@@ -366,7 +368,7 @@ void net_leave(struct cluster *cluster, const struct event *event) {
 
 /* ---- Delivery ---- */
 
-/* The message waits for its receiver's port; false if that took no time. */
+/* Queues the message at its receiver's port; false if it passes without delay. */
 static SELDOM bool comes_in_later(struct cluster *cluster, const struct event *event, const struct packet *packet) {
     sim_time in = port_enter(cluster, event->node, packet->encoded_bytes);
     if (in <= world_now(cluster->world)) {
@@ -378,7 +380,7 @@ static SELDOM bool comes_in_later(struct cluster *cluster, const struct event *e
     return true;
 }
 
-/* The receiver is down, or cut off. */
+/* Handles a packet whose receiver is down or cut off. */
 static SELDOM void refuse_packet(struct cluster *cluster, node_id to, struct packet *packet, bool is_near) {
     cluster->traffic[packet->system].messages_lost += !is_near;
     if (cluster->has_message_observer && !is_near) {

@@ -76,7 +76,7 @@ static void run_reply(struct node *node, const struct reply *reply) {
     }
 }
 
-/* A request's remaining time began to run out when it arrived. */
+/* A request's remaining time counts from its arrival, so the wait for a core is subtracted. */
 static void run_request(struct node *node, const struct request *request, sim_time waited) {
     const struct model *model = node->system->model;
     if (request->is_ping) {
@@ -226,7 +226,7 @@ static struct packet *reply_packet(struct node *node, const struct request *requ
     reply.from = node->id;
     reply.call = request->call;
     reply.is_asked = request->is_asked;
-    reply.is_disconnected = false; /* it may be another node's reply that is passed on */
+    reply.is_disconnected = false; /* it may be a forwarded reply from another node */
     reply.request = NULL;
     reply.failed = 0;
     node->served += reply.status == REPLY_OK;
@@ -453,7 +453,7 @@ int64_t node_draw(struct node *node, uint32_t stream, int64_t low, int64_t high)
 }
 
 sim_time node_draw_time(struct node *node, uint32_t stream, const struct dist *times) {
-    if (times->kind == DIST_UNIFORM) { /* whole nanoseconds, as for models that have two durations */
+    if (times->kind == DIST_UNIFORM) { /* draws whole nanoseconds, like a parameter that is a range of durations */
         return node_draw(node, stream, (sim_time)times->a, (sim_time)times->b);
     }
     struct draw draw = next_draw(node, stream);

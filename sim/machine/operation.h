@@ -1,7 +1,7 @@
-/* The kinds of operations, each described once: a kind's row is all that clients, metrics, checks, reports and pictures
- * know about it. Its effect on data is defined in spacelike.h and operation_apply.
+/* The table of operation kinds. Clients, metrics, checks, reports and pictures get all their information about a kind
+ * from its row. An operation's effect on data is defined in spacelike.h and operation_apply.
  *
- * A new kind is a constant at the end of enum operation_kind, and a row in operation.c. */
+ * To add a kind, add a constant at the end of enum operation_kind, and a row in operation.c. */
 #ifndef SIM_MACHINE_OPERATION_H
 #define SIM_MACHINE_OPERATION_H
 
@@ -25,7 +25,7 @@ enum operation_family {
     FAMILY_COUNT
 };
 
-/* The `value` that a client sends with it. */
+/* Where a client gets the `value` of an operation. */
 enum operation_value {
     VALUE_IS_0,
     VALUE_IS_1,
@@ -44,18 +44,18 @@ struct operation_description {
     bool accumulates;   /* it computes the new value from the old one, and returns it */
     bool is_sized;      /* clients specify how many bytes the value represents */
     bool carries_value; /* these bytes travel with the request */
-    /* A consumer waits for messages, or works on one. It requests nothing that a system could do or fail to do, so
-     * availability, latency and rates leave it out. */
+    /* The operation is a consumer's wait for messages, or its work on one. The system cannot succeed or fail at it, so
+     * availability, latency and rates exclude it. */
     bool is_of_consumer;
 };
 
 extern const struct operation_description operation_kinds[OPERATION_COUNT]; /* the row of OP_KIND_COUNT is empty */
 
 const char *operation_plural(enum operation_kind kind); /* "reads"; NULL: none */
-/* "write of key 4"; only the name if the operation has no key of its own. */
+/* Prints an operation, as in "write of key 4"; only its name if it has no key of its own. */
 void operation_print(enum operation_kind kind, uint64_t key, char *text, size_t size);
 
-/* Whether it may change data; `expected` is that of the request. */
+/* Whether an operation may change data; `expected` comes from its request. */
 bool operation_changes(enum operation_kind kind, int64_t expected);
 
 /* The inverse of operation_append: the list that gives the digest `list` when `value` is appended. With it, a checker

@@ -2,8 +2,8 @@
  *
  * Most forms give each endpoint a group, and cut messages from one group to another; an endpoint in no group keeps
  * every link. A majorities ring gives each node a place on a ring instead, and cuts links between nodes that are not
- * close. One-way cuts messages from one set to another. A client with a region is on the side of a group that holds all
- * nodes of its region, so it is cut off with them. */
+ * close. One-way cuts messages from one set to another. A client with a region joins the group that holds all nodes of
+ * its region, if there is one, and is cut off with them. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -130,7 +130,8 @@ void partition_begin(struct cluster *cluster, struct active_fault *fault, uint64
     }
 }
 
-/* On a ring of n, a node reaches those at most `reach` places away: together the smallest majority of odd size. */
+/* On a ring, a node reaches the nodes at most `reach` places away. Together they form the smallest majority of odd
+ * size. */
 static bool ring_cuts(const struct active_fault *fault, node_id from, node_id to) {
     uint32_t size = fault->ring_sizes[from];
     if (size == 0 || fault->ring_sizes[to] == 0 || fault->rings[from] != fault->rings[to]) {

@@ -1,8 +1,8 @@
 /* Parts of operations, and lists: stored once, and identified by numbers.
  *
- * Equal parts share a number, so that replicas that do the same get the same result. A list is identified by its digest
- * (operation_append). Its last element, and the list to which that was appended, are noted here, so that readers of a
- * list can find its elements. */
+ * Equal parts share a number, so that replicas that do the same work get the same result. A list is identified by its
+ * digest (operation_append). Its last element, and the list to which that was appended, are noted here, so that readers
+ * of a list can find its elements. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -33,7 +33,8 @@ static bool is_same(const struct operation_part *a, const struct operation_part 
     return true;
 }
 
-/* A table of places by open addressing: numbers plus 1, 0 is free. Returns the table with room for one more. */
+/* Returns a hash table with room for one more entry. It uses open addressing, and holds numbers plus 1; 0 is a free
+ * slot. */
 static uint32_t *make_places(struct cluster *cluster, uint32_t *places, uint32_t *place_count, uint32_t count,
                              uint64_t (*hash_of)(const struct parts *parts, uint32_t number)) {
     if (2 * (count + 1) <= *place_count) {
@@ -75,8 +76,8 @@ static const struct operation_part *lent_parts(const struct lent *lent, uint64_t
     return is_there ? head + 1 : NULL;
 }
 
-/* A span keeps its position, and so its number: if it did not wrap around the end of a ring, it does not in one twice
- * as long. */
+/* Doubles the ring. A span keeps its position, and so its number: a span that did not wrap around the old ring does not
+ * wrap around the new one. */
 static void lend_more(struct cluster *cluster) {
     struct lent *lent = &cluster->lent, before = *lent;
     lent->capacity = before.capacity == 0 ? 1024 : 2 * before.capacity;
@@ -205,7 +206,7 @@ static uint32_t mention_list(struct cluster *cluster, int64_t list) {
 
 void parts_note_list(struct cluster *cluster, int64_t before, int64_t element) {
     struct parts *parts = &cluster->parts;
-    if (parts->list_count > 0) { /* both lookups wait for memory, so let them overlap */
+    if (parts->list_count > 0) { /* both lookups miss the cache, so let them overlap */
         __builtin_prefetch(&parts->list_places[hash_mix((uint64_t)before) & (parts->list_place_count - 1)]);
     }
     uint32_t number = mention_list(cluster, operation_append(before, element)) - 1;

@@ -1,12 +1,12 @@
-/* Ports: every endpoint has one to the network, with a limited bandwidth out and in.
+/* Ports: every endpoint has a network port, with limited bandwidth in each direction.
  *
- * A message leaves when its last bit has passed the port and, if the link is slower still, the link. Messages that wait
- * for either wait at the sender, and are lost when the sender loses power. At the receiver, messages that arrive
- * together come in one after the other. A message that meets no other pays for its length once, not twice: its first
- * bits come in while its last ones are still leaving.
+ * A message leaves when its last bit has passed the port and, if the link is slower still, the link. Messages queue for
+ * both at the sender, and are lost when the sender loses power. At the receiver, messages that arrive together come in
+ * one after the other. Without contention, a message's size delays it once, not twice: its first bits come in while its
+ * last ones are still leaving.
  *
  * A message that fits into a packet does not wait for long ones of other connections: it is sent between their packets,
- * as in fair queueing (RFC 8290), and delays them by its own length. */
+ * as in fair queueing (RFC 8290), and delays them by its own transmission time. */
 #include "sim/machine/internal.h"
 
 enum { PACKET_BYTES = 1500 }; /* of Ethernet */
@@ -26,7 +26,7 @@ static sim_time later(sim_time a, sim_time b) {
     return a > b ? a : b;
 }
 
-/* When a message that reaches one side of a port now will have passed it. */
+/* The time at which a message that reaches this side of a port now will have passed through it. */
 static sim_time pass(struct cluster *cluster, struct port_side *side, uint32_t bytes, double speed) {
     sim_time now = world_now(cluster->world), takes = duration_of(bytes, speed);
     if (bytes > PACKET_BYTES) {

@@ -2,8 +2,8 @@
  * they learn that none will come.
  *
  * When a process crashes but its machine stays up, the operating system closes its connections. Each request without a
- * reply is reset, which leaves its outcome unknown; each later request is refused, which says that it was not done. A
- * machine without power says nothing, so its callers wait in vain. */
+ * reply is reset, which leaves its outcome unknown; each later request is refused, so it was certainly not done. A
+ * machine without power sends nothing, so its callers time out. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -18,7 +18,8 @@ struct open_call {
     bool is_asked; /* as in the request */
 };
 
-/* No caller waits longer. Older calls are removed whenever there are twice as many as after the last removal. */
+/* No caller waits longer than this. Older calls are removed whenever the number of calls has doubled since the last
+ * removal. */
 static const sim_time longest_wait = 300 * SIM_SECOND;
 enum { FEW_CALLS = 1024 };
 
@@ -26,7 +27,7 @@ static uint32_t first_place(const struct open_calls *calls, node_id from, uint64
     return (uint32_t)hash_mix(call + from * DRAW_GOLDEN) & (calls->place_count - 1);
 }
 
-/* The index of the call, or of the free place where it belongs. */
+/* The call's slot in the hash table, or the free slot where it belongs. */
 static uint32_t place_of(const struct open_calls *calls, node_id from, uint64_t call) {
     uint32_t at = first_place(calls, from, call);
     while (calls->places[at] != 0) {
@@ -39,7 +40,7 @@ static uint32_t place_of(const struct open_calls *calls, node_id from, uint64_t 
     return at;
 }
 
-/* Moves entries after the free place up, if they can still be found there. */
+/* Fills a freed slot of the hash table with later entries, as long as lookups can still find them there. */
 static void close_gap(struct open_calls *calls, uint32_t gap) {
     uint32_t mask = calls->place_count - 1;
     for (uint32_t at = (gap + 1) & mask; calls->places[at] != 0; at = (at + 1) & mask) {
@@ -107,7 +108,7 @@ void process_accept(struct node *node, const struct packet *request) {
                                                                   .is_asked = asked->is_asked};
 }
 
-/* The reply may come from another node: a chain is asked at its head, and replies from its tail. */
+/* The reply may come from another node: in chain replication, the head gets the request and the tail replies. */
 void process_send(struct node *node, node_id to, struct packet *packet) {
     struct open_calls *calls = &node->cluster->calls;
     if (packet->type == TYPE_REPLY && calls->count > 0) {
@@ -119,7 +120,7 @@ void process_send(struct node *node, node_id to, struct packet *packet) {
     net_send(node->cluster, to, packet);
 }
 
-/* Replies in place of the process. `reply` has `call` and `is_asked` of the request. */
+/* Replies on behalf of the process. `reply` must have the request's `call` and `is_asked`. */
 static void reply_for_process(struct node *node, node_id to, struct reply reply) {
     reply.from = node->id;
     reply.hint = NODE_NONE;
@@ -226,7 +227,7 @@ void node_booted(struct node *node) {
     }
 }
 
-/* The process is gone, with its memory and what it had not given to the operating system. */
+/* Ends the process: its memory is lost, with all data that it had not passed to the operating system. */
 static uint32_t end_process(struct node *node) {
     struct cluster *cluster = node->cluster;
     assert(node->is_up);
@@ -274,8 +275,8 @@ uint32_t node_crash(struct node *node) {
     return lost_writes;
 }
 
-/* The operating system writes its cached data to disk, and sends the messages that it was given. If the machine lost
- * power moments later, some of that data would be lost; here it is not. */
+/* The operating system writes its cached data to disk, and sends the messages that it was given. A real machine that
+ * lost power moments later would lose some of that data; this is not modelled. */
 void node_kill(struct node *node) {
     stop_booting(node);
     if (node->is_up) {

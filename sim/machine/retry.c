@@ -1,5 +1,5 @@
-/* Queues of work that a node retries. How much of it is in flight follows the window of TCP (Jacobson, Congestion
- * Avoidance and Control, SIGCOMM 1988). */
+/* Queues of work that a node retries. The number of requests in flight is limited like TCP's congestion window
+ * (Jacobson, Congestion Avoidance and Control, SIGCOMM 1988). */
 #include "sim/spacelike.h"
 
 #define FIRST_WAIT (100 * SIM_MILLISECOND)

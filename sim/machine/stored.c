@@ -50,7 +50,7 @@ static bool is_read(const struct operation_part *part) {
     return operation_kinds[part->kind].reads;
 }
 
-/* Adds the current value to a read. */
+/* Returns the read with the key's current value filled in. */
 static struct operation_part read_part(const struct node_table *store, struct operation_part part) {
     const struct stored_value *stored = store->entries, *found = NULL;
     for (uint32_t i = 0; i < store->count && part.kind == OP_LOWER; i++) {
@@ -253,7 +253,7 @@ void stored_release(struct node *node, struct stored_watches *watches, struct re
 struct stored_expiry {
     sim_time at; /* on the node's monotonic clock */
     uint64_t key;
-    uint32_t lived_since; /* the write that the lifetime belongs to: a later write has its own lifetime */
+    uint32_t lived_since; /* version of the write that started this lifetime; a later write starts its own */
 };
 
 static bool is_before(const struct stored_expiry *a, const struct stored_expiry *b) {

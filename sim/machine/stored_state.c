@@ -1,4 +1,5 @@
-/* The state that replicas of a store share: each operation applied once, compared by a hash, saved and loaded whole. */
+/* The state that replicas of a store share: applying each operation once, hashing the state, and saving and loading
+ * it. */
 #include "sim/spacelike.h"
 
 /* A saved replica: the numbers of values and sessions, followed by their words. */
@@ -72,7 +73,7 @@ static uint64_t session_hash(const struct client_session *session) {
     return probe_hash(probe_hash(hash, session->highest), sum);
 }
 
-/* A sum, because the order in the tables has no meaning. */
+/* The hash is a sum, because the order of table entries is arbitrary. */
 uint64_t stored_state_hash(const struct stored_state *state) {
     uint64_t values = 0, sessions = 0;
     for (uint32_t i = 0; i < state->values.count; i++) {

@@ -12,7 +12,7 @@ static uint64_t key_at(const struct node_table *table, uint32_t number) {
     return *(const uint64_t *)(const void *)entry_at(table, number);
 }
 
-/* The place of `key`, which holds the number of its entry plus 1; or the free place (0) where it belongs. */
+/* The slot of `key`, which holds its entry's number plus 1; or the free slot (0) where the key belongs. */
 static uint32_t *place_of(const struct node_table *table, uint64_t key) {
     uint32_t mask = table->place_count - 1;
     uint32_t at = (uint32_t)hash_add(0, key) & mask;
@@ -60,7 +60,7 @@ void *node_table_add(struct node *node, struct node_table *table, uint64_t key, 
     return entry;
 }
 
-/* Entries that were placed after the removed one are placed again. */
+/* Entries that follow the removed one in the index are reinserted. */
 void node_table_remove(struct node *node, struct node_table *table, void *entry) {
     (void)node;
     uint32_t mask = table->place_count - 1, last = table->count - 1;

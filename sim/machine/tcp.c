@@ -1,15 +1,15 @@
 /* Connections that behave like TCP: loss becomes delay, messages arrive in order, and none arrives twice.
  *
- * What is lost is sent again. After a timeout, which follows the measured round trips (RFC 6298, with the minimum of
- * 200 ms that Linux has, unless the scenario gives another), the first missing segment is sent again, and the timeout
- * doubles. It is sent sooner if three later segments arrived: their acknowledgements tell the sender what is missing
- * (RFC 5681, with selective ones as in RFC 6675). Segments that arrived behind a missing one wait for it. After
- * MOST_TIMEOUTS timeouts in a row the connection is given up, and everything that waits in it is lost.
+ * Lost messages are retransmitted. After a timeout, which adapts to the measured round trips (RFC 6298, with the
+ * minimum of 200 ms that Linux has, unless the scenario gives another), the first missing segment is sent again, and
+ * the timeout doubles. It is sent sooner if three later segments arrived: their acknowledgements tell the sender what
+ * is missing (RFC 5681, with selective ones as in RFC 6675). Segments that arrived behind a missing one wait for it.
+ * After MOST_TIMEOUTS timeouts in a row the connection is closed, and everything that waits in it is lost.
  *
- * Left out: the handshake (a connection exists when it is needed), windows (no sender is told to send less), segments
- * (a message is one, whatever its length), port time for retransmissions, and unnecessary copies of late messages: a
- * timeout that is shorter than a round trip costs nothing here. A machine that loses its power, or finds a connection
- * that it does not know, ends the connection. */
+ * Not modelled: the handshake (a connection exists when it is needed), windows (no sender is told to send less),
+ * segments (each message is one segment, whatever its length), port time for retransmissions, and unnecessary copies of
+ * late messages: a timeout that is shorter than a round trip costs nothing here. A machine that loses its power, or
+ * receives data on an unknown connection, ends the connection. */
 #include "sim/machine/internal.h"
 
 enum { MOST_TIMEOUTS = 15 /* tcp_retries2 of Linux */, ENOUGH_LATER = 3 };
@@ -20,11 +20,11 @@ static const sim_time usual_least_timeout = 200 * SIM_MILLISECOND, most_timeout 
 struct segment {
     struct segment *next;
     struct packet *packet; /* NULL: its connection is gone, and nothing waits for it */
-    uint32_t number;       /* of its first draws */
+    uint32_t number;       /* draw number of its first attempt */
     uint32_t attempts;
     sim_time sent, arrives; /* the last time */
     bool is_lost, is_received;
-    uint64_t cause; /* the recorder's name for it */
+    uint64_t cause; /* the recorder's id for its cause */
 };
 
 /* One direction of a connection between two endpoints. */
@@ -32,11 +32,11 @@ struct connection {
     struct segment *first, *last;   /* sent, but not yet passed on to the receiver */
     sim_time round_trip, deviation; /* SRTT and RTTVAR of RFC 6298 */
     bool is_measured;               /* a message has been acknowledged since the connection was made */
-    sim_time known_until;           /* the sender knows which segments sent up to then are missing */
+    sim_time known_until;           /* the sender knows which of the segments sent up to this time are missing */
     uint32_t timeouts;              /* in a row */
     uint32_t later;                 /* segments that arrived while the first one was missing */
-    uint16_t turn;                  /* of the newest plan to send again; older plans are void */
-    uint8_t from_epoch, to_epoch;   /* of the sender's port, and of the receiver */
+    uint16_t turn;                  /* number of the newest scheduled retransmission; older ones are ignored */
+    uint8_t from_epoch, to_epoch;   /* epochs of the sender's port and of the receiver */
 };
 
 /* ---- Timeouts ---- */
@@ -61,7 +61,7 @@ static sim_time timeout_of(const struct connection *connection, const struct net
     return timeout < most_timeout ? timeout : most_timeout;
 }
 
-/* Replaces the previous plan. */
+/* Schedules a retransmission, replacing any earlier one. */
 static void plan(struct cluster *cluster, const struct link *link, enum resend why) {
     struct connection *connection = link->connection;
     sim_time in = why == AFTER_TIMEOUT ? timeout_of(connection, cluster->config->network) : connection->round_trip / 2;
@@ -75,8 +75,8 @@ static void plan(struct cluster *cluster, const struct link *link, enum resend w
 
 /* ---- Connections ---- */
 
-/* Grows when the machine loses power, and when its process restarts: the new process knows no connection of the old
- * one. Messages that a process sent before it crashed are still transmitted. */
+/* The epoch increases when the machine loses power and when its process restarts, because the new process has none of
+ * the old connections. Messages that a process sent before it crashed are still transmitted. */
 static uint8_t receiver_epoch(const struct cluster *cluster, node_id endpoint) {
     uint32_t boots = endpoint < cluster->node_count ? cluster->nodes[endpoint].boots : 0;
     return (uint8_t)(cluster->ports[endpoint].epoch + boots);
@@ -89,7 +89,7 @@ static void end_connection(struct cluster *cluster, const struct link *link) {
         cluster->traffic[segment->packet->system].messages_lost++;
         packet_release(cluster, segment->packet);
         segment->packet = NULL;
-        if (segment->is_lost || segment->is_received) { /* otherwise, its arrival will show that it is not missing */
+        if (segment->is_lost || segment->is_received) { /* a segment that is still in flight is freed when it arrives */
             arena_free(cluster->arena, segment, sizeof *segment);
         }
     }
@@ -121,7 +121,7 @@ static struct connection *connect(struct cluster *cluster, struct link *link, co
 
 /* ---- Sending ---- */
 
-/* Each attempt has random draws of its own; the first has those of a message without a connection. */
+/* Each attempt has its own random draws. The first attempt uses the same draws as a message sent without TCP. */
 static void transmit(struct cluster *cluster, struct link *link, struct segment *segment) {
     struct connection *connection = link->connection;
     struct path_config merged;
@@ -176,7 +176,7 @@ void tcp_resend(struct cluster *cluster, const struct event *event) {
             net_count_again(cluster, segment->packet, (node_id)event->word);
             transmit(cluster, link, segment);
         }
-        if (is_timeout) { /* the others follow when this one has arrived */
+        if (is_timeout) { /* a timeout resends only one segment; the others follow when it has arrived */
             return;
         }
     }
@@ -208,7 +208,7 @@ void tcp_arrive(struct cluster *cluster, const struct event *event) {
     sim_time sent = segment->sent;
     if (connection->to_epoch != receiver_epoch(cluster, event->node) ||
         (event->node < cluster->node_count && !cluster->nodes[event->node].is_up)) {
-        segment->is_lost = true; /* it has arrived, so no event is left to free it */
+        segment->is_lost = true; /* makes end_connection free it: it has arrived, so no later event will */
         end_connection(cluster, link);
         return;
     }

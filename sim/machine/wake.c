@@ -17,7 +17,7 @@ void wake_add(struct node *node, struct wake_queue *queue, uint64_t key, sim_tim
     queue->heap[place] = (struct wake){at, key};
 }
 
-/* The earliest item moves to the place behind the heap's new end. */
+/* Removes the earliest item, and leaves it just past the heap's new end. */
 static void remove_earliest(struct wake_queue *queue) {
     struct wake *heap = queue->heap, earliest = heap[0], last = heap[--queue->count];
     uint32_t place = 0;
