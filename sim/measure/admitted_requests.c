@@ -16,8 +16,8 @@ static int compare_turns(const void *a, const void *b) {
                                     : (one->operation > other->operation) - (one->operation < other->operation);
 }
 
-/* Only the limiter knows when it admitted a request. Observers only know that it was between invocation and reply. So
- * requests count towards the same window of the limit only if they certainly fell into it. */
+/* Only the limiter knows when it admitted a request. Observers know only that it happened between invocation and reply.
+ * So requests count towards the same window of the limit only if they certainly fell into it. */
 struct admission {
     sim_time invoked, completed;
     uint32_t operation;
@@ -31,7 +31,7 @@ static int compare_admissions(const void *a, const void *b) {
 }
 
 /* `admitted` is in the order of invocations, and no request took as long as the limit's window. So the requests that
- * lie within a window are those that had ended by its end, without those that began before its start. */
+ * lie within a window are those that had ended when it ended, minus those that began before it began. */
 static void see_admissions(struct admitted_requests *seen, const struct limit_config *limit,
                            const struct admission *admitted, uint32_t count) {
     struct admission *ended = checked_alloc(count, sizeof *ended);
@@ -50,7 +50,7 @@ static void see_admissions(struct admitted_requests *seen, const struct limit_co
     free(ended);
 }
 
-/* Checks the requests of one user. `oldest` follows `i`, so that all requests between them lie within the limit's
+/* Checks the requests of one user. `oldest` trails `i`, so that all requests between them lie within the limit's
  * window. */
 static void see_user(struct admitted_requests *seen, const struct limit_config *limit,
                      const struct operation *operations, const struct turn *turns, uint32_t count) {

@@ -9,7 +9,7 @@ static const struct {
     uint32_t parts; /* the long window is the period divided by this; the short one is a twelfth of the long one */
 } alarms[BUDGET_ALARMS] = {{14.4, 720}, {6, 120}, {1, 10}};
 
-enum { SHORT_PARTS = 12, FEW = 10, FEWEST_BAD = 2 /* one bad operation raises no alarm, however few there are */ };
+enum { SHORT_PARTS = 12, FEW = 10, FEWEST_BAD = 2 /* a single bad operation never raises an alarm */ };
 
 static const double least_incident = 0.01;
 
@@ -68,7 +68,7 @@ static void add_point(struct budget *budget, sim_time at, double left, uint32_t 
     budget->points[budget->point_count++] = (struct budget_point){at, left};
 }
 
-/* The end of the run may cut off the last period: its rest is assumed to have as many requests. */
+/* The end of the run may cut off the last period: the remainder is assumed to have the same request rate. */
 static void measure_periods(struct budget *budget, const struct answers *answers, sim_time from, sim_time until,
                             sim_time period) {
     uint32_t first = 0, capacity = 0;
@@ -131,14 +131,14 @@ static void find_incidents(struct budget *budget, const struct answers *answers,
 
 /* ---- Alarms ---- */
 
-/* The operations of a window that ends with one of them. */
+/* The operations in a sliding window that ends at one of them. */
 struct sliding {
     sim_time length;
     uint32_t first, bad;
 };
 
-/* The time before the run counts as if it had as many requests, all good. Otherwise every alarm would fire in the first
- * minutes. */
+/* The time before the run counts as if it had the same request rate, with only good operations. Otherwise every alarm
+ * would fire in the first minutes. */
 static bool burns(struct sliding *sliding, const struct answers *answers, uint32_t last, double factor) {
     const struct answer *items = answers->items;
     sliding->bad += items[last].is_bad;
@@ -196,7 +196,7 @@ static void match(struct budget *budget) {
 
 /* ---- Causes ---- */
 
-/* Adds to `shares` for each fault that was active between the two times; returns how many were. */
+/* Adds to `shares` for each fault that was active during the operation; returns the number of such faults. */
 static uint32_t blame(const struct evidence *evidence, const struct answer *answer, double part, double *shares) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < evidence->occurrence_count; i++) {
@@ -254,7 +254,7 @@ struct budget budget_measure(const struct evidence *evidence, uint32_t workload)
     struct answers answers = answers_of(evidence, workload);
     struct budget budget = {0};
     sim_time from = evidence->config->warmup, until = evidence->ended > from ? evidence->ended : from + 1;
-    /* If there are few operations, bad ones that are further apart still belong together. */
+    /* At low request rates, bad operations that are further apart still count as one incident. */
     sim_time gap = budget_window(objective, 0, true), apart = (until - from) / (answers.count / FEW + 1);
     gap = gap > apart ? gap : apart;
     gap = gap > evidence->config->outage_after ? gap : evidence->config->outage_after;

@@ -1,12 +1,12 @@
 /* Error budgets: how much of its allowed failures a service has used, which faults caused them, and when alarms would
  * have fired.
  *
- * An operation is good if it succeeded, within the objective's time if there is one. In a period, a share of 1 - share
- * may be bad: that is the budget. The burn rate is the share of bad operations divided by the share that may be bad; at
- * 1 the budget lasts exactly for the period. The alarms are those of Beyer and others, The Site Reliability Workbook,
- * 2018, chapter 5: for a period of 30 days they fire if the budget burned 14.4 times too fast in the last hour and the
- * last 5 minutes, 6 times in 6 hours and 30 minutes, or once in 3 days and 6 hours. Their windows scale with the
- * period. */
+ * An operation is good if it succeeded, within the objective's time if there is one. The budget is the share of a
+ * period's operations that may be bad: 1 minus the objective. The burn rate is the share of bad operations divided by
+ * the share that may be bad; at 1 the budget lasts exactly for the period. The alarms are those of Beyer and others,
+ * The Site Reliability Workbook, 2018, chapter 5: for a period of 30 days they fire if the budget burned 14.4 times too
+ * fast in the last hour and the last 5 minutes, 6 times in 6 hours and 30 minutes, or once in 3 days and 6 hours. Their
+ * windows scale with the period. */
 #ifndef SIM_MEASURE_BUDGET_H
 #define SIM_MEASURE_BUDGET_H
 
@@ -15,7 +15,7 @@
 enum { BUDGET_ALARMS = 3 };
 
 /* A series of bad operations, each soon after the one before, that used at least a hundredth of a period's budget.
- * "Soon" is within the fastest alarm's short window, ten usual gaps between replies, or the scenario's
+ * "Soon" means within the fastest alarm's short window, ten typical gaps between replies, or the scenario's
  * "outage_after". */
 struct budget_incident {
     sim_time from, until; /* end of the first and of the last bad operation */
@@ -38,9 +38,9 @@ struct budget_point {
 
 struct budget {
     uint64_t asked, bad;
-    double left;      /* share of the budget that is left in the run's worst period; below 0 if it is overspent */
-    double *spent_by; /* shares of the spent budget by fault of the scenario; the last one is for failures that no fault
-                         explains */
+    double left; /* share of the budget that is left in the run's worst period; below 0 if it is overspent */
+    /* Share of the spent budget per fault of the scenario; the last element is for failures that no fault explains. */
+    double *spent_by;
     double *period_left; /* share left, by period */
     uint32_t period_count;
     struct budget_point *points; /* a step function that restarts at 1 with each period */
@@ -56,9 +56,9 @@ bool budget_is_bad(const struct objective_config *objective, const struct operat
 /* The length of an alarm's long window, or of the short one that clears the alarm soon after the incident. */
 sim_time budget_window(const struct objective_config *objective, uint32_t alarm, bool is_short);
 
-/* Measures the budget from the operations that a workload with an objective invoked after the warm-up, and that ended.
- * A bad one is blamed in equal parts on the faults active during it; if there were none, on the fault that ended last
- * since the trouble began. */
+/* Measures the budget of a workload with an objective, from the finished operations that it invoked after the warm-up.
+ * A bad operation is blamed equally on the faults that were active during it. If there were none, it is blamed on the
+ * last fault that ended since the trouble began. */
 struct budget budget_measure(const struct evidence *evidence, uint32_t workload);
 void budget_free(struct budget *budget);
 

@@ -10,7 +10,7 @@ static int compare_keys(const void *left, const void *right) {
     return (a > b) - (a < b);
 }
 
-/* The keys that clients wrote, each once, ascending; free() it. */
+/* The distinct keys that clients wrote, ascending; free() the result. */
 static uint64_t *written_keys(const struct cluster *cluster, const struct history *history,
                               const struct workload_config *workloads, uint32_t workload_count, uint32_t system,
                               uint32_t *count) {

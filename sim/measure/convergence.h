@@ -1,10 +1,10 @@
 /* Convergence of replicas that publish no applied index: measured by comparing their data.
  *
  * When a partition ends, the watch notes the keys for which live nodes hold different values. The replicas of a key
- * have converged when all nodes that still hold their value from then agree: the others have taken a newer one. It
- * compares them every millisecond, and later after every fiftieth of the time that has passed, so the time found is at
- * most 2% or a millisecond too long. A node that holds nothing for a key does not count: it may not be a replica of
- * it. */
+ * have converged when all nodes that still hold their value from then agree: the others have taken a newer one. The
+ * watch compares them every millisecond at first, and later at intervals of 2% of the elapsed time. So the measured
+ * time is at most 2% or a millisecond too long. A node that holds nothing for a key does not count: it may not be a
+ * replica of it. */
 #ifndef SIM_MEASURE_CONVERGENCE_H
 #define SIM_MEASURE_CONVERGENCE_H
 
@@ -25,7 +25,7 @@ struct convergence_watch {
     size_t bytes;
 };
 
-/* Notes which keys differ now, in a system whose nodes let the watch read their data. */
+/* Notes which keys differ now. The system's model must let the watch read its nodes' data. */
 struct convergence_watch convergence_begin(struct arena *arena, const struct cluster *cluster,
                                            const struct history *history, const struct workload_config *workloads,
                                            uint32_t workload_count, uint32_t system);

@@ -48,7 +48,8 @@ bool cost_traffic(const struct query *query, double *value) {
     return has_any;
 }
 
-/* The mean over nodes, or the sum for numbers of inputs. Times are weighted by the inputs that each node served. */
+/* The mean over all nodes; for counts of inputs, the sum. Times are weighted by the number of inputs that each node
+ * served. */
 bool cost_queue(const struct query *query, double *value) {
     const struct cluster *cluster = query->measures->cluster;
     double sum = 0, weight = 0;

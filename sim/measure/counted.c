@@ -14,7 +14,7 @@ const struct counted_row counted_rows[] = {
 
 /* ---- Names ---- */
 
-/* The length of the type in "raft.append.bytes"; SIZE_MAX: the name does not end like this. */
+/* The length of the message type in a name such as "raft.append.bytes"; SIZE_MAX: the name has no such suffix. */
 static size_t length_of_type(const char *name, struct counted_metric *metric) {
     const char *last = strrchr(name, '.');
     bool is_messages = last != NULL && strcmp(last, ".messages") == 0;
@@ -58,7 +58,7 @@ bool counted_is_known(const char *name, const struct model *model) {
     return read_name(name, model, &metric);
 }
 
-/* Takes "store/" or "store/1/" off the name; NULL: there is no such system or node. */
+/* Removes the prefix "store/" or "store/1/" from the name; NULL: there is no such system or node. */
 static const char *skip_owner(const char *name, const struct system_config *system, struct counted_metric *metric) {
     size_t length = strlen(system->name);
     if (strncmp(name, system->name, length) != 0 || name[length] != '/') {

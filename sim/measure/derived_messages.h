@@ -17,7 +17,7 @@ struct derived_messages {
 
 struct derived_messages derived_messages_collect(const struct history *history);
 
-/* The outcome of some work (OP_HANDLE): the first one sent between its beginning and its end; NULL: none. */
+/* The outcome message of an OP_HANDLE: the first one sent while that work lasted; NULL: none. */
 const struct operation *derived_messages_find(const struct derived_messages *list, const struct history *history,
                                               uint32_t work);
 

@@ -8,7 +8,7 @@ static uint32_t class_of(uint64_t readers) {
     return class;
 }
 
-/* If no node reported when the item appeared, it counts from when the first node has it. */
+/* If no node reported when the item was published, its time counts from when the first node has it. */
 static sim_time birth_of(const struct disseminations *disseminations, const struct probe *probe) {
     uint64_t known = disseminations->born < DISSEMINATION_BIRTHS ? disseminations->born : DISSEMINATION_BIRTHS;
     for (uint64_t i = 1; i <= known; i++) {
@@ -21,7 +21,7 @@ static sim_time birth_of(const struct disseminations *disseminations, const stru
     return probe->at;
 }
 
-/* NULL: enough items of its class are tracked already. */
+/* Returns NULL if enough items of this class are already tracked. */
 static struct dissemination *find(struct disseminations *disseminations, struct arena *arena, uint32_t class,
                                   const struct probe *probe) {
     if (disseminations->kept[class] == NULL) {

@@ -7,7 +7,8 @@ static bool has_committed(const struct tenure *tenure) {
     return tenure->first_commit != SIM_NEVER;
 }
 
-/* The next leader of the system in a higher term; with `working`, the next one that committed. tenure_count: none. */
+/* The next leader of the system in a higher term; with `working`, the next one that committed. Returns tenure_count if
+ * there is none. */
 static uint32_t find_next(const struct tenure *tenures, uint32_t tenure_count, uint32_t index, bool working) {
     uint32_t next = index + 1;
     while (next < tenure_count &&
@@ -27,7 +28,8 @@ static bool is_target(const struct fault_occurrence *occurrence, node_id node) {
     return false;
 }
 
-/* The start of the first fault that cut this leader off and still held at `until`; SIM_NEVER if there was none. */
+/* The start of the first fault that cut this leader off and was still active at `until`; SIM_NEVER if there was
+ * none. */
 static sim_time cut_off_at(const struct evidence *evidence, const struct tenure *tenure, sim_time until) {
     sim_time first = SIM_NEVER;
     for (uint32_t i = 0; i < evidence->occurrence_count; i++) {

@@ -12,13 +12,13 @@ struct succession {
     uint32_t system;
 };
 
-/* Finds each loss of a leader and the next leader. A leader counts from its first commit: one that is replaced earlier
- * is part of the search for the next.
+/* Finds each loss of a leader and the next leader. A leader counts from its first commit: if it is replaced before
+ * that, its time counts towards the next election.
  *
- * A leader is lost when it crashes or steps down. If a partition or pause hit it and lasts until then, or until another
- * node leads in a higher term while it still considers itself leader, it was lost when the fault began, or at its last
- * commit if that came later. A leader that was replaced for no such reason, while it still considered itself leader,
- * was not lost.
+ * A leader is lost when it crashes or steps down. A partition or pause that hits the leader may last until then, or
+ * until another node is leader in a higher term while the old leader still considers itself leader. In both cases the
+ * leader was lost when the fault began, or at its last commit if that came later. A leader that was replaced for no
+ * such reason, while it still considered itself leader, was not lost.
  *
  * Returns `*count` successions, in the order of the leaders; free() them. */
 struct succession *elections_measure(const struct evidence *evidence, const struct tenure *tenures,

@@ -16,11 +16,11 @@ struct evidence {
 
 #define FILTER_ANY UINT32_MAX
 
-/* Selects the operations of a window, of one kind and one workload or system, or of any. */
+/* Selects operations by window, and optionally by kind and by workload or system. */
 struct filter {
     const struct evidence *evidence;
     const struct window *window;
-    uint32_t kind, workload, system; /* FILTER_ANY: all; for kinds, all that evidence_is_asked accepts */
+    uint32_t kind, workload, system; /* FILTER_ANY: all; for `kind`, all kinds that evidence_is_asked accepts */
 };
 
 /* These functions run for every operation and every metric. They are inline, so that such loops need no calls. */
@@ -29,7 +29,7 @@ static inline uint32_t evidence_system_of(const struct evidence *evidence, uint3
     return workload < config->workload_count ? config->workloads[workload].target : 0;
 }
 
-/* The system that stores a workload's data. Workloads with the same one share its keys. */
+/* The system that stores a workload's data. Workloads that use the same such system share keys. */
 static inline uint32_t evidence_keeper_of(const struct evidence *evidence, uint32_t workload) {
     bool is_known = evidence->keepers != NULL && workload < evidence->config->workload_count;
     return is_known ? evidence->keepers[workload] : evidence_system_of(evidence, workload);

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-/* The node whose values alone count: a leader that has committed in its term. Before that, it may not have applied all
+/* The only node whose values count: a leader that has committed in its term. Before that, it may not have applied all
  * writes that its predecessor acknowledged. In systems that publish no commits, every leader counts. */
 static node_id authority_of(const struct measures *measures, uint32_t system) {
     const struct recorder *recorder = measures->recorder;
@@ -24,8 +24,8 @@ static uint32_t values_of_node(const struct measures *measures, node_id node, ui
                          : cluster_peek(measures->cluster, node, key, values);
 }
 
-/* Values that systems in front of this one have not passed on yet, such as a write-back cache. They count, whatever
- * this system holds. */
+/* Values that a system in front of this one, such as a write-back cache, has not forwarded yet. They take precedence
+ * over this system's values. */
 static uint32_t values_above(const struct measures *measures, uint32_t system, uint64_t key, int64_t *values) {
     const struct cluster_config *all = cluster_configuration(measures->cluster);
     uint32_t count = 0;
@@ -75,8 +75,8 @@ static uint32_t values_of(const void *context, uint32_t asked, uint64_t key, boo
     if (above > 0) {
         return above;
     }
-    /* Without a leader that has committed in its own term, the other nodes may be far behind the last acknowledged
-     * write. */
+    /* Without a leader that has committed in its own term, the final value is unknown: the nodes may lag far behind the
+     * last acknowledged write. */
     if (authority && leader == NODE_NONE && cluster_system(measures->cluster, system)->model->has_leader) {
         return 0;
     }
@@ -88,8 +88,8 @@ static uint32_t values_of(const void *context, uint32_t asked, uint64_t key, boo
     return values_of_replicas(measures, system, key, authority, values);
 }
 
-/* Only for operations that clients sent to this system: those that another system passes on have that system's
- * names. */
+/* Works only for operations that clients sent directly to this system: operations that another system forwards carry
+ * that system's ids. */
 static bool is_discarded(const void *context, uint32_t system, const struct operation *write) {
     const struct measures *measures = context;
     bool is_known = cluster_system(measures->cluster, system)->model->writes != NULL &&

@@ -5,7 +5,7 @@
 #include "sim/load/load.h"
 
 struct held_writes {
-    uint64_t *names; /* ascending; one for each client operation */
+    uint64_t *names; /* packed session and sequence of each client operation, ascending */
     uint32_t count, capacity;
     bool is_made;
 };

@@ -20,7 +20,7 @@ struct names {
 };
 
 struct side_table {
-    struct partition_side *items; /* the sides; after them, by system, the clients on no side */
+    struct partition_side *items; /* the sides, followed by one entry per system for the clients on no side */
     uint32_t count;
 };
 
@@ -33,12 +33,12 @@ struct choices {
     bool *are_made;
 };
 
-/* The same for outages. */
+/* Caches the last outages for each window, like struct choices. */
 struct uptime {
     struct filter filter;
     struct outage_walk walk;
     struct outages *items;
-    bool *are_made, *were_asked; /* an operation was open in the window */
+    bool *are_made, *were_asked; /* by window: the result is cached; an operation was open */
 };
 
 /* Results that need a pass over the whole history. Each is computed on its first use, because many are never used. On
@@ -68,7 +68,7 @@ struct measures {
     struct partition_sides *sides;
     struct window_edges *edges;
     struct evidence evidence;
-    /* The members from here on are made by measures_finish, on the C heap. */
+    /* measures_finish allocates the remaining members, on the C heap. */
     struct fault_occurrence *occurrences;
     uint32_t *keepers; /* by workload */
     struct windows windows;
@@ -100,8 +100,8 @@ const struct names *lazy_names(const struct measures *measures);
 const struct windows *lazy_windows(const struct measures *measures, uint32_t system);
 void lazy_free(struct measures *measures); /* call it before the windows are freed */
 
-/* measure.c: the windows of a run, or those that the clients of one system see, which may have healed before the
- * others. FILTER_ANY: those of the run. */
+/* measure.c: the windows as the clients of one system see them; that system may heal before the others. With
+ * FILTER_ANY, the windows of the whole run. */
 struct windows measures_make_windows(const struct measures *measures, uint32_t system, uint32_t *asked_systems);
 
 /* final.c: the values that a cluster's live nodes hold. `measures` must outlive the result. */

@@ -35,7 +35,8 @@ static int compare_answers(const void *a, const void *b) {
                                 : compare_number(one->operation, other->operation);
 }
 
-/* Since when a client had a greater id; SIM_NEVER: none had. `greatest` grows with the replies. */
+/* The earliest time at which a client had received a greater id; SIM_NEVER: none had. `greatest` is the running maximum
+ * over the replies. */
 static sim_time greater_since(const struct answer *answers, const uint32_t *greatest, uint32_t count, uint32_t rank) {
     uint32_t low = 0, high = count;
     while (low < high) {

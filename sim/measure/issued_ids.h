@@ -15,8 +15,8 @@ struct issued_ids {
     struct issued_id *ids; /* ascending; equal ids in the order of their operations */
     uint32_t count;
     uint32_t doubled;   /* ids that had already been issued */
-    uint32_t late;      /* ids smaller than one that a client had already received when they were requested */
-    sim_time late_most; /* longest time since that client received the greater id */
+    uint32_t late;      /* ids that are smaller than an id that some client had received before they were requested */
+    sim_time late_most; /* longest time from receiving the greater id to requesting the smaller one */
     uint32_t far;       /* ids on an index page (100 neighbours) that none of the previous 100 ids touched */
     double missing;     /* share of the numbers between the smallest and the greatest id that were never issued */
     bool is_long;       /* some ids have more than 64 bits */

@@ -46,7 +46,7 @@ static struct entry *sorted_entries(const struct evidence *evidence, uint32_t *c
     return entries;
 }
 
-/* Counters that expire are not judged. */
+/* Counters that expire are not checked. */
 static enum key_history_kind kind_of(const struct evidence *evidence, const struct key_history *key_history) {
     const struct history *history = evidence->history;
     bool has_increment = false, has_other = false;
@@ -62,9 +62,9 @@ static enum key_history_kind kind_of(const struct evidence *evidence, const stru
     return has_increment && !has_other ? KEY_COUNTER : KEY_REGISTER;
 }
 
-/* Sorts versions by value. Two may have the same one, because an increment can make a value that a write puts there,
- * too. Then the one acknowledged last comes first, because fewer writes are certainly newer than it: in doubt, the
- * system is right. */
+/* Sorts versions by value. Two versions may have the same value, because an increment can produce a value that a write
+ * also stores. Then the version acknowledged last comes first, because fewer writes are certainly newer than it: the
+ * system gets the benefit of the doubt. */
 static int compare_versions(const void *left, const void *right) {
     const struct version *a = left, *b = right;
     if (a->value != b->value) {
@@ -79,7 +79,7 @@ static int compare_versions(const void *left, const void *right) {
     return (a->operation < b->operation) - (a->operation > b->operation);
 }
 
-/* Whether a write can have expired by the end. The last such write makes the version in which the key is empty again.
+/* Whether a write can have expired by the end. The last such write gives the key a version in which it is empty again.
  * An increment or append does not extend the lifetime of the value that it changes. */
 static bool can_have_expired(const struct evidence *evidence, const struct operation *write) {
     sim_time lifetime = evidence->config->workloads[write->workload].lifetime;

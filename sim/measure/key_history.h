@@ -2,7 +2,7 @@
  *
  * A key is judged if its versions can be told apart. In a register, each version has its own value: that of a write or
  * cas, or the result of an increment or append. (An increment can produce the same value as a write; then the one
- * acknowledged later counts.) A counter, with increments of positive amounts alone, grows with each. Keys with other
+ * acknowledged later counts.) A counter that has only positive increments grows with each version. Keys with other
  * increments are not judged. Workloads whose data is in different systems do not share keys. */
 #ifndef SIM_MEASURE_KEY_HISTORY_H
 #define SIM_MEASURE_KEY_HISTORY_H
@@ -16,7 +16,7 @@ struct version {
     int64_t value; /* the value that a read returns */
     uint32_t operation;
     bool is_acked;
-    sim_time acked_at; /* if it was acknowledged */
+    sim_time acked_at; /* valid only if it was acknowledged */
     uint32_t place;    /* index among the key's acknowledged writes, in order of invocation */
 };
 
@@ -56,7 +56,7 @@ const struct version *key_history_find_version(const struct key_history *key_his
  * version was acknowledged. The same instant counts as after: messages take time, so a write acknowledged at t happened
  * before t, and one invoked at t happens after it.
  *
- * NULL stands for the key before all writes: all of them are newer. A version that was never acknowledged may take
+ * A NULL version is the key's initial state, so all writes are newer. A version that was never acknowledged may take
  * effect at any time, so no write is certainly newer, and the result is acked_count. */
 uint32_t key_history_first_newer(const struct evidence *evidence, const struct key_history *key_history,
                                  const struct version *version);

@@ -20,9 +20,8 @@ static uint64_t lost_of_counter(const struct evidence *evidence, const struct ke
     return sum > best ? (uint64_t)((sum - best + least - 1) / least) : 0;
 }
 
-/* The first acknowledged write that is missing from all the values, whichever of them counts in the end. If the writer
- * of a value is unknown, no write counts as missing; for lists, that is a list with an element that was never
- * acknowledged. */
+/* The first acknowledged write that is missing whichever of the values wins in the end. If the writer of a value is
+ * unknown, no write counts as missing. A list has an unknown writer if one of its elements was never acknowledged. */
 static uint32_t first_lost(const struct evidence *evidence, const struct key_history *key_history,
                            const int64_t *values, uint32_t count, bool *is_known) {
     uint32_t first = 0;
@@ -193,7 +192,7 @@ bool lost_divergent_keys(const struct filter *filter, const struct key_histories
 
 /* ---- Keys that outlive their lifetime ---- */
 
-/* The shortest time after the last write in which the key certainly expires; 0: it may stay. */
+/* The time after the last write by which the key has certainly expired; 0: it may never expire. */
 static sim_time longest_life(const struct evidence *evidence, const struct key_history *key_history) {
     sim_time longest = 0;
     for (uint32_t i = 0; i < key_history->count; i++) {

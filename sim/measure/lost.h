@@ -8,11 +8,11 @@
 struct finals {
     const void *context;
     uint32_t most; /* maximum number of values that `of` returns for one key */
-    /* Fills `values` and returns how many; 0: unknown. With `authority`, if one node's value decides, that of the
-     * leader, it returns only that one. */
+    /* Fills `values` and returns how many; 0: unknown. With `authority`, it returns only the leader's value if that
+     * value decides. */
     uint32_t (*of)(const void *context, uint32_t system, uint64_t key, bool authority, int64_t *values);
-    /* Whether no live node has this acknowledged write any more, not even as a replaced one; false if unknown. NULL: no
-     * write is discarded. */
+    /* Whether this acknowledged write is gone from all live nodes, even as an overwritten version; false if unknown.
+     * NULL: no write is discarded. */
     bool (*is_discarded)(const void *context, uint32_t system, const struct operation *write);
 };
 
@@ -27,14 +27,15 @@ bool lost_writes(const struct filter *filter, const struct key_histories *key_hi
                  struct remains *remains);
 
 /* Keys of the filter's clients for which live nodes hold different values, except keys with a write still in flight.
- * Replication may take up to `patience`. So a key that differs is wrong if its last write ended at least that long ago,
- * or if a node lacks a write that did; otherwise it is fresh. False if no node holds anything. */
+ * Replication may take up to `patience`. So a key that differs counts as `wrong` if its last write ended at least that
+ * long ago, or if a node lacks a write that is that old. Otherwise it counts as `fresh`. False if no node holds
+ * anything. */
 bool lost_divergent_keys(const struct filter *filter, const struct key_histories *key_histories,
                          const struct finals *finals, sim_time patience, struct remains *remains);
 
-/* Keys of the filter's clients that outlived their lifetime: the last write that may have happened, or `since` if that
- * is later, was more than EXPIRY_FACTOR lifetimes and `patience` before the end, but the key still has a value. Only
- * keys whose values all have a lifetime are judged. False if there are none. */
+/* Keys of the filter's clients that outlived their lifetime. Such a key still has a value at the end, more than
+ * EXPIRY_FACTOR lifetimes plus `patience` after its last possible write (or after `since`, if that is later). Only keys
+ * whose values all have a lifetime are judged. False if there are none. */
 bool lost_outlived_keys(const struct filter *filter, const struct key_histories *key_histories,
                         const struct finals *finals, sim_time since, sim_time patience, struct remains *remains);
 

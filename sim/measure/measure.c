@@ -1,4 +1,4 @@
-/* The metrics of a run from beginning to end, and simple access to the record. */
+/* Sets up and finishes the metrics of a run, and gives access to the recorded data. */
 #include "sim/measure/checked_alloc.h"
 #include "sim/measure/internal.h"
 #include "sim/measure/series.h"

@@ -22,8 +22,8 @@ struct window {
 
 struct measures;
 
-/* The prices that cost.per_million_ops uses; ends with NULL. They are for a node for an hour, a GiB between regions, a
- * GiB sent anywhere, a GiB written to disk, and a million disk syncs. */
+/* Names of the prices that cost.per_million_ops uses; ends with NULL. The prices are per node-hour, per GiB sent
+ * between regions, per GiB sent anywhere, per GiB written to disk, and per million disk syncs. */
 extern const char *const measures_price_names[];
 
 /* The cost of a run that took this many hours, from the cluster's counters. */
@@ -41,18 +41,18 @@ struct measures_config {
     uint32_t fault_count;
     const struct price *prices;
     uint32_t price_count;
-    /* Names of the metrics that will be read; of those in counted.h, only these are counted. */
+    /* Names of the metrics that will be read. A metric from counted.h is counted only if it is listed here. */
     const char *const *asked;
     uint32_t asked_count;
     sim_time warmup, duration, outage_after;
 };
 
-/* Made before cluster_start; observes the cluster. */
+/* Starts to observe the cluster; call it before cluster_start. */
 struct measures *measures_new(struct cluster *cluster, const struct load *load, const struct measures_config *config);
 
-/* The next time at which the run must pause, after all events of that instant, to call measures_mark. It reads counters
- * where windows begin and end, and compares replicas after a partition. After the first call, the end of a partition
- * interrupts world_run. SIM_NEVER: none. */
+/* The next time at which the run must pause, after all events of that instant, to call measures_mark. That function
+ * reads counters where windows begin and end, and compares replicas after a partition. After the first call, the end of
+ * a partition interrupts world_run. SIM_NEVER: none. */
 sim_time measures_next_mark(struct measures *measures);
 void measures_mark(struct measures *measures);
 
@@ -60,7 +60,8 @@ void measures_mark(struct measures *measures);
 void measures_note(struct measures *measures);
 
 /* Call it once, after the run and load_finish. It computes the windows; the rest is computed on first use. If the run
- * was stopped early, it and its windows end at the world's current time. The functions below need this call first. */
+ * was stopped early, the run and its windows end at the world's current time. The functions below need this call
+ * first. */
 void measures_finish(struct measures *measures);
 
 /* Frees the results of measures_finish, which are outside the world's arenas. Call it before world_free. */
@@ -77,12 +78,12 @@ const struct window *measures_find_window_of(const struct measures *measures, ui
 const char *measures_window_words(const char *name, char *text, size_t size);
 
 /* The value of metric `name` ("read.latency.p99", "shop/write.availability") in a window; false if it has no samples or
- * does not apply to that window. For a `from`/`until` window, the caller makes the window, whose name may be NULL. A
- * prefix names a workload or, if there is none of that name, a system: its operations, queues or elections. */
+ * does not apply to that window. The caller builds a `from`/`until` window itself; its name may be NULL. A prefix names
+ * a workload or, if there is none of that name, a system: its operations, queues or elections. */
 bool measures_value(const struct measures *measures, const char *name, const struct window *window, double *value);
 
-/* The same for the clients, nodes and dependencies of one system, whatever the workloads are called. `name` has no
- * prefix. */
+/* Like measures_value, but for the clients, nodes and dependencies of one system, whatever the workloads are called.
+ * `name` has no prefix. */
 bool measures_value_of(const struct measures *measures, uint32_t system, const char *name, const struct window *window,
                        double *value);
 
@@ -96,9 +97,10 @@ struct partition_side {
     uint32_t system;
     const node_id *nodes; /* ascending; valid as long as the run */
     uint32_t node_count;
-    bool lives;                                               /* one of its nodes was up at some point */
-    uint32_t clients;                                         /* clients that invoked an operation */
-    uint64_t asked[OPERATION_COUNT], served[OPERATION_COUNT]; /* while a node was up; served: within the deadline */
+    bool lives;       /* one of its nodes was up at some point */
+    uint32_t clients; /* clients that invoked an operation */
+    /* asked: invoked while a node was up; served: succeeded within the deadline. */
+    uint64_t asked[OPERATION_COUNT], served[OPERATION_COUNT];
     double latency_p50[OPERATION_COUNT], latency_p99[OPERATION_COUNT]; /* seconds, of successful operations; -1: none */
     uint64_t reads, stale_reads; /* reads that can be judged, and the stale ones among them */
 };
@@ -117,9 +119,9 @@ struct stale_reads measures_stale_reads(const struct measures *measures, const s
 /* The read of one workload in a window that returned the oldest data. */
 struct stalest_read {
     uint64_t judged;    /* reads in the window that can be judged; 0: there is no stalest one */
-    uint64_t outdated;  /* those whose data had been outdated for at least `least` */
+    uint64_t outdated;  /* reads whose data had been outdated for at least `least` */
     uint32_t operation; /* index in the history */
-    sim_time age;       /* time since its data was certainly outdated; 0: it was not */
+    sim_time age;       /* how long its data had certainly been outdated; 0: it was not outdated */
 };
 struct stalest_read measures_stalest_read(const struct measures *measures, const struct window *window,
                                           uint32_t workload, sim_time least);
@@ -128,7 +130,7 @@ struct stalest_read measures_stalest_read(const struct measures *measures, const
 struct remains {
     uint64_t judged;  /* acknowledged writes whose outcome is known, or keys that were written and compared */
     uint64_t wrong;   /* lost writes, or keys that differ between nodes */
-    uint64_t hidden;  /* lost writes that are hidden: later writes replaced the value that the key fell back to */
+    uint64_t hidden;  /* lost writes that the final value does not reveal, because later writes replaced it */
     uint64_t fresh;   /* keys that differ, perhaps because copies are still in flight */
     uint64_t unknown; /* acknowledged writes on keys that no live node could report */
     uint64_t key;
@@ -139,18 +141,19 @@ struct remains {
 /* Acknowledged writes since the warm-up that are lost. False if no node could report its data, or nothing was
  * written. */
 bool measures_lost(const struct measures *measures, struct remains *remains);
-/* Keys on which live replicas differ; a copy may take up to `patience`. False as above. */
+/* Keys on which live replicas differ; replication may take up to `patience`. Returns false in the same cases as
+ * measures_lost. */
 bool measures_divergent(const struct measures *measures, sim_time patience, struct remains *remains);
 /* Keys that still have a value long after their lifetime (lost_outlived_keys). False if no key can be judged. */
 bool measures_outlived(const struct measures *measures, sim_time since, sim_time patience, struct remains *remains);
-/* The final value of a counter: the largest one that may count. False if it is unknown. */
+/* The final value of a counter: the largest of the values that may count. False if it is unknown. */
 bool measures_counter(const struct measures *measures, uint32_t system, uint64_t key, int64_t *value);
 
 /* Message outcomes (messages.h), computed on first use. */
 struct messages;
 const struct messages *measures_messages(const struct measures *measures);
 
-/* Order outcomes, by operation of the history: an enum order_fate (orders.h) each. Computed on first use. */
+/* Order outcomes: one enum order_fate (orders.h) for each operation of the history. Computed on first use. */
 const uint8_t *measures_orders(const struct measures *measures);
 
 /* The error budget of a workload with an objective (budget.h). */
@@ -173,8 +176,8 @@ const struct leadership *measures_leadership(const struct measures *measures, ui
 /* The samples of a model metric that a system reported, after the run: ascending by value. */
 const struct model_metrics_series *measures_own(const struct measures *measures, uint32_t system, uint32_t metric);
 
-/* For a system whose nodes monitor one another: how many wrongly consider a live node failed now, counted once for each
- * such node. `*by` and `*about` are an example. False if no node has suspected another so far. */
+/* For a system whose nodes monitor one another: the number of cases in which a node currently considers a live node
+ * failed. `*by` and `*about` are an example. False if no node has suspected another so far. */
 bool measures_false_suspicions(const struct measures *measures, uint32_t system, uint32_t *count, node_id *by,
                                node_id *about);
 /* How many of a system's nodes have been down for at least `least` while another one was up. `*unnoticed` is one of

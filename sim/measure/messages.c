@@ -51,7 +51,7 @@ static void collect_sendings(struct tracing *tracing) {
     }
 }
 
-/* The first sending of the topic, or the place after it. */
+/* The index of the topic's first send, or the index where it would be. */
 static uint32_t find_topic(const struct tracing *tracing, uint32_t system, uint64_t topic) {
     struct sending wanted = {.system = system, .topic = topic, .message = INT64_MIN};
     uint32_t low = 0, high = tracing->sending_count;
@@ -238,7 +238,7 @@ static int compare_steps(const void *a, const void *b) {
 
 /* Finds messages handled out of order. Two messages that were in flight at the same time may arrive in any order, and
  * one without a reply may be in flight for long. It is unknown when interrupted work took effect. An outcome may also
- * count some time before its consumer gets the reply. */
+ * take effect some time before its consumer gets the reply. */
 static void find_late(struct tracing *tracing) {
     struct messages *messages = &tracing->messages;
     struct step *steps = checked_alloc(messages->count, sizeof *steps);
@@ -290,7 +290,8 @@ static bool is_torn(const struct tracing *tracing, const struct message_fate *fa
     return is_received;
 }
 
-/* If there are several groups, each is owed only the messages sent since it was known. */
+/* Whether the group should get the message. If there are several groups, each should get only the messages sent since
+ * the system first knew the group. */
 static bool is_owed(const struct tracing *tracing, const struct message_fate *fate) {
     const struct message_group *group = &tracing->messages.groups[fate->group];
     const struct operation *sent = operation_at(tracing, fate->sent);

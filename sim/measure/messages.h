@@ -9,9 +9,9 @@ enum message_state {
     MESSAGE_HANDLED,
     MESSAGE_WAITS,   /* the system still has it, or its outcome; or a consumer is working on it */
     MESSAGE_LOST,    /* it was acknowledged, and is gone */
-    MESSAGE_TORN,    /* it is gone without an acknowledgement, but others of its transaction were received */
+    MESSAGE_TORN,    /* it was never acknowledged and is gone, but other messages of its transaction were received */
     MESSAGE_UNCLEAR, /* no node could report it */
-    MESSAGE_NOT_OWED /* the group came later, or the message was never acknowledged to its sender */
+    MESSAGE_NOT_OWED /* the group joined later, or the message was never acknowledged to its sender */
 };
 
 /* The outcome of one message for one group. */
@@ -22,20 +22,20 @@ struct message_fate {
     uint32_t cut;      /* how often a crash interrupted that work, which may still have taken effect */
     uint32_t received; /* how often a consumer got it */
     uint32_t at;       /* index in the history of the first work on it */
-    bool is_late;      /* a later message of the same client, for the same key, was handled before */
+    bool is_late;      /* a later message from the same client, for the same key, was handled first */
     uint8_t state;     /* enum message_state */
 };
 
 struct message_group {
     uint32_t system; /* the system that keeps the messages */
     uint64_t topic, number;
-    uint32_t workload; /* workload of the group's first consumer that asked for messages */
-    sim_time since;    /* time of its first reply: the system knew the group by then */
+    uint32_t workload; /* workload of the first consumer in the group that requested messages */
+    sim_time since;    /* time of the group's first reply; the system knew the group by then */
     bool is_alone;     /* the topic has no other group */
     uint32_t first;    /* index of its first message; they are in send order */
     uint32_t count;
     uint32_t strangers; /* messages that it handled, but that no client sent, or whose sending certainly failed */
-    uint32_t stranger;  /* index in the history of the work on the first of them */
+    uint32_t stranger;  /* index in the history of the work on the first such message */
 };
 
 struct messages {

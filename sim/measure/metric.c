@@ -97,7 +97,7 @@ const struct metric other_metrics[] = {
     {"ids.doubled", UNIT_COUNT, BETTER_LESS, "ids issued twice", "ids that had already been issued", value_ids,
      IDS_DOUBLED, SCOPE_BOTH, GROUP_IDS},
     {"ids.late.share", UNIT_SHARE, BETTER_LESS, "ids out of order",
-     "share of the ids smaller than one that was issued before their request", value_ids, IDS_LATE, SCOPE_BOTH,
+     "share of the ids that are smaller than an id issued before they were requested", value_ids, IDS_LATE, SCOPE_BOTH,
      GROUP_IDS},
     {"ids.late.max", UNIT_SECONDS, BETTER_LESS, "most out of order",
      "longest time between the issue of a greater id and the request for a smaller one", value_ids, IDS_LATE_MOST,
@@ -115,9 +115,10 @@ const struct metric other_metrics[] = {
     {"sets.stale.share", UNIT_SHARE, BETTER_LESS, "stale reads of sets",
      "share of the reads that lacked an acknowledged element", value_sets, SETS_STALE_SHARE, SCOPE_BOTH, GROUP_SETS},
     {"sets.visible.p99", UNIT_SECONDS, BETTER_LESS, "elements visible",
-     "after this time, no read lacks 99% of the acknowledged elements", value_sets, 990, SCOPE_BOTH, GROUP_SETS},
+     "99% of the acknowledged elements appear in every read after this time", value_sets, 990, SCOPE_BOTH, GROUP_SETS},
     {"sets.visible.max", UNIT_SECONDS, BETTER_LESS, "last element visible",
-     "longest time after its acknowledgement that a read lacked an element", value_sets, 1000, SCOPE_BOTH, GROUP_SETS},
+     "longest time from an element's acknowledgement to a read that lacked it", value_sets, 1000, SCOPE_BOTH,
+     GROUP_SETS},
     {"limit.over.share", UNIT_SHARE, BETTER_LESS, "wrongly admitted",
      "share of the requests that were admitted although their user had reached the limit", value_limit, LIMIT_OVER,
      SCOPE_BOTH, GROUP_LIMITS},
@@ -131,7 +132,7 @@ const struct metric other_metrics[] = {
      "successful orders that lack a part, per million: a write without its event", value_orders, ORDER_IS_LOST,
      SCOPE_BOTH, GROUP_ORDERS},
     {"orders.doubled", UNIT_COUNT, BETTER_LESS, "orders duplicated",
-     "orders of which a part was done twice, per million: a customer who paid twice", value_orders, ORDER_IS_DOUBLED,
+     "orders in which a part was done twice, per million: a customer who paid twice", value_orders, ORDER_IS_DOUBLED,
      SCOPE_BOTH, GROUP_ORDERS},
     {"orders.stuck", UNIT_COUNT, BETTER_LESS, "orders stuck",
      "failed orders that left a part behind, per million: a charge without an order", value_orders, ORDER_IS_STUCK,
@@ -195,7 +196,7 @@ const struct metric other_metrics[] = {
      GROUP_QUEUE},
     {"queue.sojourn.mean", UNIT_SECONDS, BETTER_LESS, "mean time at a node",
      "time that an input waits and is processed", cost_queue, QUEUE_SOJOURN, SCOPE_SYSTEM, GROUP_QUEUE},
-    {"queue.utilisation", UNIT_SHARE, BETTER_LESS, "cores busy", "share of the cores that is busy", cost_queue,
+    {"queue.utilisation", UNIT_SHARE, BETTER_LESS, "cores busy", "mean share of the cores that are busy", cost_queue,
      QUEUE_UTILISATION, SCOPE_SYSTEM, GROUP_QUEUE},
     {"queue.inputs", UNIT_COUNT, BETTER_LESS, "inputs of nodes",
      "inputs that arrived at nodes with service times: requests, replies, messages, timers", cost_queue, QUEUE_INPUTS,
@@ -343,7 +344,7 @@ const char **metric_list(size_t *count) {
     static const char *const offsets[OFFSETS] = {"0ms", "5ms"};
     const size_t most = OPERATION_COUNT * (sizeof operation_metrics / sizeof operation_metrics[0]) +
                         OFFSETS * (sizeof other_metrics / sizeof other_metrics[0]) + ALIASES;
-    const char **names = checked_alloc(most, sizeof *names + NAME_BYTES); /* the texts follow the list */
+    const char **names = checked_alloc(most, sizeof *names + NAME_BYTES); /* the strings are stored after the array */
     char *text = (char *)(names + most);
     *count = 0;
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
@@ -396,7 +397,7 @@ bool metric_is_of_model(const char *name, const struct model *model) {
 }
 
 /* The unit follows from the end of the metric's name, as spacelike.h documents it for models: "gossip.delay.time.p99"
- * is in seconds. Names of byte counts contain the word, and their values are not scaled. */
+ * is in seconds. Names of byte counts contain "bytes", and their values are not scaled. */
 static enum unit unit_of_own(const char *name, bool *is_scaled) {
     static const struct {
         const char *end;

@@ -15,12 +15,12 @@ struct price {        /* in one currency */
 
 enum better { BETTER_LESS, BETTER_MORE, BETTER_NEITHER };
 
-/* The kinds of runs that metrics apply to, in the order in which a summary lists them. The table itself has the order
+/* The kinds of runs that metrics apply to, in the order in which a summary lists them. The table itself is in the order
  * of metric_list. */
 enum metric_group {
     GROUP_SERVED, /* for each kind of operation */
     GROUP_LATENCY,
-    GROUP_OFFSETS, /* from here on: groups of other_metrics */
+    GROUP_OFFSETS, /* this and the following groups are in other_metrics */
     GROUP_STALENESS,
     GROUP_VISIBILITY,
     GROUP_FINAL,
@@ -47,7 +47,8 @@ enum { SCOPE_WORKLOAD = 1, SCOPE_SYSTEM = 2 }; /* prefixes that a metric may hav
 
 struct query;
 struct metric {
-    const char *name; /* for a kind of operation: the part after "OP."; a name that ends with a dot takes an offset */
+    /* For a per-operation metric: the part after "OP."; a name that ends with a dot takes an offset. */
+    const char *name;
     enum unit unit;
     enum better better;
     const char *label;   /* its name in reports */
@@ -61,8 +62,8 @@ extern const struct metric operation_metrics[]; /* each ends with a NULL name */
 extern const struct metric other_metrics[];
 bool metric_takes_offset(const struct metric *metric);
 
-/* The row of a metric by its name without a workload's prefix, "read.latency.p99", "consistency.at.5ms"; NULL: there is
- * none. Sets `*kind` if the metric is for a kind of operation. */
+/* Finds a metric's row by its name without a workload's prefix, such as "read.latency.p99" or "consistency.at.5ms";
+ * NULL if there is none. Sets `*kind` if the metric is for a kind of operation. */
 const struct metric *metric_find(const char *name, uint32_t *kind);
 bool metric_is_known(const char *name);
 
@@ -74,19 +75,22 @@ const char *metric_alias(const struct metric *metric); /* NULL: none */
 
 bool metric_needs_objective(const char *name); /* it belongs to an error budget */
 
-/* Names for suggestions, with the kinds of operations and common offsets spelled out; free() the list alone. */
+/* Names for suggestions, with the kinds of operations and common offsets spelled out; free() only the list, not the
+ * names. */
 const char **metric_list(size_t *count);
 
 /* These accept any name: with or without a workload's prefix, from the table or of a model metric. */
 enum unit metric_unit(const char *name);
 const char *metric_label(const char *name);   /* for a model metric, the name itself */
 bool metric_more_is_better(const char *name); /* a metric without a direction counts as a cost: less is better */
-bool metric_has_direction(const char *name);  /* whether more or less is better is known; false for model metrics */
-bool metric_is_usual(const char *name);       /* shown by default, because most questions are about it */
+/* Whether it is known which direction is better; false for model metrics. */
+bool metric_has_direction(const char *name);
+bool metric_is_usual(const char *name); /* shown by default, because most questions are about it */
 /* Metrics that clients notice come before those of systems. */
 enum metric_importance { METRIC_OF_CLIENTS, METRIC_OF_SYSTEMS, METRIC_UNUSUAL };
 enum metric_importance metric_importance(const char *name);
-char *metric_print(char *text, size_t size, const char *name, double value); /* "3.2 ms", "-" of NaN; returns `text` */
+/* "3.2 ms", or "-" for NaN; returns `text`. */
+char *metric_print(char *text, size_t size, const char *name, double value);
 
 /* Whether `name` is a model metric with a statistic, such as "gossip.rounds.p99". Returns its index in the model's
  * table in `*metric`, and that of the statistic in model_metrics_statistics. */

@@ -1,5 +1,6 @@
 /* Metrics of messages: how many were lost, duplicated or out of order, and how long they took. For a workload with
- * consumers they cover the messages owed to these; for one without, the messages that it sent. */
+ * consumers, they cover the messages that its consumers should get. For one without, they cover the messages that it
+ * sent. */
 #include "sim/measure/checked_alloc.h"
 #include "sim/measure/value.h"
 
@@ -52,7 +53,8 @@ bool value_messages(const struct query *query, double *value) {
     return count > 0;
 }
 
-/* Messages that still wait count with their present age. Otherwise an endless backlog would look like none. */
+/* Messages that are still waiting count with their current age. Otherwise a backlog that never drains would not
+ * show. */
 bool value_delivery(const struct query *query, double *value) {
     const struct messages *messages = measures_messages(query->measures);
     const struct operation *operations = query->filter.evidence->history->operations;

@@ -134,7 +134,7 @@ bool value_election_time(const struct query *query, double *value) {
 
 /* ---- Failure detection ---- */
 
-/* Only crashes in the window that were noticed. */
+/* Counts only the crashes in the window that were detected. */
 bool value_detection(const struct query *query, double *value) {
     const struct detections *detections = &query->measures->recorder->detections;
     int64_t *times = checked_alloc(detections->count, sizeof *times);

@@ -3,12 +3,12 @@
 
 #include <stdlib.h>
 
-/* Values up to LINEAR have a bucket each. Beyond, each doubling is divided into HALF buckets of equal width, and a
+/* Values up to LINEAR have a bucket each. Above that, each doubling is divided into HALF buckets of equal width, and a
  * value counts as the middle of its bucket. That causes the error MODEL_METRICS_ERROR. */
 enum { LINEAR = 256, HALF = LINEAR / 2, BITS = 8, SIDE = LINEAR + (64 - BITS) * HALF };
 
 struct model_metrics_slice {
-    sim_time from; /* the border after which it begins */
+    sim_time from; /* the window boundary after which the slice begins */
     int64_t least, greatest;
     uint64_t total;
     uint32_t counts[2 * SIDE]; /* values below zero first, from the greatest down; then the others */
@@ -37,9 +37,10 @@ static int64_t value_of(uint32_t bucket) {
     return bucket < SIDE ? -(int64_t)size : (int64_t)size;
 }
 
-/* ---- Slices: the time between two borders of windows ---- */
+/* ---- Slices: the time between two window boundaries ---- */
 
-/* The newest border at or before an instant. All borders up to there are known once a later instant has begun. */
+/* The latest window boundary at or before an instant. All boundaries up to that instant are known once a later instant
+ * has begun. */
 static sim_time border_before(const struct model_metrics_samples *samples, sim_time at) {
     sim_time border = at >= samples->warmup ? samples->warmup : 0;
     for (uint32_t i = samples->borders != NULL ? samples->borders->count : 0; i-- > 0;) {
@@ -89,7 +90,7 @@ static void close_slice(struct arena *arena, struct model_metrics_series *series
     slice->total = 0;
 }
 
-/* An instant is over: moves its samples into their slice. */
+/* Called when an instant is over: moves its samples into their slice. */
 static void settle(const struct model_metrics_samples *samples, struct model_metrics_series *series,
                    const struct system_config *system) {
     struct model_metrics_slice *slice = series->slice;

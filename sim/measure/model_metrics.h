@@ -1,11 +1,11 @@
 /* Model metrics: values that nodes report with PROBE_MEASURE, under the model's name. "gossip.rounds.p99" is the 99th
  * percentile of what the model "gossip" calls "rounds".
  *
- * The first MODEL_METRICS_EXACT samples of a metric are kept as they are, equal samples that a node reports together
- * count as one. For further samples, a run keeps only what its windows need: for the time between two borders of
- * windows, a histogram with an error of at most MODEL_METRICS_ERROR, the smallest and the greatest value, and each
- * node's sum. So counts, sums, means, extremes and variation stay exact, however long a run is, and only p50 and p99
- * may be inexact. */
+ * The first MODEL_METRICS_EXACT samples of a metric are kept exactly; equal samples that a node reports together count
+ * as one. For further samples, a run keeps only what its windows need: for the time between two window boundaries, a
+ * histogram with an error of at most MODEL_METRICS_ERROR, the smallest and the greatest value, and each node's sum. So
+ * counts, sums, means, extremes and variation stay exact, however long a run is, and only p50 and p99 may be
+ * inexact. */
 #ifndef SIM_MEASURE_MODEL_METRICS_H
 #define SIM_MEASURE_MODEL_METRICS_H
 
@@ -17,12 +17,12 @@ enum { MODEL_METRICS_EXACT = 1 << 19, MODEL_METRICS_STATISTICS = 8 };
 
 struct model_metrics_sample {
     int64_t value;
-    sim_time at;    /* for a histogram: the border after which it begins */
+    sim_time at;    /* for a histogram: the window boundary after which it begins */
     node_id node;   /* NODE_NONE: a histogram, whose values by node are in `sums` */
     uint32_t count; /* number of equal samples */
 };
 
-struct model_metrics_sum { /* sum of a node's samples between two borders, where only a histogram is kept */
+struct model_metrics_sum { /* sum of a node's samples between two window boundaries, where only a histogram is kept */
     sim_time at;
     node_id node;
     double sum;
@@ -35,7 +35,7 @@ struct model_metrics_series {
     struct model_metrics_sample *items; /* ordered by time; after model_metrics_finish ascending by value */
     struct model_metrics_sum *sums;
     uint32_t count, capacity, sum_count, sum_capacity;
-    struct model_metrics_sample *closed; /* histograms up to the newest border */
+    struct model_metrics_sample *closed; /* histograms up to the latest window boundary */
     uint32_t closed_count, closed_capacity;
     struct model_metrics_slice *slice; /* NULL: all samples are exact */
 };
@@ -44,8 +44,8 @@ struct model_metrics_series {
 struct model_metrics_samples {
     struct arena *arena;
     const struct cluster_config *config;
-    const struct traffic_notes *borders;   /* one at each border of a window; NULL: none */
-    sim_time warmup;                       /* the end of the warm-up is also a border */
+    const struct traffic_notes *borders;   /* one note at each window boundary; NULL: none */
+    sim_time warmup;                       /* the end of the warm-up is also a window boundary */
     struct model_metrics_series **systems; /* by system, then by number of the metric */
 };
 
@@ -61,7 +61,7 @@ uint32_t model_metrics_count(const struct model *model);
 /* The statistics of samples: the part of a metric's name after the last dot. */
 extern const char *const model_metrics_statistics[]; /* "count", "sum", ..., "variation"; ends with NULL */
 
-/* All statistics of a metric in a window, from one pass over its samples. All zero: not computed yet. */
+/* All statistics of a metric in a window, from one pass over its samples. An all-zero struct means not computed yet. */
 struct model_metrics_answer {
     const struct model *model;
     uint32_t metric, system;
@@ -70,8 +70,8 @@ struct model_metrics_answer {
 };
 
 /* The value of a model metric by its full name, for one system or for all systems with that model (FILTER_ANY).
- * "variation" compares the sums of the nodes of these systems, including those that reported nothing: their standard
- * deviation over their mean. `last` caches the last result for this window. */
+ * "variation" compares the sums of the nodes of these systems, including those that reported nothing: it is their
+ * standard deviation divided by their mean. `last` caches the last result for this window. */
 bool model_metrics_value(const struct model_metrics_samples *samples, const char *name, const struct filter *filter,
                          struct model_metrics_answer *last, double *value);
 

@@ -11,7 +11,7 @@ enum { COUNT, SUM, MEAN, MIN, P50, P99, MAX, VARIATION };
 
 const char *const model_metrics_statistics[] = {"count", "sum", "mean", "min", "p50", "p99", "max", "variation", NULL};
 
-/* The samples that a window takes from the selected series. */
+/* The samples of the selected series that fall into a window. */
 struct taken {
     struct model_metrics_sample *items; /* ascending by value */
     uint32_t count;

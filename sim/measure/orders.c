@@ -15,7 +15,7 @@ uint32_t orders_parts(const struct measures *measures, uint32_t system, uint64_t
         uint32_t used = config->uses[i].system;
         if (use->order_part != NULL && used != UINT32_MAX) {
             struct order_part *part = &parts[count++];
-            bool is_open = strcmp(use->name, "*") == 0; /* the scenario has named it */
+            bool is_open = strcmp(use->name, "*") == 0; /* the scenario names this dependency */
             *part = (struct order_part){.name = is_open ? config->uses[i].name : use->order_part, .system = used};
             part->is_known = measures_counter(measures, used, use->order_keys + order, &part->amount);
         }
@@ -28,7 +28,7 @@ uint32_t orders_parts(const struct measures *measures, uint32_t system, uint64_t
     return count;
 }
 
-/* The client's reply says whether the order was done. If there was no reply, the order itself does. */
+/* The client's reply says whether the order was done. If there was no reply, the stored order decides. */
 static enum order_fate judge(const struct operation *order, const struct order_part *parts, uint32_t count,
                              sim_time ended) {
     uint32_t there = 0;

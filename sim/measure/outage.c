@@ -65,7 +65,7 @@ static sim_time first_waiting(struct outage_walk *walk, sim_time at) {
     return walk->begun < walk->invoked_count ? walk->invoked[walk->begun] : SIM_NEVER;
 }
 
-/* Checks the time between two successes, or between a success and a border of the interval, for an outage. */
+/* Checks the time between two successes, or between a success and an end of the interval, for an outage. */
 static void judge_gap(const struct outage_walk *walk, sim_time from, sim_time until, sim_time waiting,
                       bool after_success, struct outages *outages) {
     if (waiting >= until || until - waiting < walk->outage_after) {
@@ -78,7 +78,8 @@ static void judge_gap(const struct outage_walk *walk, sim_time from, sim_time un
     outages->longest = length > outages->longest ? length : outages->longest;
 }
 
-/* Until when a client waits: `until`, or the last reply before it if no operation was invoked since. */
+/* The time until which a client was waiting: `until`, or the last reply before it if no operation was invoked after
+ * that reply. */
 static sim_time last_waiting(const struct outage_walk *walk, sim_time until) {
     uint32_t begun = walk->begun, ended = walk->ended;
     while (begun < walk->invoked_count && walk->invoked[begun] < until) {

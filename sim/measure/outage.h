@@ -13,7 +13,7 @@ struct outage_walk {
     sim_time *completed; /* ascending, for operations with a reply or a timeout */
     bool *is_ok;         /* for the completed operations */
     uint32_t invoked_count, completed_count;
-    uint32_t begun, ended; /* operations up to the time that outages_measure has reached */
+    uint32_t begun, ended; /* number of operations that began and ended by the time that outages_measure has reached */
     sim_time outage_after;
 };
 

@@ -40,7 +40,7 @@ static void sort_nodes(const struct system_config *system, const uint16_t *group
 }
 
 /* Groups the nodes that are connected, directly or through others, and numbers the groups from 0 on. Returns how many
- * there are. Each node that was found checks those not found yet. */
+ * there are. The search compares each node found with all nodes not yet found. */
 static uint16_t find_groups(const struct partition_sides *sides, const struct system_config *system, uint16_t *group,
                             uint32_t *found) {
     uint16_t groups = 0;

@@ -13,9 +13,9 @@ enum { SIDE_NONE = UINT16_MAX };
 /* A period in which the same partitions were active. */
 struct side_stretch {
     sim_time from, until;
-    const uint16_t *side_of; /* by endpoint; NULL: too many endpoints to store */
+    const uint16_t *side_of; /* by endpoint; NULL: there were too many endpoints to store */
     uint8_t *lives;          /* by side: one of its nodes was up at some point */
-    uint32_t side_count;     /* sides known by then */
+    uint32_t side_count;     /* number of sides known in this period */
 };
 
 struct side_nodes {
@@ -46,7 +46,7 @@ void partition_sides_finish(struct partition_sides *sides, sim_time ended);
 uint16_t partition_sides_of_operation(const struct partition_sides *sides, const struct operation *operation);
 
 /* What the clients of each side experienced during partitions: `*count` sides, followed by one entry for each system's
- * clients on no side; from malloc. The window is that of the partitions. */
+ * clients on no side. `window` is the partition window. free() the result. */
 struct partition_side *partition_sides_measure(const struct partition_sides *sides, const struct evidence *evidence,
                                                const struct window *window, const struct samples *versions,
                                                uint32_t *count);

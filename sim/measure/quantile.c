@@ -12,7 +12,7 @@ void samples_add(struct samples *samples, const struct evidence *evidence, int64
     samples->items[samples->count++] = (struct sample){value, it->invoked, operation, it->workload, it->kind};
 }
 
-/* Equal values are ordered by operation; usually they already are. */
+/* Equal values are sorted by operation; usually they are in that order already. */
 void samples_sort(struct samples *samples) {
     uint32_t count = samples->count;
     struct sort_entry *entries = checked_alloc(2 * (size_t)count, sizeof *entries);

@@ -38,14 +38,14 @@ struct chosen samples_choose(const struct samples *samples, const struct filter 
 void chosen_free(struct chosen *chosen);
 bool chosen_mean(const struct chosen *chosen, double *mean);
 
-/* The value at rank ceil(q n) of the n chosen samples, where q = permille / 1000; 1000 is the largest, and a rank is
- * at least 1. False if there are none. */
+/* The value at rank ceil(q n) of the n chosen samples, where q = permille / 1000; 1000 gives the largest sample, and
+ * the rank is at least 1. False if there are none. */
 bool chosen_quantile(const struct chosen *chosen, uint32_t permille, int64_t *value);
 
 /* Rank, from 1, of a quantile among `count` samples; in integers, because 0.07 * 100 is above 7 in floating point. */
 uint64_t quantile_rank(uint64_t count, uint32_t permille);
 
-/* The same for plain numbers, which the call sorts. `count` must not be 0. */
+/* The quantile of plain numbers; sorts `values` in place. `count` must not be 0. */
 int64_t quantile_of(int64_t *values, uint32_t count, uint32_t permille);
 
 #endif

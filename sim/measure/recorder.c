@@ -35,7 +35,8 @@ static void on_role(struct recorder *recorder, const struct probe *probe) {
     recorder->open[probe->node] = recorder->tenure_count;
 }
 
-/* A new leader with nothing left to commit reports the committed index again: from then on its state counts. */
+/* A new leader with nothing left to commit reports the committed index again. From then on, its state is
+ * authoritative. */
 static void on_commit(struct recorder *recorder, const struct probe *probe) {
     if (probe->a < recorder->committed[probe->node]) {
         return;
@@ -116,7 +117,8 @@ static void on_apply(struct recorder *recorder, const struct probe *probe) {
     }
     recorder->applied[probe->node] = probe->a;
     recorder->reached[system] = probe->a > recorder->reached[system] ? probe->a : recorder->reached[system];
-    for (uint32_t i = 0; i < recorder->pending_count; i++) { /* most steps do not reach the target of a heal */
+    /* Most applied entries do not reach a heal's target index. */
+    for (uint32_t i = 0; i < recorder->pending_count; i++) {
         const struct heal *heal = &recorder->heals[recorder->pending[i]];
         if (heal->system == system && before < heal->target && heal->target <= probe->a) {
             settle_heals(recorder, system);
@@ -174,7 +176,7 @@ static void on_probe(void *context, const struct probe *probe) {
         on_commit(recorder, probe);
         break;
     case PROBE_APPLY:
-    case PROBE_SNAPSHOT: /* all up to its index counts as applied */
+    case PROBE_SNAPSHOT: /* everything up to the snapshot's index counts as applied */
         on_apply(recorder, probe);
         break;
     case PROBE_MEASURE:
@@ -213,7 +215,8 @@ static void on_crashed(void *context, node_id node) {
     settle_heals(recorder, system); /* the other nodes no longer wait for it */
 }
 
-/* Called before the node's own code runs: what it had applied before the crash still counts for the target. */
+/* Called before the node's own code runs, so that the entries it had applied before the crash still count towards the
+ * target index. */
 static void on_booted(void *context, node_id node, bool is_restart) {
     struct recorder *recorder = context;
     uint32_t system = cluster_system_of(recorder->cluster, node);
@@ -239,7 +242,7 @@ static void on_fault(void *context, uint32_t occurrence, bool starts) {
     }
     recorder->partitions += starts ? 1 : (uint32_t)-1;
     if (starts || recorder->partitions > 0) {
-        return; /* nothing has healed while another partition holds */
+        return; /* nothing has healed while another partition is active */
     }
     for (uint32_t system = 0; system < recorder->system_count; system++) {
         add_heal(recorder, system, true, now_of(recorder));

@@ -21,15 +21,16 @@ struct heal {
     sim_time at;
     uint32_t system;
     bool is_partition;
-    uint64_t target;      /* highest index that any node of the system had applied */
-    sim_time converged;   /* when all live nodes of the system had applied it; SIM_NEVER: not yet */
-    sim_time fault_ended; /* before `at` if a machine read its disk first: the heal counts in that fault's window */
+    uint64_t target;    /* highest index that any node of the system had applied */
+    sim_time converged; /* when all live nodes of the system had applied it; SIM_NEVER: not yet */
+    /* Earlier than `at` if a machine first had to read its disk; the heal counts in that fault's window. */
+    sim_time fault_ended;
 };
 
 /* A period in which no majority of a system's nodes was up. */
 struct quorum_loss {
     sim_time from, until; /* until: SIM_NEVER while it lasts */
-    uint32_t system;      /* index of the system; the number of systems: any system */
+    uint32_t system;      /* index of the system; the value system_count means any system */
 };
 
 /* Lives in the world's state arena, and is restored with it. */
@@ -43,7 +44,7 @@ struct recorder {
     uint64_t *applied;   /* by node: highest index applied since it started */
     uint64_t *committed; /* by node: commit index */
     bool *is_up;         /* by node */
-    bool *applies;       /* by node: it has applied an entry at some time; one that never does is not a replica */
+    bool *applies;       /* by node: it has applied at least one entry; a node that never does is not a replica */
     bool *learns;        /* by node: it reports that it has no vote, so convergence does not wait for it */
     bool *publishes;     /* by system: a node has applied something */
     bool *commits;       /* by system: a node has reported a commit index */
@@ -63,7 +64,7 @@ struct recorder {
     struct detections detections;
     struct disseminations disseminations;
     struct takeovers takeovers;
-    struct traffic_notes *notes; /* a note is made when a partition has healed; NULL: none */
+    struct traffic_notes *notes; /* gets a reading of the counters when a partition has healed; NULL: none */
 };
 
 struct recorder *recorder_new(struct cluster *cluster); /* observes it */

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const double overloaded = 0.98; /* share of a node's cores that is busy */
-static const double fits = 0.9;        /* the same share, for a load that the node can serve */
+static const double overloaded = 0.98; /* core utilisation at which a node counts as overloaded */
+static const double fits = 0.9;        /* highest core utilisation of a load that the node can serve */
 static const double least_repeats = 1.5;
 
 /* ---- While the run goes on ---- */
@@ -69,7 +69,7 @@ void retry_storm_note(struct retry_storm_watch *watch, const struct cluster *clu
 
 /* ---- After the run ---- */
 
-/* Requests that clients or callers sent to a system, and the attempts at them. */
+/* Requests that clients or callers sent to a system, and their attempts. */
 struct sent {
     double requests, attempts;
 };
@@ -112,8 +112,8 @@ static struct sent sent_by(const struct part *part, uint32_t system, uint32_t us
     return (struct sent){(double)(until.calls - from->calls), (double)(until.attempts - from->attempts)};
 }
 
-/* How many attempts reach a system for one request: the retries of the callers on the path multiply. Each round
- * advances the attempts by one caller, and no path has more callers than there are systems. */
+/* How many attempts reach a system per request. The retries of the callers along the path multiply. Each round
+ * propagates the attempts through one more caller, and no path has more callers than there are systems. */
 static double attempts_at(const struct part *part, uint32_t system) {
     const struct cluster *cluster = part->measures->cluster;
     uint32_t systems = cluster_configuration(cluster)->system_count;

@@ -1,14 +1,14 @@
 /* Retry storms: an overload that outlasts its cause, because clients and callers repeat their requests.
  *
- * A cause is a fault, or a phase with a different load. Cores and calls are read when the first cause begins and when
- * the last one ends; then the time before is compared with the time after. */
+ * A cause is a fault, or a phase with a different load. The counters of cores and calls are read when the first cause
+ * begins and when the last one ends; then the time before is compared with the time after. */
 #ifndef SIM_MEASURE_RETRY_STORM_H
 #define SIM_MEASURE_RETRY_STORM_H
 
 #include "sim/caller/node_calls.h"
 #include "sim/measure/measure.h"
 
-#define RETRY_STORM_LASTS (10 * SIM_SECOND) /* over a shorter time, the backlog from an outage may still drain */
+#define RETRY_STORM_LASTS (10 * SIM_SECOND) /* in a shorter time, the load may just be the backlog from an outage */
 
 /* Lives in the world's state arena, and is restored with it. */
 struct retry_storm_watch {
@@ -20,14 +20,14 @@ struct retry_storm_watch {
 };
 
 struct retry_storm_watch *retry_storm_watch_new(const struct cluster *cluster);
-/* A fault begins (1) or ends (-1), or the load changes (0). */
+/* Call it when a fault begins (1) or ends (-1), or when the load changes (0). */
 void retry_storm_note(struct retry_storm_watch *watch, const struct cluster *cluster, int change);
 
 struct retry_storm {
     sim_time since;           /* end of the last cause */
     node_id node;             /* the busiest node of the system */
     double busy_before, busy; /* core utilisation: of the busiest node before the cause, and of `node` */
-    double repeats;           /* attempts that reach the system per request, as a multiple of the number before */
+    double repeats;           /* attempts per request that reach the system, relative to the time before the cause */
 };
 
 /* Call it after the run. True if retries have kept a node of the system overloaded since the last cause ended, although

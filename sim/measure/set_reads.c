@@ -29,7 +29,7 @@ static void collect_elements(struct set_reads *seen, const struct filter *filter
     qsort(seen->elements, seen->count, sizeof *seen->elements, compare_elements);
 }
 
-/* The first element from this key on. */
+/* The index of the first element whose key is at least `key`. */
 static uint32_t first_of(const struct set_reads *seen, uint64_t key) {
     uint32_t low = 0, high = seen->count;
     while (low < high) {
@@ -52,7 +52,7 @@ struct set_look {
     struct set_reads *seen;
     const struct operation *operation;
     uint32_t read;
-    sim_time settled; /* elements known by then must be there; -1: this is not a final read */
+    sim_time settled; /* elements acknowledged by this time must be present; -1: this is not a final read */
     bool is_stale;
 };
 
@@ -78,7 +78,8 @@ static void note_present(struct set_look *look, struct set_element *element, con
     }
 }
 
-/* Both lists are in ascending order, and the list that was read gives its last element first. */
+/* Both lists are in ascending order. They are compared backwards, because a list's digest yields its last element
+ * first. */
 static void compare_read(const struct cluster *cluster, const struct history *history, struct set_look *look) {
     struct set_reads *seen = look->seen;
     uint64_t key = look->operation->key;

@@ -12,16 +12,16 @@ struct set_element {
     int64_t value;
     uint32_t put;          /* index in the history */
     sim_time known;        /* when it was acknowledged; SIM_NEVER: it was not */
-    sim_time hidden_until; /* start of the last read that lacks it although it was known; -1: no such read */
-    bool is_read;          /* a read began after it was known */
-    bool is_lost;          /* it was known a quiet period before a final read that lacks it */
+    sim_time hidden_until; /* start of the last read that lacks it after it was acknowledged; -1: no such read */
+    bool is_read;          /* a read began after it was acknowledged */
+    bool is_lost;          /* a final read lacks it, although it was acknowledged a quiet period earlier */
 };
 
 enum set_error {
     SET_LACKS,    /* a final read lacks an element */
     SET_MADE_UP,  /* no client put it into the set */
-    SET_TOO_SOON, /* the request to put it was sent later */
-    SET_REJECTED, /* the system rejected the request to put it */
+    SET_TOO_SOON, /* the read returned it before the request to add it was sent */
+    SET_REJECTED, /* the system rejected the request to add it */
     SET_REPEATED, /* the same element twice, or not in ascending order */
     SET_ERROR_COUNT
 };
@@ -29,12 +29,12 @@ enum set_error {
 struct set_reads {
     struct set_element *elements; /* by key and value */
     uint32_t count, known;        /* known: acknowledged elements */
-    uint32_t reads, stale;        /* stale: reads that lack an element which was known when they began */
+    uint32_t reads, stale;        /* stale: reads that lack an element that was acknowledged before they began */
     uint32_t final_reads;
     struct set_wrong {
         uint32_t count; /* for SET_LACKS, the number of elements; otherwise reads and the elements in them */
         uint32_t read;  /* the first such read: index in the history */
-        uint32_t put;   /* the put of its element; UINT32_MAX: none */
+        uint32_t put;   /* index of the OP_PUT that added the element; UINT32_MAX: none */
         int64_t value;
     } wrong[SET_ERROR_COUNT];
 };

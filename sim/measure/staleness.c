@@ -5,14 +5,14 @@
 
 #include <stdlib.h>
 
-/* The data for judging the reads of one key; places are those of story->acked. */
+/* The data for judging the reads of one key. A place is an index in key_history->acked. */
 struct judge {
     const struct operation *operations;
     const struct key_history *key_history;
     uint32_t *by_completion; /* places, by time of acknowledgement */
     sim_time *first_acked;   /* by place: the earliest acknowledgement at this or a later place */
-    uint32_t *tree;          /* Fenwick tree over places: acknowledged so far */
-    int64_t *sums;           /* for a counter: sum after each number of acknowledgements */
+    uint32_t *tree;          /* Fenwick tree over places: counts the writes acknowledged so far */
+    int64_t *sums;           /* for a counter: sums[n] is the sum of the first n acknowledged increments */
     uint32_t acked_so_far;
 };
 
@@ -96,7 +96,7 @@ static uint32_t acked_before_place(const struct judge *judge, uint32_t place) {
 static void judge_counter(const struct evidence *evidence, const struct judge *judge, uint32_t read,
                           struct staleness *staleness) {
     const struct operation *it = &judge->operations[read];
-    /* The first number of acknowledgements whose sum exceeds the result. */
+    /* Finds the first acknowledgement that takes the sum above the read's result. */
     uint32_t low = 0, high = judge->acked_so_far;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;

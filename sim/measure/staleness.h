@@ -7,15 +7,16 @@
 
 /* Each array has one sample per read that can be judged, sorted by value. */
 struct staleness {
-    struct samples age;      /* ns since the data was certainly outdated when the read was invoked; 0: it was not */
+    /* How long the data had certainly been outdated when the read was invoked, ns; 0: it was not outdated. */
+    struct samples age;
     struct samples versions; /* acknowledged writes that the read missed; 0: none, the read is not stale */
 };
 
-/* A read is stale if, when it was invoked, a write to its key had been acknowledged that is certainly newer than what
- * it returned: invoked after the acknowledgement of the write that was read (key_history.h). Its age counts from the
- * first such acknowledgement. A read of a counter is stale if its value is below the sum of the increments acknowledged
- * before it; its age counts from the acknowledgement that took the sum above the value. Reads of a value without a
- * known writer are left out. */
+/* A read is stale if a certainly newer write to its key was acknowledged before the read was invoked. A write is
+ * certainly newer if it was invoked after the acknowledgement of the write that was read (key_history.h). The read's
+ * age counts from the first such acknowledgement. A read of a counter is stale if its value is below the sum of the
+ * increments acknowledged before it; its age counts from the acknowledgement that took the sum above the value. Reads
+ * of a value without a known writer are left out. */
 struct staleness staleness_measure(const struct evidence *evidence, const struct key_histories *key_histories);
 void staleness_free(struct staleness *staleness);
 
@@ -29,9 +30,9 @@ bool staleness_consistent_at(const struct samples *trials, const struct filter *
 /* The offsets that were tested, ascending, each once; free() them. */
 uint32_t staleness_offsets(const struct evidence *evidence, sim_time **offsets);
 
-/* The smallest offset at which a share of 0.999 of the reads is not stale. Where the share falls with a longer offset,
- * by chance, the offsets are pooled. Between two tested offsets the result is interpolated; if the longer one had no
- * stale read, it counts as having half of one. False if no offset that was tested is long enough. */
+/* The smallest offset at which 99.9% of the reads are not stale. If that share happens to fall at a longer offset, the
+ * two offsets are pooled. Between two tested offsets the result is interpolated; if the longer one had no stale read,
+ * it counts as having half a stale read. False if no offset that was tested is long enough. */
 bool staleness_visibility(const struct samples *trials, const struct filter *filter, sim_time *offset);
 
 #endif

@@ -19,7 +19,7 @@ enum state {
     STATE_RECOVERY,
     STATE_SUSPICION,
     STATE_QUEUE_FULL,
-    STATE_FIRST_FAULT, /* the kinds, in their order */
+    STATE_FIRST_FAULT, /* the fault kinds follow, in their order */
     STATE_COUNT = STATE_FIRST_FAULT + FAULT_KIND_COUNT
 };
 
@@ -108,7 +108,7 @@ bool states_has(const struct states_reached *reached, struct state_pair pair) {
 /* ---- Watching ---- */
 
 struct node_state {
-    uint64_t applied; /* the highest index, of entries or a snapshot, since it booted */
+    uint64_t applied; /* highest index applied since the boot, from entries or a snapshot */
     sim_time booted;
     uint8_t role;
     bool is_down;
@@ -122,13 +122,14 @@ struct system_state {
 struct states {
     struct cluster *cluster;
     struct states_reached reached;
-    uint64_t lasting; /* bits of what holds now */
+    uint64_t lasting; /* bits of the states that hold now */
     struct node_state *nodes;
     struct system_state *systems;
-    uint32_t leaderless, led_twice, candidates, down; /* systems, systems, nodes, nodes */
+    uint32_t leaderless, led_twice, candidates, down; /* the first two count systems, the others nodes */
     uint32_t faults[FAULT_KIND_COUNT], fault_count;   /* in progress */
     uint64_t queue_drops;                             /* known of */
-    uint64_t recovered_during; /* states, without faults, that lasted during recoveries since the last fault change */
+    /* Bits of the non-fault states that held during recoveries since the last fault change. */
+    uint64_t recovered_during;
     bool has_recovered;
 };
 
@@ -139,8 +140,8 @@ static void reach(struct states *states, uint32_t state) {
     states->reached.during[state] |= states->lasting;
 }
 
-/* Machines count dropped messages, but do not report them. Drops count for the states that have lasted since the last
- * look. */
+/* Machines count dropped messages, but do not report them. New drops are attributed to the states that have held since
+ * the last check. */
 static void look_at_queues(struct states *states) {
     uint64_t drops = cluster_traffic(states->cluster).queue_drops;
     if (drops != states->queue_drops && drops > 0) { /* the end of the warm-up resets the count */
@@ -162,7 +163,7 @@ static void set_lasting(struct states *states, uint32_t state, bool holds) {
     }
 }
 
-/* A node that restarts as its crash ends did not restart during that crash. */
+/* A node that restarts at the end of its crash fault does not count as restarting during that fault. */
 static void settle_recoveries(struct states *states) {
     if (states->has_recovered) {
         states->reached.alone |= bit(STATE_RECOVERY);

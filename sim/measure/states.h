@@ -10,26 +10,26 @@
 
 enum { STATES_MOST = 48 };
 
-/* First the lasting states, then the momentary ones, then the kinds of faults in their order. */
+/* The number of states. Lasting states come first, then momentary ones, then the fault kinds in their order. */
 uint32_t states_count(void);
 const char *states_name(uint32_t state);
 const char *states_meaning(uint32_t state); /* a sentence without its full stop */
 bool states_lasts(uint32_t state);          /* whether it may follow "while" */
 bool states_is_of_leaders(uint32_t state);  /* only systems that elect leaders can reach it */
-bool states_is_fault(uint32_t state);       /* a kind of fault, or "fault": any other */
+bool states_is_fault(uint32_t state);       /* whether it is a fault kind, or the state "fault" */
 
-/* "crash while partition", or "crash" alone: then `during` is UINT32_MAX. */
+/* A pair such as "crash while partition". For a single state such as "crash", `during` is UINT32_MAX. */
 struct state_pair {
     uint32_t state, during;
 };
 
 enum states_word { STATES_GOOD, STATES_BAD_STATE, STATES_BAD_DURING };
-/* Says which part of the words is not a known name; that part begins at `*at`. */
+/* Parses `words` into `pair`. The result says which part, if any, is not a known name; that part begins at `*at`. */
 enum states_word states_read(const char *words, struct state_pair *pair, const char **at);
 
 struct states_reached {
     uint64_t alone;               /* bits 1 << state */
-    uint64_t during[STATES_MOST]; /* by state: bits of the states that lasted when it happened or began */
+    uint64_t during[STATES_MOST]; /* by state: bits of the states that held when it happened or began */
 };
 
 bool states_has(const struct states_reached *reached, struct state_pair pair);

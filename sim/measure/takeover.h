@@ -6,7 +6,7 @@
 #include "sim/measure/measure.h"
 
 struct takeover {
-    uint64_t on; /* the number from PROBE_ENTER */
+    uint64_t on; /* the resource: number a of PROBE_ENTER */
     uint32_t system;
     sim_time left, taken; /* taken: SIM_NEVER until another node continues the work */
 };
@@ -15,7 +15,7 @@ struct takeover {
 struct takeovers {
     struct takeover *items; /* in order of time */
     uint32_t count, capacity;
-    uint32_t waiting; /* not taken over yet */
+    uint32_t waiting; /* number of items not yet taken over */
     struct takeover_work {
         uint64_t on, name;
         node_id node;

@@ -5,7 +5,7 @@
 void traffic_note(struct traffic_notes *notes, const struct cluster *cluster) {
     sim_time now = world_now(cluster_world(cluster));
     if (notes->count > 0 && notes->items[notes->count - 1].at == now) {
-        return; /* one reading at an instant serves the window that ends there and the one that begins */
+        return; /* one reading serves both the window that ends at this instant and the one that begins */
     }
     notes->items =
         arena_array_reserve(notes->arena, notes->items, notes->count, &notes->capacity, sizeof *notes->items);
@@ -21,7 +21,7 @@ void traffic_note(struct traffic_notes *notes, const struct cluster *cluster) {
     notes->items[notes->count++] = (struct traffic_note){now, seen, counts};
 }
 
-/* NULL: the counters were not read then. */
+/* Returns NULL if the counters were not read at that time. */
 static const struct traffic_note *find(const struct traffic_notes *notes, sim_time at) {
     uint32_t low = 0, high = notes->count;
     while (low < high) {
@@ -63,7 +63,7 @@ bool traffic_of_window(const struct traffic_notes *notes, const struct cluster *
     return window->count > 0;
 }
 
-/* Unlike the cluster's counters, these begin with the run. */
+/* Unlike the cluster's counters, these count from the start of the run. */
 bool traffic_counted(const struct traffic_notes *notes, const char *name, const struct window *window, sim_time warmup,
                      sim_time ended, double *value) {
     uint32_t which = 0, count = notes->counted != NULL ? notes->counted->count : 0;

@@ -1,5 +1,5 @@
-/* The cluster's counters of messages, bytes and syncs, read at the borders of windows, so that each window has its own.
- */
+/* The cluster's counters of messages, bytes and syncs, read at window boundaries, so that each window has its own
+ * counts. */
 #ifndef SIM_MEASURE_TRAFFIC_H
 #define SIM_MEASURE_TRAFFIC_H
 
@@ -23,11 +23,12 @@ struct traffic_notes {
 void traffic_note(struct traffic_notes *notes, const struct cluster *cluster);
 
 /* What was counted in a window of a run that ended at `ended`; the counters start at the end of the warm-up. False if
- * the counters were not read at one of its borders. `systems` has a flag for each system that counts; NULL: all do. */
+ * the counters were not read at one of the window's boundaries. `systems` has a flag for each system that counts; NULL:
+ * all do. */
 bool traffic_of_window(const struct traffic_notes *notes, const struct cluster *cluster, const struct window *window,
                        sim_time warmup, sim_time ended, const bool *systems, struct traffic *traffic);
 
-/* The same for a metric that the run counts by this name. */
+/* Like traffic_of_window, for a metric from counted.h with this name. */
 bool traffic_counted(const struct traffic_notes *notes, const char *name, const struct window *window, sim_time warmup,
                      sim_time ended, double *value);
 

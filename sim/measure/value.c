@@ -47,7 +47,7 @@ static const char *resolve_prefix(const char *name, struct query *query, uint32_
     return NULL;
 }
 
-/* `name` has no prefix; `scope` is that of the prefix that there was. */
+/* `name` no longer has a prefix; `scope` says which kind of prefix it had. */
 static bool value_of(struct query *query, const char *name, uint32_t scope, double *value) {
     const struct measures *measures = query->measures;
     const struct window *window = query->filter.window;

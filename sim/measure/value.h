@@ -1,5 +1,5 @@
 /* The functions that compute metrics, which the table in metric.c names, and what their arguments mean. Not for other
- * folders. Each returns false if the metric has no value. */
+ * folders. Each function returns false if the metric has no value. */
 #ifndef SIM_MEASURE_VALUE_H
 #define SIM_MEASURE_VALUE_H
 
@@ -21,7 +21,7 @@ bool *value_dependencies(const struct query *query);
  * leaderless, election_time) it is a permille of the samples. Other functions take no argument. */
 
 /* metric_clients.c: from the history. */
-enum { LATENCY_MEAN = UINT16_MAX }; /* instead of a permille */
+enum { LATENCY_MEAN = UINT16_MAX }; /* an argument that selects the mean instead of a permille */
 bool value_latency(const struct query *query, double *value);
 bool value_availability(const struct query *query, double *value);
 bool value_nines(const struct query *query, double *value);
@@ -38,7 +38,7 @@ enum { UPTIME_SHARE, UPTIME_COUNT, UPTIME_LONGEST, UPTIME_TOTAL, UPTIME_MTBF, UP
 bool value_uptime(const struct query *query, double *value);
 bool value_side(const struct query *query, double *value);
 
-/* metric_messages.c: of queues and topics, by the windows in which messages were sent. */
+/* metric_messages.c: metrics of queues and topics. A message counts in the window in which it was sent. */
 enum { MESSAGES_SENT, MESSAGES_LOST, MESSAGES_DOUBLED, MESSAGES_BEGUN_AGAIN, MESSAGES_REORDERED, MESSAGES_WAITING };
 bool value_messages(const struct query *query, double *value);
 bool value_delivery(const struct query *query, double *value); /* a permille, or LATENCY_MEAN */
@@ -47,7 +47,7 @@ bool value_delivery(const struct query *query, double *value); /* a permille, or
 enum { IDS_DOUBLED, IDS_LATE, IDS_LATE_MOST, IDS_MISSING, IDS_FAR, IDS_BYTES };
 bool value_ids(const struct query *query, double *value);
 
-/* metric_sets.c: one of these, or a permille of the times until elements are visible. */
+/* metric_sets.c: the argument is one of these values, or a permille of the times until elements are visible. */
 enum { SETS_STALE = 2000, SETS_STALE_SHARE };
 bool value_sets(const struct query *query, double *value);
 
@@ -58,7 +58,7 @@ bool value_limit(const struct query *query, double *value);
 /* metric_orders.c */
 bool value_orders(const struct query *query, double *value); /* an enum order_fate */
 
-/* metric_budget.c: of the first workload with an objective that the filter selects. */
+/* metric_budget.c: metrics of the first selected workload that has an objective. */
 enum { BUDGET_LEFT, BUDGET_BURN, BUDGET_INCIDENTS, BUDGET_UNNOTICED, BUDGET_NOTICE, BUDGET_RUNG, BUDGET_FALSE };
 bool value_budget(const struct query *query, double *value);
 
@@ -75,8 +75,8 @@ bool value_detection(const struct query *query, double *value);
 bool value_false_alarms(const struct query *query, double *value);
 bool value_takeover(const struct query *query, double *value); /* a permille */
 
-/* cost.c: from the cluster's counters. Traffic is known for the windows at whose borders they were read
- * (window_edges.h), queues and money only for the whole time after the warm-up. */
+/* cost.c: from the cluster's counters. Traffic is known for the windows at whose boundaries the counters were read
+ * (window_edges.h). Queues and money are known only for the whole time after the warm-up. */
 enum traffic_metric {
     TRAFFIC_MESSAGES_PER_OP,
     TRAFFIC_BYTES_PER_OP,

@@ -1,5 +1,5 @@
-/* The trials of staleness workloads: how long after its acknowledgement is a write seen by a read? The question of
- * Bailis and others, Probabilistically Bounded Staleness for Practical Partial Quorums, 2012. */
+/* The trials of staleness workloads: how long after its acknowledgement does a write become visible? This is the
+ * question studied by Bailis and others, Probabilistically Bounded Staleness for Practical Partial Quorums, 2012. */
 #include "sim/base/maths.h"
 #include "sim/base/sort.h"
 #include "sim/measure/checked_alloc.h"
@@ -16,8 +16,8 @@ static sim_time offset_of(const struct evidence *evidence, const struct operatio
     return config->workloads[read->workload].after[read->offset - 1];
 }
 
-/* The place among the acknowledged writes of the one that the read at `at` of the story follows: the same client's,
- * acknowledged just the offset earlier. UINT32_MAX if there is none. */
+/* Finds the write that the read at index `at` of the key's history follows: the same client's write, acknowledged
+ * exactly one offset earlier. Returns its index among the acknowledged writes, or UINT32_MAX if there is none. */
 static uint32_t write_before(const struct evidence *evidence, const struct key_history *key_history, uint32_t at,
                              uint32_t place) {
     const struct operation *operations = evidence->history->operations;
@@ -83,7 +83,7 @@ static uint32_t place_of(const sim_time *offsets, uint32_t count, sim_time offse
     return low;
 }
 
-/* By their offsets, so that those of one are found together. */
+/* Sorts the trials by offset, so that trials with the same offset are adjacent. */
 static struct samples order_by_offset(const struct evidence *evidence, struct samples *trials) {
     const struct operation *operations = evidence->history->operations;
     struct samples ordered = {checked_alloc(trials->count, sizeof *ordered.items), trials->count, trials->count};
@@ -156,8 +156,8 @@ bool staleness_consistent_at(const struct samples *trials, const struct filter *
     return tally.count > 0;
 }
 
-/* Shares grow with the offset; where random variation makes them fall, neighbours are pooled (Ayer and others, An
- * empirical distribution function for sampling with incomplete information, 1955). */
+/* The share of fresh reads should grow with the offset. Where random variation makes it fall, neighbours are pooled
+ * (Ayer and others, An empirical distribution function for sampling with incomplete information, 1955). */
 static void pool(struct tally *tallies, uint32_t count) {
     struct tally *blocks = checked_alloc(count, sizeof *blocks);
     uint32_t *ends = checked_alloc(count, sizeof *ends); /* by block: the index after its last tally */

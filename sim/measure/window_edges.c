@@ -42,7 +42,8 @@ static void on_fault(void *context, uint32_t occurrence, bool starts) {
     if (edges->partitions == 0) {
         begin_watches(edges);
         if (edges->is_asked) {
-            world_interrupt(cluster_world(edges->cluster)); /* the caller of world_run did not know of these marks */
+            /* The caller of world_run does not yet know about the new marks. */
+            world_interrupt(cluster_world(edges->cluster));
         }
     }
 }

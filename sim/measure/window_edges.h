@@ -1,4 +1,4 @@
-/* Observations between events: the counters where windows begin and end, and replicas that heal.
+/* Observations between events: reading the counters at window boundaries, and comparing replicas after a partition.
  *
  * Observing does not change the run: it adds no event and no draw. */
 #ifndef SIM_MEASURE_WINDOW_EDGES_H
@@ -33,7 +33,7 @@ sim_time window_edges_next(struct window_edges *edges);           /* SIM_NEVER: 
 void window_edges_read(struct window_edges *edges);
 
 /* The heals of all systems whose convergence can be observed, in order of time. The recorder covers systems that
- * publish what they apply, and watches cover the others. `sees` has one flag per system. The result is from malloc. */
+ * publish what they apply, and watches cover the others. `sees` has one flag per system. free() the result. */
 struct heal *window_edges_heals(const struct window_edges *edges, uint32_t *count, bool *sees);
 
 #endif

@@ -1,4 +1,5 @@
-/* P, H and E: a partition holds, the system heals from one, or neither. And one window for each fault and phase. */
+/* The windows "partition" (a partition is active), "healing" (the system is recovering from one) and "connected"
+ * (neither), and one window for each fault and phase. */
 #include "sim/measure/windows.h"
 
 #include "sim/measure/checked_alloc.h"

@@ -15,7 +15,7 @@ struct windows {
 #define WINDOWS_HEALING_MOST (30 * SIM_SECOND)
 
 /* Healing after a partition ends when all groups have converged. A group is a system that clients call, plus its
- * dependencies. It has converged once all of its systems with observable convergence have. */
+ * dependencies. It has converged once all its systems have converged, as far as that can be observed. */
 struct convergences {
     const struct heal *heals; /* in order of time */
     uint32_t heal_count;

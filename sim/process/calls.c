@@ -1,5 +1,6 @@
 /* The system calls that would let a program notice real time, other programs, or the order in which the kernel runs its
- * threads. Each is answered from the simulation, or delayed until it cannot wait any more and then made for real. */
+ * threads. Each is answered from the simulation, or delayed until it would no longer block and then passed to the
+ * kernel. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -22,7 +23,7 @@
 /* A program that polls in a loop would stop simulated time. After this number of polls in a row, it sleeps briefly; a
  * program that is known to poll sleeps sooner. */
 enum { IDLE_CALLS = 400, IDLE_CALLS_POLLING = 8 };
-/* While it does nothing else, the sleeps double. Input still wakes it at once. */
+/* While the program only polls, each sleep is twice as long as the last. Input still wakes it at once. */
 static const sim_time idle_sleep = SIM_MILLISECOND, longest_idle_sleep = 8 * SIM_MILLISECOND;
 
 enum call_result syscall_answer(const struct thread *thread, long result) {
@@ -54,7 +55,7 @@ static long make_changed(const struct thread *thread, int word, uint64_t value) 
     return syscall_make(thread, &registers);
 }
 
-/* Lets a thread whose call has been made, or answered, make it again when it continues. */
+/* Makes a thread repeat its completed system call when it continues. */
 static void make_again(const struct thread *thread) {
     struct user_regs_struct registers = thread->registers;
     registers.rip -= 2; /* the length of the instruction */
@@ -79,7 +80,7 @@ sim_time clocks_after(struct process *process, sim_time delay) {
     return delay <= 0 ? now : delay < SIM_NEVER - now ? now + delay : SIM_NEVER;
 }
 
-/* The wall clock minus the clock that threads wait by. */
+/* The wall clock minus the clock that threads' timeouts use. */
 static sim_time wall_offset(const struct process *process) {
     return process->wall - process->now + WALL_START;
 }
@@ -131,7 +132,7 @@ static enum call_result wait_until(struct thread *thread, sim_time until) {
     return CALL_WAITS;
 }
 
-/* For a call that found nothing to do and did not want to wait. */
+/* Handles a non-blocking call that found nothing to do. */
 static enum call_result go_on_idle(struct process *process, struct thread *thread) {
     if (++process->idle_calls < (process->is_polling ? IDLE_CALLS_POLLING : IDLE_CALLS)) {
         return CALL_GOES_ON;
@@ -189,7 +190,7 @@ int file_borrow(pid_t group, int file) {
     return borrowed;
 }
 
-/* Polls as the thread, because whether a signalfd is ready depends on the polling thread. */
+/* Polls from within the thread, because the readiness of a signalfd depends on which thread polls. */
 static bool is_ready_for(const struct process *process, const struct thread *thread, int file, short events) {
     struct pollfd asked = {.fd = file, .events = events};
     struct user_regs_struct registers = thread->registers;
@@ -227,7 +228,7 @@ static bool is_one_ready(const struct process *process, const struct thread *thr
     struct pollfd asked[64];
     uint64_t count = thread->words[1] < 64 ? thread->words[1] : 64;
     if (!memory_get(process, thread->group, thread->words[0], asked, count * sizeof asked[0])) {
-        return true; /* the real call says what is wrong */
+        return true; /* the real call reports the error */
     }
     for (uint64_t i = 0; i < count; i++) {
         if (asked[i].fd >= 0 && is_file_ready(process, thread, asked[i].fd, asked[i].events)) {
@@ -305,7 +306,7 @@ static bool waits_at(const struct thread *thread, const struct thread *waker, ui
            ((uint32_t)thread->words[5] & bits) != 0;
 }
 
-/* The one that has waited longest. */
+/* Finds the thread that has waited longest on the futex. */
 static struct thread *first_waiting(struct process *process, const struct thread *waker, uint64_t place,
                                     uint32_t bits) {
     struct thread *first = NULL;
@@ -455,7 +456,7 @@ static enum call_result give_random(struct process *process, const struct thread
     return syscall_answer(thread, (long)size);
 }
 
-/* A file of random bytes that stands for /dev/urandom. */
+/* Creates a file of random bytes that replaces /dev/urandom. */
 static bool make_random_file(struct process *process, char *path, size_t size) {
     enum { RANDOM_BYTES = 1 << 16 };
     snprintf(path, size, "%s/.random-%u", process->folder, process->random_files++);
@@ -468,7 +469,7 @@ static bool make_random_file(struct process *process, char *path, size_t size) {
 }
 
 /* Many programs write a log to /tmp, which the sandbox forbids. Such a file is redirected to the program's own folder.
- * False: they get the file that they asked for. */
+ * Returns false if the file is not redirected. */
 static bool find_own_file(const struct process *process, const char *name, int flags, char *path, size_t size) {
     static const char shared[] = "/tmp/";
     size_t length = strlen(process->folder);
@@ -515,8 +516,8 @@ static enum call_result tell_number(const struct process *process, const struct 
     return CALL_GOES_ON;
 }
 
-/* Two processors, on which threads take turns. With only one, Go's threads would wait for each other for milliseconds,
- * as they do on real machines with one. */
+/* Reports two processors, although only one thread runs at a time. With one processor, Go's threads would wait for each
+ * other for milliseconds, as they do on real single-processor machines. */
 static enum call_result tell_processors(const struct process *process, const struct thread *thread) {
     const uint64_t both = 3;
     bool has_room = thread->words[1] >= sizeof both;
@@ -663,7 +664,7 @@ bool syscall_is_ready(struct process *process, const struct thread *thread) {
            (waits_for_files(thread) && is_any_file_ready(process, thread));
 }
 
-/* Calls that wait for files say which of them are ready: none, after a timeout. */
+/* Calls that wait for files report which files are ready; after a timeout, none are. */
 static bool time_out(const struct process *process, const struct thread *thread) {
     if (thread->call == SYS_select || thread->call == SYS_pselect6) {
         const uint8_t none[sizeof(fd_set)] = {0};
@@ -678,8 +679,8 @@ static bool time_out(const struct process *process, const struct thread *thread)
     return true;
 }
 
-/* An epoll set may seem ready and have nothing to report. Then the call must not wait for real, nor return without an
- * event: the thread makes it again. */
+/* An epoll set may seem ready and have nothing to report. Then the call must neither block nor return without an event,
+ * so the thread repeats it. */
 static bool collect_events(const struct thread *thread) {
     if (make_changed(thread, 3, 0) != 0) {
         return true;
@@ -688,7 +689,7 @@ static bool collect_events(const struct thread *thread) {
     return false;
 }
 
-/* An interrupted sleep says how much of it is left. */
+/* An interrupted sleep reports its remaining time. */
 static void tell_time_left(struct process *process, const struct thread *thread) {
     bool is_sleep = thread->call == SYS_nanosleep ||
                     (thread->call == SYS_clock_nanosleep && (thread->words[1] & TIMER_ABSTIME) == 0);
@@ -700,10 +701,10 @@ static void tell_time_left(struct process *process, const struct thread *thread)
     }
 }
 
-/* After a signal, the kernel restarts these calls if the program's handler asks for that. All other calls end. */
+/* After a signal, the kernel restarts these calls if the program's handler requests that. All other calls fail. */
 static void interrupt(struct process *process, const struct thread *thread) {
     if (thread->call == SYS_rt_sigsuspend) {
-        return; /* the real call takes the signal, and ends */
+        return; /* the real call receives the signal and returns */
     }
     enum { RESTART = 512 }; /* the kernel's own ERESTARTSYS */
     bool may_go_on = thread->call == SYS_read || thread->call == SYS_readv || waits_for_process(thread) ||
@@ -740,7 +741,7 @@ bool syscall_end(struct process *process, struct thread *thread) {
         return true;
     }
     if (thread->call == SYS_sched_yield) {
-        return true; /* it has its answer */
+        return true; /* the call already has its result */
     }
     if (waits_for_process(thread)) {
         process->exits -= process->exits > 0;

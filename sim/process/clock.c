@@ -1,5 +1,5 @@
 /* Clocks that programs read without a system call. Linux maps a small library, the vDSO, into every process, whose
- * functions tell the time. This file overwrites them with code that returns the simulated time and advances the clock
+ * functions return the time. This file overwrites them with code that returns the simulated time and advances the clock
  * slightly on each read. So a busy wait ends, and two reads in a row differ.
  *
  * The time is stored beside that code, in the process's own copy of the library. */
@@ -22,11 +22,11 @@ struct clock_page {
     int64_t monotonic; /* the clock, without the advance caused by reads */
     int64_t wall;      /* the wall clock minus the monotonic one */
     int64_t moved;     /* advance caused by reads of the clock */
-    int64_t most;      /* beyond this, a read needs the system call, which may wait */
+    int64_t most;      /* limit on `moved`; beyond it, a read needs the system call, which may wait */
 };
 
-/* The new functions, which begin with a struct clock_page. They are called as C functions. Clocks that are not listed
- * here, such as those of processor time, need the system call, which calls.c answers. */
+/* The replacement functions, preceded by a struct clock_page. They use the C calling convention. Clocks that are not
+ * listed here, such as those of processor time, need the system call, which calls.c answers. */
 __asm__(".pushsection .rodata\n"
         ".balign 8\n"
         ".hidden clock_code, clock_code_gettime, clock_code_gettimeofday, clock_code_time, clock_code_getcpu\n"
@@ -35,9 +35,10 @@ __asm__(".pushsection .rodata\n"
         ".globl clock_code_getrandom, clock_code_end\n"
         "clock_code:\n"
         "  .quad 0, 0, 0, 0\n"
-        /* The monotonic time in rax, after a step; the carry flag is set if the system call is needed. */
+        /* Advances the clock by one read, and returns the monotonic time in rax. Sets the carry flag if the system call
+         * is needed. */
         "clock_code_look:\n"
-        "  movq clock_code+16(%rip), %rax\n" /* as clock_after_look does it */
+        "  movq clock_code+16(%rip), %rax\n" /* same computation as clock_after_look */
         "  movq %rax, %rdx\n"
         "  shrq $10, %rdx\n"
         "  leaq 1(%rax, %rdx), %rax\n"
@@ -114,7 +115,7 @@ __asm__(".pushsection .rodata\n"
         "  movl $0, (%rsi)\n"
         "2: xorl %eax, %eax\n"
         "  ret\n"
-        /* Newer kernels offer random numbers here; without them, libraries use the system call. */
+        /* Newer kernels offer random numbers in the vDSO. If this function fails, libraries use the system call. */
         "clock_code_getrandom:\n"
         "  movq $-38, %rax\n" /* -ENOSYS */
         "  ret\n"
@@ -126,7 +127,7 @@ extern const uint8_t clock_code[], clock_code_gettime[], clock_code_gettimeofday
 
 /* ---- The library ---- */
 
-/* All processes of a machine have the same one. */
+/* All processes on a machine have the same vDSO. */
 struct vdso {
     const uint8_t *bytes;
     uint64_t size; /* size of its pages */
@@ -167,7 +168,7 @@ static struct vdso vdso_read(void) {
             hash = place;
         }
     }
-    /* Without the old hash table, the symbols end where their names begin. */
+    /* Without the classic hash table, assume that the symbol table ends where the string table begins. */
     vdso.symbol_count = hash != NULL ? hash[1]
                         : vdso.names > (const char *)vdso.symbols
                             ? (uint32_t)((size_t)(vdso.names - (const char *)vdso.symbols) / sizeof *vdso.symbols)
@@ -177,7 +178,8 @@ static struct vdso vdso_read(void) {
 
 /* ---- Installing ---- */
 
-/* Lets the stopped thread make a system call of its own: two instructions are written where it continues. */
+/* Makes the stopped thread execute an extra system call, by writing two instructions at the address where it will
+ * continue. */
 static long make_call(const struct process *process, const struct thread *thread, long call, const uint64_t words[6]) {
     struct user_regs_struct before, during;
     const uint8_t code[3] = {0x0f, 0x05, 0xcc}; /* syscall; int3 */
@@ -208,7 +210,7 @@ static long make_call(const struct process *process, const struct thread *thread
     return is_restored ? result : -EFAULT;
 }
 
-/* Where the kernel put the library, and the 16 random bytes with which programs begin. */
+/* Finds the addresses of the vDSO, and of the 16 random bytes that the kernel gives a new program. */
 static void find_places(const struct thread *thread, uint64_t *library, uint64_t *random) {
     char path[64];
     snprintf(path, sizeof path, "/proc/%d/auxv", (int)thread->group);
@@ -274,7 +276,7 @@ bool clock_install(struct process *process, struct thread *thread, struct addres
         return false;
     }
     space->arguments = (uint64_t)arguments;
-    /* The processor's own counter is a clock, too: reading it becomes a signal, which counter.c answers. */
+    /* The processor's own counter is a clock, too: reading it now raises a signal, which counter.c handles. */
     make_call(process, thread, SYS_prctl, (const uint64_t[6]){PR_SET_TSC, PR_TSC_SIGSEGV, 0});
     struct vdso vdso = vdso_read();
     if (library == 0 || vdso.symbol_count == 0) {

@@ -168,14 +168,14 @@ const char *program_take_notes(void) {
 
 /* ---- Numbers for texts ---- */
 
-/* Numbers of texts have this bit, and no other number has it. */
+/* This bit is set in numbers that represent texts, and in no others. */
 #define IS_TEXT (INT64_C(1) << 61)
 
 static struct {
     struct word {
         int64_t number;
         char *text;
-    } * places; /* open addressing; a number of 0 is a free place */
+    } * places; /* hash table with open addressing; the number 0 marks a free slot */
     size_t count, capacity;
     char digits[24];
 } words;

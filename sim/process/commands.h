@@ -1,5 +1,5 @@
-/* What the simulator's process knows about the user's programs: which command runs on a system's nodes, and the texts
- * that the simulation represents as numbers. */
+/* Process-wide data about the user's programs: the command that runs on each system's nodes, and the texts that the
+ * simulation represents as numbers. */
 #ifndef SIM_PROCESS_COMMANDS_H
 #define SIM_PROCESS_COMMANDS_H
 
@@ -15,13 +15,14 @@
 bool commands_set(const char *system, const char *line, char *error, size_t size);
 const struct command_line *commands_of(const char *system); /* NULL: none was given */
 
-/* From now on, scenarios are read in order to be run, so one that needs a program but has no command is rejected. */
+/* Call it before reading scenarios that will be run. A scenario that needs a program but has no command is then
+ * rejected. */
 void commands_are_needed(bool are_needed);
-/* The error message for such a system; NULL: no error. "{system}" is a placeholder for its name. */
+/* The error message for a system without a command; NULL: no error. "{system}" is a placeholder for its name. */
 const char *command_lacks(const char *system);
-extern const char command_lack[]; /* the beginning of that sentence */
+extern const char command_lack[]; /* the beginning of that message */
 
-/* Maps a text to a number: the same in every run, and never 0. A number from 1 to 2^53 stands for itself. */
+/* Maps a text to a number: the same in every run, and never 0. A number from 1 to 2^53 maps to itself. */
 int64_t word_number(const char *text, size_t length);
 /* The text of a number from word_number; for other numbers, their digits. Valid until the next call. */
 const char *word_text(int64_t number);

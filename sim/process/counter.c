@@ -21,10 +21,10 @@
 
 /* ---- The instruction, in a program's file ---- */
 
-/* The instruction with those next to it: long enough that other code does not contain these bytes by chance. */
+/* A byte pattern of the instruction and its neighbours, long enough that other code does not contain it by chance. */
 struct form {
     const char *bytes; /* NULL ends a list */
-    uint32_t size, at; /* the instruction begins there */
+    uint32_t size, at; /* at: offset of the instruction in the pattern */
 };
 
 static const struct form counter_forms[] = {{"\x0f\x01\xf9\x48\xc1\xe2\x20", 7, 0}, /* rdtscp; shl $32, %rdx */
@@ -93,7 +93,7 @@ static bool find_places(struct places *last, const char *path, uint64_t from, ui
     return true;
 }
 
-/* In the code of each mapped file whose path contains `name`. */
+/* Sets breakpoints in the code of each mapped file whose path contains `name`. */
 static void set_breakpoints(const struct process *process, pid_t group, const char *name, struct places *places) {
     static const uint8_t breakpoint = 0xcc;
     char path[48], line[768];
@@ -128,7 +128,8 @@ void counter_install(const struct process *process, const struct thread *thread)
     }
 }
 
-/* The library is mapped by the time the loader opens the next file. There always is one: at least the C library. */
+/* The C++ library is mapped by the time the loader opens the next file. There always is a next file: at least the C
+ * library. */
 void counter_notice_open(struct process *process, const struct thread *thread, const char *path) {
     static struct places last = {.forms = random_forms};
     bool is_library = strstr(path, random_library) != NULL;
@@ -156,7 +157,7 @@ bool counter_read(struct process *process, const struct thread *thread, int sign
     if (ptrace(PTRACE_GETREGS, thread->id, NULL, &registers) != 0) {
         return false;
     }
-    uint64_t place = registers.rip - (signal == SIGTRAP); /* a breakpoint has been passed */
+    uint64_t place = registers.rip - (signal == SIGTRAP); /* after a breakpoint, rip is one byte past it */
     if (!memory_get(process, thread->group, place, code, sizeof code) || code[0] != (signal == SIGTRAP ? 0xcc : 0x0f)) {
         return false;
     }

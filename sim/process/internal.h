@@ -1,7 +1,7 @@
 /* Shared by the files of this folder: a process, its threads, and the job of each file.
  *
- * process.c starts a program and carries its lines. threads.c lets its threads run one after the other. calls.c answers
- * their system calls. clock.c gives them a clock that needs no system call. sandbox.c says what they may do. */
+ * process.c starts a program and passes its input and output. threads.c runs its threads one at a time. calls.c answers
+ * their system calls. clock.c gives them a clock that needs no system call. sandbox.c restricts what they may do. */
 #ifndef SIM_PROCESS_INTERNAL_H
 #define SIM_PROCESS_INTERNAL_H
 
@@ -13,7 +13,7 @@
 #include <sys/user.h>
 
 enum thread_state {
-    THREAD_READY,   /* it waits for its turn */
+    THREAD_READY,   /* runnable, but not running */
     THREAD_WAITING, /* in a system call whose condition is not true yet */
     THREAD_OUTSIDE, /* blocked in the kernel on something that is not simulated; it resumes by itself */
     THREAD_LEFT     /* a process's first thread that has ended before the others; the kernel keeps it */
@@ -22,13 +22,13 @@ enum thread_state {
 struct thread {
     pid_t id, group; /* group: the process that it belongs to; a program may start others */
     enum thread_state state;
-    int signal;        /* to deliver when it continues; 0: none */
-    uint64_t turn;     /* among equal threads, the lowest one is next */
+    int signal;        /* signal to deliver when the thread continues; 0: none */
+    uint64_t turn;     /* scheduling order: among threads in the same state, the lowest runs next */
     long call;         /* the system call for which the thread waits */
     uint64_t words[6]; /* its arguments */
     sim_time until;    /* on the process's clock; SIM_NEVER: no timeout */
-    sim_time lead;     /* how much earlier that is in simulated time, because clock reads take none */
-    bool is_woken;     /* a waiting thread whose condition another thread has made true */
+    sim_time lead;     /* how far clock reads had moved the clock ahead of simulated time when the wait began */
+    bool is_woken;     /* another thread has made this waiting thread's condition true */
     bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
     bool is_signalled; /* a signal has arrived during the call */
     struct user_regs_struct registers; /* at the beginning of the call */
@@ -39,7 +39,7 @@ struct address_space {
     pid_t group;
     pid_t parent;         /* the process that started it; 0: not one of the program's processes */
     int memory;           /* /proc/PID/mem */
-    uint64_t arguments;   /* address of ARGUMENT_BYTES for arguments of system calls that the program did not pass */
+    uint64_t arguments;   /* address of ARGUMENT_BYTES of scratch memory, for system call arguments that we supply */
     uint64_t clock_place; /* address of its struct clock_page; 0: its clock needs system calls */
 };
 
@@ -83,16 +83,16 @@ struct process {
     char *folder;
     uint64_t memory_bytes;
     uint32_t seconds;
-    uint32_t exits;           /* child processes that have ended, and that it has not waited for yet */
+    uint32_t exits;           /* child processes that have ended but have not been waited for */
     uint32_t idle_calls;      /* calls that found nothing to do since the last input or output */
     sim_time idle_slept;      /* length of the last sleep after such calls; 0: there was input or output since */
     uint64_t idle_turn;       /* `turns` when that sleep began */
     bool is_polling;          /* it polls instead of blocking */
-    bool has_blocked_signals; /* a signal was sent that all threads block: only a call that waits for signals gets it */
+    bool has_blocked_signals; /* all threads block a pending signal, so only a call that waits for signals gets it */
     bool loads_library;       /* the last file that it opened is the C++ library */
     uint32_t runs;
     unsigned doubts;
-    char reason[160]; /* why it ended; "": it has not */
+    char reason[160]; /* why the process ended; "": it is still running */
 };
 
 enum { PROCESS_NUMBER = 1000 }; /* what getpid returns, so that it is the same in every run */
@@ -114,7 +114,7 @@ void process_stop(struct process *process, const char *format, ...) __attribute_
 
 /* calls.c */
 sim_time clocks_now(struct process *process); /* the clock that threads' timeouts use */
-/* Converts a time on one of the program's clocks to that clock. */
+/* Converts a time on one of the program's clocks to the clock of clocks_now. */
 sim_time clocks_from(const struct process *process, uint64_t clock, sim_time time);
 /* The time that is `delay` from now. */
 sim_time clocks_after(struct process *process, sim_time delay);
@@ -126,15 +126,15 @@ enum call_result {
 };
 /* Ends the call of a stopped thread with this result, without making it. */
 enum call_result syscall_answer(const struct thread *thread, long result);
-/* Makes the call of a stopped thread with these registers instead of its own, and returns the result. The thread gets
- * its arguments back, because programs rely on that. */
+/* Makes the call of a stopped thread with these registers instead of its own, and returns the result. The original
+ * argument registers are restored, because programs rely on that. */
 long syscall_make(const struct thread *thread, const struct user_regs_struct *changed);
 /* Decides how to handle the system call at which the thread has stopped. */
 enum call_result syscall_begin(struct process *process, struct thread *thread);
 /* Whether the condition that the thread waits for is true now. */
 bool syscall_is_ready(struct process *process, const struct thread *thread);
-/* Ends the call of a waiting thread that is ready, was signalled, or has waited until its timeout. False: it has to
- * wait again. */
+/* Ends the call of a waiting thread that is ready, was signalled, or has waited until its timeout. Returns false if it
+ * has to wait again. */
 bool syscall_end(struct process *process, struct thread *thread);
 /* Wakes threads that may wait for the thread `id`, which has ended. */
 void syscalls_notice_exit(struct process *process, pid_t id, pid_t group);
@@ -144,8 +144,8 @@ int file_borrow(pid_t group, int file);
 
 /* signals.c */
 enum call_result signal_send(struct process *process, const struct thread *thread); /* kill, tkill, tgkill */
-/* Sends a signal to a process, or to one of its threads (0: any that takes it). With a `value`, it is a timer's signal.
- * On failure, returns false and sets errno. */
+/* Sends a signal to a process, or to one of its threads (0: any thread that accepts it). With a `value`, it is a
+ * timer's signal. On failure, returns false and sets errno. */
 bool signal_raise(struct process *process, pid_t group, pid_t thread, int signal, const uint64_t *value);
 /* Wakes the thread that receives a signal sent by the kernel. */
 void signal_notice(struct process *process, pid_t group, pid_t thread, int signal);
@@ -157,7 +157,7 @@ bool signal_is_deadly(pid_t group, int signal); /* whether the process ends if t
 enum call_result timers_handle(struct process *process, const struct thread *thread);
 bool timers_end(struct process *process);                 /* fires those that are due; false: none */
 sim_time timers_next(const struct process *process);      /* when the next timer fires */
-void timers_forget(struct process *process, pid_t group); /* for a process that has ended */
+void timers_forget(struct process *process, pid_t group); /* removes the timers of a process that has ended */
 
 /* clock.c */
 bool clock_install(struct process *process, struct thread *thread, struct address_space *space);
@@ -177,7 +177,7 @@ bool counter_read(struct process *process, const struct thread *thread, int sign
 /* memory.c */
 struct address_space *space_of(const struct process *process, pid_t group);
 bool memory_get(const struct process *process, pid_t group, uint64_t address, void *bytes, size_t size);
-/* False: the text does not end within the given room. */
+/* Returns false if the text does not fit into the buffer. */
 bool memory_get_text(const struct process *process, pid_t group, uint64_t address, char *text, size_t size);
 bool memory_put(const struct process *process, pid_t group, uint64_t address, const void *bytes, size_t size);
 

@@ -22,9 +22,9 @@ struct moment {
 struct life {
     struct process_plan plan;
     struct process *process;
-    const struct moment *at; /* what the process has been given */
+    const struct moment *at; /* the last input that the process has received */
     pid_t owner;             /* a forked simulator has no processes of its own at first */
-    struct moment **moments; /* all of them, to free */
+    struct moment **moments; /* all moments, so that they can be freed */
     size_t count, capacity;
     char *name, *folder, *errors; /* of this owner */
     char error[200];
@@ -93,7 +93,7 @@ static void start_process(struct life *life, const struct moment *moment) {
     life->process = process_start(&plan, life->error, sizeof life->error);
 }
 
-/* Gives the process the next moment. */
+/* Feeds the next moment's input to the process. */
 static void apply(struct life *life, const struct moment *moment) {
     if (moment->kind == MOMENT_START) {
         start_process(life, moment);
@@ -113,10 +113,10 @@ static void skip_output(const struct life *life) {
     }
 }
 
-/* Brings the process to this moment of its life, if it is at another one. */
+/* Brings the process to this moment, unless it is already there. */
 static void return_to(struct life *life, const struct moment *moment) {
     if (life->owner != getpid()) {
-        life->process = NULL; /* it belongs to the process from which this one was forked */
+        life->process = NULL; /* the process belongs to the simulator from which this one was forked */
         life->at = NULL;
         life->owner = getpid();
         make_folder(life);
@@ -163,7 +163,7 @@ struct process *life_process(const struct life *life) {
     return life->process;
 }
 
-/* The last lines of its standard error, which usually say what went wrong. */
+/* Adds the last lines of the program's standard error, which usually say what went wrong. */
 static void add_last_words(const struct life *life, struct text *out) {
     enum { LINES = 12, BYTES = 2000 };
     char bytes[BYTES + 1];

@@ -1,4 +1,4 @@
-/* The life of a program on a simulated node: everything that it was given since the run began.
+/* The life of a program on a simulated node: all input that it has received since the run began.
  *
  * A process cannot be copied, but the same inputs make it behave the same. So the program can restart in an empty
  * folder and have its inputs replayed. This lets a run go back to an earlier moment, or branch from one, even in a copy
@@ -26,7 +26,7 @@ const struct moment *life_go_on(struct life *life, const struct moment *before, 
 
 uint32_t life_starts(const struct moment *moment); /* number of starts up to that moment */
 
-/* The process as the last call left it, to read what it wrote; NULL: it could not be started. */
+/* The process in its state after the last call, for reading its output; NULL: it could not be started. */
 struct process *life_process(const struct life *life);
 /* Why no process is running: "exited with status 1". Further lines show the end of its standard error. */
 void life_explain_end(const struct life *life, struct text *out);

@@ -1,4 +1,4 @@
-/* The memory of a program's processes, through /proc/PID/mem, which may also write where the process may not. */
+/* Access to the memory of a program's processes through /proc/PID/mem, which can also write to read-only pages. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 

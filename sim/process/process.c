@@ -1,4 +1,4 @@
-/* Starting a program, and carrying the lines that it reads and writes. */
+/* Starting a program, and passing lines to and from it. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -17,8 +17,8 @@
 
 /* ---- Start ---- */
 
-/* What programs find in their environment: what they need to find their files, and nothing that differs between two
- * runs. A command that begins with "env" may set more. */
+/* Whether programs inherit this environment variable. They get what they need to find their files, and nothing that
+ * differs between two runs. A command that begins with "env" can set more. */
 static bool is_passed_on(const char *variable) {
     static const char *const beginnings[] = {
         "PATH=", "HOME=",   "LD_LIBRARY_PATH=", "PYTHON", "PYENV_",  "JAVA_", "GO",      "NODE_", "NVM_", "RUBY",
@@ -52,7 +52,7 @@ static char **environment_of(const char *folder) {
     return variables;
 }
 
-/* In the new process. It reports an error through the pipe `errors`, which the program's start closes. */
+/* Runs in the new process. It reports errors through the pipe `errors`, which closes when the program starts. */
 static void become_program(const struct process_plan *plan, const int files[3], int errors) {
     sigset_t none;
     sigemptyset(&none);
@@ -81,7 +81,7 @@ static void close_all(const int *files, size_t count) {
     }
 }
 
-/* Lets the new process go on to the program's first wait. False: errno says what failed. */
+/* Runs the new process until the program first waits. On failure, returns false and sets errno. */
 static bool begin(struct process *process, pid_t id, int errors) {
     const long options = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK |
                          PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC;
@@ -102,12 +102,12 @@ static bool begin(struct process *process, pid_t id, int errors) {
 
 /* ---- One processor ---- */
 
-/* The caller and its programs never run at the same time. If they share a processor, they take turns much faster, above
- * all on a busy machine. */
+/* The caller and its programs never run at the same time. If they share a processor, switching between them is much
+ * faster, especially on a busy machine. */
 static struct {
     pid_t owner; /* a forked process chooses again */
     uint32_t programs;
-    cpu_set_t before; /* the processors that the caller may use otherwise */
+    cpu_set_t before; /* the caller's original processor affinity */
 } shared;
 
 static void share_processor(void) {
@@ -207,8 +207,8 @@ void process_write(struct process *process, const char *line, size_t length) {
     text_add_bytes(&process->unread, "\n", 1);
 }
 
-/* Passes on one line, once the process has read the last one: some programs expect lines to arrive whole, and one by
- * one. False: there is none. */
+/* Passes the next line, once the process has read the previous one, because some programs expect lines to arrive whole
+ * and one at a time. Returns false if there is no line. */
 static bool pass_line(struct process *process) {
     int left = 0;
     if (process->input_at == process->unread.length || ioctl(process->input_end, FIONREAD, &left) != 0 || left > 0) {
@@ -252,7 +252,7 @@ static void check_memory(struct process *process) {
     }
 }
 
-/* In simulated time; SIM_NEVER: it waits for something else. */
+/* When the thread's timeout expires, in simulated time; SIM_NEVER: it has no timeout. */
 static sim_time wake_time(const struct thread *thread) {
     return thread->state != THREAD_WAITING || thread->until == SIM_NEVER ? SIM_NEVER : thread->until - thread->lead;
 }
@@ -265,7 +265,7 @@ void process_run(struct process *process, sim_time monotonic, sim_time wall) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
         const struct thread *thread = &process->threads[i];
         if (wake_time(thread) <= monotonic && thread->until - monotonic > process->moved) {
-            process->moved = thread->until - monotonic; /* its clock shows the time for which it waited */
+            process->moved = thread->until - monotonic; /* its clock shows the time that it waited for */
         }
     }
     clocks_set(process);
@@ -278,7 +278,7 @@ void process_run(struct process *process, sim_time monotonic, sim_time wall) {
             process->idle_calls = 0;
             process->idle_slept = 0;
         }
-        /* A thread may have waited for room to write more. */
+        /* A thread may have been blocked on a full output pipe. */
         goes_on = (has_read || (has_written && threads_are_outside(process))) && process->reason[0] == '\0';
     }
     if (process->runs++ % 32 == 0) {

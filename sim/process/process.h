@@ -3,7 +3,7 @@
  *
  * The process reads lines from its standard input and writes lines to its standard output. process_run lets it work
  * until each of its threads waits: for input, for a time, or for another thread. Only one thread runs at a time, and
- * the next one takes over when it waits, so threads always take turns in the same order.
+ * the next one takes over when it waits, so threads always run in the same order.
  *
  * Linux on x86-64 does this with ptrace and a filter for system calls (threads.c). On other platforms, process_start
  * fails with a message. sandbox.c defines what the process may do. */
@@ -25,10 +25,10 @@ struct process_plan {
     uint32_t seconds;               /* processor time limit for one process_run; it is killed after that */
 };
 
-/* Why a program may behave differently if it is started again: bits of process_doubts. */
+/* Reasons why a program may behave differently in another run: bits of process_doubts. */
 enum process_doubt {
     PROCESS_WAITED_OUTSIDE = 1, /* a thread waited for something that is not simulated, such as a child process */
-    PROCESS_WAS_INTERRUPTED = 2 /* a thread ran for so long that another one took its turn */
+    PROCESS_WAS_INTERRUPTED = 2 /* a thread ran for so long that it was preempted */
 };
 
 /* NULL if the program cannot be started; `error` says why, as a sentence without its subject. */
@@ -38,7 +38,7 @@ void process_end(struct process *process); /* kills it; NULL is allowed */
 /* Passes one line, without its newline, to the standard input. Lines arrive one by one: the next one follows when the
  * process waits again. */
 void process_write(struct process *process, const char *line, size_t length);
-/* Lets the process run at this time of its clocks, until it waits. Its clocks never go back. */
+/* Sets the process's clocks to these times, and runs it until it waits. Its clocks never go back. */
 void process_run(struct process *process, sim_time monotonic, sim_time wall);
 /* The next line of its standard output, without its newline, valid until the next call for this process; NULL: none. */
 const char *process_read(struct process *process, size_t *length);
@@ -47,7 +47,7 @@ sim_time process_wakes_at(const struct process *process);
 /* Why the process has ended, as a sentence without its subject: "exited with status 1"; NULL: it has not. */
 const char *process_end_reason(const struct process *process);
 /* What the process is running now, which may not be what was started: a script may have replaced itself with another
- * program. Free each text; words are separated by NUL bytes. False: this cannot be determined. */
+ * program. Free each text; words are separated by NUL bytes. Returns false if this cannot be determined. */
 struct process_identity {
     char *program; /* path of its executable */
     char *words, *variables;

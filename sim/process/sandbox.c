@@ -1,5 +1,5 @@
 /* What a program may do. It sees all files that the user may read, and writes only in its own folder. It has no
- * network: no sockets, except pairs between its own processes. Processes outside of its own do not exist for it.
+ * network: no sockets, except pairs between its own processes. It cannot address other processes.
  *
  * This keeps programs apart from each other and from the network. It does not protect against a malicious program,
  * which can read the user's files and exploit kernel bugs. */
@@ -32,7 +32,7 @@ static const struct sock_filter filter[] = {
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0),
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
     LOAD(nr),
-    /* calls.c decides about these. */
+    /* calls.c handles these calls. */
     ASKS(futex),
     ASKS(read),
     ASKS(epoll_wait),
@@ -118,7 +118,7 @@ static bool guard_files(const char *folder) {
     return is_done;
 }
 
-/* ---- All of it ---- */
+/* ---- The whole sandbox ---- */
 
 bool sandbox_enter(const char *folder) {
     const struct sock_fprog program = {.len = sizeof filter / sizeof filter[0],

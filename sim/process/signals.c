@@ -1,5 +1,5 @@
-/* Signals between the program's own threads and processes, and those of its timers. The kernel delivers them; this
- * finds the thread that takes a signal, so that a call in which it waits ends. */
+/* Signals between the program's own threads and processes, and those of its timers. The kernel delivers them; this file
+ * finds the thread that receives a signal, and ends the call in which that thread waits. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -39,7 +39,7 @@ static struct signal_sets sets_of(pid_t group, pid_t thread) {
     return sets;
 }
 
-/* rt_sigsuspend waits with other signals blocked than usual. */
+/* The thread's blocked signals. In rt_sigsuspend, the call's mask replaces the usual one. */
 static uint64_t blocked_of(const struct process *process, const struct thread *thread, const struct signal_sets *sets) {
     uint64_t blocked;
     bool is_suspended = thread->state == THREAD_WAITING && thread->call == SYS_rt_sigsuspend &&
@@ -57,7 +57,7 @@ static bool has(uint64_t set, int signal) {
     return (set >> (signal - 1) & 1) != 0;
 }
 
-/* Whether nothing happens if the program has no handler for it. */
+/* Whether the signal is ignored if the program has no handler for it. */
 static bool is_harmless(int signal) {
     return signal == SIGCHLD || signal == SIGURG || signal == SIGWINCH || signal == SIGCONT;
 }
@@ -105,7 +105,7 @@ bool signal_raise(struct process *process, pid_t group, pid_t thread, int signal
     return is_sent;
 }
 
-/* Programs know their processes by numbers that are the same in every run. */
+/* Programs see process ids that are the same in every run; this maps them to real ones. */
 static pid_t group_of_number(const struct process *process, pid_t number) {
     uint32_t index = (uint32_t)(number - PROCESS_NUMBER);
     return index < process->space_count ? process->spaces[index].group : number;
@@ -125,5 +125,5 @@ enum call_result signal_send(struct process *process, const struct thread *threa
             return syscall_answer(thread, is_sent ? 0 : -errno);
         }
     }
-    return syscall_answer(thread, -ESRCH); /* other programs do not exist for it */
+    return syscall_answer(thread, -ESRCH); /* a program cannot signal other programs */
 }

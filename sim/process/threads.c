@@ -1,8 +1,8 @@
-/* The threads of a program take turns: one runs until it blocks, then the next runnable one takes over. So their order
- * does not depend on the kernel, or on how busy the machine is.
+/* The threads of a program run one at a time. Each runs until it blocks, then the next runnable one takes over. So
+ * their order does not depend on the kernel, or on how busy the machine is.
  *
- * A thread stops at each system call that the sandbox's filter names, and calls.c decides about it. If a thread blocks
- * in another call, a timer soon notices that, and the others continue. */
+ * A thread stops at each system call that the sandbox's filter names, and calls.c handles it. If a thread blocks in
+ * another call, a timer soon notices that, and the others continue. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -21,7 +21,7 @@
 
 enum {
     LOOK_MS = 5,  /* real time between two checks of a thread that does not stop */
-    TURN_MS = 300 /* processor time that a thread may use while others wait for their turn */
+    TURN_MS = 300 /* processor time that a thread may use while others are ready to run */
 };
 
 struct thread *thread_add(struct process *process, pid_t id, pid_t group) {
@@ -84,7 +84,7 @@ static void on_look(int number) {
     (void)number; /* it only interrupts waitpid */
 }
 
-/* Interrupts this thread's waiting from time to time while a program runs, with a signal that nothing else uses. */
+/* While a program runs, periodically interrupts our wait for it, with a signal that nothing else uses. */
 static void look(bool is_running) {
     static struct {
         pid_t owner; /* a forked process has no timer yet */
@@ -147,8 +147,8 @@ static bool has_other_ready(const struct process *process, const struct thread *
     return false;
 }
 
-/* Waits until the thread stops or ends. False if it cannot be waited for: the kernel holds it, or it used up its time.
- * Only processor time counts, because a busy machine may let any thread wait. */
+/* Waits until the thread stops or ends. Returns false if the thread is blocked in the kernel, or has used up its time.
+ * Only processor time counts, because a busy machine may delay any thread. */
 static bool await(struct process *process, struct thread *thread, int *status) {
     struct report first = {0}, last = {0};
     bool has_had_turn = false;
@@ -184,7 +184,7 @@ static bool await(struct process *process, struct thread *thread, int *status) {
     }
 }
 
-/* ---- What a thread stopped for ---- */
+/* ---- Handling a thread's stops ---- */
 
 static void add_space(struct process *process, struct thread *thread) {
     struct address_space *space = space_of(process, thread->group);
@@ -204,8 +204,8 @@ static void add_space(struct process *process, struct thread *thread) {
     space->memory = open(path, O_RDWR | O_CLOEXEC);
 }
 
-/* A new program has replaced the process's memory. Before the thread can do anything else, the call that did so has to
- * return. */
+/* Called when exec has replaced the process's memory. That call has to return before the thread can do anything
+ * else. */
 static void begin_program(struct process *process, struct thread *thread) {
     int status;
     add_space(process, thread);
@@ -217,7 +217,7 @@ static void begin_program(struct process *process, struct thread *thread) {
     clocks_set(process);
 }
 
-/* The thread has started another one, or a process. */
+/* Called when the thread has started another thread or a process. */
 static void begin_thread(struct process *process, pid_t parent, bool is_process) {
     unsigned long id = 0;
     int status;
@@ -294,7 +294,7 @@ static bool handle_stop(struct process *process, pid_t id, int status) {
     case PTRACE_EVENT_FORK:
         begin_thread(process, id, true);
         return true;
-    case PTRACE_EVENT_VFORK: /* the kernel holds it until the new process runs another program */
+    case PTRACE_EVENT_VFORK: /* the kernel blocks the parent until the child runs another program */
         begin_thread(process, id, true);
         ptrace(PTRACE_CONT, id, NULL, NULL);
         thread_find(process, id)->state = THREAD_OUTSIDE;
@@ -302,7 +302,7 @@ static bool handle_stop(struct process *process, pid_t id, int status) {
     default:
         take_signal(process, thread, WSTOPSIG(status));
         if (WSTOPSIG(status) == SIGSTOP) {
-            thread->turn = process->turns++; /* it has had its turn */
+            thread->turn = process->turns++; /* moves it to the back of the queue */
             return false;
         }
         return true;
@@ -338,7 +338,7 @@ static struct thread *next_ready(struct process *process) {
     return next;
 }
 
-/* Threads that were blocked in the kernel and can now continue. */
+/* Collects threads that were blocked in the kernel and can now continue. */
 static bool collect_returned(struct process *process) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
         struct thread *thread = &process->threads[i];
@@ -356,7 +356,7 @@ static bool collect_returned(struct process *process) {
     return false;
 }
 
-/* The waiting thread whose condition is true, and has been waiting longest. */
+/* Wakes the thread that has waited longest, among those whose condition is true. */
 static bool wake_one(struct process *process) {
     struct thread *next = NULL;
     for (uint32_t i = 0; i < process->thread_count; i++) {

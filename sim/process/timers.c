@@ -39,7 +39,7 @@ static void drop(struct process *process, struct timer *timer) {
 static void add(struct process *process, struct timer added) {
     struct timer *before = find(process, added.kind, added.group, added.number);
     if (before != NULL) {
-        drop(process, before); /* its file was closed, and the number given to another one */
+        drop(process, before); /* the old timer's file was closed, and its number was reused */
     }
     if (process->timer_count == process->timer_capacity) {
         process->timer_capacity = process->timer_capacity * 2 + 4;
@@ -65,7 +65,7 @@ sim_time timers_next(const struct process *process) {
     return next;
 }
 
-/* ---- Their end ---- */
+/* ---- Expiry ---- */
 
 /* Whether the process still has the timer's file open under this number. */
 static bool is_open(const struct timer *timer) {
@@ -73,7 +73,7 @@ static bool is_open(const struct timer *timer) {
     return order == 0 || (order < 0 && errno != EBADF);
 }
 
-/* False: the timer is no longer needed. */
+/* Fires the timer. Returns false if it is no longer needed. */
 static bool end(struct process *process, const struct timer *timer, uint64_t times) {
     if (timer->kind == TIMER_FILE) {
         return is_open(timer) && write(timer->file, &times, sizeof times) == sizeof times;
@@ -127,7 +127,7 @@ static struct timespec timespec_of(sim_time time) {
     return (struct timespec){.tv_sec = time / SIM_SECOND, .tv_nsec = time % SIM_SECOND};
 }
 
-/* timerfd_settime and timer_settime: the new setting is at `words[2]`, and the old one is wanted at `words[3]`. */
+/* timerfd_settime and timer_settime: the new setting is at `words[2]`, and the old one is returned at `words[3]`. */
 static long change(struct process *process, const struct thread *thread, struct timer *timer) {
     struct itimerspec old = {timespec_of(timer->interval), timespec_of(left_of(process, timer))}, new;
     if (!memory_get(process, thread->group, thread->words[2], &new, sizeof new) ||

@@ -9,10 +9,10 @@
 
 enum { MOST_NODES = 1024 };
 
-/* Lines of one of the two programs of a node, which the other one has not written yet. */
+/* Lines that a node's program has written in one run, but not yet in the other. */
 struct twin {
     char *node;
-    const void *ahead; /* the owner of these lines */
+    const void *ahead; /* the run that wrote these lines */
     char **lines;
     size_t first, count, capacity;
 };

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* The file of a program that may only be named; NULL: there is none. */
+/* Opens a program's file, searching the path if the name has no slash; NULL: not found. */
 static FILE *open_program(const char *name) {
     const char *path = getenv("PATH");
     char candidate[PATH_MAX];
@@ -44,8 +44,7 @@ static bool is_shell_script(const char *name) {
     return is_read && strncmp(line, "#!", 2) == 0 && is_shell(line);
 }
 
-/* Texts that NUL bytes separate, as an array that ends with NULL. `first` takes the place of the first one, if given.
- */
+/* Splits NUL-separated texts into an array that ends with NULL. If `first` is given, it replaces the first text. */
 static const char *const *split(const char *texts, size_t length, const char *first, const char *left_out) {
     size_t count = 0, kept = 0;
     for (size_t i = 0; i < length; i++) {
