@@ -9,7 +9,7 @@
 /* A part of a scenario; `type` is NULL if no table describes it. */
 struct part {
     const struct object_type *type;
-    bool is_map; /* names, each with an object of the type */
+    bool is_map; /* the part maps names to objects of the type */
 };
 
 static struct part part_below(const struct field *field) {
@@ -87,7 +87,7 @@ void alias_replace_in_path(const char *setting, struct text *out) {
         if (field != NULL) {
             text_add(out, "%s", field->name);
             part = part_below(field);
-        } else { /* the name of a workload, which may have dots, or the number of a fault: the part stays */
+        } else { /* a workload's name (which may contain dots) or a fault's number: the type stays the same */
             text_add_bytes(out, setting, length);
             part.is_map = false;
         }

@@ -9,7 +9,7 @@
 /* Renames the keys of a scenario's tree. Adds a problem for each key that is given by both of its names. */
 void alias_replace_keys(struct source *source, cJSON *tree);
 
-/* Writes "workload.extra_operations=VALUE" as "workload.besides=VALUE"; "=VALUE" may be missing. */
+/* Rewrites "workload.extra_operations=VALUE" as "workload.besides=VALUE"; "=VALUE" is optional. */
 void alias_replace_in_path(const char *setting, struct text *out);
 
 #endif

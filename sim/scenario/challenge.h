@@ -1,5 +1,6 @@
-/* A challenge: a scenario whose goals the starting design misses, and the changes that are allowed to meet them. The
- * goals are the scenario's expectations. `spacelike practice` and the web page run it; all other commands ignore it. */
+/* A challenge is a scenario whose starting design misses its goals, plus the changes that are allowed in order to meet
+ * them. The goals are the scenario's expectations. `spacelike practice` and the web page run it; all other commands
+ * ignore it. */
 #ifndef SIM_SCENARIO_CHALLENGE_H
 #define SIM_SCENARIO_CHALLENGE_H
 
@@ -15,7 +16,7 @@ enum {
 
 struct challenge_option {
     const char *name;
-    /* "path=value" each, as for --set. None if the scenario already has these values. */
+    /* Settings in the form "path=value", as for --set. Empty if the scenario already has these values. */
     const char *const *sets;
     uint32_t set_count;
     double price;

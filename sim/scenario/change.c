@@ -1,6 +1,6 @@
 /* Settings that a branch changes in the middle of a run: "faults=[...]", "network.latency=5ms". A run keeps the
- * machines, clients and parameters that it began with; settings that it reads again for each message, sync, service or
- * arrival may change. */
+ * machines, clients and parameters that it began with. Only settings that it reads again for each message, sync,
+ * service or arrival may change. */
 #include "sim/scenario/source.h"
 
 #include "sim/base/units.h"
@@ -52,8 +52,8 @@ static bool may_change(const char *path) {
 struct added {
     struct source *source;
     uint32_t file;
-    sim_time from; /* no added fault begins before */
-    int number;    /* of the fault in the change, from 0 */
+    sim_time from; /* no added fault may begin before this time */
+    int number;    /* index of the fault in the change, from 0 */
 };
 
 static bool fail_fault(const struct added *added, const char *format, const char *found) {

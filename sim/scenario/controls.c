@@ -13,7 +13,7 @@ struct control {
     const char *path, *group, *label, *kind, *meaning;
     const char *value; /* JSON */
     bool is_set;
-    const struct parameter *limits; /* NULL: none but the kind's */
+    const struct parameter *limits; /* NULL: only the limits of its kind apply */
 };
 
 struct controls {
@@ -28,7 +28,7 @@ static void add_member(struct text *out, const char *key, const char *value) {
     text_add_json(out, value);
 }
 
-/* "election_timeout" reads "election timeout". */
+/* Turns "election_timeout" into "election timeout". */
 static void add_label(struct text *out, const char *name) {
     struct text words = {0};
     for (; *name != '\0'; name++) {
@@ -86,7 +86,7 @@ static void add_control(struct controls *controls, const struct control *control
     text_add(out, "}");
 }
 
-/* A value of the scenario's text, if it has one there. */
+/* Adds a control for a key, if the scenario's text sets it. */
 static void add_present(struct controls *controls, const cJSON *object, const char *key, struct control control) {
     const cJSON *item = json_get(object, key);
     if (item == NULL || cJSON_IsObject(item)) {
@@ -127,7 +127,8 @@ static const char *kind_of(const struct parameter *parameter) {
     return kinds[parameter->type];
 }
 
-/* Those that the scenario sets, or the others. Deliberate bugs are left to hunts. */
+/* Adds the parameters that the scenario sets, or, without `are_set`, those that it does not set. Skips `bug`, which is
+ * for hunts. */
 static void add_parameters(struct controls *controls, const cJSON *system, const struct model *model, bool are_set) {
     const cJSON *set = json_get(system, "params");
     for (const struct parameter *parameter = model->parameters; parameter != NULL && parameter->name != NULL;
@@ -175,7 +176,7 @@ static void add_systems(struct controls *controls, const cJSON *root, const stru
     }
 }
 
-/* How many operations there are: the rate of arrivals, or the number of closed-loop clients. */
+/* Adds the control for the load: the arrival rate, or the number of closed-loop clients. */
 static void add_load(struct controls *controls, const cJSON *workload, const char *at, const char *group) {
     const cJSON *arrivals = json_get(workload, "arrivals");
     char path[PATH_BYTES];

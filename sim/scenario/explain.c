@@ -1,4 +1,4 @@
-/* A model's description for people: parameters, messages, timers, claims and operations. */
+/* Human-readable description of a model: parameters, messages, timers, claims and operations. */
 #include "sim/base/units.h"
 #include "sim/scenario/describe.h"
 #include "sim/scenario/reader.h"
@@ -150,7 +150,8 @@ void explain_faults(const char *names, struct text *out) {
     }
 }
 
-/* True if a claim before `claims[at]` says the same about other checks: this one has been listed with it. */
+/* True if an earlier claim differs from `claims[at]` only in its check, so that both have already been listed
+ * together. */
 static bool is_listed(const struct claim *claims, size_t at, bool compares_unless) {
     for (size_t i = 0; i < at; i++) {
         bool is_same = is_same_text(claims[i].faults, claims[at].faults);

@@ -1,9 +1,9 @@
-/* A model's description for programs. */
+/* Machine-readable description of a model, as JSON. */
 #include "sim/scenario/reader.h"
 
 #include <string.h>
 
-/* "key": "value", or null. */
+/* Adds "key": "value", or "key": null. */
 static void add_text(struct text *out, const char *key, const char *value) {
     text_add(out, "\"%s\": ", key);
     if (value == NULL) {
@@ -22,7 +22,7 @@ static void add_names(struct text *out, const char *key, const char *const *name
     text_add(out, "]");
 }
 
-/* A list in one string, separated by spaces. */
+/* Adds a list that is given as one string of space-separated words. */
 static void add_words(struct text *out, const char *key, const char *words) {
     text_add(out, "\"%s\": [", key);
     for (const char *at = words; at != NULL && *at != '\0';) {

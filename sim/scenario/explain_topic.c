@@ -1,5 +1,5 @@
-/* The scenario language, described for people: each part of it, key, kind of fault and check, from the tables that read
- * them. */
+/* Human-readable help for the scenario language: its parts, keys, fault kinds and checks. It is generated from the
+ * reader's tables. */
 #include "sim/check/checks.h"
 #include "sim/measure/states.h"
 #include "sim/scenario/describe.h"
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Keys that hold several things, and the name of one of them. */
+/* Keys that hold collections, each with its singular. */
 static const char *const plurals[][2] = {
     {"systems", "system"},     {"workloads", "workload"}, {"phases", "phase"},   {"faults", "fault"},
     {"expect", "expectation"}, {"links", "link"},         {"targets", "target"}, {"uses", "use"}};
@@ -242,7 +242,7 @@ static bool describe_key_of(const struct description *to, const struct object_ty
     return is_found;
 }
 
-/* A key, wherever it may occur. */
+/* Describes a key, in every place where it may occur. */
 static bool describe_key(const struct description *to, const struct object_type *faults, const char *name) {
     struct references references = {0};
     bool is_found = describe_key_of(to, &scenario_type, name, &references);

@@ -83,7 +83,7 @@ struct object_type *fields_of_parameters(struct arena *arena, const struct model
                                    .choice_meanings = parameter->choice_meanings,
                                    .meaning = parameter->meaning};
         if (parameter->type == PARAM_COUNT && !field_has_range(&fields[i])) {
-            fields[i].high = -1; /* from 0, without an upper end */
+            fields[i].high = -1; /* at least 0, with no upper limit */
         }
         if (parameter->type == PARAM_DISTRIBUTION) {
             fields[i].read = reader_times;

@@ -41,8 +41,8 @@ enum field_type {
  * false. */
 typedef bool (*field_reader)(struct reader *reader, const struct field *field, const cJSON *item, void *to);
 
-/* The name and the meaning of a row of another table; NULL after the last row. Neighbours with the same meaning are
- * listed together. */
+/* Returns the name and meaning of a row of another table, or NULL after the last row. Adjacent rows with the same
+ * meaning are listed together. */
 typedef const char *field_row(uint32_t index, const char **meaning);
 
 struct field {
@@ -57,8 +57,8 @@ struct field {
     bool is_note;               /* does not affect runs: stored results stay comparable without it (identity.h) */
     bool is_alternative;        /* an object has exactly one of its alternatives */
     const char *const *choices; /* for FIELD_CHOICE; ends with NULL */
-    /* Parallel to `choices`, or NULL. A name in brackets at an end is an alias for the choice: "write-back" for
-     * "back". */
+    /* Parallel to `choices`, or NULL. A name in parentheses at the end of a meaning is an alias for the choice:
+     * "write-back" for "back". */
     const char *const *choice_meanings;
     field_row *row;                   /* for FIELD_CHOICE, instead of `choices` and `meaning` */
     const struct object_type *object; /* for FIELD_OBJECT; for FIELD_CUSTOM: what the schema refers to, or NULL */
@@ -72,9 +72,9 @@ struct object_type {
     const char *name;               /* its name in the schema's $defs */
     const char *what;               /* for messages: "a fault" */
     const struct field *fields;     /* ends with a NULL name */
-    const struct object_type *also; /* its fields are in the same object, at also_offset */
+    const struct object_type *also; /* another type whose fields are in the same object, at also_offset */
     size_t also_offset;
-    bool is_whole; /* never merged over another one by "extends": the schema may demand the required keys */
+    bool is_whole; /* "extends" never merges it with another object, so the schema can enforce its required keys */
     /* JSON Schema of a short form that is accepted instead (a bare duration, a name); or NULL. */
     const char *short_schema;
 };
@@ -85,13 +85,14 @@ struct object_type *fields_of_parameters(struct arena *arena, const struct model
 const char *field_choice(const struct field *field, uint32_t index); /* for FIELD_CHOICE; NULL after the last choice */
 void field_add_meaning(const struct field *field, struct text *out);
 
-/* Writes the expected value into `text`: "a whole number from 1 to 5". */
+/* Describes the expected value in `text`: "a whole number from 1 to 5". */
 const char *field_expectation(const struct field *field, char *text, size_t size);
 
 /* Types whose values have one of several kinds; ends with NULL. */
 extern const struct object_type *const field_unions[];
 
-/* Call it before `key` is added to `object`: if both are kinds of the same value, removes the existing kind. */
+/* Call it before `key` is added to `object`. If the object has another kind of the same value, such as another
+ * distribution, this removes it. */
 void fields_drop_other_kinds(cJSON *object, const char *key);
 
 bool field_has_range(const struct field *field); /* low or high is given */

@@ -69,7 +69,7 @@ char *file_read(const char *path, size_t most, size_t *length, const char **prob
     struct text decoded = {0};
     if (text_decode(bytes, *length, &decoded)) {
         free(bytes);
-        text_add(&decoded, "%s", ""); /* it ends with a zero, even if it is empty */
+        text_add(&decoded, "%s", ""); /* ensures a terminating NUL, even for empty text */
         *length = decoded.length;
         return decoded.bytes;
     }

@@ -137,7 +137,7 @@ static void write_means(const int64_t *values, uint32_t count, uint32_t parts, s
 }
 
 static void write_positive(const int64_t *values, uint32_t count, struct text *out) {
-    uint32_t tail = count / 50; /* the slowest 2% matter most, and differ most */
+    uint32_t tail = count / 50; /* the slowest 2% matter most, and vary most */
     if (write_named(values, count, out)) {
         return;
     }
@@ -159,7 +159,7 @@ void fit_write(const int64_t *values, uint32_t count, struct text *out) {
     }
     if (zeros == count) {
         text_add(out, "\"0ms\"");
-    } else if (50 * (uint64_t)zeros <= count) { /* too short for the clock that measured them */
+    } else if (50 * (uint64_t)zeros <= count) { /* zeros are durations too short for the clock that measured them */
         write_positive(values + zeros, count - zeros, out);
     } else {
         text_add(out, "{\"mixture\": [[%.12g, \"0ms\"], [%.12g, ", (double)zeros / count, 1 - (double)zeros / count);

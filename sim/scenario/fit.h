@@ -12,7 +12,7 @@
 int64_t fit_quantile(const int64_t *values, uint32_t count, double share);
 
 /* Writes a distribution of `count` ascending durations in nanoseconds, at least one: {"exponential": {"mean": "5ms"}}.
- * A named one is chosen only if its quantiles match those of the values, within 3% and three times the sampling error.
+ * A named one is chosen only if its quantiles match those of the values, within 3% plus three times the sampling error.
  * Otherwise the result lists up to a few hundred values. */
 void fit_write(const int64_t *values, uint32_t count, struct text *out);
 

@@ -10,13 +10,13 @@
 
 struct scanner {
     const char *text, *at, *end;
-    const char *counted; /* line and column are those of this byte */
+    const char *counted; /* the byte that `line` and `column` refer to */
     uint32_t line, column;
     uint32_t file, depth, values;
     struct json_places *places; /* NULL: the text is only checked */
     struct problems *problems;
     bool is_lenient; /* the text is handwritten: comments and a comma before a closing bracket are allowed */
-    char *plain;     /* copy of the text with spaces in place of these; NULL: there are none */
+    char *plain;     /* copy of the text with comments and trailing commas blanked out; NULL: there are none */
 };
 
 static bool scan_value(struct scanner *scanner, uint32_t key_line, uint32_t key_column);
@@ -305,7 +305,7 @@ static bool scan_word(struct scanner *scanner, const char *word) {
     return true;
 }
 
-/* False if there are too many. */
+/* Records a value's position. Returns false if there are too many values. */
 static bool note_place(struct scanner *scanner, uint32_t key_line, uint32_t key_column) {
     struct json_places *places = scanner->places;
     uint32_t most = places->is_stored ? JSON_MOST_STORED_VALUES : JSON_MOST_VALUES;
@@ -353,7 +353,7 @@ struct member {
 static int compare_members(const void *left, const void *right) {
     const struct member *a = left, *b = right;
     int order = strcmp(a->key, b->key);
-    return order != 0 ? order : a->item->valueint - b->item->valueint; /* places ascend in the text */
+    return order != 0 ? order : a->item->valueint - b->item->valueint; /* place indices ascend through the text */
 }
 
 static bool has_unique_keys(struct scanner *scanner, const cJSON *object) {

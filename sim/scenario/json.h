@@ -17,7 +17,7 @@ enum { JSON_MOST_DEPTH = 64, JSON_MOST_BYTES = 16 << 20, JSON_MOST_VALUES = 1 <<
 /* Limits for stored results, which are larger than files that people write. */
 enum { JSON_MOST_STORED_BYTES = 1 << 30, JSON_MOST_STORED_VALUES = 1 << 24 };
 
-struct json_place { /* position of a value, and of its key (of the value itself if it has no key) */
+struct json_place { /* position of a value and of its key; without a key, both are the value's position */
     uint32_t file, line, column, key_line, key_column;
 };
 
@@ -40,7 +40,7 @@ bool json_check(const char *text, size_t length, uint32_t file, struct problems 
 
 struct json_place json_place_of(const struct json_places *places, const cJSON *item);
 
-/* Gives `item` a place of its own, but not the values in it. */
+/* Records a new position for `item`, but not for the values inside it. */
 void json_set_place(struct json_places *places, cJSON *item, struct json_place place);
 
 const cJSON *json_get(const cJSON *object, const char *key); /* NULL: no such key; keys are case-sensitive */

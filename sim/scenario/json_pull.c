@@ -60,7 +60,7 @@ static void put_code(struct output *to, uint32_t code) {
     }
 }
 
-/* At the backslash; returns how many characters it took. Surrogates become U+FFFD. */
+/* Reads an escape, starting at its backslash; returns how many characters it consumed. Surrogates become U+FFFD. */
 static size_t read_escape(const struct json_pull *pull, struct output *to) {
     static const char names[] = "\"\\/bfnrt", meanings[] = "\"\\/\b\f\n\r\t";
     const char *at = pull->at + 1;
@@ -133,7 +133,7 @@ bool json_pull_enter(struct json_pull *pull, char open) {
     return true;
 }
 
-/* False after the last member or element, which `close` follows. */
+/* Returns false after the last member or element, which is followed by `close`. */
 static bool has_next(struct json_pull *pull, char close) {
     char next = json_pull_peek(pull);
     if (next == close) {

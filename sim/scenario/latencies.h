@@ -1,10 +1,9 @@
 /* Measured durations from files of other tools.
  *
- *   values      k6 (JSON and CSV), tables with a named column
- *   quantiles   wrk --latency, HdrHistogram's percentile output, summaries in Prometheus
- *   histograms  HdrHistogram's log (V2, compressed), histograms in Prometheus
+ * values k6 (JSON and CSV), tables with a named column quantiles wrk --latency, HdrHistogram's percentile output,
+ * summaries in Prometheus histograms HdrHistogram's log (V2, compressed), histograms in Prometheus
  *
- * Quantiles and histograms do not tell how values lie between two points: they count as evenly spread there. */
+ * Quantiles and histograms do not show how values are distributed between two points, so we assume an even spread. */
 #ifndef SIM_SCENARIO_LATENCIES_H
 #define SIM_SCENARIO_LATENCIES_H
 
@@ -31,9 +30,9 @@ struct latencies {
     const char *format; /* "k6's JSON" */
     char source[80];    /* column, metric or series; may be empty */
     uint64_t count;     /* number of measured values; 0: the file does not say */
-    int64_t *values;    /* ascending, in ns; if the file has single values */
+    int64_t *values;    /* samples in ascending order, ns; only if the file has individual values */
     uint32_t value_count;
-    struct latency_point *points; /* ascending; if it has no single values */
+    struct latency_point *points; /* ascending; only if the file has no individual values */
     uint32_t point_count;
 };
 
@@ -42,7 +41,7 @@ struct latencies {
 bool latencies_read(char *text, size_t length, const struct latencies_wish *wish, struct latencies *to,
                     struct text *error, uint32_t *line);
 
-/* Up to LATENCIES_KEPT values that are equally likely, ascending. free() them. */
+/* Returns up to LATENCIES_KEPT equally likely values, ascending; free() the result. */
 int64_t *latencies_values(const struct latencies *latencies, uint32_t *count);
 
 void latencies_free(struct latencies *latencies);
@@ -61,13 +60,15 @@ struct latencies_reading {
 
 bool latencies_fail(struct latencies_reading *reading, uint32_t line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* A number in `unit`, or a duration with a unit of its own. False without a message if it is neither, or negative. */
+/* Parses a number in the given unit, or a duration with its own unit. Returns false, without a message, if the text is
+ * neither, or is negative. */
 bool latencies_time(const char *text, double unit_ns, double *ns);
 double latencies_unit(const char *name); /* in ns; 0: there is no such unit */
 void latencies_add_value(struct latencies_reading *reading, double ns);
 void latencies_add_point(struct latencies_reading *reading, double share, double ns);
 
-/* Each returns true if the text has its format, even if reading it failed; errors are then stored in the reading. */
+/* Each function returns true if the text is in its format, even if reading it failed; errors are then stored in the
+ * reading. */
 bool latencies_read_wrk(struct latencies_reading *reading);
 bool latencies_read_percentiles(struct latencies_reading *reading);
 bool latencies_read_hdr_log(struct latencies_reading *reading);

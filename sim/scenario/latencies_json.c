@@ -11,7 +11,7 @@
 
 enum { KEY_BYTES = 80, MOST_BOUNDS = 10000 };
 
-struct bound {    /* of one bucket or quantile, over all series and times */
+struct bound {    /* a bucket or quantile, summed over all series and times */
     double at;    /* upper limit in seconds, or share */
     double value; /* count, or sum of the quantile's values */
     uint32_t samples;
@@ -146,7 +146,7 @@ static void read_series(struct json_reading *json) {
     bound->value += is_counter ? series.last - series.first : series.grows && !json->is_quantile ? 0 : series.sum;
     bound->samples += series.count;
     if (series.count == 1 && !json->is_quantile && series.grows) {
-        bound->value += series.last; /* all since the server started */
+        bound->value += series.last; /* a single sample counts everything since the server started */
     }
 }
 
@@ -196,7 +196,7 @@ static void take_bounds(struct json_reading *json) {
         const struct bound *bound = &json->bounds[i];
         if (json->is_quantile) {
             latencies_add_point(reading, bound->at, bound->value / bound->samples * unit);
-        } else if (bound->at <= 1e9) { /* what lies above the last limit counts as at that limit */
+        } else if (bound->at <= 1e9) { /* values above the last limit count as equal to that limit */
             latencies_add_point(reading, bound->value / last->value, bound->at * unit);
         }
     }

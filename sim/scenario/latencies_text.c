@@ -20,8 +20,8 @@ static double mean_between(const struct latency_point *points, uint32_t count) {
     return mean;
 }
 
-/* wrk reports no percentile below the median, only the overall mean. The shortest duration follows from it, if the
- * values of each part are evenly spread. */
+/* wrk reports no percentile below the median, only the overall mean. We derive the shortest duration from that mean,
+ * assuming that values are evenly spread between percentiles. */
 static double shortest(const struct latencies *latencies, double mean) {
     const struct latency_point *first = &latencies->points[0];
     double rest = mean - mean_between(latencies->points, latencies->point_count);
@@ -73,7 +73,8 @@ bool latencies_read_wrk(struct latencies_reading *reading) {
         const struct latency_point last = to->points[to->point_count - 1];
         latencies_add_point(reading, 1, most > last.value ? most : last.value);
         double low = shortest(to, mean);
-        latencies_add_point(reading, 1, to->points[to->point_count - 1].value); /* makes room for the first one */
+        /* Adds a placeholder, to make room for a new first point. */
+        latencies_add_point(reading, 1, to->points[to->point_count - 1].value);
         memmove(to->points + 1, to->points, (to->point_count - 1) * sizeof *to->points);
         to->points[0] = (struct latency_point){.share = 0, .value = low};
     }
@@ -184,7 +185,8 @@ static bool choose_column(struct latencies_reading *reading, const char *const *
         }
     }
     column->unit = unit_or(reading, column->unit);
-    column->separator = count == 1 ? '\n' : column->separator; /* the only column: "12.5 ms" has a blank */
+    /* A single column is not split, because "12.5 ms" contains a space. */
+    column->separator = count == 1 ? '\n' : column->separator;
     if (column->at != UINT32_MAX) {
         return true;
     }
@@ -200,7 +202,7 @@ static bool choose_column(struct latencies_reading *reading, const char *const *
     return false;
 }
 
-/* Whether the first line is a value already. */
+/* Whether the first line is a value rather than a header. */
 static bool is_plain(const struct latencies_reading *reading, const char *const *fields, uint32_t count,
                      struct column *column) {
     double value;

@@ -6,8 +6,8 @@
 
 extern const struct object_type measured_type;
 
-/* Readers of fields; `to`: struct dist *. An array of durations, and an object of measured_type. The latter also adds a
- * note to the scenario's warnings, which says what was read and what is used. */
+/* Field readers; `to` is a struct dist *. The first reads an array of durations, the second an object of measured_type.
+ * The second also adds a note to the scenario's warnings, which says what was read and what is used. */
 bool reader_empirical(struct reader *reader, const struct field *field, const cJSON *item, void *to);
 bool read_measured(struct reader *reader, const struct field *field, const cJSON *item, void *to);
 

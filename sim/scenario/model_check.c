@@ -222,7 +222,7 @@ static bool check_defaults(const struct model *model, struct text *error) {
     }
     if (!is_good) {
         fail(model, error, "its defaults are invalid: %s", problems.bytes);
-        error->length -= error->length > 0; /* the problem already ends its line */
+        error->length -= error->length > 0; /* the problem's text already ends with a newline */
     }
     text_free(&problems);
     return is_good;

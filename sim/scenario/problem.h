@@ -20,7 +20,7 @@ struct problem_file {
     bool is_option; /* in a "--set" on the command line, not in a file */
 };
 
-/* Empty if zeroed except for `arena`. Beyond PROBLEMS_MOST, problems are only counted. */
+/* A struct that is zero except for `arena` is empty. Beyond PROBLEMS_MOST, problems are counted but not stored. */
 struct problems {
     struct arena *arena;
     struct problem *items;

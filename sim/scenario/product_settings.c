@@ -40,7 +40,7 @@ static const struct product_setting varnish[] = {
     END,
 };
 
-/* A message that was redelivered more often than the limit is dropped: after the first delivery and 20 more. */
+/* A message is dropped when its redeliveries exceed the limit, so it gets the first delivery and 20 more. */
 static const struct product_setting rabbitmq[] = {
     {"delivery-limit", "20", "\"max_deliveries\": 21", "(none before RabbitMQ 4.0)"},
     {"consumer_timeout", "30 min", "\"visibility\": \"1800s\"", NULL},
@@ -75,7 +75,7 @@ static const struct product_setting etcd[] = {
     END,
 };
 
-/* The library's 1 s, times 5; the leader sends ten times as often. */
+/* The Raft library's timeout of 1 s, multiplied by 5; the leader sends ten heartbeats in that time. */
 static const struct product_setting consul[] = {
     {"raft_multiplier", "5", "\"election_timeout\": [\"5s\", \"10s\"], \"heartbeat\": \"500ms\"", NULL},
     END,
@@ -185,7 +185,7 @@ static const struct product_setting elb[] = {
     END,
 };
 
-/* Serf's times are periods times log10(n), the model's times log2(n): 4 * log10(n) is 1.2 * log2(n). */
+/* Serf multiplies its periods by log10(n), and the model by log2(n): 4 * log10(n) is 1.2 * log2(n). */
 static const struct product_setting serf[] = {
     {"ProbeInterval", "1 s", "\"period\": \"1s\"", NULL},
     {"ProbeTimeout", "500 ms", "\"timeout\": \"500ms\"", NULL},

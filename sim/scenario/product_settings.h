@@ -1,4 +1,4 @@
-/* Default settings of products, and the parameters of our models that do the same. */
+/* Default settings of products, and the equivalent parameters of our models. */
 #ifndef SIM_SCENARIO_PRODUCT_SETTINGS_H
 #define SIM_SCENARIO_PRODUCT_SETTINGS_H
 
@@ -8,13 +8,13 @@ struct product_setting {
     const char *name;   /* as the product calls it */
     const char *value;  /* the product's default */
     const char *params; /* the model's equivalent, as members of "params"; NULL: the model has no such parameter */
-    const char *note;   /* how the model differs; may be NULL beside `params` */
+    const char *note;   /* how the model differs; may be NULL if `params` is set */
 };
 
 struct product_settings {
     const char *products; /* names as in the table of products, separated by spaces */
     const char *model;
-    uint32_t nodes;                         /* nodes in the system that users copy */
+    uint32_t nodes;                         /* number of nodes in the example system that users can paste */
     const char *source;                     /* document and address */
     const struct product_setting *settings; /* ends with a row without a name */
 };

@@ -9,7 +9,7 @@
 struct product {
     const char *names; /* separated by spaces, in lower case */
     const char *model;
-    const char *setting;  /* the setting in which the model is like the product: follows the model's name */
+    const char *setting;  /* how to use the model so that it resembles the product; printed after the model's name */
     const char *scenario; /* scenario to begin with, below scenarios/ */
 };
 
@@ -102,7 +102,7 @@ static void explain_setting(const struct product_setting *setting, struct column
     text_add(&here, "%s%s%s", setting->params != NULL ? setting->params : "",
              setting->params != NULL && setting->note != NULL ? " " : "", setting->note != NULL ? setting->note : "");
     size_t line = to->out->length;
-    /* Its first line begins with blanks, which the name and the value then replace. */
+    /* The first line begins with spaces, which the name and the value then overwrite. */
     describe_words(to, columns.here, here.bytes);
     memcpy(to->out->bytes + line + INDENT, setting->name, strlen(setting->name));
     memcpy(to->out->bytes + line + columns.value, setting->value, strlen(setting->value));
@@ -123,10 +123,10 @@ static void add_members(const struct product_setting *settings, const struct des
     }
 }
 
-/* The product's defaults beside the model's parameters, and a system that has them all. */
+/* Prints the product's defaults beside the model's parameters, and then a system that sets all these parameters. */
 static void explain_settings(const char *name, const struct product_settings *product, const struct description *to) {
     struct columns columns = columns_of(product->settings);
-    bool needs_store = strcmp(product->model, "cache") == 0; /* a cache has to ask another system for missing keys */
+    bool needs_store = strcmp(product->model, "cache") == 0; /* a cache fetches missing keys from another system */
     struct text words = {0};
     text_add(&words, "Defaults of %s, and the matching parameters of the model %s:", name, product->model);
     text_add(to->out, "\n");

@@ -10,7 +10,8 @@
  * defaults; false: the name is unknown. */
 bool product_explain(const char *name, const struct description *to);
 
-/* "\"cache\" (in front of a database), or \"memory\" (as a store of its own)"; false: the name is unknown. */
+/* Adds the models that resemble the product, as in "\"cache\" (in front of a database), or \"memory\" (as a store of
+ * its own)". Returns false if the name is unknown. */
 bool product_models(const char *name, struct text *out);
 
 void product_names(struct text *out); /* "redis, valkey, ...", each once */

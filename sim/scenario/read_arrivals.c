@@ -104,7 +104,7 @@ static void put_trace_into(cJSON *arrivals, const struct workload_config *worklo
     cJSON_ReplaceItemInObjectCaseSensitive(arrivals, "trace", array);
 }
 
-/* An array of times; returns how many. */
+/* Reads an array of times; returns how many. */
 static uint32_t read_times(struct reader *reader, const cJSON *item, const char *expected, const sim_time **to) {
     uint32_t count = reader_array(reader, item, 1, JSON_MOST_VALUES, expected);
     if (count == UINT32_MAX) {
@@ -181,12 +181,12 @@ void read_arrivals(struct reader *reader, cJSON *workload_item, struct workload_
 #define KEY_COUNT                                                                                                      \
     {                                                                                                                  \
         .name = "count", .type = FIELD_COUNT64, .offset = offsetof(struct keys_config, count), .low = 1, .high = 1e12, \
-        .meaning = "Number of keys. Default 1 for kind register, all users for kind feed, otherwise 1000"              \
+        .meaning = "Number of keys. Default: 1 for kind register, all users for kind feed, otherwise 1000"             \
     }
 #define KEY_FROM                                                                                                       \
     {                                                                                                                  \
         .name = "from", .type = FIELD_COUNT64, .offset = offsetof(struct keys_config, first), .high = 1e12,            \
-        .meaning = "The first key. Default 0, so that workloads on the same data share keys; 1 for kind feed"          \
+        .meaning = "The first key. Default: 0, so that workloads on the same data share keys; 1 for kind feed"         \
     }
 #define KEY_EXPONENT                                                                                                   \
     {                                                                                                                  \

@@ -19,13 +19,13 @@ static const struct field option_fields[] = {
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"object\"}",
      .expected = "an object of paths and values, such as {\"systems.web.nodes\": 8}",
-     .meaning = "What the option changes: paths as for --set, and their values. Default nothing"},
+     .meaning = "What the option changes: paths as for --set, and their values. Default: nothing"},
     {.name = "price",
      .type = FIELD_REAL,
      .offset = offsetof(struct challenge_option, price),
      .low = 0,
      .high = 1e12,
-     .meaning = "Price of the option. Default 0"},
+     .meaning = "Price of the option. Default: 0"},
     {.name = NULL}};
 
 const struct object_type challenge_option_type = {
@@ -64,7 +64,7 @@ static const struct field design_fields[] = {
      .type = FIELD_TEXT,
      .offset = offsetof(struct challenge_design, why),
      .is_required = true,
-     .meaning = "Why it holds and what it costs, or why it fails"},
+     .meaning = "Why the design meets the goals and what it costs, or why it fails"},
     {.name = NULL}};
 
 const struct object_type challenge_design_type = {.name = "challenge-design",
@@ -88,11 +88,11 @@ static const struct field challenge_fields[] = {
      .offset = offsetof(struct challenge, budget),
      .low = 0,
      .high = 1e12,
-     .meaning = "One more goal: the highest total price"},
+     .meaning = "An additional goal: the maximum total price"},
     {.name = "unit",
      .type = FIELD_TEXT,
      .offset = offsetof(struct challenge, unit),
-     .meaning = "Unit of the prices: \"servers\". Default dollars a month"},
+     .meaning = "Unit of the prices: \"servers\". Default: dollars a month"},
     {.name = "runs",
      .type = FIELD_TEXT,
      .offset = offsetof(struct challenge, runs),
@@ -143,7 +143,7 @@ double challenge_price(const struct challenge *challenge, const struct challenge
 
 /* ---- Options ---- */
 
-/* Text that is not JSON needs no quotes in a setting. */
+/* A string needs no quotes in a setting, unless it would parse as JSON. */
 static bool is_plain(const cJSON *item) {
     cJSON *parsed = cJSON_IsString(item) ? cJSON_ParseWithOpts(item->valuestring, NULL, true) : NULL;
     bool is_json = parsed != NULL;
@@ -164,7 +164,7 @@ static const char **settings_of(struct reader *reader, const cJSON *set, uint32_
         } else if (cJSON_IsNumber(child)) {
             json_print(child, &text);
         } else {
-            char *line = cJSON_PrintUnformatted(child); /* it becomes a word of a command */
+            char *line = cJSON_PrintUnformatted(child); /* without spaces, because it becomes a command-line argument */
             text_add(&text, "%s", line);
             cJSON_free(line);
         }
@@ -195,7 +195,7 @@ static void read_option(struct reader *reader, const cJSON *item, struct challen
     reader_leave(reader, mark);
 }
 
-/* Whether one of the paths leads to the other's value or to a part of it. */
+/* Whether the two paths are equal, or one leads into the other's value. */
 static bool is_overlap(const char *a, const char *b) {
     size_t length = strlen(a) < strlen(b) ? strlen(a) : strlen(b);
     return strncmp(a, b, length) == 0 && (a[length] == '\0' || a[length] == '.') &&
@@ -356,7 +356,7 @@ static bool is_same_design(const struct challenge *challenge, const struct chall
     return memcmp(a->options, b->options, challenge->choice_count * sizeof *a->options) == 0;
 }
 
-/* No design is documented twice: not as the starting one, nor as a solution and a trap. */
+/* A design may be listed only once: as the starting design, as a solution or as a trap. */
 static void check_design(struct reader *reader, const cJSON *item, const struct challenge *challenge,
                          const struct challenge_design *design, const struct challenge_design *before) {
     bool is_taken = is_same_design(challenge, design, &challenge->start);
@@ -474,7 +474,8 @@ void read_challenge(struct reader *reader, const cJSON *item) {
     if (choices != NULL) {
         read_choices(reader, choices, challenge);
     }
-    if (choices != NULL && reader->source->problems.count == before) { /* else names in designs would seem unknown */
+    /* Otherwise the names in designs would be reported as unknown. */
+    if (choices != NULL && reader->source->problems.count == before) {
         check_budget(reader, item, challenge);
         if (start != NULL) {
             size_t inner = reader_enter(reader, "start");

@@ -194,7 +194,7 @@ static const struct field dist_fields[] = {
      .object = &shifted_type,
      .is_alternative = true,
      .meaning = "A distribution plus a constant"},
-    {.name = "measured", /* becomes an empirical one */
+    {.name = "measured", /* is read into an empirical distribution */
      .type = FIELD_CUSTOM,
      .read = read_measured,
      .is_alternative = true,
@@ -237,7 +237,7 @@ static bool check_mean(struct reader *reader, const struct field *field, const c
 }
 
 bool reader_times(struct reader *reader, const struct field *field, const cJSON *item, void *to) {
-    struct field part = *field; /* a duration, or two: within the field's limits */
+    struct field part = *field; /* one or two durations, within the field's limits */
     struct dist *dist = reader_alloc(reader, 1, sizeof *dist);
     part.offset = 0;
     *(const struct dist **)to = dist;

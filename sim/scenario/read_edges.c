@@ -16,7 +16,7 @@ struct edges {
     uint32_t edge_count, edge_capacity;
     const char **names;
     uint32_t name_count, name_capacity;
-    uint32_t *places; /* open addressing: numbers of names plus 1 */
+    uint32_t *places; /* hash table with open addressing: name numbers plus 1 */
     uint32_t place_count;
 };
 
@@ -62,7 +62,7 @@ static int compare_edges(const void *a, const void *b) {
     return order != 0 ? order : (one->follower > other->follower) - (one->follower < other->follower);
 }
 
-/* Keeps each edge once, and none from a user to itself. */
+/* Drops duplicate edges and self-loops. */
 static void take_over(struct edges *edges, struct graph_config *graph) {
     uint32_t kept = 0;
     if (edges->edge_count > 0) {
@@ -122,8 +122,8 @@ static bool are_numbers(const char *const fields[TABLE_MOST_COLUMNS], uint32_t c
     return count > 0;
 }
 
-/* Finds the columns by the names in the first line; false if it has none. If only one is named, the one beside it is
- * the other. */
+/* Finds the columns by the names in the first line; false if it has no names. If only one of the two columns is named,
+ * the adjacent column is taken as the other. */
 static bool find_columns(const char *const fields[TABLE_MOST_COLUMNS], uint32_t count, struct columns *columns) {
     uint32_t found[] = {TABLE_MOST_COLUMNS, TABLE_MOST_COLUMNS, TABLE_MOST_COLUMNS};
     for (uint32_t i = 0; i < count; i++) {
@@ -254,7 +254,8 @@ static void read_edge_array(struct edges *edges, const cJSON *item) {
     }
 }
 
-/* The resolved scenario holds the edges themselves, so that it runs without the file; for a long file, its path. */
+/* The resolved scenario holds the edges themselves, so that it runs without the file. For a long file, it holds the
+ * path instead. */
 static void put_edges_into(cJSON *item, const struct graph_config *graph) {
     enum { MOST_INSIDE = 10000 };
     if (graph->edge_count > MOST_INSIDE) {

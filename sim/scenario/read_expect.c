@@ -52,8 +52,8 @@ static const struct field expectation_fields[] = {
      .is_alternative = true,
      .schema = "{\"type\": \"string\", \"pattern\": \"^(P[AC?-]|E[LC?]|P[AC?-]/E[LC?])$\"}",
      .expected = "a PACELC label such as \"PA/EL\", \"PC\" or \"EC\"",
-     .meaning =
-         "The PACELC label that the run shows: under partition A or C (- neither, ? undecided), otherwise L or C (?)"},
+     .meaning = "The PACELC label that the run shows: during a partition A or C (- for neither, ? for undecided); "
+                "otherwise L or C (? for undecided)"},
     {.name = "sometimes",
      .type = FIELD_CUSTOM,
      .is_alternative = true,
@@ -64,7 +64,7 @@ static const struct field expectation_fields[] = {
      .type = FIELD_CUSTOM,
      .schema = "{\"enum\": [\"holds\", \"violated\"]}",
      .expected = "\"holds\" or \"violated\"",
-     .meaning = "With \"check\": violated means that the check must fail. Default holds"},
+     .meaning = "With \"check\": violated means that the check must fail. Default: holds"},
     {.name = "effect",
      .type = FIELD_FLAG,
      .offset = offsetof(struct expectation, is_effect),
@@ -87,7 +87,7 @@ static const struct field expectation_fields[] = {
                "\"additionalProperties\": false}]}",
      .expected = "a window: \"all\", \"partition\", \"healing\", \"connected\", the name of a fault or phase, or "
                  "{\"from\": \"10s\", \"to\": \"20s\"}",
-     .meaning = "With \"metric\": the time it covers. Default all, which starts after the warm-up"},
+     .meaning = "With \"metric\": the time it covers. Default: all, which starts after the warm-up"},
     {.name = "touched",
      .type = FIELD_CUSTOM,
      .object = &bounds_type,
@@ -242,7 +242,7 @@ static bool is_of_a_model(const struct scenario *scenario, const char *name) {
     return false;
 }
 
-/* Prefixes of a metric's name: workloads, unless there is only one, and systems. */
+/* The possible prefixes of a metric's name: the systems, and the workloads if there are several. */
 static const char **owners_of_metrics(struct reader *reader, size_t *count) {
     const struct scenario *scenario = reader->scenario;
     const char **names =
@@ -290,7 +290,7 @@ static void read_metric(struct reader *reader, const cJSON *item, struct expecta
     const struct scenario *scenario = reader->scenario;
     cJSON *metric = cJSON_GetObjectItemCaseSensitive(item, "metric");
     const char *released = cJSON_IsString(metric) ? metric_released_name(metric->valuestring, reader->arena) : NULL;
-    if (released != NULL && released != metric->valuestring) { /* for the resolved scenario */
+    if (released != NULL && released != metric->valuestring) { /* the resolved scenario uses the released name */
         cJSON_SetValuestring(metric, released);
     }
     size_t mark = reader_enter(reader, "metric"), count = 0;

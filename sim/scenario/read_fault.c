@@ -7,7 +7,8 @@
 
 /* ---- Times ---- */
 
-#define LEAST_GAP 1e-6 /* from one start to the next, in seconds: a run with more frequent faults never ends */
+/* Minimum time between two starts, in seconds; with more frequent faults a run would never end. */
+#define LEAST_GAP 1e-6
 
 static const struct field random_fields[] = {{.name = "mean_gap",
                                               .type = FIELD_DURATION,
@@ -80,7 +81,7 @@ static const struct field fault_fields[] = {
     {.name = "name",
      .type = FIELD_TEXT,
      .offset = offsetof(struct fault_config, name),
-     .meaning = "Name for windows and expectations. Default partition-1 and so on"},
+     .meaning = "Name for windows and expectations. Default: partition-1 and so on"},
     {.name = "at",
      .type = FIELD_DURATION,
      .offset = offsetof(struct fault_config, at),
@@ -89,7 +90,7 @@ static const struct field fault_fields[] = {
      .type = FIELD_CUSTOM,
      .read = read_length,
      .object = &dist_type,
-     .meaning = "Duration, fixed or random each time. Default until the end of the run. Restarts, clock jumps and "
+     .meaning = "Duration, fixed or random each time. Default: until the end of the run. Restarts, clock jumps and "
                 "corruption have no duration"},
     {.name = "every",
      .type = FIELD_CUSTOM,
@@ -102,13 +103,13 @@ static const struct field fault_fields[] = {
      .read = read_jitter,
      .object = &dist_type,
      .meaning = "With a fixed \"every\": random delay of each start, up to this duration or from this distribution. "
-                "Default 0"},
+                "Default: 0"},
     {.name = "count",
      .type = FIELD_COUNT,
      .offset = offsetof(struct fault_config, count),
      .low = 1,
      .high = 1e6,
-     .meaning = "With \"every\": maximum number of repetitions. Default unlimited"},
+     .meaning = "With \"every\": maximum number of repetitions. Default: unlimited"},
     {.name = "random",
      .type = FIELD_OBJECT,
      .object = &random_faults_type,
@@ -116,7 +117,7 @@ static const struct field fault_fields[] = {
     {.name = "each",
      .type = FIELD_FLAG,
      .offset = offsetof(struct fault_config, is_each),
-     .meaning = "Draw a separate duration from \"for\" for each affected node. Default false"},
+     .meaning = "Draw a separate duration from \"for\" for each affected node. Default: false"},
     {.name = NULL}};
 
 const struct object_type fault_type = {
@@ -149,7 +150,7 @@ static void check_schedule(struct reader *reader, const cJSON *item, struct faul
     }
 }
 
-/* A fault that hits nodes one by one, and lasts, may have a different length at each. */
+/* Only a lasting fault that hits individual nodes can have a different length at each node. */
 static void check_each(struct reader *reader, const cJSON *item, const struct fault_config *fault) {
     const struct fault_description *kind = &fault_kinds[fault->kind];
     bool hits_nodes =

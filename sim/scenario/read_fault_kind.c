@@ -30,7 +30,7 @@ static bool read_timer(struct reader *reader, const struct field *field, const c
     *(const char **)to = name;
     for (uint32_t i = 0; name != NULL && i < reader->scenario->system_count; i++) {
         const struct model *model = reader->systems[i].model;
-        if (model == NULL) { /* an unknown model is a problem of its own */
+        if (model == NULL) { /* an unknown model is reported elsewhere */
             return false;
         }
         for (const char *const *timer = model->timers; timer != NULL && *timer != NULL; timer++) {
@@ -98,7 +98,7 @@ static const struct object_type *type_of_arguments(struct arena *arena, const st
     return type;
 }
 
-/* A bare target, which may be an object too, is the first argument; the others have their defaults. */
+/* A bare target, which may also be an object, is the first argument; the other arguments keep their defaults. */
 static bool read_bare_or_whole(struct reader *reader, const struct field *field, const cJSON *item, void *to) {
     uint32_t before = reader->source->problems.count;
     if (cJSON_IsObject(item) && json_get(item, "random") == NULL && json_get(item, "clients") == NULL) {

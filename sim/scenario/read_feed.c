@@ -20,7 +20,7 @@ void read_feed(struct reader *reader, const cJSON *item, struct workload_config 
     }
     if (reader->scenario->graph.users == 0) {
         if (reader->scenario->graph.built != NULL) {
-            return; /* that is another problem */
+            return; /* that problem is reported elsewhere */
         }
         reader_fail(reader, json_get(item, "kind"),
                     "the follower graph is missing; expected \"inputs\": {\"graph\": {...}} in the scenario");

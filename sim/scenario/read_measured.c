@@ -26,7 +26,7 @@ static const struct field measured_fields[] = {
     {.name = "column",
      .type = FIELD_TEXT,
      .offset = offsetof(struct measured, wish.column),
-     .meaning = "The table column with the durations. Default the one named latency, duration or elapsed"},
+     .meaning = "The table column with the durations. Default: the one named latency, duration or elapsed"},
     {.name = "metric",
      .type = FIELD_TEXT,
      .offset = offsetof(struct measured, wish.metric),
@@ -43,13 +43,13 @@ static const struct field measured_fields[] = {
      .read = reader_empirical,
      .expected = "an array of durations",
      .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"$ref\": \"#/$defs/duration\"}}",
-     .meaning = "The values that a run has read from the file. With them, the file is not needed"},
+     .meaning = "The values that a run has read from the file. If they are given, the file is not needed"},
     {.name = NULL}};
 
 const struct object_type measured_type = {
     .name = "measured", .what = "an object such as {\"file\": \"latencies.csv\"}", .fields = measured_fields};
 
-/* ---- What was read, beside what is used ---- */
+/* ---- Comparing the measured values with those used ---- */
 
 static double quantile_of(const struct latencies *latencies, double share) {
     if (latencies->value_count > 0) {

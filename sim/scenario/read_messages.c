@@ -46,7 +46,7 @@ static void check_route(struct reader *reader, const cJSON *item, const struct w
     }
 }
 
-/* For a model whose topics exist from the beginning. */
+/* Checks the topic, for a model whose topics all exist from the start. */
 static void check_topic(struct reader *reader, const cJSON *item, const struct workload_config *workload,
                         const char *name, uint64_t topic) {
     const struct system_config *system = workload->target == UINT32_MAX ? NULL : &reader->systems[workload->target];

@@ -1,4 +1,4 @@
-/* Which operations a workload invokes: its mix, or a YCSB workload that stands for one. */
+/* Which operations a workload invokes: its mix, or a YCSB workload that defines a mix. */
 #include "sim/scenario/reader.h"
 
 #include <string.h>
@@ -8,7 +8,7 @@ static const char *const ycsb_names[] = {"A", "B", "C", "D", "E", "F", NULL};
 #define MIX_FIELD(text, kind)                                                                                          \
     { .name = text, .type = FIELD_SHARE, .offset = (kind) * sizeof(double), .meaning = "Share of the operations" }
 
-/* In the order of enum operation_kind; and the kinds that count as writes. */
+/* In the order of enum operation_kind, followed by the variants that count as writes. */
 static const struct field mix_fields[] = {
     MIX_FIELD("read", OP_READ),
     MIX_FIELD("write", OP_WRITE),
@@ -50,7 +50,8 @@ static const struct field mix_fields[] = {
 const struct object_type mix_type = {
     .name = "mix", .what = "an object of shares, such as {\"read\": 0.5, \"write\": 0.5}", .fields = mix_fields};
 
-/* YCSB: Cooper et al., Benchmarking Cloud Serving Systems with YCSB, SoCC 2010, table 2. An insert of D is a write. */
+/* YCSB: Cooper et al., Benchmarking Cloud Serving Systems with YCSB, SoCC 2010, table 2. Workload D's inserts are
+ * modelled as writes. */
 static void apply_ycsb(struct workload_config *workload, int32_t which) {
     static const double reads[] = {0.5, 0.95, 1, 0.95, 0, 0.5};
     workload->mix[OP_READ] = reads[which];
@@ -141,7 +142,8 @@ static void check_operations(struct reader *reader, const cJSON *item, const str
     bool is_whole = workload->consumers.acknowledge == ACKNOWLEDGE_WITH_OUTCOME;
     bool has_parts = workload_has_messages(workload) && workload->parts > 0;
     bool has_transactions = (model->operations & 1u << OP_TRANSACTION) != 0;
-    needed = workload_has_transactions(workload) && !has_transactions ? 0 : needed; /* one problem is enough */
+    /* Avoids reporting the same problem twice. */
+    needed = workload_has_transactions(workload) && !has_transactions ? 0 : needed;
     needed |= workload_kinds[workload->kind].needs | (is_whole || has_parts ? 1u << OP_TRANSACTION : 0);
     if (workload->consumers.count > 0) {
         bool has_groups = workload->consumers.groups > 1 || workload->consumers.group > 1;

@@ -21,7 +21,7 @@ static const struct field path_fields[] = {
     {.name = "bandwidth",
      .type = FIELD_BANDWIDTH,
      .offset = offsetof(struct path_config, bits_per_second),
-     .meaning = "For the network: bandwidth of each node's and client's port, per direction. Default unlimited. For a "
+     .meaning = "For the network: bandwidth of each node's and client's port, per direction. Default: unlimited. For a "
                 "link or message type: an additional limit"},
     {.name = "ordered",
      .type = FIELD_FLAG,
@@ -101,7 +101,7 @@ static const struct field network_fields[] = {
      .low = 1e-6,
      .high = 120,
      .meaning = "With the transport \"tcp\": the retransmission timeout of a new connection, until a message on it has "
-                "been acknowledged. Without a handshake, RFC 6298 and Linux take 1s. By default it is derived from the "
+                "been acknowledged. Without a handshake, RFC 6298 and Linux use 1s. By default it is derived from the "
                 "usual round trip, as after a handshake"},
     {.name = NULL}};
 
@@ -142,8 +142,8 @@ const struct object_type message_path_type = {
     .also_offset = offsetof(struct message_path_config, path)};
 
 /* Mean round trips between five regions of Amazon EC2 in milliseconds, as measured by Bailis et al., Highly Available
- * Transactions: Virtues and Limitations, VLDB 2014, table 1c; on the diagonal, between two availability zones of
- * us-east, table 1b (B to C). */
+ * Transactions: Virtues and Limitations, VLDB 2014, table 1c; the diagonal holds the round trip between two
+ * availability zones of us-east, table 1b (B to C). */
 enum { EC2_REGIONS = 5, AZURE_REGIONS = 8 };
 static const char *const ec2_names[] = {"us-east", "us-west", "eu-west", "ap-northeast", "ap-southeast"};
 static const double ec2_round_trip_ms[EC2_REGIONS * EC2_REGIONS] = {
@@ -154,9 +154,9 @@ static const double ec2_round_trip_ms[EC2_REGIONS * EC2_REGIONS] = {
     253.5, 234.4, 234.1, 90.6,  1.08,  /* Singapore */
 };
 
-/* Median round trips between regions of Microsoft Azure in milliseconds, from the row's to the column's, over the 30
- * days before 2 July 2026: "Azure network round-trip latency statistics", learn.microsoft.com. On the diagonal, the
- * most that Azure aims for between the availability zones of a region. */
+/* Median round trips between regions of Microsoft Azure in milliseconds, from the row's region to the column's, over
+ * the 30 days before 2 July 2026: "Azure network round-trip latency statistics", learn.microsoft.com. The diagonal
+ * holds Azure's target maximum between the availability zones of a region. */
 static const char *const azure_names[] = {"east-us",       "west-us-2",      "brazil-south", "west-europe",
                                           "central-india", "southeast-asia", "japan-east",   "australia-east"};
 static const double azure_round_trip_ms[AZURE_REGIONS * AZURE_REGIONS] = {
@@ -307,7 +307,7 @@ static void read_link(struct reader *reader, const cJSON *item, struct link_conf
     }
 }
 
-/* Names of message types: of all models in use, and those of clients. */
+/* Checks the name of a message type: it must belong to a model in use, or to the clients. */
 bool reader_message(struct reader *reader, const cJSON *at, bool at_key, const char *name) {
     size_t count = 2;
     for (uint32_t pass = 0; pass < 2; pass++) {
@@ -319,7 +319,7 @@ bool reader_message(struct reader *reader, const cJSON *at, bool at_key, const c
         count = 2;
         for (uint32_t i = 0; i < reader->scenario->system_count; i++) {
             const struct model *model = reader->systems[i].model;
-            if (model == NULL) { /* an unknown model is a problem of its own */
+            if (model == NULL) { /* an unknown model is reported elsewhere */
                 return false;
             }
             for (const struct message_type *type = model->messages; type != NULL && type->name != NULL;

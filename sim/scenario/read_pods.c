@@ -1,4 +1,5 @@
-/* The pods in which systems run in reality. They change no run: tools that inject faults into Kubernetes need them. */
+/* The Kubernetes pods in which the real systems run. They do not affect a run; only tools that inject faults into
+ * Kubernetes need them. */
 #include "sim/scenario/reader.h"
 
 static bool read_labels(struct reader *reader, const struct field *field, const cJSON *item, void *to) {
@@ -41,7 +42,7 @@ static const struct field pods_fields[] = {
     {.name = "stateful_set",
      .type = FIELD_TEXT,
      .offset = offsetof(struct pods_config, stateful_set),
-     .meaning = "Name of the StatefulSet: with \"db\", the first node is the pod db-0. Without labels, default the "
+     .meaning = "Name of the StatefulSet: with \"db\", the first node is the pod db-0. Default without labels: the "
                 "system's name"},
     {.name = "count",
      .type = FIELD_COUNT,

@@ -56,7 +56,7 @@ static const struct field retries_fields[] = {
      .offset = offsetof(struct retries_config, timeout),
      .low = 1e-9,
      .high = -1,
-     .meaning = "Timeout of an attempt. Default the deadline"},
+     .meaning = "Timeout of an attempt. Default: the deadline"},
     {.name = NULL}};
 
 const struct object_type retries_type = {
@@ -103,7 +103,7 @@ static const struct field policy_fields[] = {
      .choices = route_names,
      .expected = "one of \"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\"",
      .meaning = "Which node gets a request; key: the one that serves the operation's key, as far as the client knows. "
-                "Default key if the model spreads keys over its nodes, otherwise leader if it has one, otherwise "
+                "Default: key if the model spreads keys over its nodes, otherwise leader if it has one, otherwise "
                 "nearest if both sides are in regions, otherwise random"},
     {.name = "retries",
      .type = FIELD_OBJECT,
@@ -142,7 +142,7 @@ static const struct field policy_fields[] = {
 const struct object_type policy_type = {
     .name = "policy", .what = "an object that says how to call a system", .fields = policy_fields};
 
-/* For use once the systems are known. `is_placed`: the caller is in a region. */
+/* Call it once the systems are known. `is_placed`: the caller is in a region. */
 void read_route(struct reader *reader, const cJSON *item, uint32_t target, bool is_placed, struct call_policy *policy) {
     const struct system_config *system = target == UINT32_MAX ? NULL : &reader->systems[target];
     const struct model *model = system == NULL ? NULL : system->model;

@@ -1,4 +1,4 @@
-/* The systems: their models, the number of their machines, and the properties of these. */
+/* The systems: their models, and the number and properties of their machines. */
 #include "sim/scenario/products.h"
 #include "sim/scenario/reader.h"
 
@@ -8,7 +8,8 @@ static const char *const full_choices[] = {"drop", "reject", NULL};       /* in 
 static const char *const order_choices[] = {"first-in", "last-in", NULL}; /* enum queue_order */
 static const char *const queue_bug_choices[] = {"none", "late-count", NULL};
 
-/* Linux writes data older than 30 s to disk (vm.dirty_expire_centisecs), however much later a program asks for it. */
+/* Linux writes data older than 30 s to disk (vm.dirty_expire_centisecs), even if the program has not requested a
+ * sync. */
 static const sim_time patience_of_systems = 30 * SIM_SECOND;
 
 static const struct field periodic_fields[] = {
@@ -50,7 +51,7 @@ static const struct field disk_fields[] = {
      .type = FIELD_DIST,
      .offset = offsetof(struct system_config, disk_sync),
      .preset = "\"0ms\"",
-     .meaning = "How long a sync takes until data is durable, without the time for the bytes written"},
+     .meaning = "Time that a sync takes to make data durable, excluding the time to transfer the bytes"},
     {.name = "throughput",
      .type = FIELD_BANDWIDTH,
      .offset = offsetof(struct system_config, disk_bits_per_second),
@@ -60,8 +61,8 @@ static const struct field disk_fields[] = {
      .type = FIELD_DIST,
      .offset = offsetof(struct system_config, disk_read),
      .preset = "\"0ms\"",
-     .meaning = "How long a running node takes to read one block, without the time for its bytes; only some models do "
-                "that. Reads and syncs wait in the same queue"},
+     .meaning = "How long a running node takes to read one block, excluding the time to transfer its bytes; only some "
+                "models read blocks. Reads and syncs wait in the same queue"},
     {.name = "when",
      .type = FIELD_CUSTOM,
      .offset = offsetof(struct system_config, disk_delay),
@@ -82,15 +83,14 @@ static const struct field clock_fields[] = {
      .expected = "a duration such as \"-5ms\", or an array of them",
      .schema = "{\"anyOf\": [{\"$ref\": \"#/$defs/signed-duration\"}, {\"type\": \"array\", \"minItems\": 1, "
                "\"items\": {\"$ref\": \"#/$defs/signed-duration\"}}]}",
-     .meaning = "Wall clock minus true time, or an array with one value per node, repeated if shorter. Default 0"},
+     .meaning = "Wall clock minus true time, or an array with one value per node, repeated if shorter. Default: 0"},
     {.name = "drift_ppm",
      .type = FIELD_CUSTOM,
      .expected = "a number, or an array of them",
      .schema = "{\"anyOf\": [{\"type\": \"number\"}, {\"type\": \"array\", \"minItems\": 1, \"items\": {\"type\": "
                "\"number\"}}]}",
-     .meaning =
-         "How much faster than true time both clocks run, in parts per million, or an array with one value per node, "
-         "repeated if shorter. Default 0"},
+     .meaning = "How much faster than true time both clocks run, in parts per million, or an array with one value per "
+                "node, repeated if shorter. Default: 0"},
     {.name = NULL}};
 
 const struct object_type clock_type = {
@@ -182,13 +182,13 @@ static const struct field system_fields[] = {
     {.name = "bandwidth",
      .type = FIELD_BANDWIDTH,
      .offset = offsetof(struct system_config, port_bits_per_second),
-     .meaning = "Bandwidth of each node's network port, per direction. Default as in \"network\""},
+     .meaning = "Bandwidth of each node's network port, per direction. Default: as in \"network\""},
     {.name = NULL}};
 
 const struct object_type system_type = {
     .name = "system", .what = "an object that describes a system", .fields = system_fields};
 
-/* People may give the name of a product. A plug-in's model is known once --plugin names its file. */
+/* Reports an unknown model. The user may have given a product's name, or left out --plugin for a plug-in's model. */
 static bool fail_model(struct reader *reader, const cJSON *at, const char *name, const char *const *names,
                        size_t count) {
     struct text models = {0};
@@ -261,7 +261,7 @@ static void read_params(struct reader *reader, const cJSON *item, struct system_
     cJSON_Delete(empty);
 }
 
-/* Reads a value, or an array of values that is repeated: the element for each node, through `read`. */
+/* Reads one value per node with `read`, from a single value or from an array that is repeated as needed. */
 static bool read_cycled(struct reader *reader, const cJSON *item, const struct field *element, void *values,
                         size_t size, uint32_t nodes) {
     if (!cJSON_IsArray(item)) {
@@ -323,7 +323,7 @@ static void read_clock(struct reader *reader, const cJSON *item, struct system_c
 
 enum { COMMON_SERVICES = 4 };
 
-/* A model's message types and the keys that every system has; the names for suggestions. */
+/* Names for suggestions: the model's message types, and the keys that every system has. */
 static const char **service_names(struct reader *reader, const struct model *model, size_t *types) {
     *types = 0;
     while (model->messages != NULL && model->messages[*types].name != NULL) {
@@ -433,7 +433,7 @@ static void read_system(struct reader *reader, const cJSON *item, struct system_
     check_system(reader, item, system);
     if (system->nodes > SCENARIO_MOST_ENDPOINTS - scenario->node_count) {
         reader_fail(reader, item, "too many nodes in total; expected at most %d", SCENARIO_MOST_ENDPOINTS);
-        system->nodes = 0; /* unknown from here on */
+        system->nodes = 0; /* later checks treat the number of nodes as unknown */
     }
     if (system->model != NULL && system->model->is_single && system->nodes > 1) {
         reader_fail(reader, json_get(item, "nodes"), "the model \"%s\" is a single server; expected \"nodes\": 1",

@@ -1,7 +1,7 @@
 /* TARGET: "store/3", "leader", "store/leader", "followers", {"random": 2}, {"clients": "store/3"}, a system, a region.
  *
- * "store/leader", "store/minority" and "of": "store" name a system. Without one, leaders, followers and random nodes
- * are from all systems, a minority or majority from the first. */
+ * "store/leader", "store/minority" and "of": "store" name a system. If no system is named, leaders, followers and
+ * random nodes come from all systems, and a minority or majority comes from the first. */
 #include "sim/scenario/reader.h"
 
 #include <stdlib.h>
@@ -29,7 +29,7 @@ static const struct field target_fields[] = {
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"string\"}",
      .expected = "the name of a system",
-     .meaning = "The system to choose random nodes from. Default all systems"},
+     .meaning = "The system to choose random nodes from. Default: all systems"},
     {.name = NULL}};
 
 const struct object_type target_type = {.name = "target",
@@ -97,7 +97,7 @@ static bool check_leader(struct reader *reader, const cJSON *at, uint32_t system
         const struct model *model = reader->systems[i].model;
         if (system == UINT32_MAX || system == i) {
             has_model = has_model || model != NULL;
-            if (model == NULL || model->has_leader) { /* an unknown model is a problem of its own */
+            if (model == NULL || model->has_leader) { /* an unknown model is reported elsewhere */
                 return true;
             }
         }
@@ -206,7 +206,7 @@ static bool read_object(struct reader *reader, const cJSON *item, struct selecto
     }
     uint32_t nodes = to->system == UINT32_MAX ? reader->scenario->node_count : reader->systems[to->system].nodes;
     for (uint32_t i = 0; i < reader->scenario->system_count; i++) {
-        nodes = reader->systems[i].nodes == 0 ? 0 : nodes; /* a wrong number is a problem of its own */
+        nodes = reader->systems[i].nodes == 0 ? 0 : nodes; /* an invalid node count is reported elsewhere */
     }
     return nodes == 0 || to->index <= nodes ||
            reader_fail(reader, json_get(item, "random"), "found %u random nodes of %u; expected at most %u", to->index,
@@ -217,7 +217,7 @@ bool read_target(struct reader *reader, const cJSON *item, uint32_t allowed, str
     if (!cJSON_IsString(item) && !cJSON_IsObject(item)) {
         return reader_fail_expected(reader, item, EXPECTED_TARGET);
     }
-    if (reader->scenario->system_count == 0) { /* that is a problem of its own */
+    if (reader->scenario->system_count == 0) { /* that problem is reported elsewhere */
         return false;
     }
     if (!(cJSON_IsString(item) ? read_name(reader, item, to) : read_object(reader, item, to))) {

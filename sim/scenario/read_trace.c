@@ -1,8 +1,8 @@
 /* Arrival times from a file: one on each line, a column of a table, or an access log.
  *
- * Times since 1970 and dates count from the first of them, all others from the start of the run. Logs are written when
- * a reply is complete, so their lines may be out of order. If they have whole seconds only, arrivals in the same second
- * are spread evenly over it. */
+ * Unix times and dates count from the earliest one; all other times count from the start of the run. Logs are written
+ * when a reply is complete, so their lines may be out of order. If they have whole seconds only, arrivals in the same
+ * second are spread evenly over it. */
 #include "sim/base/units.h"
 #include "sim/scenario/reader.h"
 #include "sim/scenario/table.h"
@@ -48,7 +48,7 @@ static bool skip(const char **text, const char *characters) {
     return is_there;
 }
 
-/* ".25", in units of `unit` per second; 0 if there is no fraction. */
+/* Reads a fraction such as ".25", in units of `unit` per second; 0 if there is no fraction. */
 static int64_t read_fraction(const char **text, int64_t unit) {
     int64_t fraction = 0;
     for (bool is_there = skip(text, ".,"); is_there && **text >= '0' && **text <= '9'; (*text)++) {
@@ -58,8 +58,8 @@ static int64_t read_fraction(const char **text, int64_t unit) {
     return fraction;
 }
 
-/* Seconds since 1970 as a plain number, or milliseconds, microseconds or nanoseconds, depending on the number's
- * length. */
+/* Reads a Unix time. The number's length decides whether it is in seconds, milliseconds, microseconds or
+ * nanoseconds. */
 static bool read_epoch(const char *text, struct arrival *to) {
     size_t digits = strspn(text, "0123456789");
     int64_t unit = digits == 10 ? SIM_SECOND : digits == 13 ? SIM_MILLISECOND : digits == 16 ? SIM_MICROSECOND : 1;
@@ -78,7 +78,7 @@ static bool read_epoch(const char *text, struct arrival *to) {
 /* Days since 1970 in the Gregorian calendar. */
 static int64_t days_of(int64_t year, int64_t month, int64_t day) {
     static const int before[] = {0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334};
-    int64_t last = year - 1; /* leap days until the end of that year, and in this one */
+    int64_t last = year - 1; /* leap days are counted up to the end of the previous year; this year's is added below */
     int64_t leap_days = last / 4 - last / 100 + last / 400 - (1969 / 4 - 1969 / 100 + 1969 / 400);
     bool is_leap = (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
     return 365 * (year - 1970) + leap_days + before[month - 1] + (is_leap && month > 2) + day - 1;
@@ -178,7 +178,8 @@ static bool read_header(struct trace *trace, char *line) {
         if (is_time_column(fields[i])) {
             trace->column = i;
             trace->columns = count;
-            trace->separator = count == 1 ? '\n' : trace->separator; /* the only column: its dates may have blanks */
+            /* A single column is not split, because dates may contain spaces. */
+            trace->separator = count == 1 ? '\n' : trace->separator;
             return true;
         }
     }

@@ -23,14 +23,15 @@ static const struct field use_fields[] = {
      .offset = offsetof(struct use_reading, share),
      .preset = "1",
      .meaning =
-         "Share of the requests that call this system; only for models without fixed names for the systems they use"},
+         "Share of the requests that call this system; only for models that let the scenario name their dependencies"},
     {.name = "count",
      .type = FIELD_COUNT,
      .offset = offsetof(struct use_reading, count),
      .low = 1,
      .high = 1000,
      .preset = "1",
-     .meaning = "Number of calls per such request; only for the same models"},
+     .meaning = "Number of calls per request that calls this system; only for models that let the scenario name their "
+                "dependencies"},
     {.name = NULL}};
 
 const struct object_type use_type = {.name = "use",
@@ -71,7 +72,7 @@ static void fail_unknown_use(struct reader *reader, const cJSON *at, const struc
         names[i] = model->uses[i].name;
     }
     if (count == 0) {
-        reader_fail(reader, at, "the model \"%s\" calls no other system; expected no \"%s\"", model->name, at->string);
+        reader_fail(reader, at, "the model \"%s\" calls no other system; remove \"%s\"", model->name, at->string);
     } else {
         reader_fail_unknown(reader, at, true, "use", at->string, names, count);
     }
@@ -107,7 +108,7 @@ static void check_apart(struct reader *reader, const cJSON *uses, const struct m
     }
 }
 
-/* The operations that a system requests from another one, or passes on, must be supported there. */
+/* A dependency must support the operations that a system requests from it or forwards to it. */
 static void check_served(struct reader *reader, const cJSON *at, const struct system_config *system,
                          const struct model_use *use, uint32_t used) {
     const struct model *asked = reader->systems[used].model;
@@ -152,7 +153,7 @@ static void follow_operations(struct reader *reader, const cJSON *at, uint32_t s
         if (!use->is_passed_on || model == NULL || seen[next]) {
             continue;
         }
-        /* Operations that the system supports without passing them on. */
+        /* Operations that the system handles without forwarding them. */
         uint64_t kept = use->operations == 0 ? 0 : ((UINT64_C(1) << OPERATION_COUNT) - 1) & ~use->operations;
         for (uint32_t kind = 0; kind < ABILITY_COUNT; kind++) {
             if ((abilities & ~kept & ~reader_abilities(model) & UINT64_C(1) << kind) != 0) {
@@ -188,7 +189,8 @@ static void mark_asked(const struct reader *reader, uint32_t from, bool *seen) {
     }
 }
 
-/* Systems that depend on each other in a cycle would call each other forever: without latency, at one instant. */
+/* Systems that depend on each other in a cycle would call each other forever. Without latency, simulated time would
+ * never advance. */
 static void check_circle(struct reader *reader, const cJSON *item, uint32_t system) {
     const struct dist *latency = &reader->scenario->network.base.latency;
     if (latency->kind != DIST_CONSTANT || latency->a > 0) {
@@ -220,7 +222,8 @@ static struct use_config read_use(struct reader *reader, const cJSON *item, cons
     reader_object(reader, &use_type, short_form != NULL ? short_form : item, &reading);
     reader->preset_of = outer;
     if (!cJSON_IsObject(item) || json_get(item, "deadline") == NULL) {
-        reading.policy.deadline = SIM_NEVER; /* a caller on behalf of a client waits as long as the client does */
+        /* A node that calls on behalf of a client waits as long as the client does. */
+        reading.policy.deadline = SIM_NEVER;
     }
     const char *text = name == NULL ? NULL : reader_text(reader, name, use_type.what);
     use.system = text == NULL ? UINT32_MAX : reader_system(reader, name, text);
@@ -240,8 +243,8 @@ static struct use_config read_use(struct reader *reader, const cJSON *item, cons
     return use;
 }
 
-/* `at`: the given "uses", or the system. `configs` has `count` dependencies: those that the model declares come
- * first. */
+/* `at` is the system's "uses", or the system itself if it has none. `configs` has `count` dependencies; those that the
+ * model declares come first. */
 static void check_missing(struct reader *reader, const cJSON *at, const struct system_config *system,
                           const struct use_config *configs, uint32_t count) {
     const struct model *model = system->model;
@@ -250,7 +253,7 @@ static void check_missing(struct reader *reader, const cJSON *at, const struct s
     bool has_own_parts = open->name != NULL && open->order_part != NULL && count > declared;
     for (uint32_t i = 0; i < declared; i++) {
         const struct model_use *use = &model->uses[i];
-        if (configs[i].policy != NULL) { /* it is given, but invalid: that is a problem of its own */
+        if (configs[i].policy != NULL) { /* it is given but invalid, which is reported elsewhere */
             continue;
         }
         const char *wrong = use->is_optional && model->check_use != NULL && system->params != NULL
@@ -274,7 +277,7 @@ static void check_missing(struct reader *reader, const cJSON *at, const struct s
     }
 }
 
-/* An order that takes more systems could not be judged. */
+/* Limits the number of systems in an order, because a larger order could not be checked. */
 static void check_order_parts(struct reader *reader, const cJSON *uses, const struct model *model,
                               const struct use_config *configs, uint32_t count) {
     uint32_t parts = 0;

@@ -5,7 +5,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { MOST_CLIENTS = 10000000 }; /* over all workloads: each takes 1.3 kB of the 14 GiB for the state of a run */
+/* Total for all workloads: each client takes 1.3 kB of the 14 GiB for a run's state. */
+enum { MOST_CLIENTS = 10000000 };
 
 static const char *kind_row(uint32_t index, const char **meaning) {
     const struct workload_description *row = index < WORKLOAD_KIND_COUNT ? &workload_kinds[index] : NULL;
@@ -32,7 +33,7 @@ static const struct field workload_fields[] = {
      .schema = "{\"anyOf\": [{\"$ref\": \"#/$defs/count\"}, {\"type\": \"object\", \"additionalProperties\": "
                "{\"$ref\": \"#/$defs/count\"}}]}",
      .expected = "a whole number from 1, or an object of regions and numbers",
-     .meaning = "Number of clients, in total or per region. Default 1"},
+     .meaning = "Number of clients, in total or per region. Default: 1"},
     {.name = "arrivals",
      .type = FIELD_CUSTOM,
      .object = &arrivals_type,
@@ -46,16 +47,15 @@ static const struct field workload_fields[] = {
     {.name = "mix",
      .type = FIELD_CUSTOM,
      .object = &mix_type,
-     .meaning = "Share of each operation; the sum is 1. Default: kv, register and rows half reads and half writes; "
-                "requests only requests; append half reads and half appends; feed 95% loads and 5% posts; questions "
-                "half orders, 40% timelines and 10% friends; counter and set half reads"},
+     .meaning = "Share of each operation; the sum is 1. Default: for kv, register and rows, half reads and half "
+                "writes; for requests, only requests; for append, half reads and half appends; for feed, 95% loads and "
+                "5% posts; for questions, half orders, 40% timelines and 10% friends; for counter and set, half reads"},
     {.name = "keys",
      .type = FIELD_CUSTOM,
      .object = &keys_type,
-     .meaning = "How operations choose their keys. Default uniform over 1000 keys; kinds register, requests, counter "
-                "and set use "
-                "1 key; kind append 10 keys, each replaced after 32 appends; kind rows 10 keys, all replaced together "
-                "after two writes per key"},
+     .meaning = "How operations choose their keys. Default: uniform over 1000 keys; kinds register, requests, counter "
+                "and set use 1 key; kind append 10 keys, each replaced after 32 appends; kind rows 10 keys, all "
+                "replaced together after two writes per key"},
     {.name = "ycsb",
      .type = FIELD_CUSTOM,
      .schema = "{\"enum\": [\"A\", \"B\", \"C\", \"D\", \"F\"]}",
@@ -67,18 +67,18 @@ static const struct field workload_fields[] = {
      .offset = offsetof(struct workload_config, compare),
      .choices = compared_by,
      .preset = "\"value\"",
-     .meaning = "What a cas compares with what its client last saw: the value, or the version, which also changes when "
-                "an old value returns"},
+     .meaning = "What a cas compares: the value that its client last saw, or the version. The version also changes if "
+                "an old value is written again"},
     {.name = "lifetime",
      .type = FIELD_DURATION,
      .offset = offsetof(struct workload_config, lifetime),
-     .meaning = "Lifetime of written values. Default unlimited"},
+     .meaning = "Lifetime of written values. Default: unlimited"},
     {.name = "parts",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"integer\", \"minimum\": 1, \"maximum\": 64}",
      .expected = "a whole number from 1 to 64",
-     .meaning = "Kinds append and rows: maximum number of operations in a transaction. Default 4. Kinds queue and log: "
-                "messages that a client sends in one transaction, all or none. Default without transactions"},
+     .meaning = "Kinds append and rows: maximum number of operations in a transaction. Default: 4. Kinds queue and "
+                "log: messages that a client sends in one transaction, all or none. Default: no transactions"},
     {.name = "least_parts",
      .type = FIELD_COUNT,
      .offset = offsetof(struct workload_config, least_parts),
@@ -106,8 +106,8 @@ static const struct field workload_fields[] = {
      .type = FIELD_COUNT64,
      .offset = offsetof(struct workload_config, existing_keys),
      .high = 1e12,
-     .meaning = "Number of keys, from the first, that have a value of that size at the start. The value counts as 0. "
-                "Default all, for kinds kv, register and staleness. The model memory starts empty"},
+     .meaning = "Number of keys, from the first, that have a value of \"value_size\" at the start. The value counts as "
+                "0. Default: all keys, for the kinds kv, register and staleness. The model memory starts empty"},
     {.name = "from",
      .type = FIELD_DURATION,
      .offset = offsetof(struct workload_config, from),
@@ -116,7 +116,7 @@ static const struct field workload_fields[] = {
     {.name = "until",
      .type = FIELD_DURATION,
      .offset = offsetof(struct workload_config, until),
-     .meaning = "No operation starts at or after this time. Default the scenario's duration. Payments stop 10 s "
+     .meaning = "No operation starts at or after this time. Default: the scenario's duration. Payments stop 10 s "
                 "earlier, or after three quarters of a short run, so that orders can finish"},
     {.name = "besides",
      .alias = "extra_operations",
@@ -128,7 +128,7 @@ static const struct field workload_fields[] = {
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"$ref\": \"#/$defs/duration\"}}",
      .expected = "durations such as [\"0ms\", \"5ms\"]",
-     .meaning = "Kind staleness: delays between the acknowledgement of a write and the reads. Default [\"0ms\"]"},
+     .meaning = "Kind staleness: delays between the acknowledgement of a write and the reads. Default: [\"0ms\"]"},
     {.name = "limit",
      .type = FIELD_CUSTOM,
      .object = &limit_type,
@@ -141,12 +141,12 @@ static const struct field workload_fields[] = {
      .type = FIELD_COUNT64,
      .offset = offsetof(struct workload_config, topic),
      .preset = "1",
-     .meaning = "Kinds queue and log, like all keys below: the number of the queue or topic"},
+     .meaning = "Number of the queue or topic. This key and those below are for the kinds queue and log"},
     {.name = "consumers",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"integer\", \"minimum\": 0}",
      .expected = "a whole number",
-     .meaning = "Number of consumers, which receive the messages that the clients send. Default 1"},
+     .meaning = "Number of consumers, which receive the messages that the clients send. Default: 1"},
     {.name = "groups",
      .type = FIELD_COUNT,
      .offset = offsetof(struct workload_config, consumers.groups),
@@ -165,7 +165,7 @@ static const struct field workload_fields[] = {
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"integer\", \"minimum\": 1, \"maximum\": 64}",
      .expected = "a whole number from 1 to 64",
-     .meaning = "Maximum number of messages that a consumer receives at a time. Default 1, for kind log 64"},
+     .meaning = "Maximum number of messages that a consumer receives at a time. Default: 1, for kind log 64"},
     {.name = "work",
      .type = FIELD_DIST,
      .offset = offsetof(struct workload_config, consumers.work),
@@ -176,8 +176,8 @@ static const struct field workload_fields[] = {
      .offset = offsetof(struct workload_config, consumers.acknowledge),
      .choices = acknowledgements,
      .preset = "\"after_work\"",
-     .meaning = "When a consumer acknowledges messages; with_outcome: in the transaction that sends their results, "
-                "both or neither"},
+     .meaning = "When a consumer acknowledges messages; with_outcome: atomically, in the transaction that sends their "
+                "results"},
     {.name = "outcome_topic",
      .type = FIELD_COUNT64,
      .offset = offsetof(struct workload_config, consumers.outcome_topic),
@@ -188,7 +188,7 @@ static const struct field workload_fields[] = {
      .alias = "time_to_crash",
      .type = FIELD_DIST,
      .offset = offsetof(struct workload_config, consumers.lives),
-     .meaning = "Time until a consumer crashes and loses its state. Default never"},
+     .meaning = "Time until a consumer crashes and loses its state. Default: never"},
     {.name = "absence",
      .alias = "downtime",
      .type = FIELD_DURATION,
@@ -198,8 +198,8 @@ static const struct field workload_fields[] = {
     {.name = "posters",
      .type = FIELD_CUSTOM,
      .object = &keys_type,
-     .meaning = "Kind feed, like all keys below: which users post. Default like \"keys\", which chooses the users of "
-                "all other operations; user 1 has the most followers"},
+     .meaning = "Which users post. This key and those below are for the kind feed. Default: the same as \"keys\", "
+                "which chooses the users of all other operations; user 1 has the most followers"},
     {.name = "page",
      .type = FIELD_COUNT,
      .offset = offsetof(struct workload_config, feed.page),
@@ -373,7 +373,7 @@ static void read_clients(struct reader *reader, const cJSON *item, struct worklo
                 regions[at++] = region;
             }
         }
-        for (uint32_t i = 0; i < consumers; i++) { /* consumers are among the clients */
+        for (uint32_t i = 0; i < consumers; i++) { /* consumers count as clients */
             regions[at + i] = regions[i % at];
         }
         workload->client_regions = regions;
@@ -393,7 +393,7 @@ static void read_after(struct reader *reader, const cJSON *item, struct workload
     if (count != UINT32_MAX) {
         sim_time *offsets = reader_alloc(reader, count, sizeof *offsets);
         const char **texts = reader_alloc(reader, count, sizeof *texts);
-        texts[0] = "0ms"; /* value of a time that is not given */
+        texts[0] = "0ms"; /* the default if no offsets are given */
         const cJSON *child = after == NULL ? NULL : after->child;
         for (uint32_t i = 0; i < count && child != NULL; i++, child = child->next) {
             size_t inner = reader_enter_element(reader, i);

@@ -57,7 +57,8 @@ bool reader_fail_expected(struct reader *reader, const cJSON *item, const char *
     return reader_fail(reader, item, "found %s; expected %s", json_show(item, shown, sizeof shown), expected);
 }
 
-/* Words that other tools use, and the keys with the same meaning: the first key that exists in that place. */
+/* Words that other tools use, each with our keys of the same meaning. The first key that is allowed at that position is
+ * suggested. */
 static const struct {
     const char *words, *keys;
 } synonyms[] = {
@@ -159,7 +160,8 @@ static bool is_field(const struct object_type *type, const char *name) {
     return false;
 }
 
-/* "systems.store.params.lease" for "lease", in the source's arena; NULL: no model of the scenario has it. */
+/* Returns a parameter's full path, such as "systems.store.params.lease" for "lease", in the source's arena; NULL if no
+ * model of the scenario has it. */
 static const char *find_parameter(const struct reader *reader, const char *name) {
     const struct model_list *models = reader->options->models;
     const cJSON *system;
@@ -217,8 +219,8 @@ static void fail_without_kind(struct reader *reader, const struct object_type *t
     text_free(&names);
 }
 
-/* The only alternative in the object, from the type's own fields. If there is none, an unknown key was most likely a
- * misspelt one, and has been reported. */
+/* Finds the single alternative that the object contains, among the type's own fields. If there is none, it was probably
+ * misspelt, and has already been reported as an unknown key. */
 static const struct field *find_alternative(struct reader *reader, const struct object_type *type, const cJSON *item,
                                             bool has_unknown_key) {
     const struct field *found = NULL;
@@ -258,7 +260,7 @@ static void read_preset(struct reader *reader, const struct field *field, const 
     reader->preset_of = outer;
 }
 
-/* An unknown key was most likely meant to be the missing one, and has been reported. */
+/* Whether an unknown key, which has already been reported, is probably a misspelling of the missing key. */
 static bool is_misspelt(const struct object_type *type, const cJSON *item, const char *name) {
     const cJSON *child;
     cJSON_ArrayForEach(child, item) {

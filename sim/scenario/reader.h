@@ -17,7 +17,8 @@ struct reader {
     char path[1024];        /* path of the value being read: "systems.store.nodes" */
     size_t path_length;
     struct system_config *systems; /* the scenario's systems, while it is being filled */
-    bool tries_options;            /* a challenge's options are tried; the rest is valid, and unchanged */
+    /* Set while a challenge's options are tested; the rest of the scenario is valid and unchanged. */
+    bool tries_options;
 };
 
 /* ---- The reader's position, and problems there ---- */
@@ -26,11 +27,12 @@ size_t reader_enter(struct reader *reader, const char *key); /* returns what rea
 size_t reader_enter_element(struct reader *reader, uint32_t index);
 void reader_leave(struct reader *reader, size_t mark);
 
-/* Each adds a problem and returns false. */
+/* Each function adds a problem and returns false. */
 bool reader_fail(struct reader *reader, const cJSON *at, const char *format, ...) __attribute__((format(printf, 3, 4)));
 bool reader_fail_expected(struct reader *reader, const cJSON *item, const char *expected); /* found ...; expected ... */
 
-/* "unknown WHAT "NAME"; expected one of ...; did you mean ...?". At the key of `at` if `at_key`, else at its value. */
+/* Reports "unknown WHAT "NAME"; expected one of ...; did you mean ...?". The position is the key of `at` if `at_key` is
+ * set, otherwise its value. */
 bool reader_fail_unknown(struct reader *reader, const cJSON *at, bool at_key, const char *what, const char *name,
                          const char *const *names, size_t count);
 /* Whether the item comes from --set rather than from a file. */
@@ -51,12 +53,11 @@ bool reader_field(struct reader *reader, const struct field *field, const cJSON 
 
 bool reader_duration(struct reader *reader, const cJSON *item, sim_time *to); /* at least 0 */
 bool reader_count(struct reader *reader, const cJSON *item, double low, double high, double *to);
-/* Index in `choices` (ends with NULL) of the text at `key` of `parent`, which exists. */
+/* Finds the index in `choices` (ends with NULL) of the text at `key` of `parent`. The key must exist. */
 bool reader_choice(struct reader *reader, const cJSON *parent, const char *key, const char *const *choices,
                    int32_t *to);
 bool reader_dist(struct reader *reader, const cJSON *item, struct dist *to);
-/* Reads a parameter: a distribution, or two durations with all times between them equally likely. `to`: const struct
- * dist *. */
+/* Reads a parameter: a distribution, or two durations that bound a uniform distribution. `to`: const struct dist *. */
 bool reader_times(struct reader *reader, const struct field *field, const cJSON *item, void *to);
 /* Returns a text in the arena; NULL if there was a problem. */
 const char *reader_text(struct reader *reader, const cJSON *item, const char *expected);
@@ -95,13 +96,14 @@ struct graph_config;
 void read_edges(struct reader *reader, cJSON *graph_item, struct graph_config *graph);
 void read_regions(struct reader *reader, const cJSON *network);
 void read_systems(struct reader *reader, const cJSON *systems);
-void read_uses(struct reader *reader, const cJSON *systems); /* of all systems, once each is known */
+/* Reads the dependencies of all systems, once all systems are known. */
+void read_uses(struct reader *reader, const cJSON *systems);
 /* Whether these operations are supported by the systems to which `system` forwards them. If not, adds a problem at
  * `at`. */
 void check_passed_on(struct reader *reader, const cJSON *at, uint32_t system, uint64_t abilities);
 
-/* Abilities of a model: its operations, followed by the operation arguments that it understands. Sets of them have a
- * bit for each: UINT64_C(1) << ability. */
+/* Abilities of a model: its operations, followed by the request fields that it supports. A set has one bit per ability:
+ * UINT64_C(1) << ability. */
 enum { ABILITY_VERSIONS = OPERATION_COUNT, ABILITY_LIFETIMES, ABILITY_GROUPS, ABILITY_FENCES, ABILITY_COUNT };
 uint64_t reader_abilities(const struct model *model);
 const char *reader_ability_name(uint32_t ability); /* as in "the model has no operation NAME"; NULL: there is none */
@@ -126,7 +128,8 @@ void read_challenge(struct reader *reader, const cJSON *item);
 void read_sometimes(struct reader *reader, const cJSON *item, struct expectation *expectation); /* one of them */
 void find_warnings(struct reader *reader); /* for a scenario without problems */
 
-uint32_t workload_arrivals_outside(const struct workload_config *workload); /* arrivals of a trace before or after it */
+/* Number of trace arrivals before the workload starts or after it ends. */
+uint32_t workload_arrivals_outside(const struct workload_config *workload);
 bool system_is_placed(const struct system_config *system); /* whether one of its nodes is in a region */
 
 /* The region called `name`; CONFIG_NO_REGION if there was a problem. */
@@ -155,7 +158,8 @@ extern const struct object_type *const scenario_object_types[]; /* all of them; 
 /* The object type of the field's value, or of the values in it; NULL: none. */
 const struct object_type *field_part(const struct field *field);
 
-/* `fault_type` has the keys of all faults; this one also has the kinds, first and in the order of enum fault_kind. */
+/* `fault_type` has the keys that all faults share. This type also has the fault kinds, which come first, in the order
+ * of enum fault_kind. */
 const struct object_type *fault_type_with_kinds(struct arena *arena);
 
 /* The faults that a claim tolerates: those in its list, and any that are milder than one of them. */

@@ -22,23 +22,23 @@ enum expectation_kind { EXPECT_CHECK, EXPECT_METRIC, EXPECT_FAULT, EXPECT_PACELC
 
 struct expectation {
     enum expectation_kind kind;
-    const char *subject;  /* name of the check, metric or fault; a PACELC label; "A while B" */
+    const char *subject;  /* name of the check, metric or fault; or a PACELC label; or "A while B" */
     bool is_violated;     /* check: the violation is expected */
-    bool is_effect;       /* it shows the scenario's point: a changed scenario need not meet it */
+    bool is_effect;       /* it demonstrates the scenario's point, so a changed scenario need not meet it */
     const char *window;   /* metric: "all", "partition", the name of a fault or phase; NULL: "all", or from..until */
     sim_time from, until; /* for a metric, if window is NULL and until is not 0 */
     bool has_low, has_high, has_equal;
     double low, high, equal;        /* at_least, at_most, equals; durations in seconds; for a fault: touched.total */
     uint64_t seed_first, seed_last; /* for a check over seeds; both 0: this run only */
     double share;
-    const char *goal;      /* the same in the author's words; NULL: none */
+    const char *goal;      /* the expectation in the author's words; NULL: none */
     uint32_t line, column; /* position in the file */
 };
 
 /* Different randomness from a given moment on; the past is unchanged. */
 struct chance_config {
     sim_time from;
-    uint64_t seed; /* 0: the run keeps its own */
+    uint64_t seed; /* 0: the run keeps its own seed */
 };
 
 /* ---- Where systems run in reality ---- */
@@ -89,7 +89,8 @@ struct scenario {
     uint32_t node_count;     /* nodes of all systems */
     uint32_t endpoint_count; /* nodes and clients */
     uint64_t hash;           /* hash of everything that decides a run (struct scenario_identity), except options.seed */
-    /* JSON that runs without other files: extends, let and --set applied, traces included. Without the challenge. */
+    /* JSON that runs without other files: "extends", "let" and --set are applied, and traces are included. The
+     * challenge is left out. */
     const char *resolved;
     const char *warnings; /* lines about settings that are valid but probably not intended; "": none */
     struct arena arena;   /* holds all of the above */
@@ -105,8 +106,9 @@ struct scenario_options {
     const struct model_list *models;
     const char *const *sets; /* "path=value" each, applied after extends: "systems.store.nodes=3", "faults.0.at=5s" */
     uint32_t set_count;
-    /* Changes of a branch: "path=value" each, applied after `sets`, for settings that may change when a run has reached
-     * `change_at`. Faults are added to the existing ones; their times count from `change_at` if they begin with "+". */
+    /* Changes of a branch: "path=value" each, applied after `sets`, for settings that may change during a run. They
+     * take effect at `change_at`. Faults are added to the existing ones; their times count from `change_at` if they
+     * begin with "+". */
     const char *const *changes;
     uint32_t change_count;
     sim_time change_at;
@@ -126,7 +128,7 @@ void scenario_free(struct scenario *scenario);
 
 bool scenario_has_programs(const struct scenario *scenario); /* whether some nodes run a user's program */
 
-/* The system whose Service this system models; UINT32_MAX: it models none. */
+/* The system whose Kubernetes Service is modelled by `balancer`; UINT32_MAX: none. */
 uint32_t scenario_pods_behind(const struct scenario *scenario, uint32_t balancer);
 
 /* True if the model's tables are valid; else one line in `error` says what is wrong. */
@@ -138,8 +140,8 @@ void scenario_schema(const struct model_list *models, struct text *out);
 /* The description of a model, with every parameter, unit, default and range: for `explain`. No line has more than
  * `width` characters, except for longer words. */
 void scenario_explain(const struct model *model, size_t width, struct text *out);
-/* The same for a part of the language ("network", "faults"), a kind of fault, a check or a key. False if the name is
- * unknown. */
+/* Like scenario_explain, for a part of the language ("network", "faults"), a kind of fault, a check or a key. False if
+ * the name is unknown. */
 bool scenario_explain_topic(const char *name, size_t width, struct text *out);
 /* The names that scenario_explain_topic knows, some of them twice; returns how many, at most `most`. */
 size_t scenario_topics(const char **names, size_t most);

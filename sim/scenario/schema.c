@@ -1,7 +1,7 @@
 /* The JSON Schema (2020-12) of scenario files, from the same tables that read them.
  *
  * It is a little more lenient than the reader: a file that extends another one holds only parts of objects, so keys are
- * required only where "extends" cannot supply them; and "$name" may stand for any value. */
+ * required only where "extends" cannot supply them; and "$name" may replace any value. */
 #include "sim/check/checks.h"
 #include "sim/scenario/measured.h"
 
@@ -120,7 +120,7 @@ static void write_number(const struct field *field, const char *type, bool is_fr
     text_add(out, "%s}", is_from_0 && !field_has_range(field) ? ", \"minimum\": 0" : "");
 }
 
-/* One of several names. Editors show its meaning, which may be NULL. */
+/* Writes one choice of an enumeration. Editors show its meaning, which may be NULL. */
 static void write_name(const char *name, const char *meaning, bool is_first, struct text *out) {
     text_add(out, "%s{\"const\": ", is_first ? "" : ", ");
     text_add_json(out, name);
@@ -210,7 +210,7 @@ static void write_value(const struct field *field, struct text *out) {
     }
 }
 
-/* Writes a comma unless the object has just been opened, which the byte before tells: callers open with '{'. */
+/* Writes a comma, unless the previous byte is the '{' that opened the object. */
 static void write_comma(struct text *out) {
     if (out->bytes[out->length - 1] != '{') {
         text_add(out, ", ");
@@ -340,7 +340,7 @@ static bool is_listed(const char *name) {
     return false;
 }
 
-/* The kinds of faults that have a definition of their own, but no table of their own. */
+/* Writes the fault kinds that have their own definition in the schema, but no table of fields. */
 static void write_kinds_of_faults(const struct object_type *faults, struct text *out) {
     for (const struct field *field = faults->fields; field->is_alternative; field++) {
         if (field->object != NULL && has_definition(field->object) && !is_listed(field->object->name)) {
@@ -387,7 +387,7 @@ static void write_definitions(const struct model_list *models, struct text *out)
     arena_free_all(&arena);
 }
 
-/* Keys that are required if the file extends no other one. */
+/* Writes the keys that are required if the file does not extend another file. */
 static void write_whole(struct text *out) {
     struct text scenario = {0}, system = {0}, workload = {0};
     size_t comma = strlen(", ");

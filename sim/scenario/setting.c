@@ -34,8 +34,8 @@ static cJSON *read_value(struct setting *setting, const char *text) {
     return value;
 }
 
-/* The member of `object` that `path` goes through, and in `*rest` the remaining path ("" at the end). Keys may contain
- * dots ("raft.append"), so the longest match counts. */
+/* Finds the member of `object` that `path` starts with, and sets `*rest` to the remaining path ("" at the end). Keys
+ * may contain dots ("raft.append"), so the longest match counts. */
 static cJSON *find_member(const cJSON *object, const char *path, const char **rest) {
     cJSON *best = NULL;
     size_t best_length = 0;
@@ -104,8 +104,8 @@ static cJSON *find_element(const struct setting *setting, const cJSON *array, co
     return cJSON_GetArrayItem(array, index);
 }
 
-/* The length of a key that does not exist yet. Where keys are types of messages, they have two parts ("raft.append"),
- * except for the types that all models have. */
+/* The length of a key that does not exist yet. Keys that are message types have two parts ("raft.append"), except for
+ * the types that all models have. */
 static size_t key_length(const cJSON *object, const char *path) {
     static const char *const plain[] = {"default", "request", "reply", "timer"};
     size_t length = strcspn(path, ".");
@@ -117,7 +117,7 @@ static size_t key_length(const cJSON *object, const char *path) {
     return has_parts && path[length] == '.' ? length + 1 + strcspn(path + length + 1, ".") : length;
 }
 
-/* Adds the key at the beginning of `path`, with the value if the path ends there, else with an object. */
+/* Adds the first key of `path`. It gets the value if the path ends there, and an object otherwise. */
 static bool add_member(struct setting *setting, cJSON *object, const char *path) {
     size_t length = key_length(object, path);
     if (length == 0) {

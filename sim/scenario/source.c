@@ -12,7 +12,7 @@
 
 #define SOURCE_ARENA_BYTES range_affordable(UINT64_C(1) << 30)
 
-struct chain { /* the files from the first to the one being read */
+struct chain { /* the chain of files from the first one to the one being read */
     const struct chain *above;
     const char *name, *identity;
     uint32_t depth;
@@ -159,7 +159,7 @@ bool source_load(struct source *source, const char *path, const char *text, size
 struct lets {
     struct source *source;
     const cJSON *values; /* may be NULL */
-    uint64_t copied;     /* number of values, to stop files that grow beyond bounds */
+    uint64_t copied;     /* number of values copied so far, to limit the expansion */
     char path[512];
 };
 
@@ -242,7 +242,7 @@ static void substitute(struct lets *lets, cJSON *parent) {
     }
 }
 
-/* Values of "let" cannot contain names of others: the order of definitions would matter. */
+/* Values in "let" cannot refer to other names, because the order of definitions would then matter. */
 static void refuse_names(struct lets *lets, const cJSON *item) {
     if (is_let_name(item)) {
         add_problem(lets->source, item, lets->path, "found a name inside \"let\"; expected a value without names");

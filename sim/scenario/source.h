@@ -20,14 +20,14 @@ struct source {
 void source_init(struct source *source);
 void source_free(struct source *source);
 
-/* The text of a file in the source's arena, NUL-terminated and in UTF-8 if it has a byte order mark or is in UTF-16;
- * NULL with the reason in `error`. */
+/* Reads a file into the source's arena, NUL-terminated. Text in UTF-16 or with a byte order mark is converted to plain
+ * UTF-8. On failure, returns NULL with the reason in `error`. */
 char *source_read_file(struct source *source, const char *path, size_t *length, const char **error);
 
 /* `path`, relative to the folder of `file`. */
 const char *source_path(struct source *source, const char *file, const char *path);
 
-/* Each returns false if it added problems. */
+/* Each function returns false if it added problems. */
 bool source_load(struct source *source, const char *path, const char *text, size_t length);
 bool source_apply_set(struct source *source, const char *option, const char *setting); /* "--set", "path=value" */
 /* "path=value" for a setting that may change in the middle of a run, at `from`; "faults=[...]" adds to the existing

@@ -13,7 +13,7 @@ static const double RANGE = 10; /* steps range from the value divided by this fa
 
 struct scale {
     const char *unit; /* as the scenario writes it: "/s", "KiB"; NULL: a plain number */
-    bool is_duration; /* steps are seconds, and have the unit that fits */
+    bool is_duration; /* steps are in seconds, and are printed in a suitable unit */
     bool is_whole;
     double ratio; /* ratio of a range's second duration to its first; 0: there is only one */
     double low, high;
@@ -21,7 +21,7 @@ struct scale {
     uint32_t count;
 };
 
-/* Keeps the order; no value comes twice. */
+/* Inserts a step in ascending order, unless it is already there. */
 static void add_step(struct scale *scale, double step) {
     uint32_t at = scale->count;
     bool is_allowed = step >= scale->low && step * (scale->ratio > 0 ? scale->ratio : 1) <= scale->high;
@@ -48,7 +48,7 @@ static void add_round_steps(struct scale *scale, double present) {
         for (size_t i = 0; i < sizeof digits / sizeof digits[0]; i++) {
             char number[VALUE_BYTES];
             snprintf(number, sizeof number, "%se%d", digits[i], power);
-            double step = strtod(number, NULL); /* exact, unlike a product */
+            double step = strtod(number, NULL); /* parsing is exact, unlike multiplying */
             if (step >= present / RANGE && step <= present * RANGE) {
                 add_step(scale, step);
             }
@@ -99,7 +99,7 @@ static bool read_value(struct scale *scale, const cJSON *value, double *present)
     return scale->is_duration;
 }
 
-/* Limits of sizes are bytes, whatever the unit is. */
+/* Size limits are in bytes, whatever unit the value has. */
 static double bytes_of_unit(const char *kind, const char *unit) {
     char one[VALUE_BYTES], error[128];
     int64_t bytes = 1;
@@ -163,7 +163,8 @@ bool steps_add(const char *kind, const cJSON *value, const struct parameter *lim
         return false;
     }
     add_step(&scale, present);
-    char *own = cJSON_PrintUnformatted(value); /* not "500us" for "0.5ms": pages look for it */
+    /* Keeps the spelling ("0.5ms", not "500us"), because pages search for it. */
+    char *own = cJSON_PrintUnformatted(value);
     text_add(out, "[");
     for (uint32_t i = 0; i < scale.count; i++) {
         text_add(out, i > 0 ? ", " : "");

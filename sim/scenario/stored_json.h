@@ -15,8 +15,8 @@ struct stored_json {
     cJSON *tree;
 };
 
-/* On failure, each returns false with messages in `error`; free the result in either case. Messages call the text
- * `name`, and say that `expected` was expected if a file cannot be read. */
+/* On failure, each function returns false with messages in `error`; free the result in either case. Messages call the
+ * text `name`, and say that `expected` was expected if a file cannot be read. */
 bool stored_json_read(struct stored_json *stored, const char *path, const char *expected, struct text *error);
 bool stored_json_parse(struct stored_json *stored, const char *name, const char *text, size_t length,
                        struct text *error);

@@ -12,7 +12,8 @@ char table_separator(const char *line) {
     return ' ';
 }
 
-/* Ends the next field of a line in place, without its quotes and the spaces around it; NULL at the end of the line. */
+/* Splits off the next field of a line in place, without its quotes and the spaces around it; NULL at the end of the
+ * line. */
 static char *next_field(char **at, char separator) {
     const char ends[] = {separator, separator == ' ' ? '\t' : '\0', '\0'};
     if (**at == '\0') {

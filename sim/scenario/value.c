@@ -85,7 +85,7 @@ static bool read_duration_range(struct reader *reader, const struct field *field
     sim_time range[2] = {0, 0};
     const cJSON *child = item->child;
     for (uint32_t i = 0; i < 2; i++, child = child->next) {
-        struct field end = *field; /* for messages: of one duration */
+        struct field end = *field; /* a copy for error messages about a single duration */
         end.type = FIELD_DURATION;
         size_t mark = reader_enter_element(reader, i);
         bool is_good = read_duration_text(reader, &end, child, 0, &range[i]);
@@ -141,7 +141,7 @@ static bool read_unit(struct reader *reader, const struct field *field, const cJ
     return true;
 }
 
-/* The meaning ends with the name in brackets. */
+/* Whether the choice's meaning ends with this name in parentheses. */
 static bool is_called(const struct field *field, uint32_t index, const char *name) {
     const char *meaning = field->choice_meanings != NULL ? field->choice_meanings[index] : NULL;
     size_t length = strlen(name), whole = meaning != NULL ? strlen(meaning) : 0;
@@ -216,7 +216,7 @@ static bool read_quantity(struct reader *reader, const struct field *field, cons
 }
 
 bool reader_field(struct reader *reader, const struct field *field, const cJSON *item, void *object) {
-    const double largest = 9007199254740991.0; /* 2^53 - 1: beyond, doubles skip whole numbers */
+    const double largest = 9007199254740991.0; /* 2^53 - 1: above this, doubles skip whole numbers */
     void *to = (char *)object + field->offset;
     double number = 0;
     bool is_good;

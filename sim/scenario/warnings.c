@@ -1,10 +1,11 @@
-/* Warnings about settings that are valid but probably not intended; they stop nothing. */
+/* Warnings about settings that are valid but probably not intended; they do not stop a run. */
 #include "sim/scenario/reader.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-/* Begins a warning about this value with its place, "shop.json:12:5: "; NULL: about the whole scenario. */
+/* Begins a warning with the position of `item`, as in "shop.json:12:5: ". If `item` is NULL, the warning is about the
+ * whole scenario. */
 static void add_place(const struct reader *reader, const cJSON *item, struct text *doubts) {
     struct json_place place = json_place_of(&reader->source->places, item);
     if (item == NULL || reader->source->problems.files[place.file].is_option) {
@@ -48,7 +49,7 @@ static const struct model_use *row_of(const struct system_config *system, uint32
     return row;
 }
 
-/* The only system that gets all requests that this one gets, or UINT32_MAX. `count`: number of its dependencies. */
+/* The single system to which this one forwards all its requests, or UINT32_MAX. `count`: number of its dependencies. */
 static uint32_t passes_to(const struct system_config *system, uint32_t *count) {
     uint32_t next = UINT32_MAX;
     *count = 0;
