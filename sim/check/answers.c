@@ -15,7 +15,7 @@ static int64_t answer_order(const struct graph *graph, uint64_t number) {
     return answer;
 }
 
-/* Picks the greatest post below the last one picked, again and again. */
+/* Repeatedly picks the greatest post below the one picked last. */
 static int64_t answer_timeline(const struct graph *graph, uint64_t user) {
     size_t count;
     const uint32_t *followees = graph_followees(graph, user, &count);
@@ -75,7 +75,7 @@ static int64_t answer_home(const struct graph *graph, uint64_t user) {
     return operation_append(answer, answer_friends(graph, user));
 }
 
-/* Only for operations that clients invoke; systems use more among themselves. */
+/* Covers only the operations that clients invoke; systems use further operations among themselves. */
 static int64_t (*const answers[OPERATION_COUNT])(const struct graph *graph, uint64_t key) = {
     [OP_ASK_ORDER] = answer_order,
     [OP_ASK_TIMELINE] = answer_timeline,

@@ -9,7 +9,8 @@ bool audit_has(const struct operation *operation, uint16_t workload) {
            (operation->kind == OP_ELEMENTS || operation->kind == OP_SUM);
 }
 
-/* A node that is up and did not answer its final read; NODE_NONE: all did. `*asked`: a node that did. */
+/* Returns a live node that did not reply to its final read, or NODE_NONE if all replied. Sets `*asked` to a node that
+ * did reply. */
 static node_id find_silent(const struct cluster *cluster, const struct history *history, uint16_t workload,
                            node_id asked) {
     const struct system_config *system = cluster_system(cluster, cluster_system_of(cluster, asked));

@@ -1,4 +1,5 @@
-/* Causal consistency, by the patterns that no causally consistent history has (Bouajjani and others 2017). */
+/* Checks causal consistency by looking for patterns that no causally consistent history contains (Bouajjani and others
+ * 2017). */
 #include "sim/check/consistency.h"
 
 #include "sim/check/compare.h"
@@ -57,7 +58,7 @@ static enum causal_answer judge_convergence(struct consistency *check, struct ca
     return answer == ORDER_OK ? CAUSAL_HOLDS : answer == ORDER_FULL ? CAUSAL_FULL : CAUSAL_VIOLATED;
 }
 
-/* Judges the order that one client saw: what it read implies more, until nothing new follows. */
+/* Judges the order that one client saw. Adds the edges that its reads imply, until no new edge follows. */
 static enum causal_answer judge_client(struct consistency *check, struct causal_order *order, uint32_t process,
                                        struct objection *objection) {
     struct causal_order_question question = {

@@ -5,8 +5,9 @@
  * read returned identifies the writer if it was written only once, by a successful or unanswered operation. Failed
  * operations are left out, and so are unanswered ones on which nothing depends.
  *
- * Operations form chains, each in order: one chain per client, or several if its operations overlap. One number per
- * chain says which operations precede a given one, so a history of n operations on c chains takes n * c words. */
+ * Operations form chains, each in order: one chain per client, or several if its operations overlap. For each
+ * operation, one number per chain records its predecessors, so a history of n operations on c chains takes n * c
+ * words. */
 #ifndef SIM_CHECK_CAUSAL_ORDER_H
 #define SIM_CHECK_CAUSAL_ORDER_H
 
@@ -16,7 +17,7 @@
 #include <stddef.h>
 
 #define ORDER_INITIAL UINT32_MAX         /* source of a read of the initial value */
-#define ORDER_NO_SOURCE (UINT32_MAX - 1) /* the value found, or its writer, cannot be known */
+#define ORDER_NO_SOURCE (UINT32_MAX - 1) /* the value that was read, or its writer, is unknown */
 #define ORDER_OPEN (UINT32_MAX - 2)      /* several operations could have written it; none is chosen yet */
 #define ORDER_NOBODY (UINT32_MAX - 3)    /* no operation wrote it */
 
@@ -28,16 +29,16 @@ struct causal_order_node {
     int64_t found, made;   /* the value read, and the value written */
     bool reads, writes;    /* whether `found` and `made` are valid */
     bool avoids;           /* a failed cas: the value was not `found` */
-    bool shifts;           /* an unanswered increment or append: the value that it made is unknown */
+    bool shifts;           /* an unanswered increment or append: its resulting value is unknown */
     bool is_loose;         /* unanswered: it may have happened at any later time, or never */
     bool is_sure;          /* it was answered, or its write was certainly read */
 };
 
 enum causal_order_link {
     LINK_PROGRAM,  /* two operations of one client, in order */
-    LINK_READS,    /* the latter read what the former wrote */
-    LINK_REPLACED, /* `witness` read the latter although the former precedes it: so the latter replaced the former */
-    LINK_UNSEEN    /* the former read what the latter replaced */
+    LINK_READS,    /* the target read what the source wrote */
+    LINK_REPLACED, /* the source precedes `witness`, which read the target: so the target replaced the source */
+    LINK_UNSEEN    /* the source read a value that the target replaced */
 };
 
 struct causal_order_edge {
@@ -46,7 +47,7 @@ struct causal_order_edge {
     enum causal_order_link link;
 };
 
-/* A write's place among those of its key, and of its chain. */
+/* A write's position among the writes of its key, and on its chain. */
 struct causal_order_write {
     uint32_t key, chain, place, node;
 };
@@ -65,13 +66,13 @@ struct causal_order {
     struct causal_order_edge *edges;
     uint32_t edge_count, edge_capacity;
     uint32_t base_edges;               /* edges from clients and reads; the others are inferred */
-    struct causal_order_value *values; /* values made: by key, value, node */
+    struct causal_order_value *values; /* written values, sorted by key, value and node */
     uint32_t value_count;
-    struct causal_order_write *writes; /* by key, chain, place */
+    struct causal_order_write *writes; /* sorted by key, chain and place */
     uint32_t write_count;
-    uint32_t *key_writes; /* index of each key's first write in `writes`; one more at the end */
-    uint32_t *sorted;     /* nodes, each after all that precede it */
-    uint32_t *incoming;   /* edges by their target: `first_incoming[n]` on */
+    uint32_t *key_writes; /* index of each key's first write in `writes`; plus a final end index */
+    uint32_t *sorted;     /* nodes in topological order */
+    uint32_t *incoming;   /* edges grouped by target; those of node n start at `first_incoming[n]` */
     uint32_t *first_incoming;
     uint32_t *waiting;  /* scratch, one word per node */
     uint32_t on_circle; /* a node on the cycle found by causal_order_close */
@@ -81,15 +82,15 @@ struct causal_order {
 
 enum causal_order_answer { ORDER_OK, ORDER_CYCLE, ORDER_FULL };
 
-/* Builds the order of `count` operations, given in order of invocation; none may have failed. `takes_turns`: what
- * client_order_find returned for the history. `max_bytes` bounds the clocks. False when that bound or memory is
+/* Builds the order of `count` operations, given in order of invocation; none may have failed. `takes_turns` is the
+ * result of client_order_find for the history. `max_bytes` bounds the clocks. False when that bound or memory is
  * exhausted. Free the order in either case. */
 bool causal_order_build(struct causal_order *order, const struct history *history, const bool *takes_turns,
                         const uint32_t *operations, uint32_t count, int64_t initial, size_t max_bytes);
 void causal_order_free(struct causal_order *order);
 
-/* Finds the nodes that could have written what the node found: returns their number, and sets the index of the first in
- * `values`. The caller must check whether it may be the initial value. */
+/* Finds the nodes that could have written the value that `node` read. Returns their number, and sets the index of the
+ * first one in `values`. The caller must check whether the value may be the initial one. */
 uint32_t causal_order_candidates(const struct causal_order *order, const struct causal_order_node *node,
                                  uint32_t *first);
 
@@ -102,7 +103,7 @@ bool causal_order_reset(struct causal_order *order);
 /* Computes the clocks from the edges. ORDER_CYCLE: the edges contradict each other. */
 enum causal_order_answer causal_order_close(struct causal_order *order);
 
-/* After causal_order_close: a precedes b. */
+/* Whether a precedes b. Valid only after causal_order_close. */
 static inline bool causal_order_before(const struct causal_order *order, uint32_t a, uint32_t b) {
     return a != b && order->clocks[(size_t)b * order->chain_count + order->nodes[a].chain] >= order->nodes[a].place;
 }
@@ -110,17 +111,18 @@ static inline bool causal_order_before(const struct causal_order *order, uint32_
 /* Which reads to infer edges from, and how. */
 struct causal_order_question {
     uint32_t process;  /* only reads of this client; UINT32_MAX: of all clients */
-    bool one_order;    /* all writes of the key are seen in one order: what was replaced is not read again */
+    bool one_order;    /* all clients see a key's writes in one order, so a replaced value is never read again */
     bool only_verdict; /* stop at the first edge that contradicts the clocks, without keeping it for an explanation */
 };
 
 struct causal_order_conflict {
-    bool is_initial; /* `read` returned the initial value though `write` precedes it; else a cycle */
+    bool is_initial; /* true: `read` returned the initial value although `write` precedes it; false: a cycle */
     uint32_t read, write;
 };
 
-/* Adds the edges that follow from the current clocks, and reports how many. ORDER_CYCLE: a read of the initial value
- * follows a write, and `conflict` describes it; or, if only the verdict counts, any contradiction. */
+/* Adds the edges that follow from the current clocks, and reports how many. Returns ORDER_CYCLE if a read of the
+ * initial value follows a write; `conflict` then describes it. With `only_verdict`, it returns ORDER_CYCLE for any
+ * contradiction. */
 enum causal_order_answer causal_order_infer(struct causal_order *order, const struct causal_order_question *question,
                                             uint32_t *added, struct causal_order_conflict *conflict);
 

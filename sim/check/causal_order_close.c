@@ -1,4 +1,4 @@
-/* Clocks from edges, and edges from clocks. */
+/* Computes clocks from edges, and infers new edges from clocks. */
 #include "sim/check/causal_order.h"
 
 #include "sim/check/compare.h"
@@ -32,8 +32,8 @@ static bool group_edges(struct causal_order *order) {
     return true;
 }
 
-/* Sorts the nodes so that every edge leads forwards: depth first from each node, along the edges backwards. `waiting`
- * holds the edge to continue with; UINT32_MAX: done. False when there is a cycle. */
+/* Sorts the nodes topologically, by a depth-first search that follows edges backwards from each node. `waiting` holds
+ * each node's next edge, or UINT32_MAX when the node is done. Returns false if there is a cycle. */
 static bool sort_nodes(struct causal_order *order, uint32_t *stack, bool *is_entered) {
     uint32_t sorted = 0;
     uint32_t *next = order->waiting;
@@ -131,8 +131,8 @@ static void add(struct inference *inference, uint32_t from, uint32_t to, enum ca
     inference->is_full |= !causal_order_add_edge(order, edge);
 }
 
-/* Looks at writes first..end of one chain to the read's key: the last one that precedes the read was replaced by the
- * write that it read. */
+/* Examines writes first..end, which are one chain's writes to the read's key. The last one that precedes the read must
+ * have been replaced by the write that the read saw. */
 static void look_back(struct inference *inference, uint32_t first, uint32_t end) {
     const struct causal_order *order = inference->order;
     const struct causal_order_node *read = &order->nodes[inference->read];
@@ -174,7 +174,7 @@ static void look_ahead(struct inference *inference, uint32_t first, uint32_t end
         }
     }
     if (low < end && order->writes[low].node == inference->read) {
-        low++; /* it replaced that very value */
+        low++; /* the read itself replaced that value */
     }
     if (low < end && order->writes[low].node != source) {
         add(inference, inference->read, order->writes[low].node, LINK_UNSEEN);

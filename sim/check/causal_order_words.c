@@ -9,8 +9,8 @@
 
 enum { MOST_STARTS = 64, OPERATION_BYTES = 200 };
 
-/* Edges that the searches for a cycle may look at. In a history of some ten thousand operations all starts are tried,
- * in a larger one fewer, so that explaining takes no longer than judging. */
+/* Limit on the edges that the searches for a cycle may examine. With some ten thousand operations, every starting node
+ * is tried. Larger histories try fewer, so that explaining takes no longer than judging. */
 enum { MOST_EDGES = 1 << 25 };
 
 /* ---- Operations ----------------------------------------------------------------------------------------------------
@@ -56,7 +56,7 @@ struct path {
     uint32_t length, cost;
 };
 
-/* Scratch memory of a search for a path, by node. */
+/* Per-node scratch memory for a path search. */
 struct walk {
     uint32_t *way;   /* the next edge of the path; UINT32_MAX: not reached */
     uint32_t *costs; /* cost of the path from there */
@@ -69,7 +69,7 @@ static bool find_path(const struct causal_order *order, uint32_t from, uint32_t 
                       const struct walk *walk, struct path *path) {
     memset(walk->way, 0xff, ((size_t)order->count + 1) * sizeof *walk->way);
     memset(walk->costs, 0xff, ((size_t)order->count + 1) * sizeof *walk->costs);
-    uint32_t middle = order->count, head = middle, tail = middle; /* free edges are pushed in front */
+    uint32_t middle = order->count, head = middle, tail = middle; /* zero-cost edges are pushed at the front */
     bool is_first = true;
     walk->queue[tail++] = to;
     while (head < tail) {
@@ -107,8 +107,8 @@ static bool find_path(const struct causal_order *order, uint32_t from, uint32_t 
     return true;
 }
 
-/* Finds the shortest cycle through one of a few nodes: the one at which causal_order_close found a cycle, and those to
- * which the last inferred edges lead, since a new cycle has a new edge. */
+/* Finds the shortest cycle through one of a few candidate nodes: the node at which causal_order_close found a cycle,
+ * and the targets of the last inferred edges, since a new cycle must contain a new edge. */
 static bool find_circle(const struct causal_order *order, struct path *path, const struct walk *walk, uint32_t *best) {
     uint32_t length = 0, cost = UINT32_MAX, edge = order->edge_count, affordable = MOST_EDGES / (order->edge_count + 1);
     for (uint32_t start = 0; start < MOST_STARTS && (start == 0 || edge > 0); start++) {

@@ -1,4 +1,4 @@
-/* The judges, most of which call the file that does the work, and below them the table. */
+/* The judge functions, followed by the table of checks. Most judges delegate to another file. */
 #include "sim/check/checks.h"
 
 #include "sim/check/answers.h"

@@ -47,16 +47,16 @@ enum check_family {
     CHECK_COUNTERS               /* keys that are read and incremented; without them the check has nothing to judge */
 };
 
-/* What a hunt must leave room for, so that the check has enough to judge. */
+/* What a hunt must include in its scenarios, so that the check has enough to judge. */
 enum check_need {
     CHECK_NEEDS_NOTHING,
     CHECK_NEEDS_SILENCE,     /* clients that stop some time before the end */
-    CHECK_NEEDS_CATCHING_UP, /* the same, and no more writes by then than slow replicas can copy in that time */
+    CHECK_NEEDS_CATCHING_UP, /* a quiet period, and few enough writes that slow replicas can catch up during it */
     CHECK_NEEDS_LULL,        /* some time in which no fault begins or ends */
     CHECK_NEEDS_RECOVERY,    /* clients that continue after the end of the last fault */
-    CHECK_NEEDS_PATIENCE,    /* the same, for two minutes more */
+    CHECK_NEEDS_PATIENCE,    /* clients that continue for two more minutes after the last fault */
     CHECK_NEEDS_LOSS,        /* a node that stays down permanently */
-    CHECK_NEEDS_OFFICE       /* a leader at the end, if the system has leaders: some lead only under load */
+    CHECK_NEEDS_OFFICE       /* a leader at the end, if the system has leaders; some systems have one only under load */
 };
 
 /* A result that several consecutive rows of one owner share. */
@@ -65,7 +65,7 @@ struct check_memory {
     struct session_result sessions[SESSION_GUARANTEE_COUNT];
 };
 
-/* A run that has ended, and the owner to judge. */
+/* The input of a check: a finished run, and the owner to judge. */
 struct check_question {
     const struct cluster *cluster;
     const struct history *history;
@@ -73,16 +73,16 @@ struct check_question {
     struct invariants *const *invariants; /* one per system */
     const struct system_config *systems;  /* all systems of the run */
     uint32_t system;                      /* index of the system that the workload uses, or that holds the data */
-    uint16_t workload;                    /* index; for data, the workload of their operations in the history */
-    uint32_t variant;                     /* the row's variant */
-    const struct limit_config *limit;     /* of the workload, for CHECK_OF_DATA; else NULL */
-    uint64_t max_steps;                   /* step limit of a search; 0: the default */
-    sim_time settles; /* for feeds, counters and sets: events at least this long before a final read must be in it */
+    uint16_t workload; /* workload index; for CHECK_OF_DATA, the workload that the history assigns to the operations */
+    uint32_t variant;  /* the row's variant */
+    const struct limit_config *limit; /* the workload's rate limit, for CHECK_OF_DATA; otherwise NULL */
+    uint64_t max_steps;               /* step limit of a search; 0: the default */
+    sim_time settles; /* for feeds, counters and sets: a final read must include all events at least this old */
     struct check_memory *memory; /* empty for the first row of an owner */
 };
 
 /* False if the check does not apply to the owner; reports then leave it out. `result` starts as "holds" with nothing
- * checked; if it still has checked nothing afterwards, the verdict is inconclusive. */
+ * checked; if the judge checks nothing, the verdict is inconclusive. */
 typedef bool check_judge(const struct check_question *question, struct check_result *result);
 
 struct check {
@@ -96,9 +96,9 @@ struct check {
     enum check_family family;
     bool is_always;        /* judged even if not expected, and listed if it checked something */
     bool is_quiet;         /* with is_always: listed only if it is violated or expected */
-    bool is_with_previous; /* listed alternately with the row before: both for one owner, then both for the next */
-    /* The verdict depends on timeouts that suit the network, and on capacity for the load. Hunts of a model provide
-     * both; hunts of a scenario judge it only if its author expects it. */
+    bool is_with_previous; /* reports pair it with the previous row: both for one owner, then both for the next */
+    /* The verdict depends on timeouts that suit the network, and on capacity for the load. A hunt on a model provides
+     * both. A hunt on a scenario judges the check only if the scenario expects it. */
     bool is_timely;
     enum check_need needs;
 };

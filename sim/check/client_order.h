@@ -1,7 +1,7 @@
-/* Which operations of a client follow one another. An operation precedes another if it completed before the other
- * began. A client that never has two operations open at once continues when it has its reply, often at that very
- * moment: so its operations are in order even if one begins at the instant at which another completes. Such operations
- * of any other client are concurrent. */
+/* The order of each client's operations. An operation precedes another if it completed before the other began. A client
+ * that never has two operations open at once continues as soon as it has its reply, often at the same instant. Its
+ * operations are therefore ordered even if one begins at the instant at which another completes. For any other client,
+ * two such operations are concurrent. */
 #ifndef SIM_CHECK_CLIENT_ORDER_H
 #define SIM_CHECK_CLIENT_ORDER_H
 

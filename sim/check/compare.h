@@ -1,4 +1,4 @@
-/* Parts of comparisons for qsort and bsearch, and a search in sorted arrays. */
+/* Helpers for qsort and bsearch comparators, and a search in sorted arrays. */
 #ifndef SIM_CHECK_COMPARE_H
 #define SIM_CHECK_COMPARE_H
 

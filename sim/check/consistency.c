@@ -101,8 +101,8 @@ static void judge_all(struct consistency *check, struct entry *entries, uint32_t
     free(takes_turns);
 }
 
-/* A sequential history is causal, too; and where values are written repeatedly, one order of all operations is found
- * sooner than the writer of each read. */
+/* A sequentially consistent history is also causal. If values are written repeatedly, it is faster to find one order of
+ * all operations than to find the writer of each read. */
 static void try_sequential(const struct consistency *undecided, struct entry *entries, uint32_t count) {
     struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
     struct consistency check = *undecided;
@@ -137,8 +137,9 @@ struct check_result consistency_check(const struct history *history, uint16_t wo
             entries[count++] = (struct entry){operation->key, i};
         }
     }
-    /* A linearizable history satisfies every level, and that is usually quick to see. But that check takes a client's
-     * operations for concurrent if one begins when the other completes. Then the search gets a chance to object. */
+    /* A linearizable history satisfies every level, and that is usually quick to verify. But the linearizability check
+     * treats two operations of a client as concurrent if one begins just as the other completes. In that case the
+     * search still runs, because it may find a violation. */
     struct linear_options linear = {.max_steps = check.options.max_steps / 4 + 1,
                                     .max_bytes = check.options.max_bytes,
                                     .initial = check.options.initial};

@@ -1,9 +1,9 @@
-/* Levels of consistency between linearizability and nothing: sequential and causal.
+/* Consistency levels weaker than linearizability: sequential and causal.
  *
- *   sequential          one order of all operations explains every result, and keeps the order of each client's own
+ *   sequential          one order of all operations explains every result, and preserves each client's order
  *                       (Lamport, How to make a multiprocessor computer that correctly executes multiprocess programs,
  *                       1979)
- *   sequential-per-key  the same key by key, each with an order of its own
+ *   sequential-per-key  sequential consistency for each key separately
  *   causal-memory       each client has an order of its own operations and all writes that explains what it
  *                       found; all these orders keep causality: a client's own order, a write before its reads, and
  *                       what follows from the two (Ahamad and others, Causal memory, 1995)
@@ -17,8 +17,8 @@
  * every assignment of readers to writers is tried. Sequential consistency is NP-hard: the check derives which
  * operations must precede which, and if that gives no contradiction, it searches for an order.
  *
- * A client's operation precedes another of the same client if it completed before the other began; times mean nothing
- * else. An unanswered operation may have happened at any time after the client's earlier ones, or never. */
+ * A client's operation precedes another of the same client if it completed before the other began; times play no
+ * other role. An unanswered operation may have happened at any time after the client's earlier ones, or never. */
 #ifndef SIM_CHECK_CONSISTENCY_H
 #define SIM_CHECK_CONSISTENCY_H
 
@@ -39,7 +39,7 @@ struct consistency_options {
     size_t max_bytes;                           /* memory limit; 0: 1 GiB */
     int64_t initial;                            /* value of a key never written */
     const struct causal_order_speaker *speaker; /* NULL: as "client 3 read 5 of key 1, from ... to ..." */
-    bool only_verdict; /* the detail is not needed: do not look for a contradiction that is short enough to explain */
+    bool only_verdict; /* no explanation is needed, so do not search for a short contradiction */
 };
 
 /* Judges the operations of kinds read, write, cas, increment and append of workload `workload` (UINT16_MAX for all).
@@ -76,8 +76,8 @@ bool consistency_pay(struct consistency *check, const struct causal_order *order
 
 enum sequential_answer { SEQUENTIAL_FOUND, SEQUENTIAL_REFUTED, SEQUENTIAL_FULL };
 
-/* Searches for an order of all sure nodes that keeps the known order. `*steps` is the remaining budget; `*stuck` is a
- * node that no order got past. */
+/* Searches for an order of all sure nodes that keeps the known order. `*steps` is the remaining budget; `*stuck` is set
+ * to a node at which every order fails. */
 enum sequential_answer sequential_search(const struct causal_order *order, uint64_t *steps, size_t max_bytes,
                                          uint32_t *stuck);
 

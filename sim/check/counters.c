@@ -16,8 +16,8 @@ struct bounds {
 
 struct counter {
     uint64_t key;
-    struct bounds begun;          /* any of the additions that have begun so far */
-    struct bounds final;          /* all acknowledged ones, and any of the others */
+    struct bounds begun;          /* possible sums of the additions that have begun so far */
+    struct bounds final;          /* possible sums of all acknowledged additions and any of the others */
     const struct operation *read; /* the first final read */
 };
 
@@ -34,7 +34,7 @@ static int compare_counters(const void *a, const void *b) {
     return compare_unsigned(one->key, other->key);
 }
 
-/* Reads that end together are in the order of their invocation: they lie in one array. */
+/* Reads that end at the same time are ordered by invocation, which is their order in the array. */
 static int compare_reads(const void *a, const void *b) {
     const struct operation *one = *(const struct operation *const *)a, *other = *(const struct operation *const *)b;
     return compare_then(compare_signed(one->completed, other->completed), compare_signed(one - other, 0));
@@ -92,7 +92,7 @@ static void accuse(const struct counters *counters, const struct operation *read
         is_final ? "with every acknowledged addition" : "with the additions that had begun", bounds->low, bounds->high);
 }
 
-/* No read returns more or less than the additions that had begun when it ended could add up to. */
+/* Each read must lie within the possible sums of the additions that had begun when it ended. */
 static void judge_reads(struct counters *counters, const struct history *history, uint16_t workload,
                         struct check_result *result) {
     uint32_t next = 0;

@@ -3,7 +3,7 @@
 #include <string.h>
 
 /* Operations that are spread over several systems are judged only for the system that spreads them. Workloads that use
- * those systems directly may touch the same data, or not. */
+ * those systems directly may or may not touch the same data. */
 static bool may_meet(const struct cluster *cluster, uint32_t one, uint32_t other, bool *reached) {
     uint32_t count = cluster_configuration(cluster)->system_count;
     bool meets = false;
@@ -15,7 +15,7 @@ static bool may_meet(const struct cluster *cluster, uint32_t one, uint32_t other
     return meets;
 }
 
-/* Gives each operation the first of the workloads that share its data. */
+/* Assigns each operation to the first of the workloads that share its data. */
 static const struct history *rename_workloads(struct arena *arena, const struct history *history, const uint16_t *first,
                                               uint32_t workload_count) {
     struct history *renamed = arena_alloc(arena, sizeof *renamed);

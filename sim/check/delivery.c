@@ -143,8 +143,8 @@ static struct place *collect_places(const struct cluster *cluster, const struct 
     return places;
 }
 
-/* The receipt of another message at the place where `sent` was acknowledged. NULL if there is none, or if `sent` was
- * received too. */
+/* Returns the receipt of a different message at the position that was acknowledged for `sent`. Returns NULL if there is
+ * none, or if `sent` was also received. */
 static const struct place *replacement_of(const struct operation *sent, const struct place *places, uint32_t count) {
     const struct place *found = NULL;
     for (const struct place *place = places; place < places + count; place++) {

@@ -120,7 +120,7 @@ struct check_result final_check_replicas(const struct cluster *cluster, const st
 
 /* ---- Keys that outlive their lifetime ---- */
 
-/* A new leader starts all lifetimes again. */
+/* A new leader restarts the lifetimes of all keys. */
 static sim_time last_change(const struct measures *measures, sim_time healed) {
     sim_time last = healed;
     for (uint32_t i = 0; i < measures_leadership_count(measures); i++) {

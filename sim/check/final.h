@@ -8,8 +8,8 @@
 /* Replication may take this long, so more recent differences are not violations. */
 #define FINAL_PATIENCE (2 * SIM_SECOND)
 
-/* Judges all writes since the warm-up. Inconclusive if no node can be asked about some of them: no leader or live
- * replica is left, or the system that forwards them spreads them over several. */
+/* Judges all writes since the warm-up. Inconclusive if some of them cannot be looked up on any node: either no leader
+ * or live replica is left, or the system that forwards them spreads them over several systems. */
 struct check_result final_check_writes(const struct cluster *cluster, const struct history *history,
                                        const struct measures *measures);
 
@@ -17,7 +17,7 @@ struct check_result final_check_writes(const struct cluster *cluster, const stru
  * before the end, and nothing else can be compared. */
 struct check_result final_check_replicas(const struct cluster *cluster, const struct measures *measures);
 
-/* Extends a state-machine safety violation: says which key differs now and how, or that none does. */
+/* Adds detail to a state-machine safety violation: which key now differs and how, or that none does. */
 void final_tell_state(const struct cluster *cluster, const struct measures *measures, uint32_t system,
                       struct check_result *result);
 

@@ -30,10 +30,10 @@ struct invariants *invariants_new(struct arena *arena, node_id first, uint32_t c
     return invariants;
 }
 
-/* A commit index beyond the known one makes these entries known as committed. The first node to report it is nearly
- * always the leader, whose term is the term of the commit. If it were another node, of a later term, less would be
- * required of leaders. If a later report names a smaller term, that term holds for all entries before it too: terms of
- * the runs keep growing, and each run is removed once, so this costs O(1) amortised. */
+/* A commit index beyond the known one marks the entries up to it as committed. The first node to report it is nearly
+ * always the leader, whose term is the term of the commit. If a node in a later term reports it first, the check merely
+ * requires less of leaders. If a later report has a smaller term, that term also applies to all earlier entries. The
+ * terms of the commit runs increase, and each run is removed only once, so this costs O(1) amortised. */
 static void follow_commit(struct invariants *invariants, const struct log_mirror *mirror, const struct probe *probe) {
     uint32_t end = probe->a < mirror->length ? (uint32_t)probe->a : mirror->length;
     uint32_t known = invariants->committed_count;
@@ -69,7 +69,8 @@ static void follow_apply(struct invariants *invariants, struct log_mirror *mirro
     }
 }
 
-/* A wrong snapshot was judged already; it is followed as if it were right, so that one mistake is reported once. */
+/* A wrong snapshot has already been judged. The mirror treats it as correct, so that one mistake is reported only
+ * once. */
 static void follow_snapshot(struct invariants *invariants, struct log_mirror *mirror, const struct probe *probe) {
     uint32_t known = invariants->committed_count;
     mirror_rebase(invariants, mirror, probe->a < known ? (uint32_t)probe->a : known);
@@ -129,7 +130,8 @@ static void follow(struct invariants *invariants, const struct probe *probe) {
 /* ---- Repetitions ----
  *
  * A node without a snapshot publishes its whole log again after each restart. Each of these probes is compared with
- * what was judged before. If it is the same, the judges would find nothing new, and it is only counted and followed. */
+ * what was judged before. If it is the same, the judges would find nothing new, and the probe is only counted and
+ * applied to the mirror. */
 
 static bool repeats_append(struct invariants *invariants, struct log_mirror *mirror, const struct probe *probe) {
     if (mirror->length >= mirror->judged || probe->a != (uint64_t)mirror->length + 1 || mirror->leads ||

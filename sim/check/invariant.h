@@ -1,6 +1,6 @@
-/* Invariants over probes: judged after each event, incrementally, from what models publish and nothing else.
+/* Invariants over probes. They are judged incrementally after each event, using only what models publish.
  *
- * The five of Raft (Ongaro and Ousterhout 2014, figure 3), usable by every replicated log that publishes the same
+ * Raft's five invariants (Ongaro and Ousterhout 2014, figure 3), usable by every replicated log that publishes the same
  * probes:
  *   election-safety        at most one leader in a term
  *   leader-append-only     a leader never removes or overwrites entries of its own log
@@ -8,12 +8,12 @@
  *   leader-completeness    an entry committed in a term is in the log of every leader of a later term
  *   state-machine-safety   no two nodes apply different entries at the same index; none skips an index
  *
- * Two of consensus on one value per slot, for protocols that decide slots in any order (Lamport, The part-time
- * parliament, 1998):
+ * Two invariants of consensus on one value per slot, for protocols that decide slots in any order (Lamport, The
+ * part-time parliament, 1998):
  *   agreement              a slot is decided for one value only
  *   validity               a slot is decided for a value that was proposed for it
  *
- * One of locks, judged by the work that is done under them:
+ * One invariant of locks, judged by the work that is done under them:
  *   mutual-exclusion       no two holders work on the same thing at the same time
  *
  * Each costs O(1) amortised per probe: a mirror of each node's log keeps a chain hash of every prefix, so that
@@ -44,7 +44,8 @@ enum invariant_kind {
 
 struct invariants; /* all state is in the arena */
 
-/* For nodes `first` to `first + count - 1`, which are one system. `name_of` gives a node's name for the details. */
+/* Creates the invariants for one system, with nodes `first` to `first + count - 1`. `name_of` returns a node's name for
+ * violation details. */
 struct invariants *invariants_new(struct arena *arena, node_id first, uint32_t count,
                                   const char *(*name_of)(const void *context, node_id node), const void *context);
 
@@ -55,7 +56,8 @@ uint32_t invariants_judge(struct invariants *invariants, const struct probe *pro
 /* Call it when a node crashes: it is no longer leader, and its log is what it publishes after its restart. */
 void invariants_crashed(struct invariants *invariants, node_id node);
 
-/* For searches that try every order of events: two pasts with the same hash get the same verdicts, whatever follows. */
+/* A digest for searches that try every order of events. Two executions with the same digest get the same verdicts,
+ * whatever happens next. */
 uint64_t invariants_digest(const struct invariants *invariants);
 
 struct check_result invariants_result(const struct invariants *invariants, enum invariant_kind kind);

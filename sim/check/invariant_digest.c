@@ -1,9 +1,9 @@
-/* A hash of the invariants' state: two pasts with the same hash are judged alike from now on. Which node reported
- * something first, and when, is left out, since only the explanations use it. */
+/* A hash of the invariants' state: two executions with the same hash get the same verdicts from now on. Which node
+ * reported something first, and when, is left out, since only the explanations use it. */
 #include "sim/base/hash.h"
 #include "sim/check/invariant_state.h"
 
-/* Independent of the order of facts, since their places in the table are arbitrary. */
+/* The digest does not depend on the order of the facts, since their positions in the table are arbitrary. */
 static uint64_t digest_table(const struct fact_table *table, uint64_t (*digest)(const struct fact *fact)) {
     uint64_t sum = 0;
     for (uint32_t i = 0; i < table->listed_capacity; i++) {

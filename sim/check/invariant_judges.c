@@ -48,7 +48,7 @@ void judge_leader_append_only(struct invariants *invariants, const struct probe 
 
 /* ---- Log matching ------------------------------------------------------------------------------------------------ */
 
-/* The first index at which the logs differ, or 0 if one is the beginning of the other. */
+/* The first index at which the logs differ, or 0 if one is a prefix of the other. */
 static uint32_t first_difference(const struct invariants *invariants, const struct log_mirror *a,
                                  const struct log_mirror *b) {
     uint32_t low = 0, high = a->length < b->length ? a->length : b->length;
@@ -151,7 +151,7 @@ static bool has_prefix(const struct invariants *invariants, const struct log_mir
     return length == 0 || (mirror->length >= length && mirror_entry(invariants, mirror, length)->chain == chain);
 }
 
-/* Entries known to be committed in a term before `term`. */
+/* The number of entries known to be committed in a term before `term`. */
 static uint32_t committed_before(const struct invariants *invariants, uint64_t term) {
     uint32_t low = 0, high = invariants->run_count;
     while (low < high) {

@@ -30,8 +30,8 @@ static void grow(struct arena *arena, struct fact_table *table) {
     table->capacity = capacity;
 }
 
-/* The free place in the list for a new fact about `a`. NULL if that place is taken, or the list would be mostly
- * empty. */
+/* Returns the free list slot for a new fact about `a`. Returns NULL if that slot is taken, or if the list would be
+ * mostly empty. */
 static struct fact *free_listed(struct arena *arena, struct fact_table *table, uint64_t a) {
     if (a >= table->listed_capacity) {
         if (a > 2 * (uint64_t)table->listed_count + 1) {

@@ -17,7 +17,7 @@ struct log_mirror {
     uint32_t base;
     uint32_t length; /* including the base */
     uint32_t capacity;
-    uint32_t judged;  /* this many entries[] have passed log-matching in their positions; a crash keeps them */
+    uint32_t judged;  /* number of entries that passed log-matching at their positions; not reset by a crash */
     uint32_t applied; /* entries applied since the log was last empty */
     bool leads;
     uint64_t term; /* the term in which it leads */
@@ -44,7 +44,7 @@ struct committed_entry {
     sim_time at;
 };
 
-/* Entries up to `last`, beyond those of the run before, were committed in `term` or earlier. */
+/* The entries after the previous run, up to `last`, were committed in `term` or earlier. */
 struct commit_run {
     uint32_t last;
     uint64_t term;
@@ -80,7 +80,7 @@ struct invariants {
     struct fact_table state_of; /* (index, 0): the hash of the first state that a snapshot reported there */
     struct committed_entry *committed;
     uint32_t committed_count, committed_capacity;
-    struct commit_run *runs; /* terms grow from run to run */
+    struct commit_run *runs; /* in order of increasing term */
     uint32_t run_count, run_capacity;
     struct applied_entry *applied;
     uint32_t applied_count, applied_capacity;
@@ -107,11 +107,11 @@ static inline const struct log_entry *mirror_entry(const struct invariants *inva
 uint64_t log_chain(const struct invariants *invariants, const struct log_mirror *mirror, uint32_t length, uint64_t term,
                    uint64_t content);
 
-/* Adds an entry at the log's end; shortens the log to `length`, but not below its base. */
+/* Appends an entry to the log, or truncates the log to `length` (never below its base). */
 void mirror_append(struct invariants *invariants, struct log_mirror *mirror, uint64_t term, uint64_t content);
 void mirror_cut(struct log_mirror *mirror, uint64_t length);
 void mirror_empty(struct log_mirror *mirror);
-/* The first `base` entries are the committed ones from now on; what follows them stays. */
+/* From now on, the first `base` entries are taken from the committed log; later entries are kept. */
 void mirror_rebase(struct invariants *invariants, struct log_mirror *mirror, uint32_t base);
 
 /* Records that the node is now leader of the term, or is no longer leader. */

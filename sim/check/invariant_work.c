@@ -1,4 +1,4 @@
-/* Mutual exclusion: judged by the work itself, whichever holder the lock reports. */
+/* Mutual exclusion is judged by the work that is actually done, regardless of which holder the lock reports. */
 #include "sim/check/invariant_state.h"
 
 #include <inttypes.h>

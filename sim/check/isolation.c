@@ -27,13 +27,13 @@ struct writer {
     const struct cluster *cluster;
     const struct history *history;
     struct text *out;
-    bool has_rows;     /* values are those written, not lists */
+    bool has_rows;     /* values are single written values, not lists */
     int64_t *elements; /* elements of a list, the last one first */
     uint32_t capacity;
 };
 
-/* At the same instant, beginnings come before ends: whether one transaction saw another that ended then is not
- * known. */
+/* At the same instant, beginnings sort before ends, because it is unknown whether a transaction saw another that ended
+ * at that instant. */
 static int compare_events(const void *left, const void *right) {
     const struct moment *a = left, *b = right;
     if (a->at != b->at) {
@@ -154,7 +154,8 @@ static void write_event(struct writer *writer, const struct moment *event, uint3
     text_add(writer->out, ", :time %" PRId64 "}\n", event->at);
 }
 
-/* Whether any client wrote rows or looked for some; one that only reads finds nothing in either case. */
+/* Whether any client wrote rows or read a range. A workload that only reads single keys finds nothing in either
+ * format. */
 static bool has_rows(const struct cluster *cluster, const struct history *history, uint16_t workload) {
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];

@@ -16,8 +16,8 @@
  * A client with several operations open at once becomes several processes. */
 void isolation_write(const struct cluster *cluster, const struct history *history, uint16_t workload, struct text *out);
 
-/* Finds all anomalies that the level forbids; the level is given by name. False: `problem` says why the transactions
- * cannot be judged. Free the judgement in both cases. */
+/* Finds all anomalies that the level forbids; the level is given by name. Returns false if the transactions cannot be
+ * judged; `problem` then says why. Free the judgement in both cases. */
 bool isolation_judge(const struct cluster *cluster, const struct history *history, uint16_t workload,
                      enum judge_level level, struct judgement *judgement, struct text *problem);
 

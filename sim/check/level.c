@@ -148,7 +148,7 @@ static void judge_below(const struct level_question *question, const struct hist
     }
 }
 
-/* Without replies every level holds, and so none is known. */
+/* Without replies every level holds trivially, so the level is undecided. */
 static struct level_result without_answers(struct history *part) {
     struct level_result result = {.why = "no reply reveals anything about the data"};
     for (int i = 0; i < SESSION_GUARANTEE_COUNT; i++) {
@@ -171,7 +171,8 @@ struct level_result level_judge(const struct level_question *question) {
     } else if (linear.verdict == VERDICT_HOLDS) {
         bool hold, are_decided;
         result.is_decided = true;
-        judge_sessions(&part, &result, &hold, &are_decided); /* implied, except for a client's concurrent operations */
+        /* These are implied, except for a client's concurrent operations. */
+        judge_sessions(&part, &result, &hold, &are_decided);
     } else {
         judge_below(question, &part, &linear, &result);
     }

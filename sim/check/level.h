@@ -1,8 +1,8 @@
 /* The strongest consistency level that the reads of a window satisfy.
  *
- * Only replies received in the window count, but writes count whenever they were made. So a window is blamed only for
- * what its own operations saw. An operation outside the window that reads and writes counts as a plain write of the
- * value that it produced.
+ * Only replies received in the window count, but writes count whenever they were made. A window is thus responsible
+ * only for what its own operations saw. An operation outside the window that reads and writes counts as a plain write
+ * of the value that it produced.
  *
  *   linearizable         linear.h
  *   sequential, sequential-per-key, causal   consistency.h; each is tried if the one before does not hold
@@ -35,9 +35,9 @@ struct level_question {
     const bool *writers;   /* by index: other workloads that write the same data; NULL: none */
     uint32_t workload_count;
     const struct window *window;
-    bool knows_end, agrees_at_end; /* whether replicas agree when the run ends, if that is known */
+    bool knows_end, agrees_at_end; /* whether the final state is known, and whether the replicas then agree */
     uint64_t max_steps;            /* step limit of linear.h and consistency.h; 0: their defaults */
-    uint32_t left_out;             /* bits 1 << level: skipped, because another window could not decide it */
+    uint32_t left_out;             /* levels to skip (bits 1 << level), because another window could not decide them */
 };
 
 struct level_result {
@@ -45,9 +45,9 @@ struct level_result {
     bool is_decided;              /* false: a budget ran out, the state at the end is unknown, or there were no
                                    * replies */
     uint64_t answers;             /* operations of the window that revealed something about the data */
-    uint32_t open;                /* bits 1 << level: stronger than `level`, but not decided within the budget */
-    uint32_t judged;              /* bits 1 << level: tried */
-    enum verdict sessions[SESSION_GUARANTEE_COUNT]; /* judged also where a stronger level holds */
+    uint32_t open;   /* levels (bits 1 << level) stronger than `level` that were not decided within the budget */
+    uint32_t judged; /* levels that were tried (bits 1 << level) */
+    enum verdict sessions[SESSION_GUARANTEE_COUNT]; /* judged even if a stronger level holds */
     uint64_t violations[SESSION_GUARANTEE_COUNT];
     char why[256]; /* what is known about the next stronger level: a sentence without a full stop; may be empty */
 };

@@ -1,4 +1,4 @@
-/* Splits the history by key, lets the searches of the keys take turns within the budget, and reports. */
+/* Splits the history by key, runs the keys' searches round-robin within the budget, and reports the result. */
 #include "sim/check/linear.h"
 
 #include "sim/base/sort.h"
@@ -19,7 +19,7 @@ struct key {
     uint64_t key;
     const uint32_t *operations;
     uint32_t count;
-    struct linear_search *search; /* NULL before its first turn and after its last */
+    struct linear_search *search; /* NULL before the key's first slice of steps and after its last */
     bool is_decided, is_given_up;
 };
 
@@ -77,7 +77,7 @@ static void close_key(struct linear_check *check, struct key *key) {
     check->open_count--;
 }
 
-/* One turn of a key. */
+/* Runs one key's search for one slice of steps. */
 static enum linear_answer advance(struct linear_check *check, struct key *key, uint64_t slice) {
     if (key->search == NULL) {
         key->search = linear_search_new(check->history, key->operations, key->count, NULL, check->initial);
@@ -96,8 +96,8 @@ static enum linear_answer advance(struct linear_check *check, struct key *key, u
     return answer;
 }
 
-/* Returns the refuted key, its search still open; or NULL. If one search for moves uses up a whole slice, it starts
- * from scratch in the next round, so slices double. */
+/* Returns the refuted key with its search still open, or NULL. A search for moves that uses up a whole slice restarts
+ * from scratch in the next round, so the slice doubles. */
 static struct key *take_turns(struct linear_check *check) {
     for (uint64_t slice = FIRST_SLICE; check->open_count > 0; slice *= 2) {
         for (uint32_t i = 0; i < check->key_count; i++) {

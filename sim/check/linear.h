@@ -23,12 +23,11 @@ struct linear_options {
 /* Why a key is not linearizable: indices into the history's operations. */
 struct linear_witness {
     uint64_t key;
-    uint32_t *prefix; /* the smallest set closed under invocation time that fails: operations invoked up to the
-                         completion of the culprit */
+    uint32_t *prefix; /* the smallest failing prefix: the operations invoked before the culprit completed */
     uint32_t prefix_count;
     uint32_t *path; /* the longest linearization found, in order */
     uint32_t path_count;
-    int64_t path_value; /* value of the key after it */
+    int64_t path_value; /* value of the key at the end of `path` */
     uint32_t culprit;   /* the operation whose result no order explains */
     uint32_t *conflict; /* the operations that contradict each other, which the detail names; ascending */
     uint32_t conflict_count;

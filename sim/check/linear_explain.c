@@ -1,5 +1,5 @@
 /* Finds the smallest failing prefix by bisection over completions: every prefix of a linearizable history is
- * linearizable, so the prefixes fail from one completion on. Operations that have not completed in a prefix are
+ * linearizable, so once a prefix fails, all longer ones fail too. Operations that have not completed in a prefix are
  * pending. */
 #include "sim/check/linear_explain.h"
 
@@ -114,7 +114,7 @@ static uint32_t find_culprit(struct explanation *explanation, uint32_t explained
     return high;
 }
 
-/* Keeps the longest linearization: one of all operations that completed before the culprit. */
+/* Stores the longest linearization, which covers all operations that completed before the culprit. */
 static bool keep_path(struct explanation *explanation, uint32_t culprit, struct linear_witness *witness) {
     witness->path_value = explanation->initial;
     if (culprit == 0) {
@@ -182,7 +182,7 @@ static void say_what_fails(struct check_result *result, const struct operation *
     }
 }
 
-/* The value that the operation found, if its result reveals it; in the form that steps of a plan use. */
+/* The value that the operation found, if its result reveals it, in the form that a plan's steps use. */
 static bool found_value(const struct operation *operation, int64_t *value) {
     *value = operation->kind == OP_READ        ? operation->result
              : operation->kind == OP_CAS       ? operation->expected

@@ -4,9 +4,9 @@
 
 #include "sim/check/linear.h"
 
-/* Explains `count` operations of one key, given in order of invocation. They are known not to be linearizable, while
- * those that completed among the first `explained` completions are. Fills in witness and result (except looked_at).
- * False when memory is exhausted. */
+/* Explains `count` operations of one key, given in order of invocation. They are known not to be linearizable, but
+ * their prefix with the first `explained` completions is. Fills in witness and result (except looked_at). False when
+ * memory is exhausted. */
 bool linear_explain(const struct history *history, const uint32_t *operations, uint32_t count, int64_t initial,
                     uint32_t explained, struct linear_witness *witness, struct check_result *result);
 

@@ -1,21 +1,21 @@
-/* The moves that can lead on from a configuration. Two claims about them, with C a configuration from which a
- * linearization goes on, after the steps that fit and keep the value were placed.
+/* Finds the moves worth trying from a configuration. Two arguments limit them. In both, C is a configuration from which
+ * a linearization can be completed, and in which the steps that fit and keep the value are already placed.
  *
  * Pending operations. Take the continuation from C that uses the fewest of them, and let X be its first step, with a
- * chain of pending operations before it. If X fits the value s of C, the chain is empty: X changes the value (else it
- * were placed), to a value that its result fixes, so nothing after X can tell whether the chain was there. If X does
- * not fit s, X needs a value v and the chain goes from s to v, without meeting a value twice (else a part could go),
- * with a write nowhere but at its start (what precedes a write could go), and every cas in it succeeds (else it could
- * go). Or X avoids s, and keeps what it finds: then the first operation of the chain is enough, since X can follow it
- * directly. So: steps that fit, alone; and for the others just these chains.
+ * chain of pending operations before it. If X fits the value s of C, the chain is empty: X changes the value (otherwise
+ * it would already be placed), to a value that its result fixes, so nothing after X can tell whether the chain was
+ * there. If X does not fit s, X needs a value v and the chain goes from s to v, and, being minimal, never visits a
+ * value twice, has a write only at its start, and contains only cas operations that succeed. Or X avoids s, and keeps
+ * what it finds: then the first operation of the chain is enough, since X can follow it directly. So it is enough to
+ * try the steps that fit on their own, and the other steps with only these chains.
  *
- * Settling. Suppose no step that is left needs s, nor does a pending cas expect it; no increments or appends are
- * pending; W is an open write of a; every step that is left and needs a is open and keeps a; no pending cas expects a;
- * and no step that avoids a value can come to depend on W (see is_safe_to_move). Then W and its readers can be placed
- * now: take them out of the continuation, and put them in front. They are open, so nothing must precede them. The first
- * step of the continuation did not need s, so a does not affect it. Where W was, only its readers needed it. If all
- * steps that need a are found so, it makes no difference that there may be other writes of a. The same holds for a
- * pending write of a that an open reader asks for. So that move is enough. */
+ * Settling. Suppose no remaining step needs s, nor does a pending cas expect it; no increments or appends are pending;
+ * W is an open write of a; every remaining step that needs a is open and keeps a; no pending cas expects a; and no step
+ * that avoids a value can come to depend on W (see is_safe_to_move). Then W and its readers can be placed now: take
+ * them out of the continuation, and put them in front. They are open, so nothing must precede them. The first step of
+ * the continuation did not need s, so a does not affect it. Where W was, only its readers needed it. If this covers all
+ * steps that need a, other writes of a make no difference. The same holds for a pending write of a that an open reader
+ * needs. So that move is enough. */
 #include "sim/check/linear_search.h"
 
 #include <stdlib.h>
@@ -72,7 +72,7 @@ static bool is_done_with(const struct linear_search *search, struct linear_value
     return interest->needed == 0 && !interest->expected;
 }
 
-/* Every step that needs the value is open, and keeps it. */
+/* Whether every step that needs the value is open and leaves the value unchanged. */
 static bool is_read_at_once(const struct linear_search *search, struct linear_value value) {
     if (value.number == VALUE_DULL) {
         return true;
@@ -103,7 +103,7 @@ static bool is_safe_to_move(const struct linear_search *search, uint32_t write) 
     return true;
 }
 
-/* An available class of pending writes that make the value, or -1. */
+/* Returns an available class of pending writes that produce the value, or -1. */
 static int32_t pending_write_of(const struct linear_search *search, struct linear_value value) {
     int32_t class = search->plan.values[value.number].maker_classes;
     while (class >= 0 && (search->plan.classes[class].kind != OP_WRITE ||
@@ -156,7 +156,7 @@ static bool is_over(const struct linear_search *search) {
 static void find_chains(struct linear_search *search, struct linear_frame *frame, uint32_t step, int64_t goal,
                         uint32_t length);
 
-/* For lists: a completed append made the value, or it is the initial one. */
+/* For lists: whether the value is the initial one or was produced by a completed append. */
 static bool is_known(const struct linear_search *search, int64_t value) {
     if (!search->plan.only_appends) {
         return false;
@@ -165,7 +165,8 @@ static bool is_known(const struct linear_search *search, int64_t value) {
     return known.number != VALUE_DULL && search->plan.values[known.number].is_known;
 }
 
-/* Uses an operation of the class that makes the goal from `from`, as the last but `length` of the chain. */
+/* Adds an operation of the class to the chain, before the `length` operations already chosen. It turns `from` into the
+ * goal. */
 static void lead_from(struct linear_search *search, struct linear_frame *frame, uint32_t step, uint32_t class,
                       int64_t from, uint32_t length) {
     search->chain[length] = class;
@@ -203,7 +204,8 @@ static void try_class(struct linear_search *search, struct linear_frame *frame, 
     }
     switch (class->kind) {
     case OP_WRITE:
-        if (class->value == goal && length + 1 == frame->chain_length) { /* else a shorter chain did the same */
+        /* Otherwise a shorter chain had the same effect. */
+        if (class->value == goal && length + 1 == frame->chain_length) {
             search->chain[length] = index;
             add_move(search, step, length + 1);
         }
@@ -249,8 +251,8 @@ static void find_chains(struct linear_search *search, struct linear_frame *frame
     }
 }
 
-/* A step that avoids a value fits after any one operation that changes it. Of writes whose values make no difference,
- * the one invoked first stands for all. */
+/* A step that avoids a value fits after any one operation that changes it. Among writes whose values do not matter,
+ * only the one invoked first is tried. */
 static void find_change(struct linear_search *search, uint32_t step) {
     const struct linear_plan *plan = &search->plan;
     uint32_t dull = UINT32_MAX, dull_member = UINT32_MAX;

@@ -50,7 +50,7 @@ static bool is_idle(const struct operation *operation) {
            (operation->kind == OP_INCREMENT && operation->value == 0);
 }
 
-/* Lists only grow (two lists with one digest are ruled out: spacelike.h), and so do sums of positive numbers; numbers
+/* Lists only grow (spacelike.h rules out two lists with the same digest), and so do sums of positive numbers. Numbers
  * so large that the sum might wrap around are excluded. */
 static void see_growth(struct linear_plan *plan, const struct history *history, const uint32_t *operations,
                        uint32_t count) {

@@ -1,9 +1,9 @@
 /* What each operation of one key needs and produces: the form in which the search sees a history.
  *
- * Once its result is known, every operation on the register is described by two things. It needs the value to be a
- * certain one (a read, a successful cas, an increment, an append), or any but a certain one (a failed cas), or nothing
- * (a write); and it either keeps the value or makes a certain one. Pending operations have no result: a write, a cas,
- * an increment and an append that may yet happen are `pending`, the rest are steps. */
+ * An operation with a known result is a step, and has a precondition and an effect. It needs a specific value (a read,
+ * a successful cas, an increment, an append), avoids a specific value (a failed cas), or has no precondition (a write).
+ * It either keeps the value or makes a specific new one. A write, cas, increment or append that has no result and may
+ * still happen is `pending`. */
 #ifndef SIM_CHECK_LINEAR_PLAN_H
 #define SIM_CHECK_LINEAR_PLAN_H
 
@@ -23,10 +23,10 @@ struct linear_value {
 struct linear_step {
     uint32_t operation; /* index in the history */
     enum linear_need need;
-    struct linear_value needs, makes; /* `makes` only if it does not keep the value */
+    struct linear_value needs, makes; /* `makes` is valid only if the step changes the value */
     bool keeps;
-    uint32_t opens;  /* completions before its invocation: it may be placed once all of them are */
-    uint32_t closes; /* its own place in the order of completions */
+    uint32_t opens;  /* number of completions before its invocation; it can be placed after all of them */
+    uint32_t closes; /* its position in the order of completions */
     uint32_t slot;   /* bit that represents it while it is open; reused by later operations */
 };
 
@@ -48,11 +48,11 @@ struct linear_class {
     int32_t next_maker; /* the next class that makes the same interesting value, or -1 */
 };
 
-/* Operations still to come that concern an interesting value; the search updates the counts. */
+/* Counts of the remaining operations that concern an interesting value. The search updates them. */
 struct linear_interest {
     int64_t value;
     uint32_t needed;       /* steps that need it */
-    uint32_t needed_to_go; /* those of them that change the value */
+    uint32_t needed_to_go; /* steps that need it and then change it */
     uint32_t avoided;      /* steps that avoid it */
     uint32_t makers;       /* steps and pending operations that make it */
     uint32_t last_opens;   /* largest `opens` of the steps that need it */
@@ -78,7 +78,7 @@ struct linear_plan {
     struct linear_value initial;
     bool has_shifts;       /* there are pending increments or appends: what they make depends on when they happen */
     bool only_appends;     /* only appends and reads, on a list whose digests identify its elements in order */
-    bool only_grows;       /* the same, or only reads and increments by more than 0: no value occurs twice */
+    bool only_grows;       /* only_appends, or only reads and positive increments: no value occurs twice */
     bool has_pending_risk; /* a pending operation makes a value that a step avoids */
     uint32_t avoiding;     /* steps that avoid a value: failed cas */
 };
@@ -90,7 +90,7 @@ bool linear_plan_build(struct linear_plan *plan, const struct history *history, 
                        uint32_t count, const bool *relaxed, int64_t initial);
 void linear_plan_free(struct linear_plan *plan);
 
-/* The value with its number. */
+/* Pairs the value with its number among the interesting values. */
 struct linear_value linear_plan_value(const struct linear_plan *plan, int64_t value);
 
 #endif

@@ -121,13 +121,13 @@ bool linear_is_bound(const struct linear_search *search, struct linear_value val
     return plan->only_grows || (!plan->has_shifts && plan->values[value.number].makers == 0);
 }
 
-/* The search left a value that is still needed. */
+/* Whether the search replaced a value that a remaining step still needs. */
 static bool is_missed(const struct linear_search *search, struct linear_value left) {
     return left.number != search->value.number && linear_is_bound(search, left);
 }
 
-/* False if the move certainly leads nowhere; the caller must still undo what it placed. Steps that keep a value on the
- * way are placed as soon as that value is reached, perhaps the move's own step among them. */
+/* Returns false if the move is certainly a dead end; the caller must still undo what it placed. Steps that keep an
+ * intermediate value are placed as soon as that value is reached. They may include the move's own step. */
 static bool make_move(struct linear_search *search, struct linear_move move) {
     for (uint32_t i = 0; i < move.class_count; i++) {
         struct linear_value left = search->value;
@@ -212,7 +212,7 @@ enum linear_answer linear_search_advance(struct linear_search *search, uint64_t 
 
 /* ---- Making and freeing --------------------------------------------------------------------------------------- */
 
-/* A step needs a value that is not the initial one and that no operation makes. */
+/* Whether a step needs a value that is not the initial one and that no operation produces. */
 static bool is_hopeless(const struct linear_plan *plan) {
     for (uint32_t i = 0; i < plan->value_count && !plan->has_shifts; i++) {
         if (plan->values[i].needed > 0 && plan->values[i].makers == 0 && plan->initial.number != (int32_t)i) {

@@ -1,12 +1,12 @@
 /* The search for a linearization of one key, resumable after any number of steps.
  *
- * Wing and Gong's depth-first search with Lowe's list and memory of configurations (Lowe 2017), and five things that
- * keep it small. Each is sound and complete; the proofs are beside the code.
+ * Wing and Gong's depth-first search with Lowe's list and cache of configurations (Lowe 2017), and five rules that keep
+ * it small. Each is sound and complete; the proofs are beside the code.
  *   1. A step that keeps the value is placed as soon as it fits.
  *   2. A pending operation is used only just before a step that does not fit without it.
  *   3. The value is not replaced permanently while a step that needs it is still to come.
  *   4. When nothing needs the value any more, a write whose readers are all open is placed at once with its readers.
- *   5. A list shows the one chain of pending appends that led to it, so that no other is tried. */
+ *   5. A list's contents reveal the one chain of pending appends that led to it, so no other is tried. */
 #ifndef SIM_CHECK_LINEAR_SEARCH_H
 #define SIM_CHECK_LINEAR_SEARCH_H
 
@@ -43,7 +43,7 @@ struct linear_search {
     struct linear_seen seen;
     uint32_t *next, *previous;  /* unplaced steps by invocation, a ring through index step_count */
     bool *is_placed;            /* by step */
-    uint32_t passed;            /* completions up to the first of an unplaced step */
+    uint32_t passed;            /* number of completions before the first completion of an unplaced step */
     uint64_t *open;             /* slots of placed steps that are open */
     uint64_t *used;             /* pending operations used */
     struct linear_value value;  /* current value of the register */
@@ -58,9 +58,9 @@ struct linear_search {
     uint32_t chain_count, chain_capacity;
     uint32_t *chain;       /* classes of the chain being built, the last one first */
     int64_t *goals;        /* the value that each operation of the chain must make */
-    bool has_origin;       /* the chain of a list is found, whether or not it begins at the current value */
+    bool has_origin;       /* a list's chain was found, whether or not it begins at the current value */
     uint32_t furthest;     /* largest `passed` of any configuration */
-    uint64_t steps, limit; /* work done, and where to pause */
+    uint64_t steps, limit; /* steps done so far, and the step count at which to pause */
     bool is_out_of_memory;
 };
 
@@ -81,9 +81,9 @@ static inline bool linear_fits(const struct linear_step *step, int64_t value) {
 
 enum linear_moves_answer { MOVES_FOUND, MOVES_NONE, MOVES_PAUSED };
 
-/* Adds the frame's next moves to the list of moves: those without pending operations first, then those with chains of
- * one, of two, ... MOVES_PAUSED: the step limit was reached first (or memory is exhausted); the same call with a higher
- * limit starts the same chains from scratch. */
+/* Adds the frame's next moves to the list of moves: first those without pending operations, then those with chains of
+ * length one, two, and so on. Returns MOVES_PAUSED if the step limit is reached first, or if memory is exhausted.
+ * Calling again with a higher limit restarts the same chains from scratch. */
 enum linear_moves_answer linear_moves_find(struct linear_search *search, struct linear_frame *frame);
 
 /* Whether a step still to come needs the value, and no operation could restore it once it is replaced. */

@@ -1,5 +1,5 @@
-/* The operations in conflict: a set from which no operation can be left out (Zeller and Hildebrandt's delta debugging,
- * 2002, by halves), found among the last completions first, since that is where the conflict nearly always is. */
+/* Finds the operations in conflict: a set from which no operation can be left out. Uses delta debugging by halves
+ * (Zeller and Hildebrandt, 2002). It looks at the last completions first, since the conflict is nearly always there. */
 #include "sim/check/compare.h"
 #include "sim/check/linear_explain.h"
 #include "sim/check/linear_search.h"
@@ -29,7 +29,7 @@ struct shrink {
     bool *relaxed;
     struct candidate *candidates; /* operations not relaxed yet, by completion */
     uint32_t candidate_count;
-    uint64_t steps_left; /* for the searches and for building their plans; at 0 nothing more is relaxed */
+    uint64_t steps_left; /* step budget for the searches and their plans; at 0, relaxing stops */
 };
 
 static bool still_fails(struct shrink *shrink) {
@@ -68,7 +68,7 @@ void linear_shrink(const struct history *history, const uint32_t *operations, ui
     struct shrink shrink = {history, operations, count, initial, relaxed, NULL, 0, SHRINK_STEPS};
     shrink.candidates = malloc(((size_t)count + 1) * sizeof *shrink.candidates);
     if (shrink.candidates == NULL) {
-        return; /* nothing is left out */
+        return; /* no operation is relaxed */
     }
     for (uint32_t i = 0; i < count; i++) {
         const struct operation *operation = &history->operations[operations[i]];

@@ -5,7 +5,8 @@
 
 #include <stdio.h>
 
-/* A node has judged another one, or the model claims that nodes do; otherwise there is nothing to check. */
+/* Whether a node has reported another's status, or the model claims that nodes do so. Otherwise there is nothing to
+ * check. */
 static bool is_group(const struct cluster *cluster, const struct measures *measures, uint32_t system) {
     uint32_t count;
     node_id by, about;

@@ -5,7 +5,7 @@
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"
 
-/* Long compared with the intervals at which nodes check one another, so that a violation is fair. */
+/* This bound is long compared with the intervals at which nodes probe one another, so that a violation is fair. */
 #define DETECTION_BOUND (30 * SIM_SECOND)
 
 /* Call it at the end of a run. Violated if a live node considers another live one failed, some time after the last

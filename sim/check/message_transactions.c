@@ -63,7 +63,7 @@ struct check_result message_transactions_check(const struct cluster *cluster, co
 
 /* ---- Outcomes ---- */
 
-/* A message that `group` received, and that one of the consumers `by` had made from message `of`. */
+/* A message that `group` received, and that a consumer in `by` had derived from message `of`. */
 struct made {
     uint32_t group, by, sent;
     int64_t of;
@@ -86,7 +86,7 @@ static uint32_t find_group(const struct messages *messages, uint32_t system, con
     return group;
 }
 
-/* The group for which each process receives; UINT32_MAX: none. */
+/* Returns each process's consumer group; UINT32_MAX means none. */
 static uint32_t *find_groups(const struct history *history, const struct messages *messages, uint32_t system) {
     uint32_t processes = 0;
     for (uint32_t i = 0; i < history->count; i++) {

@@ -34,8 +34,8 @@ struct wait {
     sim_time asked, until; /* the latest end of this request and of all before it */
 };
 
-/* The requests of the group's consumers, in order. One that was sent again may have had an earlier reply, and one that
- * ended with its consumer was never waiting to the end. */
+/* Collects the requests of the group's consumers, in order. Skips a request that was resent, which may have had an
+ * earlier reply, and one that ended along with its consumer, which did not wait until the end. */
 static uint32_t collect_waits(const struct history *history, const struct message_group *group, sim_time since,
                               struct wait *waits) {
     uint32_t count = 0;
@@ -51,7 +51,7 @@ static uint32_t collect_waits(const struct history *history, const struct messag
     return count;
 }
 
-/* The end of the group's wait, if it had begun to wait by then; -1: it had not. */
+/* Returns the end of the group's wait, or -1 if the group had not begun to wait at time `by`. */
 static sim_time waited_until(const struct wait *waits, uint32_t count, sim_time by) {
     uint32_t low = 0, high = count;
     while (low < high) {
@@ -95,7 +95,8 @@ struct check_result missed_messages_check(const struct cluster *cluster, const s
     const struct messages *messages = measures_messages(measures);
     sim_time healed;
     bool is_over = progress_is_healed(cluster, &healed);
-    bool may_lose = cluster_configuration(cluster)->network->base.loss > 0; /* a message that was sent to a consumer */
+    /* The network may lose a message on its way to a consumer. */
+    bool may_lose = cluster_configuration(cluster)->network->base.loss > 0;
     uint64_t missed = 0;
     for (uint32_t g = 0; is_over && !may_lose && g < messages->group_count; g++) {
         if (messages->groups[g].system == system) {

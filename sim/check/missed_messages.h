@@ -1,5 +1,5 @@
-/* Whether groups of consumers miss messages that are sent while they wait for some. A subscription must deliver at
- * least those, even if it delivers nothing to an absent group. */
+/* Whether groups of consumers miss messages that are sent while they are waiting. A subscription must deliver at least
+ * these messages, even if it delivers nothing to an absent group. */
 #ifndef SIM_CHECK_MISSED_MESSAGES_H
 #define SIM_CHECK_MISSED_MESSAGES_H
 
@@ -9,8 +9,8 @@
 
 /* A group waits if one of its consumers polled this long before the message was sent, and had no reply yet. */
 #define MISSED_BEFORE SIM_SECOND
-/* It missed the message if that consumer still had no reply this long after the message was acknowledged, and no node
- * has the message at the end. */
+/* The group missed the message if that consumer still had no reply this long after the message was acknowledged, and no
+ * node has the message at the end. */
 #define MISSED_AFTER (2 * SIM_SECOND)
 
 struct check_result missed_messages_check(const struct cluster *cluster, const struct history *history,

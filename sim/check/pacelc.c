@@ -54,7 +54,7 @@ static bool is_seen_from_two(const struct pacelc_evidence *evidence) {
     return false;
 }
 
-/* The side and kind of operation with the lowest share, the first of equals. */
+/* Finds the side and kind of operation with the lowest share; the first one wins a tie. */
 static void find_worst(const struct pacelc_evidence *evidence, struct pacelc_verdict *verdict) {
     verdict->worst_side = UINT32_MAX;
     verdict->worst_share = 1;

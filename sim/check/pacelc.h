@@ -4,10 +4,10 @@
  * Under a partition. A side counts if it has a live node, and clients that can reach only this side.
  *
  * - A: every side serves the required share of every kind of operation, and two of them have no node in common. With
- *   one side only, or with changing sides that always include a majority, the run does not show what the others are
- *   denied.
- * - C: some side falls short, the consistency level under the partition is not below the one without, and no write that
- *   was acknowledged under it is lost.
+ *   one side only, or with changing sides that always include a majority, the run does not show whether other sides
+ *   would be served.
+ * - C: some side falls short, the consistency level under the partition is not below the level without it, and no write
+ *   that was acknowledged under it is lost.
  * - neither: some side falls short, and still the level is lower, or writes are lost.
  * - undecided: no side counts, or too few do for A, or the partition stopped no message.
  *
@@ -45,7 +45,7 @@ struct pacelc_verdict {
     char label[8]; /* "PA/EL"; "P-" for neither, "P?" and "E?" for undecided */
     uint32_t sides_judged;
     uint32_t worst_side; /* UINT32_MAX: no side was judged */
-    uint32_t worst_kind; /* the kind of operation that it served worst */
+    uint32_t worst_kind; /* the kind of operation that `worst_side` served worst */
     double worst_share;
     char partition_why[384], else_why[384]; /* sentences with the decisive numbers, without a full stop */
 };
@@ -57,8 +57,8 @@ const char *pacelc_else_name(enum pacelc_else label);           /* "L", "C", "un
 
 /* True if a scenario may expect the label: "PA/EL", "PC", "EL", "P-/E?", ... */
 bool pacelc_is_label(const char *text);
-/* True if the verdict has the label `wanted`, which may be only one half. `*is_open`: it does not, and a wanted half is
- * undecided. */
+/* True if the verdict has the label `wanted`, which may be just one half of a label. Sets `*is_open` if it does not,
+ * and a wanted half is undecided. */
 bool pacelc_has_label(const struct pacelc_verdict *verdict, const char *wanted, bool *is_open);
 
 #endif

@@ -49,7 +49,7 @@ static struct sight look(const struct progress_question *question, sim_time sinc
 /* ---- State of the nodes that are stuck ---- */
 
 struct facts {
-    struct inspector inspector; /* first, so that the callbacks find the rest */
+    struct inspector inspector; /* must be first, so that callbacks can reach the other fields */
     char *text;
     size_t size, at;
     uint32_t count;
@@ -58,7 +58,7 @@ struct facts {
 
 enum { MOST_FACTS = 4, MOST_NODES = 7 };
 
-/* The facts that best explain why nothing moves, by the fields' standard names. */
+/* Whether a field, identified by its standard name, helps to explain why there is no progress. */
 static bool is_telling(const char *name) {
     static const char *const names[] = {"role", "term", "view", "ballot", "leader", "commit index"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
@@ -130,7 +130,7 @@ static struct check_result inconclusive(struct check_result result, const char *
     return result;
 }
 
-/* A workload that continues as a whole may be stuck in part. */
+/* Even if the workload as a whole continues, parts of it may be stuck. */
 static void judge_parts(const struct progress_question *question, sim_time since, struct check_result *result) {
     struct progress_part stuck;
     sim_time now = world_now(cluster_world(question->cluster));

@@ -1,8 +1,8 @@
 /* Liveness: once the last fault has ended, operations succeed again within a bound.
  *
- * No finite run proves that a system would never have recovered; a bound that is long compared with elections and
- * retries makes the verdict fair. The workload as a whole must continue, and so must each of its kinds of operations,
- * keys and clients that was served before (progress_part.h). */
+ * No finite run proves that a system would never have recovered; the verdict is fair because the bound is long compared
+ * with elections and retries. The workload as a whole must continue, and so must each of its kinds of operations, keys
+ * and clients that was served before (progress_part.h). */
 #ifndef SIM_CHECK_PROGRESS_H
 #define SIM_CHECK_PROGRESS_H
 
@@ -20,7 +20,7 @@ struct progress_question {
     const struct history *history;
     uint16_t workload; /* index */
     uint32_t system;   /* system that the workload uses */
-    sim_time bound;    /* 0: PROGRESS_BOUND; the remaining time of the run if that is shorter */
+    sim_time bound;    /* 0 means PROGRESS_BOUND; capped at the remaining time of the run */
 };
 
 /* True when no fault is active any more; `*since` is when the last one ended. */

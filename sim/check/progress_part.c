@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 /* If failures are independent, one in a billion parts is reported wrongly. */
-#define LEAST_SURPRISE 21.0 /* minus the logarithm of that */
+#define LEAST_SURPRISE 21.0 /* negative logarithm of that probability */
 
 enum { LEAST_ASKED = 10 };
 
@@ -21,7 +21,7 @@ static uint64_t name_of(const struct operation *operation, enum progress_part_ki
         return operation->key;
     case PART_CLIENT:
         return operation->process;
-    default: /* one number for both */
+    default: /* combines the operation kind and the key in one number */
         return operation->key * OPERATION_COUNT + operation->kind;
     }
 }

@@ -1,5 +1,5 @@
-/* Parts of a workload that stay stuck while others continue: a kind of operation, a key, a client, which represents the
- * node that it uses, or a kind of operation on one key. */
+/* Parts of a workload that stay stuck while others continue. A part is a kind of operation, a key, a client (which
+ * represents the node that it uses), or a kind of operation on one key. */
 #ifndef SIM_CHECK_PROGRESS_PART_H
 #define SIM_CHECK_PROGRESS_PART_H
 
@@ -15,7 +15,8 @@ struct progress_part {
 };
 
 /* Finds a part of the workload that was served before the last fault ended at `since`, and never again, though clients
- * sent requests for it until `until`: too many failures to be chance, given its earlier failure rate. */
+ * sent requests for it until `until`. Its failures must be too many to be a coincidence, given its earlier failure
+ * rate. */
 bool progress_find_stuck(const struct history *history, uint16_t workload, sim_time since, sim_time until,
                          struct progress_part *stuck);
 

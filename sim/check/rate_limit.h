@@ -1,4 +1,4 @@
-/* A rate limiter admits no user more often than its limit allows. */
+/* Checks that a rate limiter admits no user more often than the limit allows. */
 #ifndef SIM_CHECK_RATE_LIMIT_H
 #define SIM_CHECK_RATE_LIMIT_H
 

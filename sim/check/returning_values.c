@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* A successful read or write. They are ordered by key, value and time of completion to find the first read of a value
- * at a node, and by key, node and time of completion to find what was written there. */
+/* A successful read or write. Sorting by key, value and completion time finds the first read of a value at a node.
+ * Sorting by key, node and completion time finds what was written at a node. */
 struct deed {
     uint64_t key;
     int64_t value;
@@ -50,7 +50,8 @@ static struct deeds collect(const struct history *history, uint16_t workload, en
     return deeds;
 }
 
-/* For writes in the order by_node: `invoked` becomes the latest invocation of the node's writes so far. */
+/* Expects writes sorted with by_node. Replaces each `invoked` with the latest invocation among the node's writes so
+ * far. */
 static void accumulate(struct deeds *writes) {
     for (uint32_t i = 1; i < writes->count; i++) {
         const struct deed *before = &writes->items[i - 1];
@@ -68,7 +69,7 @@ static sim_time last_write_before(const struct deeds *writes, const struct deed 
     return found != NULL && found->key == read->key && found->node == read->node ? found->invoked : -1;
 }
 
-/* `origins` are in the order by_value. */
+/* `origins` must be sorted with by_value. */
 static bool has_one_origin(const struct deeds *origins, const struct deed *read) {
     struct deed wanted = {.key = read->key, .value = read->value, .completed = INT64_MIN};
     uint32_t low = compare_find_first(&wanted, origins->items, origins->count, sizeof wanted, by_value);
@@ -97,7 +98,7 @@ struct check_result returning_values_check(const struct cluster *cluster, const 
                                            uint16_t workload) {
     struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
     if (cluster_configuration(cluster)->network->base.duplicate > 0) {
-        return result; /* an old write may have happened again */
+        return result; /* a duplicate message may have repeated an old write */
     }
     struct deeds reads = collect(history, workload, OP_READ), writes = collect(history, workload, OP_WRITE),
                  origins = collect(history, workload, OP_WRITE);

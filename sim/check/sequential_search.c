@@ -30,7 +30,7 @@ struct step {
 struct sequential {
     const struct causal_order *order;
     struct wait_kind *held; /* by key */
-    uint32_t *missing;      /* by node: edges from nodes that are not placed */
+    uint32_t *missing;      /* by node: number of edges from unplaced nodes */
     uint32_t *readers;      /* by node: sure readers that are not placed */
     uint32_t *first_reader; /* by key: sure readers of the initial value that are not placed */
     uint32_t *outgoing, *first_outgoing;

@@ -1,5 +1,6 @@
-/* One pass over each session's operations on each key. For each session that writes, two times say which of its writes
- * precede an operation: when the latest write that was read began, and when the latest one that was made began. */
+/* Makes one pass over each session's operations on each key. For each writing session, two times determine which of its
+ * writes precede an operation: the start of its latest write that was read, and the start of its latest write
+ * overall. */
 #include "sim/check/session.h"
 
 #include "sim/base/sort.h"
@@ -13,7 +14,7 @@
 
 #define NO_OPERATION UINT32_MAX
 
-enum { MOST_STEPS = 50000000 }; /* step limit of the search for what writes follow */
+enum { MOST_STEPS = 50000000 }; /* step limit of the writes-follow-reads search */
 
 /* A version: a key with a value, and its writer. */
 struct version {
@@ -100,8 +101,8 @@ static uint64_t distance(int64_t a, int64_t b) {
     return a > b ? (uint64_t)a - (uint64_t)b : (uint64_t)b - (uint64_t)a;
 }
 
-/* Whether all known writes to a key, from this version on, were increments that each made another value. Then each
- * value occurs only once. */
+/* Whether all known writes to a key, from this version on, were increments that each produced a different value. Then
+ * each value occurs only once. */
 static bool is_only_counted(const struct session_check *check, uint32_t first) {
     uint64_t key = check->versions[first].key;
     bool is_counted = true;
@@ -141,9 +142,9 @@ static void doubt_what_increments_may_have_made(struct session_check *check, uin
     }
 }
 
-/* Finds each version once. Versions that were written several times, or perhaps by an unanswered increment, have no
- * writer. Nor has the initial value of a key: a client that reads it may have read it before it was written (a
- * deletion). */
+/* Lists each version once. A version has no writer if it was written several times, or may come from an unanswered
+ * increment. A key's initial value has no writer either: a client that reads it may have done so before a deletion
+ * wrote it. */
 static void find_versions(struct session_check *check, uint16_t workload) {
     uint32_t count = 0, kept = 0;
     for (uint32_t i = 0; i < check->history->count; i++) {
@@ -206,7 +207,7 @@ static void find_contacts(struct session_check *check, uint16_t workload) {
         uint32_t version = version_of(check, operation->key, value);
         bool is_initial = is_read && value == check->initial && version == NO_OPERATION;
         if (!is_initial && writer_of(check, version) == NO_OPERATION) {
-            continue; /* a version that no operation, or more than one, wrote says nothing */
+            continue; /* a version with no writer, or with several, proves nothing */
         }
         check->contacts[check->contact_count++] =
             (struct contact){operation->key, operation->process, i, version, is_read};
@@ -219,7 +220,7 @@ static void find_contacts(struct session_check *check, uint16_t workload) {
 }
 
 /* Whether the session's first read of the version precedes its write. That read is nearly always the first to complete,
- * too; the search for what a write follows finds the others. */
+ * too; the writes-follow-reads search covers the other cases. */
 static bool has_read_before(const struct session_check *check, uint32_t version, uint32_t process, uint32_t write) {
     struct first_read goal = {version, process, 0};
     uint32_t low =
@@ -229,7 +230,7 @@ static bool has_read_before(const struct session_check *check, uint32_t version,
     return is_found && precedes(check, check->first_reads[low].operation, write);
 }
 
-/* The session's first contact with a key from this operation on, or the place where it would be. */
+/* The index of the session's first contact with the key at or after this operation, or the index where it would be. */
 static uint32_t contact_from(const struct session_check *check, const struct operation *operation, uint32_t number) {
     struct contact goal = {.key = operation->key, .process = operation->process, .operation = number};
     return compare_find_first(&goal, check->contacts, check->contact_count, sizeof goal, compare_contacts);
@@ -298,8 +299,8 @@ static void tell_example(const struct session_check *check, enum session_guarant
 
 /* What a session did on a key before the present operation began. */
 struct past {
-    uint32_t own;  /* its own write that began last; NO_OPERATION */
-    uint32_t seen; /* of the writes that it read, the one that began last */
+    uint32_t own;  /* the session's own write that began last, or NO_OPERATION */
+    uint32_t seen; /* the latest-begun write that the session read */
     uint32_t writer_count;
 };
 
@@ -328,8 +329,8 @@ static void absorb(struct session_check *check, struct past *past, const struct 
     check->latest[place] = later(check, check->latest[place], writer);
 }
 
-/* Whether the version that `writer` wrote is surely older than the one that `newer` wrote. NO_OPERATION: the initial
- * version. */
+/* Whether the version that `writer` wrote is surely older than the one that `newer` wrote. NO_OPERATION means the
+ * initial version. */
 static bool is_older(const struct session_check *check, uint32_t writer, uint32_t newer) {
     return writer == NO_OPERATION ||
            (at(check, writer)->outcome == OUTCOME_OK && at(check, writer)->completed < at(check, newer)->invoked);

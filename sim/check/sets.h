@@ -5,8 +5,8 @@
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"
 
-/* The final read of every node has every element that was acknowledged at least `settles` before, and no read has one
- * that nobody put there. Inconclusive without final reads, or if a fault lasted into the quiet period. */
+/* The final read of every node has every element that was acknowledged at least `settles` before, and no read has an
+ * element that was never added. Inconclusive without final reads, or if a fault lasted into the quiet period. */
 struct check_result sets_check(const struct cluster *cluster, const struct history *history, uint16_t workload,
                                sim_time settles);
 

@@ -8,8 +8,8 @@ static bool holds_at(const struct fault_occurrence *occurrence, sim_time at) {
     return occurrence->start <= at && at < occurrence->end;
 }
 
-/* Whether the fault cuts nodes off. Rings and bridges are partitions that cut off no node, but give every node another
- * majority. */
+/* Whether the fault cuts nodes off. Rings and bridges are partitions that cut off no node, but give each node a
+ * different majority. */
 static bool takes_nodes_away(const struct fault_config *fault) {
     bool has_sides = fault->form != PARTITION_RING && fault->form != PARTITION_BRIDGE;
     return has_sides && fault_harms(fault->kind, HARM_DOWN | HARM_PAUSE | HARM_PARTITION) &&
@@ -45,7 +45,7 @@ static bool is_quiet(const struct cluster *cluster, const struct system_config *
     return 2 * ill < system->nodes;
 }
 
-/* When the next fault begins or ends; `end` if none does before. */
+/* The time at which the next fault begins or ends, or `end` if that comes first. */
 static sim_time next_change(const struct cluster *cluster, sim_time after, sim_time end) {
     sim_time next = end;
     for (uint32_t i = 0; i < cluster_occurrence_count(cluster); i++) {

@@ -11,7 +11,7 @@
 #include "sim/machine/cluster.h"
 
 #define STABILITY_SETTLES (2 * SIM_SECOND)
-/* This many in one period count as endless elections; a single one may just be late. */
+/* This many elections in one period count as endless elections; a single one may just be late. */
 enum { STABILITY_ELECTIONS = 3 };
 
 struct election {
@@ -19,9 +19,9 @@ struct election {
     sim_time at;
 };
 
-/* Call it at the end of a run, with the elections of one system in order of time. Violated by election number
- * STABILITY_ELECTIONS of a period; looked_at counts the elections judged, and one for each period. Inconclusive if
- * there was no such period. */
+/* Call it at the end of a run, with the elections of one system in order of time. Violated if a period has
+ * STABILITY_ELECTIONS elections. looked_at counts the elections judged, plus one for each period. Inconclusive if there
+ * was no such period. */
 struct check_result stability_check(const struct cluster *cluster, uint32_t system, const struct election *elections,
                                     uint32_t count);
 

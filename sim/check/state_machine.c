@@ -1,9 +1,10 @@
-/* Depth-first search with undo over any state machine. Two rules keep it small; both are sound.
+/* Depth-first search with undo over any state machine. Two sound rules keep it small.
  *
- *   An operation that fits and never changes the state is applied at once: if any order continues from here, so does
- * one with that operation moved to the front, since no later operation depends on it. Of pending operations that do the
- * same, the one invoked first stands for all: it is available whenever they are. One that would leave the state as it
- * is, is never used. */
+ * An operation that fits and never changes the state is applied at once. If any order continues from here, so does one
+ * with that operation moved to the front, since no later operation depends on it.
+ *
+ * Among pending operations with the same effect, only the one invoked first is tried, because it is available whenever
+ * the others are. A pending operation that would leave the state unchanged is never used. */
 #include "sim/check/state_machine.h"
 
 #include "sim/base/hash.h"
@@ -25,12 +26,12 @@ struct placed {
 struct state_machine_search {
     struct state_machine machine;
     const struct state_machine_operation *operations;
-    uint32_t count, step_count; /* all operations; those that completed */
+    uint32_t count, step_count; /* number of all operations, and of completed ones */
     uint32_t *next, *previous;  /* unapplied completed operations by invocation: a ring through index `count` */
     bool *is_applied;
     uint32_t *closing; /* completed operations in order of completion */
-    uint32_t *opens;   /* by operation: completions before its invocation */
-    uint32_t passed;   /* completions before the first one of an unapplied operation */
+    uint32_t *opens;   /* by operation: number of completions before its invocation */
+    uint32_t passed;   /* number of completions before the first completion of an unapplied operation */
     uint32_t *pending; /* pending operations by class, then invocation */
     uint32_t pending_count;
     uint32_t *class_of;   /* by pending operation */
@@ -39,7 +40,7 @@ struct state_machine_search {
     uint32_t class_count;
     struct placed *order;
     uint32_t placed;
-    uint32_t *longest; /* the order that first passed the most completions */
+    uint32_t *longest; /* the first order found that got past the most completions */
     uint32_t longest_count, furthest;
     struct digest applied; /* digest of the set of applied operations */
     struct digest *seen;   /* open addressing; `a` is odd, or 0 if the place is free */
@@ -246,7 +247,7 @@ static bool try_move(struct state_machine_search *search, int64_t move) {
     return true;
 }
 
-/* Undoes the last choice and the forced operations after it, and turns to the next move. */
+/* Undoes the last choice and the forced operations after it, and advances to the next move. */
 static bool backtrack(struct state_machine_search *search) {
     while (search->placed > 0) {
         bool is_forced = search->order[search->placed - 1].is_forced;

@@ -12,7 +12,7 @@
 
 struct known_message {
     int64_t message;
-    sim_time sent, received; /* when a consumer last received it; -1: never */
+    sim_time sent, received; /* when it was sent, and when a consumer last received it (-1: never) */
 };
 
 /* How far a group has read. */
@@ -66,7 +66,7 @@ static void note_reach(struct receipts *receipts, const struct operation *receip
     }
 }
 
-/* Another system may have the same topics and groups. */
+/* Considers only this workload's receipts, because another system may have the same topics and groups. */
 static void follow_receipts(struct receipts *receipts, uint16_t workload) {
     for (uint32_t i = 0; i < receipts->history->count; i++) {
         const struct operation *receipt = &receipts->history->operations[i];

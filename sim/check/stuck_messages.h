@@ -8,10 +8,10 @@
 /* A queue may give a message to a consumer that is down, and must then wait until it can give it to another one. */
 #define STUCK_BOUND (60 * SIM_SECOND)
 
-/* Judges the messages that are stored in a system, whose operations have `workload` in the history, and that a group of
- * consumers should all receive. A message is stuck if it has waited for STUCK_BOUND since it was sent, since it was
- * last received, and since the last fault ended, and a consumer of the group then got nothing, or only messages that
- * were sent that much later. A consumer whose request was unanswered, or sent twice, may have received it, too.
+/* Judges the messages that are stored in a system, whose operations have `workload` in the history, and all of which a
+ * group of consumers should receive. A message is stuck if it has waited for STUCK_BOUND since it was sent, since it
+ * was last received, and since the last fault ended, and a consumer of the group then got nothing, or only messages
+ * that were sent that much later. A consumer whose request was unanswered, or sent twice, may have received it, too.
  * Inconclusive in a network that duplicates messages, because clients do not see the duplicates.
  *
  * This suits a queue, whose consumers compete for all messages. In a partitioned log, a consumer without a partition

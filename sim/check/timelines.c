@@ -15,7 +15,7 @@ enum certainty { SURELY_NOT, PERHAPS, SURELY };
 
 struct post {
     uint64_t author;
-    int64_t value, number; /* number that the system gave it; 0: its reply never arrived */
+    int64_t value, number; /* `number` is assigned by the system; 0 if the reply never arrived */
     uint32_t index;        /* index in the history */
     uint8_t is_there;      /* enum certainty: whether it was done and not undone */
     sim_time changed;      /* when it was done or undone */
@@ -35,7 +35,7 @@ struct feed_truth {
     struct post **by_value; /* ascending */
     struct change *changes; /* by user, then by the user followed */
     uint32_t change_count;
-    sim_time settled; /* later events may be on the page being judged, or not */
+    sim_time settled; /* later events may or may not be on the page being judged */
 };
 
 static int compare_posts(const void *a, const void *b) {
@@ -109,7 +109,7 @@ static void collect(struct feed_truth *truth, uint16_t workload) {
     }
 }
 
-/* The user's first change about the other user, or the place where it would be. */
+/* The index of the user's first follow or unfollow of the other user, or the index where it would be. */
 static uint32_t first_change(const struct feed_truth *truth, uint64_t user, uint64_t other) {
     const struct change wanted = {.user = user, .other = other};
     return compare_find_first(&wanted, truth->changes, truth->change_count, sizeof wanted, compare_changes);
@@ -130,8 +130,8 @@ static enum certainty is_there(const struct feed_truth *truth, const struct post
     return post->changed > truth->settled ? PERHAPS : (enum certainty)post->is_there;
 }
 
-/* Whether the user follows the other one in the end. The last change decides, but an unanswered one may be done at any
- * time, and of two at the same time either may be the last. */
+/* Whether the user follows the other one in the end. The last change decides. But an unanswered change may take effect
+ * at any time, and either of two simultaneous changes may be the last. */
 static enum certainty follows(const struct feed_truth *truth, uint64_t user, uint64_t other) {
     const struct operation *operations = truth->history->operations, *last = NULL;
     if (user == other) {

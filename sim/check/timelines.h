@@ -2,8 +2,8 @@
  *
  * A page that is loaded at the end (PAGE_AUDITED) must have exactly the newest posts of the user and of the users they
  * follow: a missing post is lost forever, and a surplus one will stay. Events less than `settles` before the page was
- * loaded may be on it or not. On any other page, only errors that no timing can explain count: a duplicate post, posts
- * in the wrong order, or one that no user posted. */
+ * loaded may or may not be on it. On any other page, only errors that no timing can explain count: a duplicate post,
+ * posts in the wrong order, or one that no user posted. */
 #ifndef SIM_CHECK_TIMELINES_H
 #define SIM_CHECK_TIMELINES_H
 

@@ -5,7 +5,7 @@
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"
 
-/* `id_text`: as in struct model; NULL: ids are numbers. */
+/* `id_text` is as in struct model; NULL means that ids are numbers. */
 struct check_result unique_ids_check(const struct cluster *cluster, const struct history *history, uint16_t workload,
                                      const char *(*id_text)(int64_t id));
 

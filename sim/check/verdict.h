@@ -20,7 +20,7 @@ struct check_result {
 
 const char *verdict_name(enum verdict verdict); /* "holds", "violated", "inconclusive" */
 
-/* Adds words to the detail; what does not fit is cut off. */
+/* Appends text to the detail; text that does not fit is truncated. */
 void verdict_add(struct check_result *result, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* A time for the details: "24.318 s", exact, with at least three decimals. Returns `text`. */

@@ -19,7 +19,7 @@ void witness_free(struct witness *witness) {
 
 /* ---- Choosing the operations to show ----------------------------------------------------------------------------- */
 
-/* Low ranks are shown first; among equals the later place in the order, or the later beginning. */
+/* Low ranks are shown first. Ties go to the later position in the order, or to the later start. */
 struct rank {
     uint32_t class, bar;
     uint32_t place;
@@ -36,8 +36,8 @@ static bool is_below(const struct witness_bar *a, const struct witness_bar *b) {
     return compare_then(compare_signed(a->from, b->from), strcmp(a->client, b->client)) > 0;
 }
 
-/* Adds a bar to `count` sorted ones. Bars of one client that begin together stay in the order of their ranks; qsort
- * would leave that to the C library. */
+/* Inserts a bar among `count` sorted bars. Bars of one client that begin together keep the order of their ranks; with
+ * qsort, that would depend on the C library. */
 static void insert_bar(struct witness_bar *bars, uint32_t count, const struct witness_bar *bar) {
     for (; count > 0 && is_below(&bars[count - 1], bar); count--) {
         bars[count] = bars[count - 1];

@@ -13,9 +13,9 @@ struct witness_bar {
     char label[WITNESS_LABEL_BYTES];   /* "read 4"; "read 3#12" */
     char client[WITNESS_CLIENT_BYTES]; /* "client 3" */
     sim_time from, to;                 /* `to` is SIM_NEVER if it was never answered */
-    uint32_t place;                    /* place in the longest order that fits, from 1; 0: not in it */
+    uint32_t place;                    /* position in the longest valid order, from 1; 0 if it is not in that order */
     enum witness_kind kind;
-    bool is_culprit;     /* no order gets past its completion */
+    bool is_culprit;     /* every order fails at its completion */
     bool is_in_conflict; /* the culprit and these operations are enough for the contradiction */
 };
 

@@ -11,9 +11,9 @@ int64_t counter_sum(int64_t a, int64_t b) {
 }
 
 /* ---- Counters -------------------------------------------------------------------------------------------------------
- * A read may return at least the sum of the additions that had surely happened before it began, and at most that of the
- * additions that had begun before it ended. For subtractions it is the other way round. (This is Jepsen's counter,
- * which has no subtraction.) */
+ * A read must return at least the sum of the additions that had surely happened before it began, and at most the sum
+ * of the additions that had begun before it ended. For subtractions it is the other way round. (This is Jepsen's
+ * counter, which has no subtraction.) */
 
 enum counter_change { CHANGE_NONE, CHANGE_READ_BEGINS, CHANGE_READ_ENDS, CHANGE_ADD_BEGINS, CHANGE_ADD_ENDS };
 
@@ -138,7 +138,7 @@ bool judge_counter(struct recorded *recorded, const struct judge_options *option
 }
 
 /* ---- Banks ----------------------------------------------------------------------------------------------------------
- * Transfers do not change the total. The first read sets the accounts, and the total if none is given. */
+ * Transfers do not change the total. The first read defines the accounts, and also the total if none is given. */
 
 struct bank {
     struct recorded *recorded;
@@ -226,7 +226,7 @@ static bool number_accounts(struct recorded *recorded, struct read_error *error)
     return true;
 }
 
-/* Completed reads in order of completion: the first one sets the accounts, as in Jepsen. */
+/* Completed reads in order of completion: the first one defines the accounts, as in Jepsen. */
 static uint32_t *reads_by_completion(const struct recorded *recorded) {
     uint32_t *read_at = memory_alloc((size_t)recorded->event_count + 1, sizeof *read_at);
     for (uint32_t i = 0; i < recorded->count; i++) {

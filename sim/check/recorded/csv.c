@@ -43,7 +43,7 @@ struct csv_reader {
     struct recorded *recorded;
     struct read_error *error;
     uint32_t line;
-    int place[COLUMN_COUNT]; /* index of each column in a line */
+    int place[COLUMN_COUNT]; /* position of each column within a line */
     struct field fields[MOST_FIELDS];
     int field_count;
 };
@@ -216,9 +216,9 @@ static struct datum integer_datum(struct recorded *recorded, uint32_t line, int6
     return (struct datum){.line = line, .column = 1, .value = values_add_integer(&recorded->document.values, integer)};
 }
 
-/* Indices of an operation's data in the document, since the data may move while more are added. */
+/* Indices of an operation's data in the document. Pointers would not do, since the data may move as more is added. */
 struct places {
-    uint32_t function, key, value; /* the result of a read, or the argument of another operation */
+    uint32_t function, key, value; /* `value` is the result of a read, or the argument of another operation */
 };
 
 static struct places add_data(struct recorded *recorded, const struct operation *operation) {
@@ -255,7 +255,8 @@ static int compare_moments(const void *left, const void *right) {
         return a->time < b->time ? -1 : 1;
     }
     if (a->is_completion != b->is_completion) {
-        return a->is_completion ? 1 : -1; /* at the same instant, invocations come first: concurrent */
+        /* At the same instant, invocations come first, so the operations count as concurrent. */
+        return a->is_completion ? 1 : -1;
     }
     return (a->operation > b->operation) - (a->operation < b->operation);
 }

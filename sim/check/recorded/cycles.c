@@ -11,10 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Step limit of one call to graph_find_cycles. The steps that remain decide how hard it looks for shorter cycles. */
+/* Step limit of one call to graph_find_cycles. The remaining steps determine how long it searches for shorter
+ * cycles. */
 enum { MOST_STEPS = 20000000, NO_EDGE = UINT32_MAX };
 
-/* A place of the walk is a node, and whether an anti-dependency led to it (rule WALK_NO_ADJACENT_RW only). */
+/* A place in the walk is a node, plus a flag for whether an anti-dependency led to it (WALK_NO_ADJACENT_RW only). */
 struct finder {
     const struct graph *graph;
     struct walk walk;
@@ -174,7 +175,7 @@ static int compare_starts(const void *left, const void *right) {
     return (a->place > b->place) - (a->place < b->place);
 }
 
-/* Edges of the first kind whose ends are in one component, component by component. */
+/* Lists the edges of kind `first_kind` whose ends are in the same component, grouped by component. */
 static uint32_t find_starts(const struct finder *finder, struct start *starts) {
     const struct graph *graph = finder->graph;
     uint32_t copies = is_doubled(finder) ? 2 : 1, count = 0;

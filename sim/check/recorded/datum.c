@@ -47,7 +47,7 @@ static void write_scalar(const struct values *values, value_id id, struct text *
     text_add(out, "%s%s", before, values_text(values, id));
 }
 
-/* Sets and maps in the order of their elements' texts. */
+/* Writes a set or map, sorted by the texts of its elements. */
 static void write_sorted(const struct document *document, const struct datum *datum, struct text *out) {
     uint32_t stride = datum->kind == DATUM_MAP ? 2 : 1;
     uint32_t count = datum->count / stride;

@@ -48,7 +48,7 @@ void document_free(struct document *document);
 /* Adds adjacent elements and returns the index of the first. */
 uint32_t document_add(struct document *document, const struct datum *data, uint32_t count);
 
-/* The number of any datum, composite or not. */
+/* The value_id of any datum, composite or not. */
 value_id datum_value(struct document *document, const struct datum *datum);
 
 static inline const struct datum *datum_at(const struct document *document, const struct datum *parent,

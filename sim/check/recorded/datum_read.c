@@ -1,4 +1,4 @@
-/* Reads EDN and JSON with an explicit stack, so that deep nesting in a file cannot overflow the program's. */
+/* Reads EDN and JSON with an explicit stack, so that deep nesting in a file cannot overflow the call stack. */
 #include "sim/check/recorded/datum.h"
 
 #include "sim/base/text.h"
@@ -41,7 +41,7 @@ struct reader {
     struct read_error *error;
 };
 
-/* A scalar at this place, still without its value. */
+/* Returns a scalar at this position in the file, without a value yet. */
 static struct datum here(const struct reader *reader, const char *at) {
     return (struct datum){
         .kind = DATUM_SCALAR, .line = reader->line, .column = (uint32_t)(at - reader->line_start) + 1};
@@ -214,8 +214,8 @@ static bool is_number(const char *text, size_t length) {
     return length > sign && isdigit((unsigned char)text[sign]);
 }
 
-/* Equal fractions get the same text: 1e3, 1000.0 and 1000.00. JSON does not distinguish integers from fractions, so
- * there they equal 1000 as well. True if the token is a fraction. */
+/* Normalises a fraction, so that 1e3, 1000.0 and 1000.00 get the same text. JSON does not distinguish integers from
+ * fractions, so in JSON they also equal 1000. Returns true if the token is a fraction. */
 static bool finish_fraction(struct reader *reader, struct datum datum, const char *token, size_t length) {
     char digits[40], *end;
     if (length >= sizeof digits) {

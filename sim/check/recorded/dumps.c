@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Data move while others are added, so operations get their values when all data are there. */
+/* The data may move as more is added, so operations get their values only after all data is read. */
 struct dumped {
     uint32_t value; /* index of the list of micro-operations in the document */
     value_id session;
@@ -142,7 +142,7 @@ static int compare_lines(const void *left, const void *right) {
     return order != 0 ? order : compare_numbers(a->line, b->line);
 }
 
-/* Puts the lines of each transaction next to each other, at the place of its first line. */
+/* Groups the lines of each transaction together, at the position of its first line. */
 static void gather_transactions(struct dump_line *lines, uint32_t count) {
     qsort(lines, count, sizeof *lines, compare_transactions);
     for (uint32_t i = 0; i < count; i++) {

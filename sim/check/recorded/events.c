@@ -19,13 +19,13 @@ enum { NOT_OPEN = UINT32_MAX };
 struct event_reader {
     struct recorded *recorded;
     struct read_error *error;
-    uint32_t *open; /* by value, for those that are processes: the open operation, or NOT_OPEN */
+    uint32_t *open; /* by a process's value_id: its open operation, or NOT_OPEN */
     uint32_t open_capacity;
     uint32_t *nameless; /* open operations without a process */
     uint32_t nameless_count, nameless_capacity;
 };
 
-/* One event, as in its map. */
+/* The fields of one event's map. */
 struct event {
     const struct datum *map, *function, *key, *value;
     value_id process;
@@ -94,7 +94,8 @@ static bool is_same(struct recorded *recorded, const struct datum *a, const stru
     return datum_value(&recorded->document, a) == datum_value(&recorded->document, b);
 }
 
-/* Finds the open operation without a process that the event completes, and removes it from the list; or NOT_OPEN. */
+/* Finds the open operation without a process that the event completes, and removes it from the list. Returns NOT_OPEN
+ * if there is none. */
 static uint32_t take_nameless(struct event_reader *reader, const struct event *event) {
     for (int pass = 0; pass < 2; pass++) {
         for (uint32_t i = 0; i < reader->nameless_count; i++) {

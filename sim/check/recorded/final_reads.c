@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Possible sums, ascending, as long as there are not too many. */
+/* The possible sums in ascending order, unless there are too many to list. */
 struct sums {
     int64_t *items;
     uint32_t count;
@@ -25,7 +25,7 @@ static int compare_sums(const void *left, const void *right) {
     return (*a > *b) - (*a < *b);
 }
 
-/* The amount may have been added, or not. */
+/* Adds an amount that may or may not have been applied. */
 static void add_doubtful(struct sums *sums, int64_t amount) {
     int64_t *bound = amount < 0 ? &sums->low : &sums->high;
     *bound = counter_sum(*bound, amount);

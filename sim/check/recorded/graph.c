@@ -41,8 +41,9 @@ static void link_directly(struct graph *graph, struct edge edge, const uint32_t 
     }
 }
 
-/* Two chains of helper nodes lead to the targets: node k of the first to targets 0 to k, node k of the second to
- * targets k and later. A source that is itself target k uses node k - 1 of the first and node k + 1 of the second. */
+/* Two chains of helper nodes lead to the targets: node k of the first chain reaches targets 0 to k, and node k of the
+ * second reaches targets k and later. A source that is itself target k uses node k - 1 of the first and node k + 1 of
+ * the second. */
 void graph_link_all(struct graph *graph, struct edge edge, const uint32_t *from, uint32_t from_count,
                     const uint32_t *to, const value_id *after, uint32_t to_count) {
     if (to_count <= 1 ||
@@ -94,7 +95,7 @@ void graph_link_all(struct graph *graph, struct edge edge, const uint32_t *from,
     }
 }
 
-/* Sorts edges by the node that they leave: a counting sort, which keeps their order otherwise. */
+/* Sorts edges by their source node, with a stable counting sort. */
 void graph_sort(struct graph *graph) {
     free(graph->first);
     graph->first = memory_alloc((size_t)graph->node_count + 2, sizeof *graph->first);
@@ -117,7 +118,7 @@ void graph_sort(struct graph *graph) {
 
 struct tarjan {
     const uint32_t *first, *targets;
-    uint32_t *index, *low, *next; /* index + 1 of the visit, 0: not visited; next: edge to look at */
+    uint32_t *index, *low, *next; /* `index`: visit number + 1, or 0 if not visited; `next`: the next edge to examine */
     uint32_t *stack, *path;
     bool *is_on_stack;
     uint32_t visited, stack_count, path_count, component_count;

@@ -1,20 +1,19 @@
 /* A graph of dependencies between transactions, and its cycles.
  *
- * Nodes are transactions, and helper nodes that stand for "every one of these": with them the relations "completed
- * before it was invoked" and "wrote something that this one did not see" take a number of edges that is linear in the
- * number of transactions. An edge out of a transaction has a kind; an edge out of a helper node continues the edge that
- * led to it. */
+ * A node is either a transaction, or a helper node that represents a set of transactions. Thanks to helper nodes, the
+ * relations "completed before it was invoked" and "wrote something that this one did not see" need only a linear number
+ * of edges. An edge out of a transaction has a kind; an edge out of a helper node continues the edge that led to it. */
 #ifndef SIM_CHECK_RECORDED_GRAPH_H
 #define SIM_CHECK_RECORDED_GRAPH_H
 
 #include "sim/check/recorded/value.h"
 
 enum edge_kind {
-    EDGE_WW = 1,       /* overwrote (or appended after) its version */
+    EDGE_WW = 1,       /* the target overwrote (or appended after) the source's version */
     EDGE_WR = 2,       /* read its version */
-    EDGE_RW = 4,       /* overwrote the version that it read */
-    EDGE_PROCESS = 8,  /* came later in the same process */
-    EDGE_REALTIME = 16 /* was invoked after its completion */
+    EDGE_RW = 4,       /* the target overwrote the version that the source read */
+    EDGE_PROCESS = 8,  /* the target came later in the same process */
+    EDGE_REALTIME = 16 /* the target was invoked after the source completed */
 };
 
 enum { EDGE_ON = 32 }; /* an edge out of a helper node */
@@ -52,7 +51,7 @@ void graph_sort(struct graph *graph); /* call it before any search, and again af
 enum walk_rule {
     WALK_ANY,
     WALK_ONE_RW,        /* exactly one anti-dependency */
-    WALK_NO_ADJACENT_RW /* no two anti-dependencies in a row, all the way round */
+    WALK_NO_ADJACENT_RW /* no two anti-dependencies in a row anywhere in the cycle */
 };
 
 enum walk_ranges { WALK_ALL_READS, WALK_NO_RANGE, WALK_SOME_RANGE };
@@ -62,11 +61,11 @@ struct walk {
     uint8_t first_kind; /* kinds that must occur */
     uint8_t most_tier;
     enum walk_rule rule;
-    enum walk_ranges ranges; /* whether reads of ranges may, must not, or must be part of it */
+    enum walk_ranges ranges; /* whether range reads may, must not, or must be part of the cycle */
 };
 
 struct cycle {
-    struct edge *edges; /* each from one transaction to the next: `from` and `to` are transactions */
+    struct edge *edges; /* each edge leads from one transaction to the next, never to a helper node */
     uint32_t count, capacity;
 };
 

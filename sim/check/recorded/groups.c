@@ -8,7 +8,7 @@ struct groups groups_make(const uint32_t *keys, uint32_t count, uint32_t key_cou
     struct groups groups = {.first = memory_alloc((size_t)key_count + 2, sizeof(uint32_t)),
                             .members = memory_alloc(count, sizeof(uint32_t)),
                             .count = key_count};
-    uint32_t *first = groups.first; /* first[g + 1]: next free index of group g; finally, its end */
+    uint32_t *first = groups.first; /* first[g + 1] is the next free index of group g, and ends up as the group's end */
     for (uint32_t i = 0; i < count; i++) {
         first[keys[i] + 2]++;
     }

@@ -28,7 +28,7 @@ bool judge_unique_ids(struct recorded *recorded, const struct judge_options *opt
             is_read = ids[i] != VALUE_NIL || read_fail(error, operation->event, "a generated id must have a value");
         }
     }
-    uint32_t *first = memory_alloc(recorded->document.values.count, sizeof *first); /* operation + 1, by id */
+    uint32_t *first = memory_alloc(recorded->document.values.count, sizeof *first); /* by id: operation index + 1 */
     for (uint32_t i = 0; i < recorded->count && is_read; i++) {
         if (ids[i] == VALUE_NIL) {
             continue;

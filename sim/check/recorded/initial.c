@@ -1,14 +1,14 @@
-/* The initial value of registers, and how to read ambiguous results, if the caller does not say.
+/* Chooses the initial value of registers, and the meaning of ambiguous results, when the caller does not specify them.
  *
- * Jepsen's registers begin with nil, and so do these; but many stores are set to 0 before the recording begins. A
- * history that only an initial 0 explains holds, and a note says so. A read that returned nil may have found no value,
- * or got no reply, and a cas that failed may have met another value, or never have been carried out: neither proves
- * anything (Knossos), unless the caller knows better. If that would change the verdict, a note says so, too. */
+ * Jepsen's registers begin with nil, and so do these. But many stores are set to 0 before the recording begins, so a
+ * history that only an initial 0 explains also holds, with a note. A read that returned nil may have found no value, or
+ * got no reply. A cas that failed may have found another value, or may never have run. Neither proves anything (as in
+ * Knossos), unless the caller says otherwise. If that would change the verdict, a note says so. */
 #include "sim/check/recorded/judge.h"
 
 #include <string.h>
 
-/* Step limit of a search that only serves a note. */
+/* Step limit of a search whose result is only used in a note. */
 static uint64_t steps_for_note(const struct recorded *recorded) {
     enum { LEAST = 1000000, PER_OPERATION = 50 };
     return LEAST + (uint64_t)PER_OPERATION * recorded->count;

@@ -2,7 +2,7 @@
  *
  * A level combines three guarantees: the consistency of the versions that a transaction reads, whether each session
  * sees its own past, and whether every transaction sees all that completed before it began. One level includes another
- * if it guarantees at least as much in all three: so transactional causal consistency and snapshot isolation without
+ * if it guarantees at least as much in all three: thus transactional causal consistency and snapshot isolation without
  * sessions are not comparable. */
 #ifndef SIM_CHECK_RECORDED_ISOLATION_H
 #define SIM_CHECK_RECORDED_ISOLATION_H
@@ -41,8 +41,8 @@ bool level_includes(enum judge_level level, enum judge_level other);
 /* The weakest level that includes both. */
 enum judge_level level_join(enum judge_level a, enum judge_level b);
 
-/* The weakest level that requires a transaction to agree with itself, which is the first guarantee that read committed
- * lacks: the weaker of snapshot isolation and the level itself. */
+/* The weakest level that requires a transaction's reads to be consistent with each other, which is the first guarantee
+ * that read committed lacks. Returns the weaker of snapshot isolation and `level`. */
 enum judge_level level_of_atomic_reads(enum judge_level level);
 
 #endif

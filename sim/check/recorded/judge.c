@@ -46,7 +46,7 @@ static bool is_flat_cas(const struct recorded *recorded, const struct recorded_o
            strcmp(recorded_function(recorded, operation), "cas") == 0;
 }
 
-/* Splits the pair [KEY VALUE]. `rest` receives the value of a flat cas, which has none in one piece. */
+/* Splits the pair [KEY VALUE]. A flat cas has no single datum for its value, so that datum is built in `rest`. */
 static bool unpack(const struct recorded *recorded, struct recorded_operation *operation, const struct datum **value,
                    struct datum *rest, struct read_error *error) {
     const struct document *document = &recorded->document;
@@ -77,14 +77,15 @@ bool judge_is_one_of(const char *name, const char *const *names) {
     return *names != NULL;
 }
 
-/* An operation that has an argument, which may well be a pair. */
+/* Whether operations with this name take an argument, which may itself be a pair. */
 static bool is_giver(const char *name) {
     static const char *const givers[] = {"write",   "w",     "put",  "cas",  "append",   "add",       "txn",
                                          "enqueue", "offer", "push", "send", "transfer", "broadcast", NULL};
     return judge_is_one_of(name, givers);
 }
 
-/* [KEY [EXPECTED NEW]]. If it were [EXPECTED NEW], the key would be a plain value while all other values are pairs. */
+/* Whether the argument is [KEY [EXPECTED NEW]]. It is unlikely to be [EXPECTED NEW], because EXPECTED would be a scalar
+ * while all other values are pairs. */
 static bool is_keyed_cas(const struct recorded *recorded, const struct recorded_operation *operation) {
     const struct datum *argument = operation->argument;
     return is_pair(argument) && strcmp(recorded_function(recorded, operation), "cas") == 0 &&
@@ -92,9 +93,9 @@ static bool is_keyed_cas(const struct recorded *recorded, const struct recorded_
            is_pair(datum_at(&recorded->document, argument, 1));
 }
 
-/* Pairs of key and value are recognised by their tag. If the tags are lost, every value must be a pair, and some
- * operation must have more than its own value: one without an argument that still has a key and nil (a read, a
- * dequeue), or a cas of a key. */
+/* Whether values are pairs of key and value. Such pairs are recognised by their tag. If the tags are lost, every value
+ * must be a pair, and some operation must clearly include a key: either a cas with a key, or an operation that takes no
+ * argument (a read, a dequeue) but has [KEY nil]. */
 static bool is_keyed(const struct recorded *recorded) {
     bool has_key = false, has_other = false;
     for (uint32_t i = 0; i < recorded->count; i++) {
@@ -163,7 +164,7 @@ static void renumber(struct recorded *recorded, struct place *places) {
     recorded->event_count = count;
 }
 
-/* Notes about single keys. Only the first keys' notes are kept, and the first doubt. */
+/* Notes about single keys. Only the notes of the first keys, and the first doubt, are kept. */
 struct key_notes {
     struct text text;
     uint32_t kept, dropped;

@@ -8,7 +8,7 @@
  *   queue                    first in, first out; or only: no element is made up, repeated or lost
  *   log                      partitions whose records have offsets (Jepsen's kafka)
  *   set, set-full            added elements are in the final read; in every read from some time on (Jepsen)
- *   counter                  each read lies between what surely was and what may have been added (Jepsen)
+ *   counter                  each read lies between the certain and the possible sum of additions (Jepsen)
  *   bank                     every read has the same total (Jepsen)
  *   unique-ids               no id is generated twice
  *   long-fork                no two reads see two writes in opposite orders (Jepsen)
@@ -45,8 +45,8 @@ enum judge_model {
 
 extern const char *const judge_model_names[JUDGE_MODEL_COUNT];
 
-/* Consistency levels of registers: linearizable, those of consistency.h, then the session guarantees of session.h:
- * first all of them, then each. */
+/* Consistency levels of registers, in this order: linearizable, the levels of consistency.h, all session guarantees of
+ * session.h together, then each guarantee alone. */
 enum {
     JUDGE_LINEARIZABLE,
     JUDGE_FIRST_CONSISTENCY,
@@ -61,17 +61,17 @@ struct judge_options {
     enum judge_model model;
     uint32_t register_level; /* for register and cas-register */
     enum judge_level level;  /* for transactions */
-    const char *initial;     /* initial value, as EDN; NULL: nil (registers: or 0; counters 0; kv "") */
-    bool is_strict;          /* for registers: a read of nil found no value, and a failed cas met another value */
-    bool is_keyed;           /* values are [KEY VALUE] pairs; each key is judged by itself (jepsen.independent) */
-    bool is_unordered;       /* for queues: elements may come out in any order */
-    bool is_drained;         /* for queues and logs: every element must have come out when the history ends */
-    bool is_final;           /* for counters: only reads marked `:final?` count */
-    bool is_linearizable;    /* for set-full: a stale read is a violation too */
+    const char *initial;  /* initial value as EDN; NULL means nil or 0 for registers, 0 for counters, and "" for kv */
+    bool is_strict;       /* for registers: a read of nil means no value, and a failed cas means a different value */
+    bool is_keyed;        /* values are [KEY VALUE] pairs; each key is judged by itself (jepsen.independent) */
+    bool is_unordered;    /* for queues: elements may come out in any order */
+    bool is_drained;      /* for queues and logs: every element must have come out when the history ends */
+    bool is_final;        /* for counters: only reads marked `:final?` count */
+    bool is_linearizable; /* for set-full: a stale read is a violation too */
     bool has_total;
     int64_t total; /* for bank */
     bool allows_negative_balances;
-    uint32_t group;     /* for long-fork: keys that a read covers; 0: as many as the first read */
+    uint32_t group;     /* for long-fork: number of keys per read; 0 means as many as in the first read */
     uint64_t max_steps; /* step limit of a search; 0: 200 million */
 };
 
@@ -103,13 +103,13 @@ bool judgement_has_held(const struct judgement *judgement);
 
 bool judge_is_one_of(const char *name, const char *const *names); /* the last of `names` is NULL */
 
-/* Counts one more case of the finding. Returns the text to describe it in, if it is the first; else NULL. */
+/* Counts one more case of the finding. For the first case, returns the text in which to describe it; otherwise NULL. */
 struct text *judgement_find(struct judgement *judgement, const char *name, const char *breaks);
 
 /* Makes the verdict inconclusive, unless it is already worse, and says why. */
 void judgement_doubt(struct judgement *judgement, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* The number of a scalar written as EDN. On failure, returns false and sets the error. */
+/* Parses a scalar written as EDN into its value_id. On failure, returns false and sets the error. */
 bool judge_read_scalar(struct recorded *recorded, const char *text, value_id *value, struct read_error *error);
 
 /* "this model has no :f \"frob\"; ..." */
@@ -117,14 +117,14 @@ bool judge_fail_function(struct recorded *recorded, uint32_t operation, const ch
 
 /* Why no order explains the operations; all numbers are indices of recorded operations. */
 struct order_failure {
-    uint32_t culprit;       /* no order gets past its completion */
+    uint32_t culprit;       /* every order fails at its completion */
     const uint32_t *others; /* the smallest failing prefix, or all operations */
     uint32_t other_count;
     const uint32_t *path; /* the longest order that fits */
     uint32_t path_count;
     const uint32_t *conflict; /* operations that contradict each other; may be empty */
     uint32_t conflict_count;
-    int64_t path_value; /* value_id after the longest order; -1: not known */
+    int64_t path_value; /* the value_id at the end of the longest order; -1 if unknown */
     bool needs_later;   /* operations that began after the culprit may have ruled out orders */
 };
 

@@ -17,7 +17,7 @@
 
 /* The change that an operation made, so that it can be undone. */
 struct kv_change {
-    uint32_t length; /* length of the string before */
+    uint32_t length; /* length of the string before the change */
     struct digest digest;
     char *replaced; /* the string that a put replaced */
 };

@@ -15,9 +15,9 @@ struct kv_operation {
     bool is_pending; /* its outcome is unknown */
 };
 
-/* Adds the operations of a key to the list as operations on a register, if the results of its gets show which appends
- * made them, and in which order. Otherwise it returns false and adds nothing: when values repeat, or one append begins
- * with another, or a string can be produced in two ways. */
+/* Adds a key's operations to the list as register operations, if the results of its gets show which appends produced
+ * them, and in which order. Returns false and adds nothing if values repeat, if one append is a prefix of another, or
+ * if a string can be produced in two ways. */
 bool kv_resolve(const struct kv_operation *operations, uint32_t count, uint32_t key, value_id initial,
                 const struct recorded *recorded, struct register_list *list);
 

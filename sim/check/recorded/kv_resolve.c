@@ -2,8 +2,8 @@
  *
  * Suppose every string that a get returned splits in only one way into a put and the appends after it. Then an append
  * that is visible in it needs the string before it and makes the one after it: it is a compare-and-set that succeeded,
- * and the key is a register. An append that is never visible makes a string that no get returned, whatever it finds: it
- * is a write of such a value; and if its outcome is unknown, it can be left out. */
+ * and the key is a register. An append that is never visible produces a string that no get returned, whatever the
+ * previous string was. It counts as a write of such a value, and can be left out if its outcome is unknown. */
 #include "sim/check/recorded/kv.h"
 
 #include "sim/base/hash.h"
@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FIRST_NODE (INT64_C(1) << 32) /* smaller numbers are values of texts */
+#define FIRST_NODE (INT64_C(1) << 32) /* smaller numbers are the value_ids of texts */
 
 /* A node stands for a string: the text of a put, or another node followed by an append. */
 struct kv_node {
@@ -72,7 +72,7 @@ static uint32_t sort_kind(const struct kv_resolver *resolver, enum kv_kind kind,
     return count;
 }
 
-/* Whether no append begins with another one: then at most one fits at any place of a string. */
+/* Whether no append is a prefix of another. If so, at most one append fits at any position in a string. */
 static bool appends_are_distinct(const struct kv_resolver *resolver) {
     for (uint32_t i = 0; i < resolver->append_count; i++) {
         const struct kv_operation *append = &resolver->operations[resolver->appends[i]];
@@ -144,7 +144,7 @@ static uint32_t append_at(const struct kv_resolver *resolver, const char *text, 
     return resolver->appends[low - 1];
 }
 
-/* Splits the result of the get after its first `start` bytes into appends; false if that is impossible. */
+/* Splits the get's result into appends, skipping the first `start` bytes. Returns false if that is impossible. */
 static bool split(struct kv_resolver *resolver, const struct kv_operation *get, uint32_t start) {
     resolver->token_count = 0;
     while (start < get->length) {
@@ -160,7 +160,8 @@ static bool split(struct kv_resolver *resolver, const struct kv_operation *get, 
     return true;
 }
 
-/* Finds the node that the get returned, and what its appends need; false if there are two ways to make it. */
+/* Finds the node that the get returned, and the node that each of its appends needs. Returns false if the string can be
+ * produced in two ways. */
 static bool resolve_get(struct kv_resolver *resolver, uint32_t place, const struct kv_operation *initial) {
     const struct kv_operation *get = &resolver->operations[place];
     const struct kv_operation *start = NULL;
@@ -178,7 +179,7 @@ static bool resolve_get(struct kv_resolver *resolver, uint32_t place, const stru
         int64_t node = start->value;
         for (uint32_t i = 0; i < resolver->token_count; i++) {
             int64_t *needs = &resolver->needs[resolver->tokens[i]];
-            *needs = *needs < 0 ? node : *needs; /* they cannot both be right: one get is impossible */
+            *needs = *needs < 0 ? node : *needs; /* if two gets disagree, keep the first: one of them is impossible */
             node = node_behind(resolver, node, resolver->tokens[i]);
         }
         resolver->gets[place] = node;

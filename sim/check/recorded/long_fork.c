@@ -14,7 +14,7 @@
 enum { MOST_KEYS = 64 };
 
 struct fork_read {
-    uint64_t seen; /* bit k: the key at place k in the sorted group was not nil */
+    uint64_t seen; /* bit k is set if key k of the sorted group was not nil */
     uint32_t recorded, group;
     uint32_t seen_count;
 };

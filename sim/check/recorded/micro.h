@@ -15,7 +15,7 @@ enum micro_kind {
     MICRO_READ,
     MICRO_WRITE,
     MICRO_APPEND,
-    MICRO_RANGE /* txn_spread_ranges replaces it by a read of each key */
+    MICRO_RANGE /* txn_spread_ranges replaces it with a read of each key */
 };
 
 enum micro_family { MICROS_OF_REGISTERS, MICROS_OF_LISTS, MICROS_WITH_RANGES };
@@ -24,7 +24,7 @@ struct micro {
     enum micro_kind kind;
     value_id key;
     value_id value;           /* value written, appended or read (for a list that was read: VALUE_NIL) */
-    bool is_blurred;          /* a write of a value that may also be the initial one: its readers are unknown */
+    bool is_blurred;          /* a write of a value that may also be the initial one, so its readers are unknown */
     const struct datum *list; /* the list that was read, or NULL for nil; for a range: the rows found */
     int64_t low, high;        /* bounds of a range */
     uint32_t range;           /* for a read: its range, from 1; 0: the key was read by itself */

@@ -38,7 +38,8 @@ static void explain(struct object *object, const struct state_machine_search *se
             order[i] = object->origins[order[i]];
         }
         uint32_t culprit = object->origins[stuck], other_count = 0;
-        for (uint32_t i = 0; i < object->count; i++) { /* one recorded operation may be several adjacent ones */
+        /* One recorded operation may have become several adjacent ones. */
+        for (uint32_t i = 0; i < object->count; i++) {
             if (other_count == 0 || object->origins[other_count - 1] != object->origins[i]) {
                 object->origins[other_count++] = object->origins[i];
             }

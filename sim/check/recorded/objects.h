@@ -1,6 +1,6 @@
 /* Independent objects of one history, each a state machine: a history is linearizable if and only if its projection on
- * each object is (Herlihy and Wing, 1990). Their searches take turns, and the first refuted object ends them all, so
- * that a hard object does not delay the easy ones. */
+ * each object is (Herlihy and Wing, 1990). Their searches run round-robin, and the first refuted object ends them all,
+ * so that a hard object does not delay the easy ones. */
 #ifndef SIM_CHECK_RECORDED_OBJECTS_H
 #define SIM_CHECK_RECORDED_OBJECTS_H
 

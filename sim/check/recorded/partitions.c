@@ -8,9 +8,10 @@
  *   duplicated            a record that was sent once is at two offsets
  *   phantom, aborted      a record was polled that was never sent, or only by a send that failed
  *   lost                  a send was acknowledged, a later record of the partition was polled, and this one never was
- *   skipped, reordered    a consumer's next record skips one that others saw, or does not follow its last one; the same
- * for the offsets that a producer gets. A consumer that subscribes may be given other partitions at any time, and is
- * not judged by this; for one that assigns itself partitions, the order starts again. */
+ *   skipped, reordered    a consumer's next record skips one that others saw, or does not follow its last one
+ *
+ * The last rule also applies to the offsets that a producer gets. It does not apply to a consumer that subscribes,
+ * because its partitions may change at any time. When a consumer assigns itself partitions, its order starts again. */
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/judge.h"
 #include "sim/check/recorded/memory.h"
@@ -23,11 +24,11 @@ enum { NO_OFFSET = -1 };
 
 /* A record as an operation saw it. */
 struct record {
-    uint32_t partition; /* number of its name's text: 7 and "7" are the same partition */
+    uint32_t partition; /* value_id of its name's text, so 7 and "7" are the same partition */
     value_id value, process;
     int64_t offset;
-    uint32_t operation, place; /* index among all records seen */
-    uint32_t turn;             /* changes when its process starts again; UINT32_MAX while it subscribes */
+    uint32_t operation, place; /* `place` is the index among all records seen */
+    uint32_t turn; /* changes when its process restarts its order; UINT32_MAX while the process subscribes */
     bool is_polled;
     enum outcome outcome;
 };
@@ -242,7 +243,7 @@ static void judge_offsets(struct partitioned_log *log, const struct record *reco
     }
 }
 
-/* A record of the partition between two offsets, or NULL. */
+/* Returns a record of the partition between two offsets, or NULL. */
 static const struct record *record_between(const struct record *known, uint32_t count, uint32_t partition, int64_t low,
                                            int64_t high) {
     uint32_t first = 0, last = count;

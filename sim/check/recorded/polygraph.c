@@ -9,33 +9,33 @@
 /* Step limits of a search without a given budget: a transaction of a busy store takes some hundreds of steps. */
 enum { LEAST_STEPS = 200000000, STEPS_PER_TXN = 2000 };
 
-/* One of two possible edges, chosen without proof, and the other one. */
+/* A guess: the edge that was chosen without proof, and its alternative. */
 struct guess {
     struct edge other;
     uint32_t arrow_count; /* number of arrows before the guess */
     uint32_t noted;       /* the last set of causes that includes it */
 };
 
-/* A commit's change to a key: the previous writer. */
+/* A commit's change to a key, recorded as the previous writer. */
 struct change {
     uint32_t place;
     value_id key;
-    uint32_t before; /* contact + 1, or 0 */
+    uint32_t before; /* the previous writer's contact + 1, or 0 */
 };
 
 struct polygraph {
     const struct txn_history *history;
     bool has_snapshots;
     struct topology topology;
-    uint32_t *first_contact; /* by transaction, and one more */
-    uint32_t *writer_of;     /* by key, at this point of the order: the last contact that wrote it + 1, or 0 */
+    uint32_t *first_contact; /* by transaction: index of its first contact; plus a final end index */
+    uint32_t *writer_of;     /* by key: the last contact that wrote it so far in the order, + 1; or 0 */
     struct change *changes;  /* changes up to this point */
     uint32_t change_count, change_capacity;
     struct guess *guesses;
     uint32_t guess_count, guess_capacity;
     uint32_t *causes; /* guesses, from 1, on which the present conclusion depends */
     uint32_t cause_count, cause_capacity, cause_set;
-    uint32_t *reasons; /* for arrows: the number of guesses, then the guesses; the first entry has none */
+    uint32_t *reasons; /* each arrow's reason: a count, then that many guesses; the first entry is empty */
     uint32_t reason_count, reason_capacity;
     struct polygraph_proof *proof;
 };
@@ -73,9 +73,8 @@ static uint32_t add_nodes(const struct polygraph *polygraph, uint32_t txn, uint3
     return count;
 }
 
-/* Sorts transactions by the time of their end, each with its snapshot right before its commit: they took effect in
- * about that order, and their reads then move the snapshots of others back. Helper nodes are placed where they are
- * needed. */
+/* Sorts transactions by their end time, each with its snapshot right before its commit. They took effect in roughly
+ * that order; reads later move snapshots back as needed. Helper nodes are placed where they are needed. */
 static uint32_t *nodes_by_time(const struct polygraph *polygraph, uint32_t node_count) {
     const struct txn_history *history = polygraph->history;
     uint32_t event_count = history->recorded->event_count, count = 0;
@@ -190,7 +189,7 @@ static bool is_forbidden(struct polygraph *polygraph, const struct edge *edge) {
     return true;
 }
 
-/* Given the noted guesses, `last` must hold and cannot: so the latest of them was wrong. */
+/* Backtracks. Under the noted guesses, `last` is both required and impossible, so the latest guess was wrong. */
 static enum polygraph_answer turn_back(struct polygraph *polygraph, const struct edge *last) {
     struct edge other = *last;
     while (polygraph->cause_count > 0) {
@@ -308,7 +307,7 @@ static void go_back_to(struct polygraph *polygraph, uint32_t place) {
     }
 }
 
-/* Runs the node at a place; `fits` is false if the order was changed instead. */
+/* Runs the node at this position in the order. Sets `fits` to false if the order had to change instead. */
 static enum polygraph_answer run_node(struct polygraph *polygraph, uint32_t place, bool *fits) {
     const struct txn_history *history = polygraph->history;
     uint32_t node = polygraph->topology.node_at[place];
@@ -367,7 +366,8 @@ static void list_contacts(struct polygraph *polygraph) {
     for (uint32_t c = 0; c < history->contact_count; c++) {
         first[history->contacts[c].txn + 1] = c + 1;
     }
-    for (uint32_t t = 1; t <= history->txn_count; t++) { /* without contacts: where the next one begins */
+    /* A transaction without contacts starts where the next one does. */
+    for (uint32_t t = 1; t <= history->txn_count; t++) {
         first[t] = first[t] < first[t - 1] ? first[t - 1] : first[t];
     }
     polygraph->first_contact = first;

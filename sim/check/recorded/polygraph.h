@@ -1,8 +1,9 @@
 /* Whether the versions of all keys have an order that a level of isolation allows.
  *
- * The writer of each version read is known, but two writes of a key may have happened in either order if no transaction
- * shows which. The known dependencies and these open choices are a polygraph (Papadimitriou, The serializability of
- * concurrent database updates, 1979). It has a solution if some choice leaves the graph without a forbidden cycle:
+ * The writer of each version read is known, but two writes of a key may have happened in either order, unless a
+ * transaction shows the order. The known dependencies and these open choices are a polygraph (Papadimitriou, The
+ * serializability of concurrent database updates, 1979). It has a solution if some choice leaves the graph without a
+ * forbidden cycle:
  *
  *   serializable          a transaction is one node, and no cycle is allowed
  *   snapshot isolation    it is two, its snapshot and its commit; a dependency leads from commit to snapshot, an
@@ -26,9 +27,9 @@ struct polygraph_proof {
     uint32_t count, capacity;
 };
 
-/* Uses those edges of the history's graph that the level can use. Every version must have one writer, and reads must be
- * clean (no aborted, intermediate or phantom ones). POLYGRAPH_FULL after `max_steps` steps; 0: a limit that grows with
- * the history. */
+/* Solves the polygraph, using those edges of the history's graph that apply at this level. Every version must have one
+ * writer, and there must be no aborted, intermediate or phantom reads. Returns POLYGRAPH_FULL after `max_steps` steps;
+ * 0 means a limit that grows with the history. */
 enum polygraph_answer polygraph_solve(const struct txn_history *history, enum judge_level level, uint64_t max_steps,
                                       struct polygraph_proof *proof);
 

@@ -28,8 +28,8 @@ struct queue_check {
     struct queue_history *queue;
     struct judgement *judgement;
     struct passage *passages; /* by element */
-    uint32_t *starts;         /* by position: the enqueue invoked there + 1 */
-    uint32_t *ends;           /* by position: the operation completed there + 1 */
+    uint32_t *starts;         /* by position: index + 1 of the enqueue invoked there */
+    uint32_t *ends;           /* by position: index + 1 of the operation completed there */
 };
 
 static const struct queue_operation *operation_at(const struct queue_check *check, uint32_t index) {
@@ -98,7 +98,7 @@ static void report_phantom(struct queue_check *check, const uint32_t *by_end, ui
     }
 }
 
-/* When a dequeue completes, at least as many enqueues of the element must have begun. For queues without order this is
+/* When a dequeue completes, at least as many enqueues of the element must have begun. For unordered queues this is
  * enough: the dequeues can then be matched with the enqueues. */
 static void find_phantoms(struct queue_check *check) {
     const struct queue_history *queue = check->queue;
@@ -108,7 +108,8 @@ static void find_phantoms(struct queue_check *check) {
     uint32_t *by_end = memory_alloc(queue->count, sizeof *by_end);
     uint32_t end_count = 0;
     for (uint32_t position = 1; position <= queue->recorded->event_count; position++) {
-        for (uint32_t i = check->ends[position]; i > 0 && i <= queue->count; i++) { /* a drain ends several */
+        /* A drain ends several operations at one position. */
+        for (uint32_t i = check->ends[position]; i > 0 && i <= queue->count; i++) {
             if (operation_at(check, i - 1)->completed != position) {
                 break;
             }
@@ -188,8 +189,7 @@ static void report_order(struct queue_check *check, const struct passage *a, con
     }
 }
 
-/* Passes over the positions and remembers, of the elements whose enqueue has completed, the one that is taken out
- * last. */
+/* Scans the positions. Among the elements whose enqueue has completed, tracks the one that is dequeued last. */
 static void find_reordered(struct queue_check *check) {
     const struct queue_history *queue = check->queue;
     const struct passage *latest = NULL;
@@ -217,7 +217,7 @@ static void find_reordered(struct queue_check *check) {
 /* Within one drain the elements have an order, but no times of their own. */
 static void find_reordered_in_drains(struct queue_check *check) {
     const struct queue_history *queue = check->queue;
-    const struct passage *earliest = NULL; /* of later elements, the one enqueued first */
+    const struct passage *earliest = NULL; /* the later element that was enqueued first */
     uint32_t earliest_end = POSITION_NEVER, drain = 0;
     for (uint32_t i = queue->count; i-- > 0;) {
         const struct queue_operation *operation = operation_at(check, i);

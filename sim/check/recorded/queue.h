@@ -26,7 +26,7 @@ struct queue_history {
     uint32_t element_count;
     uint32_t unknown_count; /* dequeues that may have taken an element */
     uint32_t empty_count;   /* dequeues that found nothing */
-    bool has_unknown_drain; /* a drain with an unknown outcome may have taken any number of elements */
+    bool has_unknown_drain; /* a drain has an unknown outcome, so it may have taken any number of elements */
     bool has_drain;
     bool is_distinct;   /* every element is enqueued once, and dequeued at most once */
     uint32_t *taken_by; /* by element: the last operation that dequeues it, or UINT32_MAX */

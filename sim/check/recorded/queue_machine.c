@@ -16,7 +16,7 @@ static void add_operation(struct queue_history *queue, struct queue_operation op
     queue->operations[queue->count++] = operation;
 }
 
-/* A dequeue that found nothing returns nil or says so. */
+/* Whether a dequeue found nothing: it returned nil, or its result says so. */
 static bool is_empty_result(const struct recorded *recorded, const struct datum *value) {
     const char *name = datum_name(&recorded->document, value);
     return datum_is_nil(value) || (name != NULL && (strcmp(name, "empty") == 0 || strcmp(name, "exhausted") == 0));
@@ -158,7 +158,7 @@ struct queue_state {
     const struct queue_history *queue;
     struct queue_matching matching;
     bool has_matching; /* the queue is ordered, and elements repeat */
-    uint32_t *latest;  /* by place: the latest invocation of a dequeue of any element up to there */
+    uint32_t *latest;  /* by position in `items`: the latest dequeue invocation of any element up to there */
 };
 
 static uint64_t inverse_of(uint64_t odd) {
@@ -175,8 +175,8 @@ static void count_item(struct queue_state *state, uint32_t place, uint32_t eleme
     state->total.b += sign * hash_mix(element + UINT64_C(0x100000001)) * power.b;
 }
 
-/* With distinct elements it is known which dequeue takes each: an element must not be put in behind one that is taken
- * out after it. */
+/* With distinct elements, each element's dequeue is known. An element must not be enqueued behind one that is dequeued
+ * after it. */
 static bool may_follow(const struct queue_state *state, uint32_t element) {
     const struct queue_history *queue = state->queue;
     if (state->is_unordered || !queue->is_distinct) {
@@ -289,7 +289,7 @@ static bool is_free_to_take(const struct queue_history *queue, uint32_t element)
 }
 
 /* In an unordered queue, a dequeue of unknown outcome becomes one operation for each element that it may have taken, of
- * which at most one happens. Each has a class of its own, since none can stand for another. */
+ * which at most one happens. Each has a class of its own, since they are not interchangeable. */
 static void add_unknown(struct queue_state *state, struct object *object, struct queue_operation operation) {
     for (uint32_t e = 0; e < state->queue->element_count; e++) {
         if (is_free_to_take(state->queue, e)) {

@@ -3,7 +3,7 @@
  * The elements in the queue come out before all that are put in later. So the next dequeues must take exactly these
  * elements, one after the other, and no other remaining dequeue may have to precede any of them. If several return the
  * same element, the one that completed first is used: it allows whatever the others allow. A dequeue of unknown outcome
- * takes an element that no other can: it may take any, and need not have happened. */
+ * is used only for an element that no other can take, since it may take any element and need not have happened. */
 #ifndef SIM_CHECK_RECORDED_QUEUE_MATCHING_H
 #define SIM_CHECK_RECORDED_QUEUE_MATCHING_H
 
@@ -13,8 +13,8 @@ struct queue_matching {
     const struct queue_operation *operations;
     uint32_t count;                        /* number of operations, and the index of the heads of both rings */
     uint32_t *next_begun, *previous_begun; /* dequeues still to come, in order of invocation */
-    uint32_t *next_ended, *previous_ended; /* the same in order of completion */
-    uint32_t *given;                       /* by dequeue: the last call that gave it an element */
+    uint32_t *next_ended, *previous_ended; /* dequeues still to come, in order of completion */
+    uint32_t *given; /* by dequeue: the last call of queue_matching_fits that assigned it an element */
     uint32_t question;
     uint32_t *unknown;                     /* invocation positions of dequeues with an unknown outcome */
     uint32_t unknown_count, unknown_taken; /* the first `unknown_taken` of them have happened */

@@ -1,8 +1,8 @@
 /* Histories recorded elsewhere, in memory: operations of processes, each from its invocation to its completion.
  *
- * Events have the order of the file: position 1 is its first event. Only if a file has operations with times instead of
- * events (Spacelike's own ops.csv), the times give the positions. The model that judges an operation interprets its
- * value: here it stays as written. */
+ * Events have the order of the file: position 1 is its first event. If a file has operations with times instead of
+ * events (Spacelike's own ops.csv), the times determine the positions. Values stay as written; the model that judges an
+ * operation interprets them. */
 #ifndef SIM_CHECK_RECORDED_RECORDED_H
 #define SIM_CHECK_RECORDED_RECORDED_H
 
@@ -19,7 +19,7 @@ struct recorded_operation {
     enum outcome outcome;
     uint32_t invoked, completed;  /* positions of its events */
     const struct datum *function; /* its function, `:f`; NULL if absent */
-    const struct datum *key;      /* if separate from the value (Porcupine, ops.csv); NULL if absent */
+    const struct datum *key;      /* its key, if that is separate from the value (Porcupine, ops.csv); NULL if absent */
     const struct datum *argument; /* value of the invocation; NULL if absent */
     const struct datum *result;   /* value of the completion; NULL if absent */
     const struct datum *event;    /* event to name in messages: its invocation, or else its completion */

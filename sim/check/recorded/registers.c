@@ -81,7 +81,7 @@ static bool is_one_of(const char *name, const char *a, const char *b) {
     return strcmp(name, a) == 0 || strcmp(name, b) == 0;
 }
 
-/* A cas that reports that it failed because of another value: it names its own values, and no other reason. */
+/* Whether a failed cas found a different value: its result repeats its argument, and gives no other reason. */
 static bool is_refused_cas(struct recorded *recorded, const struct recorded_operation *operation) {
     return strcmp(recorded_function(recorded, operation), "cas") == 0 && !datum_is_nil(operation->result) &&
            datum_value(&recorded->document, operation->result) == datum_value(&recorded->document, operation->argument);
@@ -112,7 +112,7 @@ static bool add_register_operation(struct recorded *recorded, const struct judge
         }
         register_list_add(list, recorded, index, key, OP_CAS, datum_value(document, datum_at(document, value, 1)),
                           datum_value(document, datum_at(document, value, 0)));
-        if (operation->outcome == OUTCOME_FAIL) { /* it was carried out, and met another value */
+        if (operation->outcome == OUTCOME_FAIL) { /* it ran, and found a different value */
             list->operations[list->count - 1].outcome = OUTCOME_OK;
             list->operations[list->count - 1].result = 0;
         }
@@ -145,7 +145,7 @@ static void judge_history(struct recorded *recorded, const struct judge_options 
     linear_witness_free(&found);
 }
 
-/* Without a :process it is unknown which operations are of the same client. */
+/* Without a :process it is unknown which operations belong to the same client. */
 static bool list_has_processes(const struct register_list *list, const struct recorded *recorded,
                                struct read_error *error) {
     for (uint32_t i = 0; i < list->count; i++) {

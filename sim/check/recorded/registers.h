@@ -8,7 +8,7 @@
 
 struct register_list {
     struct operation *operations;
-    uint32_t *origins; /* index of the recorded operation for each */
+    uint32_t *origins; /* by operation: index of the recorded operation */
     uint32_t count, capacity, origin_capacity;
     bool has_own_values; /* values are the judge's own, not value_ids of the document */
 };
@@ -23,16 +23,16 @@ void register_list_judge(struct register_list *list, struct recorded *recorded, 
                          struct judgement *judgement);
 void register_list_free(struct register_list *list);
 
-/* Judges a history of registers by options->register_level, which must not be linearizability. `origins` gives the
- * recorded operation of each (NULL: the history is one of Spacelike's own runs, and describes itself). */
+/* Judges a history of registers by options->register_level, which must not be linearizability. `origins` maps each
+ * operation to its recorded operation. It is NULL for one of Spacelike's own runs, whose history describes itself. */
 void judge_level(const struct history *history, const uint32_t *origins, struct recorded *recorded,
                  const struct judge_options *options, int64_t initial, struct judgement *judgement);
 
 /* Which versions a session may not see again after another version. */
 enum returns { RETURNS_OF_NOTHING, RETURNS_OF_READS, RETURNS_OF_ALL /* including its own writes */ };
 
-/* Finds versions that reappeared in a session, and values that were never written. The history is from `recorded`,
- * which has its values, and has no failed operations. Adds a doubt if repeated values leave the verdict open. */
+/* Finds versions that reappeared in a session, and values that were never written. The history must have no failed
+ * operations, and its values are those of `recorded`. Adds a doubt if repeated values leave the verdict open. */
 void judge_returns(const struct history *history, const uint32_t *origins, struct recorded *recorded,
                    enum returns returns, int64_t initial, struct judgement *judgement);
 

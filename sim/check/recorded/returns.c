@@ -1,5 +1,6 @@
-/* Versions that come back: a session that reads 1, then 2, then 1 again has gone back, in whatever order they were
- * written. session.h orders versions only by real time, and so misses this when both were written at the same time. */
+/* Finds versions that reappear. A session that reads 1, then 2, then 1 again has gone back in time, in whatever order
+ * the values were written. session.h orders versions only by real time, so it misses this case when the two writes were
+ * concurrent. */
 #include "sim/check/recorded/memory.h"
 #include "sim/check/recorded/registers.h"
 #include "sim/check/recorded/sights.h"

@@ -21,8 +21,8 @@ struct element {
     bool is_added;    /* an addition succeeded */
     bool is_in_final; /* in the final read */
     uint32_t known;   /* position from which it is known; UINT32_MAX: never */
-    uint32_t present; /* the last invoked read that shows it: index among the reads + 1, or 0 */
-    uint32_t absent;  /* the same for reads that lack it and completed after its addition began */
+    uint32_t present; /* index + 1 of the last invoked read that shows it; 0 if there is none */
+    uint32_t absent;  /* like `present`, for reads that lack it and completed after its addition began */
 };
 
 struct set_history {
@@ -105,7 +105,7 @@ static void list_element(const struct set_history *set, struct text *out, value_
     }
 }
 
-/* Counts the case, and lists its element among the first. */
+/* Counts a case of the finding, and lists its element if it is among the first few. */
 static void find_element(const struct set_history *set, struct judgement *judgement, const char *name, value_id value) {
     judgement_find(judgement, name, NULL);
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
@@ -191,8 +191,8 @@ bool judge_set(struct recorded *recorded, const struct judge_options *options, s
 /* ---- Every read -----------------------------------------------------------------------------------------------------
  */
 
-/* For each element, finds the last invoked read that lacks it. It goes back from the last read, and elements stay on
- * the list while the reads show them: so this takes about as long as reading the reads. */
+/* For each element, finds the last invoked read that lacks it. It works backwards from the last read, and keeps an
+ * element on the list only while the reads show it. So the time is roughly linear in the total size of the reads. */
 static void look_at_absent(struct set_history *set, uint32_t *last_read_of) {
     uint32_t *open = memory_alloc(set->count, sizeof *open);
     uint32_t open_count = set->count;

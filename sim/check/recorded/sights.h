@@ -14,10 +14,10 @@ struct sight {
     bool is_write;
 };
 
-/* Orders the versions of a key by what sessions saw before they wrote, in addition to real time. `sights` are those of
- * the key by process and operation, `writes` its writes by value, each value once. Returns the sight with which a
- * session goes back in every such order, or NULL. `steps` is the remaining budget; if it is 0 afterwards, the budget
- * was too small. */
+/* Orders the versions of a key by real time, and by what sessions saw before they wrote. `sights` are the key's sights,
+ * sorted by process and operation. `writes` are its writes, sorted by value, with each value once. Returns the sight at
+ * which a session goes back to an older version in every such order, or NULL. `steps` is the remaining budget; if it is
+ * 0 afterwards, the budget was too small. */
 const struct sight *sights_find_return(const struct history *history, const struct sight *sights, uint32_t count,
                                        const struct sight *writes, uint32_t write_count, uint64_t *steps);
 

@@ -45,7 +45,8 @@ void topology_begin_with(struct topology *topology, uint32_t from, uint32_t to) 
 
 /* ---- The first order -------------------------------------------------------------------------------------------- */
 
-/* Places the node after all that must precede it, by a depth-first search with an explicit stack. False: a cycle. */
+/* Places the node after all that must precede it, by a depth-first search with an explicit stack. Returns false on a
+ * cycle. */
 static bool place_node(struct topology *topology, uint32_t root, uint32_t *next_in, uint32_t *placed) {
     enum { UNSEEN, OPEN, PLACED };
     uint32_t *state = topology->seen, *stack = topology->queue, depth = 0;
@@ -84,7 +85,7 @@ bool topology_order(struct topology *topology, const uint32_t *nodes) {
     for (uint32_t i = 0; i < topology->node_count && has_order; i++) {
         has_order = place_node(topology, nodes[i], topology->places, &placed);
     }
-    topology->search_count = 3; /* above the states of nodes, which use the same array */
+    topology->search_count = 3; /* larger than the node states, which are stored in the same array */
     return has_order;
 }
 
@@ -118,7 +119,7 @@ static int compare_numbers(const void *left, const void *right) {
     return (*a > *b) - (*a < *b);
 }
 
-/* Puts into `found` the places of those nodes between two places that can be reached from a node, in order. */
+/* Fills `found` with the sorted positions of the nodes between `low` and `high` that can be reached from `start`. */
 static uint32_t gather(struct topology *topology, uint32_t start, uint32_t low, uint32_t high, bool is_forward,
                        uint32_t *found) {
     uint32_t count = 0, stamp = ++topology->search_count;
@@ -146,7 +147,7 @@ static uint32_t gather(struct topology *topology, uint32_t start, uint32_t low, 
 
 void topology_add(struct topology *topology, uint32_t from, uint32_t to, uint32_t level, uint32_t reason) {
     uint32_t low = topology->place[to], high = topology->place[from];
-    if (low < high) { /* the nodes that lead to `from` move before those to which `to` leads, within the same places */
+    if (low < high) { /* reuse the same positions, with the ancestors of `from` before the descendants of `to` */
         uint32_t *places = topology->places, *moved = topology->moved;
         uint32_t before = gather(topology, from, low, high, false, places);
         uint32_t count = before + gather(topology, to, low, high, true, places + before);

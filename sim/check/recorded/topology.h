@@ -23,7 +23,7 @@ struct topology {
     uint32_t *first_out, *first_in; /* by node: arrow + 1, or 0 */
     uint32_t *seen, *reached_by;    /* by node: the last search that reached it, and the arrow that it used */
     uint32_t search_count;
-    uint32_t first_moved; /* the first place whose node has changed since the caller set this */
+    uint32_t first_moved; /* the first position whose node has changed since the caller last set this field */
     uint32_t *queue, *places, *moved;
     uint64_t steps; /* arrows examined */
 };
@@ -34,8 +34,8 @@ void topology_free(struct topology *topology);
 /* Adds an arrow of level 0; call it before topology_order. */
 void topology_begin_with(struct topology *topology, uint32_t from, uint32_t to);
 
-/* Orders the nodes: each as early as in `nodes`, but after all that must precede it. False if the arrows have a
- * cycle. */
+/* Orders the nodes as closely to `nodes` as possible, with each node after all that must precede it. Returns false if
+ * the arrows form a cycle. */
 bool topology_order(struct topology *topology, const uint32_t *nodes);
 
 /* Whether there is a path from one node to another. Until the next call, `reached_by` leads back along it. */
@@ -44,7 +44,7 @@ bool topology_way(struct topology *topology, uint32_t from, uint32_t to);
 /* Adds an arrow that closes no cycle: there must be no path from `to` to `from`. */
 void topology_add(struct topology *topology, uint32_t from, uint32_t to, uint32_t level, uint32_t reason);
 
-/* Removes those arrows from number `first` on whose level is at least `level`. */
+/* Removes the arrows numbered `first` or higher whose level is at least `level`. */
 void topology_take_back(struct topology *topology, uint32_t first, uint32_t level);
 
 #endif

@@ -10,7 +10,7 @@
  *   G2-item        any other                                             from serializable on
  *   G2             the same, with a key that was missing in a range      from serializable on
  *   G...-process   with the order within processes                       where sessions are strong
- *   G...-realtime  with that of real time                                by strict serializability
+ *   G...-realtime  with real-time order                                  by strict serializability
  *
  * The absence of such cycles proves a level only if the order of all versions is known. If part of it is open, the
  * history holds if there is an order without such cycles (polygraph.h). */
@@ -155,7 +155,7 @@ static void write_cycle(const struct txn_history *history, struct text *out, con
 struct search {
     struct txn_history *history;
     enum judge_level floor; /* no cycle of this search violates a weaker level */
-    enum shape wanted;      /* other shapes are used only if none of them was found yet */
+    enum shape wanted;      /* a cycle of another shape is used only if that shape has not been found yet */
     bool is_found[SHAPE_COUNT];
     bool was_found[SHAPE_COUNT]; /* found by a search with fewer assumptions */
 };
@@ -238,7 +238,7 @@ static void search_shapes(struct search *search, enum isolation isolation, uint8
     }
 }
 
-/* Uses the certain edges first, then more and more of those that the level's guarantees imply. */
+/* Uses the certain edges first, then gradually adds the edges that the level's guarantees imply. */
 static void search_all(struct txn_history *history) {
     enum judge_level level = history->options->level;
     enum isolation isolation = level_isolation(level);

@@ -23,7 +23,7 @@ struct txn {
 
 /* How an order of versions was inferred, and so which levels can use it. */
 enum txn_tier {
-    TIER_INITIAL,  /* the initial version precedes all others; and the order that lists show */
+    TIER_INITIAL,  /* the initial version precedes all others, and lists show their own order */
     TIER_UPDATE,   /* a transaction that reads a version and writes the key writes the next version */
     TIER_PROCESS,  /* versions do not go back within a process */
     TIER_REALTIME, /* versions do not go back in real time */
@@ -64,7 +64,7 @@ struct txn_history {
     uint32_t txn_count;
     struct micro *micros;
     uint32_t micro_count;
-    uint32_t *same_key; /* by micro-operation: the previous one of its transaction on its key + 1, or 0 */
+    uint32_t *same_key; /* by micro-operation: index + 1 of its transaction's previous one on the same key, or 0 */
     struct version *versions;
     uint32_t version_count, version_capacity;
     uint32_t *buckets; /* hash table of versions by key and value: version + 1, or 0 */
@@ -73,15 +73,15 @@ struct txn_history {
     value_id *keys;         /* in order of first mention */
     uint32_t key_count, key_capacity;
     uint32_t *updater;            /* by version: a transaction that read it and wrote its key, or TXN_NONE */
-    struct txn_contact *contacts; /* by transaction, without those that failed */
+    struct txn_contact *contacts; /* sorted by transaction; failed transactions have none */
     uint32_t contact_count, contact_capacity;
     struct graph graph;
 };
 
-/* One way to assign reads to writes where values were written several times. */
+/* One assignment of reads to writes, for values that were written several times. */
 struct txn_way {
     uint64_t number; /* from 0 */
-    uint64_t count;  /* number of ways; 0: too many to try, or a history of lists */
+    uint64_t count;  /* number of assignments; 0 if there are too many to try, or for a history of lists */
 };
 
 /* Reads a history; for registers, `way` assigns the reads to writes. */
@@ -92,7 +92,7 @@ void txn_free_history(struct txn_history *history);
  * value. */
 void txn_spread_ranges(struct txn_history *history);
 
-/* Gives each write of a repeated value a value of its own, and counts the ways. */
+/* Gives each write of a repeated value a value of its own, and counts the possible assignments. */
 void txn_tell_apart(struct txn_history *history, value_id initial, struct txn_way *way);
 
 /* The version of a key with a value. Creates it if there is none. */
@@ -106,7 +106,8 @@ uint32_t txn_version_read(struct txn_history *history, uint32_t micro);
 
 void txn_find_contacts(struct txn_history *history);
 
-/* Both find violations in single reads, and add the edges between transactions (ww, wr, rw) to the graph. */
+/* Each of these functions finds violations in single reads, and adds the edges between transactions (ww, wr, rw) to the
+ * graph. */
 void txn_look_at_lists(struct txn_history *history);
 void txn_look_at_registers(struct txn_history *history);
 
@@ -114,15 +115,16 @@ void txn_look_at_registers(struct txn_history *history);
  * initial state is sure to be older than what was missed. */
 void txn_look_for_vanished(struct txn_history *history);
 
-/* Does the same for transactional causal consistency, once all other edges have been added: causes come before effects,
- * so some versions must have been replaced before others. False, with a doubt, if there are too many sessions for
- * that. */
+/* Finds violations of transactional causal consistency, once all other edges have been added. Causes precede effects,
+ * so some versions must have been replaced before others. Returns false and adds a doubt if there are too many
+ * sessions. */
 bool txn_look_at_causes(struct txn_history *history);
 
 /* Call it for each version that a committed transaction read: finds aborted, intermediate and phantom reads. */
 void txn_check_read(struct txn_history *history, uint32_t txn, uint32_t micro, uint32_t version, bool is_last);
 
-/* Call it when a transaction read the version from outside and wrote its key: if two do so, an update is lost. */
+/* Call it when a transaction read a version that it did not write, and then wrote the key. If two do so, an update is
+ * lost. */
 void txn_note_update(struct txn_history *history, uint32_t txn, uint32_t version);
 
 /* Describes the transaction: "T1 (line 3: process 0 ...)". */

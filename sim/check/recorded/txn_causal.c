@@ -13,11 +13,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Numbers in all rows and in the table of replaced versions: 4 GiB. */
+/* Limit on the numbers in all rows and in the table of replaced versions: 4 GiB. */
 #define MOST_NUMBERS (UINT64_C(1) << 30)
 
 struct row {
-    uint32_t *clock; /* by session: how many of its transactions precede this one; NULL: none of any session */
+    uint32_t *clock; /* by session: how many of its transactions precede this one; NULL means all zero */
     uint32_t causes; /* direct predecessors that are still to come */
 };
 
@@ -36,11 +36,11 @@ struct causal {
     uint32_t spare_count, clock_count;
     uint32_t *written; /* contacts that write: by key, session and place */
     struct writes *writes;
-    uint32_t *first_writes; /* by key (value_id): index of its first entry in `writes`, and one more */
+    uint32_t *first_writes; /* by key (value_id): index of its first entry in `writes`; plus a final end index */
     uint64_t *replaced_at;  /* by version: index of its first entry in `replaced` */
     uint32_t *replaced;     /* by version and session writing the key: the last place that it is known to replace */
     uint64_t replaced_count;
-    struct edge *found; /* edges to add at the end: the graph must not change before */
+    struct edge *found; /* edges to add at the end, because the graph must not change until then */
     uint32_t found_count, found_capacity;
 };
 
@@ -56,7 +56,7 @@ static void number_sessions(struct causal *causal) {
     uint32_t *count = memory_alloc((size_t)history->txn_count + 1, sizeof *count);
     for (uint32_t t = 0; t < history->txn_count; t++) {
         value_id process = history->txns[t].process;
-        if (process == VALUE_NIL || of_process[process] == 0) { /* without a process: own session */
+        if (process == VALUE_NIL || of_process[process] == 0) { /* a transaction without a process is its own session */
             of_process[process] = ++causal->session_count;
         }
         causal->session[t] = of_process[process] - 1;
@@ -113,7 +113,7 @@ static void list_writes(struct causal *causal) {
     free(all);
 }
 
-/* Allocates the table of replaced versions. False: it would be too large. */
+/* Allocates the table of replaced versions. Returns false if it would be too large. */
 static bool make_table(struct causal *causal) {
     const struct txn_history *history = causal->history;
     causal->replaced_at = memory_alloc(history->version_count, sizeof *causal->replaced_at);

@@ -1,5 +1,5 @@
-/* Lists that are appended to and read whole: each read shows the order of all versions up to it, so that the order of
- * a key's versions is that of the longest list read (Elle, section 4). */
+/* Lists that are appended to and read in full. Each read shows the order of all versions up to the one that it read, so
+ * the longest list read gives the order of a key's versions (Elle, section 4). */
 #include "sim/check/recorded/txn.h"
 
 #include "sim/check/recorded/memory.h"
@@ -189,7 +189,8 @@ static int compare_readers(const void *left, const void *right) {
     return (a->txn > b->txn) - (a->txn < b->txn);
 }
 
-/* Lists the committed reads by version, each transaction once. A last element that repeats identifies no version. */
+/* Lists the committed reads by version, each transaction once. A read identifies no version if its last element was
+ * appended more than once. */
 static void gather_readers(struct txn_history *history, struct key_readers *readers) {
     for (uint32_t t = 0; t < history->txn_count; t++) {
         const struct txn *txn = &history->txns[t];

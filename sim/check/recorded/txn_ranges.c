@@ -67,7 +67,7 @@ static uint32_t first_from(const struct rows *rows, int64_t number) {
     return low;
 }
 
-/* `found` is indexed by key, and all nil between calls. */
+/* `found` is indexed by key; all its entries are nil between calls. */
 static void spread(const struct txn_history *history, const struct rows *rows, const struct micro *range,
                    uint32_t number, value_id *found, struct micro_list *micros) {
     struct document *document = &history->recorded->document;

@@ -42,7 +42,7 @@ static void add_edge(struct register_orders *orders, uint32_t from, uint32_t to,
 /* ---- Single transactions --------------------------------------------------------------------------------------------
  */
 
-/* Whether an earlier range of the transaction included the key and this one does not, or the reverse. */
+/* Whether the key had a value in an earlier range read of the transaction but has none in this one, or the reverse. */
 static bool has_come_or_gone(const struct txn_history *history, uint32_t m) {
     const struct micro *micro = &history->micros[m];
     for (uint32_t before = history->same_key[m]; before > 0 && micro->range > 0;
@@ -87,7 +87,8 @@ static void check_internal(struct txn_history *history, uint32_t t, uint32_t m) 
     }
 }
 
-/* A transaction that read a version of another one depends on it, whatever it had read of the key before. */
+/* A transaction that read another transaction's version depends on that transaction, whatever it had read from the key
+ * before. */
 static void link_later_read(struct txn_history *history, uint32_t t, uint32_t m, const struct version *version) {
     if (history->same_key[m] > 0 && version->writer != TXN_NONE && !version->is_ambiguous) {
         graph_add(
@@ -146,7 +147,7 @@ static int compare_moments(const void *left, const void *right) {
     return (a->contact > b->contact) - (a->contact < b->contact);
 }
 
-/* Makes the transitive reduction of "completed before it was invoked" on one key: a transaction follows those that had
+/* Builds the transitive reduction of "completed before it was invoked" on one key: a transaction follows those that had
  * completed when it began, except those followed by another one that had completed by then. */
 static void order_in_time(struct register_orders *orders, const uint32_t *members, uint32_t count,
                           struct moment *moments, uint32_t *frontier) {

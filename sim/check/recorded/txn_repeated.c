@@ -1,6 +1,6 @@
 /* Values that several transactions wrote to one key, or that were also its initial value: a transaction that read one
- * may have read it from any of them. If there are few ways to assign reads to writes, each is tried: the writes get
- * values of their own, and the reads those that the way assigns to them. */
+ * may have read it from any of them. If there are few possible assignments of reads to writes, each is tried: every
+ * write gets a unique value, and every read gets the value of its assigned write. */
 #include "sim/check/recorded/memory.h"
 #include "sim/check/recorded/txn.h"
 
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Limit of micro-operations to look at, for all ways together. */
+/* Limit on the micro-operations to examine, over all assignments. */
 enum { MOST_WORK = 5000000 };
 
 /* A write or read of a value. */
@@ -56,7 +56,8 @@ static value_id rename_value(struct txn_history *history, const struct mention *
     return values_add(&history->recorded->document.values, VALUE_KIND_SYMBOL, text, (size_t)length);
 }
 
-/* Handles the mentions of one value. `number` selects the way; the part that concerns this value is removed from it. */
+/* Handles the mentions of one value. `number` selects the assignment; the part that concerns this value is removed from
+ * it. */
 static void choose(struct txn_history *history, const struct mention *mentions, uint32_t writes, uint32_t count,
                    bool may_be_initial, value_id initial, uint64_t *number) {
     value_id *values = memory_alloc((size_t)writes + 1, sizeof *values);
@@ -73,12 +74,12 @@ static void choose(struct txn_history *history, const struct mention *mentions, 
     free(values);
 }
 
-/* Marks reads and writes of the initial value when there are too many ways: they prove nothing. */
+/* Marks reads and writes of the initial value when there are too many assignments to try. They then prove nothing. */
 static void blur(struct txn_history *history, const struct mention *mentions, uint32_t count, value_id initial) {
     value_id value = VALUE_NIL;
     for (uint32_t i = 0; i < count; i++) {
         bool is_next = i == 0 || mentions[i].key != mentions[i - 1].key || mentions[i].value != mentions[i - 1].value;
-        if (is_next) { /* writes come first: without one, the reads stay unchanged */
+        if (is_next) { /* writes sort first; if a value has no write, its reads stay unchanged */
             value = mentions[i].is_read || mentions[i].value != initial ? (value_id)VALUE_NIL
                                                                         : rename_value(history, &mentions[i]);
         }
@@ -94,7 +95,7 @@ void txn_tell_apart(struct txn_history *history, value_id initial, struct txn_wa
     struct mention *mentions = list_mentions(history, &count);
     uint64_t number = way->number, most = MOST_WORK / ((uint64_t)history->micro_count + 1) + 1;
     way->count = 1;
-    for (int pass = 0; pass < 2 && way->count <= most; pass++) { /* first count the ways, then take one */
+    for (int pass = 0; pass < 2 && way->count <= most; pass++) { /* first count the assignments, then apply one */
         for (uint32_t i = 0, end, writes; i < count && way->count <= most; i = end) {
             bool is_open = mentions[i].value == initial;
             for (end = i, writes = 0;

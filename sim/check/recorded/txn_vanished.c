@@ -38,7 +38,7 @@ static void report_vanished(struct txn_history *history, uint32_t reader, uint32
     }
 }
 
-/* Finds the end of a statement: the order of reads within one means nothing. */
+/* Finds the end of a statement. The order of reads within a statement has no meaning. */
 static uint32_t end_of_statement(const struct txn_history *history, uint32_t m, uint32_t end) {
     uint32_t range = history->micros[m++].range;
     while (range > 0 && m < end && history->micros[m].range == range) {
