@@ -5,8 +5,8 @@
 
 #include "sim/scenario/scenario.h"
 
-/* True if the check judges what clients saw, or the data left at the end. Then all systems that clients call have to
- * claim it; otherwise, only the system whose nodes it judges. */
+/* True if the check judges what clients saw, or the data left at the end. If so, all systems that clients call must
+ * claim it. Otherwise, only the system whose nodes it judges must. */
 bool claimed_is_to_clients(const char *check);
 
 /* True if the check judges what clients saw, and some clients bypass a system that keeps copies of another one's data,

@@ -28,7 +28,7 @@ void hunt_coverage_add(struct hunt_coverage *reached, const struct states_reache
 
 /* ---- In words ---- */
 
-/* "name, name and 12 more"; a line of its own. */
+/* A list on a line of its own, such as "name, name and 12 more". */
 struct listing {
     struct text names;
     uint32_t count;

@@ -87,8 +87,8 @@ static char *read_all(const char *path) {
     return text.bytes;
 }
 
-/* A file ends with a line break, and has as many decisions as its first line says: "format 1, 17 decisions: ...". Older
- * files do not have the number. */
+/* A complete file ends with a line break, and has as many decisions as its first line says: "format 1, 17 decisions:
+ * ...". Older files do not have the number. */
 static bool is_whole(const char *kept) {
     const char *end = kept != NULL ? strchr(kept, '\n') : NULL;
     uint64_t expected, lines = 0;

@@ -19,7 +19,7 @@ struct decisions_difference {
     bool is_cut;                    /* the end of the record is missing, so it was not compared */
     bool is_same;                   /* the run made the same decisions up to the recorded failure */
     uint64_t line;                  /* the first line that differs, from 1, not counting the fingerprint's line */
-    char was[200], is[200];         /* empty: nothing more was decided */
+    char was[200], is[200];         /* the recorded and the new line; empty if nothing more was decided */
     struct fingerprint fingerprint; /* the recorded fingerprint */
 };
 

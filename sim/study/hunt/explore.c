@@ -48,7 +48,7 @@ static void search(struct explorer *explorer) {
 /* A failing path. */
 struct failure {
     struct choice path[EXPLORE_STEPS];
-    uint32_t length, made; /* all steps, and those that were not urgent */
+    uint32_t length, made; /* number of all steps, and of those that were not urgent */
     bool is_repeatable;    /* one process found it, within a limit on its length */
 };
 
@@ -70,8 +70,8 @@ static void search_within(struct explorer *explorer, uint32_t most, struct failu
     }
 }
 
-/* The first failing behaviour that is found may be long. To find the shortest, this tries all behaviours again, with a
- * growing limit on their length. One process does the last search, so that the reported steps are always the same. */
+/* The first failing execution found may be long. To find the shortest, this tries all executions again, with a growing
+ * limit on their length. A single process does the last search, so that the reported steps are always the same. */
 static void find_shortest(struct explorer *explorer) {
     struct explored *explored = explorer->explored;
     const struct explored before = *explored;

@@ -1,4 +1,4 @@
-/* Every order of events of a small scenario: deliveries, timeouts, syncs, crashes, restarts and lost messages.
+/* Tries every order of events in a small scenario: deliveries, timeouts, syncs, crashes, restarts and lost messages.
  *
  * The run is copied wherever something else could happen next. Time follows the order: an event that happens before its
  * time moves the clock forward, and those that were due earlier are late. So all orders are tried, but not all lengths
@@ -12,8 +12,8 @@
  * sets: Godefroid, Partial-Order Methods for the Verification of Concurrent Systems, 1996). Only invariants are judged,
  * on the probes that nodes report.
  *
- * Millions of states are made of a few thousand states of single nodes. So the search runs a model only the first time
- * that an event reaches a node in a given state, and remembers the effect (explore_effects.c). */
+ * Millions of global states are combinations of a few thousand states of single nodes. So the search runs a model only
+ * the first time that an event reaches a node in a given state, and remembers the effect (explore_effects.c). */
 #ifndef SIM_STUDY_HUNT_EXPLORE_H
 #define SIM_STUDY_HUNT_EXPLORE_H
 
@@ -23,25 +23,25 @@ enum { EXPLORE_NODES = 64, EXPLORE_STEPS = 400, EXPLORE_LINE = 240 };
 
 struct explore_bounds {
     uint32_t operations; /* client operations */
-    uint32_t timeouts;   /* node timers that fire */
-    uint32_t crashes;    /* each may be followed by a restart */
+    uint32_t timeouts;   /* maximum number of node timers that fire */
+    uint32_t crashes;    /* maximum number of crashes; each may be followed by a restart */
     uint32_t losses;     /* lost messages */
-    uint32_t steps;      /* step limit per behaviour; 0: EXPLORE_STEPS */
+    uint32_t steps;      /* step limit per execution; 0 means EXPLORE_STEPS */
 };
 
 /* Reductions that save work and lose no failure. Tests compare the results with and without them. */
 enum explore_saving {
     EXPLORE_ORDERS = 1,  /* one order is enough for two events that do not affect each other */
-    EXPLORE_COVERED = 2, /* a state that was visited with more of the bounds left need not be tried with less */
+    EXPLORE_COVERED = 2, /* skip a state that was already visited with larger remaining bounds */
     EXPLORE_IGNORED = 4, /* a message that will have no effect is ignored */
     EXPLORE_EQUALS = 8,  /* one node represents all equivalent nodes that have done nothing yet */
-    EXPLORE_EFFECTS = 16 /* an event has the same effect as before on the same node in the same state */
+    EXPLORE_EFFECTS = 16 /* reuse the earlier effect of an event on the same node in the same state */
 };
 
 struct explore_options {
     struct explore_bounds bounds;
     uint64_t most_states; /* state limit at which the search stops unfinished */
-    uint32_t jobs;        /* processes for a long search; 0: one. With several, counts can differ from run to run */
+    uint32_t jobs;        /* processes for a long search; 0 means one. With several, counts may vary between runs */
     uint32_t without;     /* reductions to switch off: a set of enum explore_saving */
     void (*progress)(void *context, uint64_t states, uint32_t depth); /* called during the search; NULL: no callback */
     void *progress_context;
@@ -58,23 +58,22 @@ struct explored {
     uint64_t mispredicted;   /* steps that differed from their prediction */
     uint32_t deepest;
     uint64_t bytes;     /* memory for recognising visited states */
-    bool is_whole;      /* all behaviours within the bounds were tried; otherwise one failed, or there were too many */
-    bool is_merged;     /* every state could be compared; otherwise a model had no digest for some */
-    bool was_cut;       /* some behaviours were longer than bounds.steps */
+    bool is_whole;      /* all executions within the bounds were tried; false if one failed, or there were too many */
+    bool is_merged;     /* every state could be compared; false if a model had no digest for some state */
+    bool was_cut;       /* some executions were longer than bounds.steps */
     bool is_stopped;    /* the process was interrupted before the search finished */
     bool is_idle;       /* explore_in_stages only: some stages were completed, but clients did nothing in any of them */
     uint32_t judged;    /* bits 1 << enum invariant_kind: invariants that had something to judge */
     bool has_elections; /* a system that clients call holds elections */
-    /* The shortest behaviour that breaks an invariant, without the steps that follow automatically; 0 steps: there is
-     * none.
-     */
+    /* Length of the shortest execution that breaks an invariant, without the steps that follow automatically; 0 if
+     * there is none. */
     uint32_t step_count;
-    bool is_shortest; /* false: there were too many states to look for a shorter one */
+    bool is_shortest; /* false if there were too many states to search for a shorter execution */
     /* A node led, decided, committed or worked on something, so invariants had something to judge. */
     bool has_come_far;
     char steps[EXPLORE_STEPS][EXPLORE_LINE];
     char check[64], detail[400];
-    bool is_written; /* options.written has a scenario that replays the failure; else none was found */
+    bool is_written; /* options.written holds a scenario that replays the failure; false if none was found */
 };
 
 /* False if an exploration has nothing to judge, whatever its bounds: no model claims an invariant, and an ordinary run

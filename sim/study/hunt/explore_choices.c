@@ -1,4 +1,4 @@
-/* Lists what may happen next in a state, and lets it happen in the world. */
+/* Lists the choices in a state, and executes them in the world. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/study/hunt/explore_internal.h"
@@ -22,7 +22,7 @@ void explore_choices_reserve(struct choices *choices, uint32_t count) {
 
 /* ---- Equivalent nodes ---- */
 
-/* A hash of all that may happen at a node, without the node's name. */
+/* A hash of all possible events at a node, independent of the node's name. */
 static uint64_t outlook_of(const struct explore_state *state, node_id node) {
     uint64_t sum = 0;
     for (uint32_t i = 0; i < state->count; i++) {
@@ -32,7 +32,8 @@ static uint64_t outlook_of(const struct explore_state *state, node_id node) {
     return sum;
 }
 
-/* Whether an earlier node can stand for this one: nothing has happened at either, and the same may happen at both. */
+/* Whether an earlier node is equivalent to this one: nothing has happened at either, and the same events are possible
+ * at both. */
 static bool has_stand_in(const struct explore_state *state, node_id node) {
     for (node_id other = 0; other < node && (state->touched >> node & 1) == 0; other++) {
         if ((state->touched >> other & 1) == 0 && outlook_of(state, other) == outlook_of(state, node)) {
@@ -72,7 +73,7 @@ void explore_list_choices(const struct explorer *explorer, const struct explore_
             continue;
         }
         *next++ = choice_of(event);
-        /* What arrives at a node that is down is lost as well. */
+        /* A message that arrives at a node that is down is lost anyway. */
         if (state->left.losses > 0 && event->kind == PENDING_MESSAGE && !has_bit(state->down, event->node)) {
             *next++ = (struct choice){.act = ACT_LOST,
                                       .node = event->node,

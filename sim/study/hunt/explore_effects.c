@@ -1,6 +1,6 @@
 /* Predicts the next state from what events did earlier, without running a model and without a snapshot.
  *
- * A handler sees only its own node, and a digest has all that matters there. So three things are remembered, each by
+ * A handler sees only its own node, and a digest covers all that matters there. So three things are remembered, each by
  * digest: what an event does to a part, whether a node ignores a message, and what the reported probes do to the
  * invariants. A step is predicted if all three are known. The idea is that of local transition caching in Blom, van de
  * Pol and Weber, LTSmin, CAV 2010.
@@ -16,12 +16,13 @@
 
 enum { MOST_FACTS = 1 << 22 }; /* at this limit, all facts are forgotten */
 
-#define VARIES UINT64_MAX /* instead of the index of an effect */
+#define VARIES UINT64_MAX /* replaces an effect's index if the effect varies */
 
 /* What an event did to the part at which it happened. */
 struct effect {
     uint64_t digest, probes;
-    uint32_t first, count; /* in `events`: the messages that it sent, and all other events of the part after it */
+    /* Range in `events`: the messages that it sent, and the part's other pending events afterwards. */
+    uint32_t first, count;
     bool is_down;
 };
 
@@ -55,7 +56,7 @@ void effects_free(struct effects *effects) {
 
 /* ---- Facts ---- */
 
-/* Both numbers of a key are hashes already, so an odd factor keeps the three kinds of keys apart. */
+/* Both inputs are already hashes, so an odd factor is enough to keep the three kinds of keys apart. */
 static uint64_t key_of(uint64_t digest, uint64_t name, uint64_t factor) {
     return (digest * factor + name) | UINT64_C(1) << 63;
 }
@@ -184,7 +185,8 @@ void effects_distrust(const struct explorer *explorer, const struct explore_stat
 
 /* ---- Predicting ---- */
 
-/* Adds an event to a state, unless its receiver ignores it. False: that is not known. */
+/* Adds an event to a state, unless its receiver ignores it. Returns false if it is not known whether the receiver
+ * does. */
 static bool add_unless_ignored(const struct explorer *explorer, const struct pending_event *event,
                                struct explore_state *to) {
     const struct remembered *fact =
@@ -194,14 +196,14 @@ static bool add_unless_ignored(const struct explorer *explorer, const struct pen
     return fact == NULL || fact->key != 0;
 }
 
-/* Copies the events that stay. `part`: the one that changes; UINT32_MAX: none. */
+/* Copies the events that remain pending. `part` is the part that changes, or UINT32_MAX for none. */
 static bool keep_events(const struct explorer *explorer, const struct explore_state *from, uint64_t taken,
                         uint32_t part, struct explore_state *to) {
     bool is_known = true;
     for (uint32_t i = 0; i < from->count; i++) {
         const struct pending_event *event = &from->events[i];
         if (event->name == taken) {
-            taken = 0; /* an equal message stays */
+            taken = 0; /* remove only one of several equal messages */
         } else if (explore_part(explorer, event->node) != part) {
             to->events[to->count] = *event;
             to->count += explore_may_happen(&to->left, event->kind);

@@ -23,7 +23,7 @@ void explore_free_simplified(struct plain_scenario *plain);
 
 /* ---- explore_state.c: a state as the search sees it ---- */
 
-/* An event changes one part of the world: a node, or the last part, which is all clients together. */
+/* An event changes one part of the world. Each node is a part, and all clients together form the last part. */
 enum { EXPLORE_PARTS = EXPLORE_NODES + 1 };
 
 /* Messages come first. The other events belong to the part at which they happen. */
@@ -38,28 +38,29 @@ enum pending_kind {
 
 struct pending_event {
     uint64_t what;     /* identifies the event across states and nodes */
-    uint64_t name;     /* name of the choice that lets it happen */
-    uint64_t sequence; /* only in a state that was read from the world */
+    uint64_t name;     /* name of the choice that executes it */
+    uint64_t sequence; /* valid only in a state that was read from the world */
     node_id node;
     enum pending_kind kind;
 };
 
 struct explore_state {
     struct explore_bounds left;
-    uint64_t touched, down; /* bit 1 << node: something has happened at the node; the node is down */
-    uint64_t invariants;    /* digest of the invariants' state */
+    /* Sets of nodes (1 << node): those at which something has happened, and those that are down. */
+    uint64_t touched, down;
+    uint64_t invariants; /* digest of the invariants' state */
     /* `count` events. If the state was read, `ignored` more follow: messages that the last step made ineffective. */
     struct pending_event *events;
     uint32_t count, ignored, capacity;
     bool is_read;    /* read from the world; otherwise it was predicted */
-    bool is_strange; /* a model has no digest for it */
+    bool is_strange; /* a model has no digest for this state */
 
     /* Set by explore_state_sum_up. */
     bool has_choices;
     uint32_t urgent;  /* the event that must happen next; UINT32_MAX: none */
     uint64_t hash;    /* excludes the remaining bounds; 0 if is_strange */
     uint64_t timers;  /* hash of the timers and arrivals that the bounds allow */
-    uint64_t syncing; /* bit 1 << node: its disk has work */
+    uint64_t syncing; /* nodes (1 << node) whose disks have work */
 
     uint64_t digests[EXPLORE_PARTS];
 };
@@ -78,8 +79,8 @@ static inline bool explore_may_happen(const struct explore_bounds *left, enum pe
 
 /* ---- explore_choices.c: what may happen next ---- */
 
-/* In the order in which they are tried. Those that use up no bound come first, so that most states are first visited
- * with as much of the bounds left as possible. */
+/* Acts in the order in which they are tried. Acts that use up no bound come first, so that most states are first
+ * visited with the largest possible remaining bounds. */
 enum act { ACT_HAPPENS, ACT_RESTARTS, ACT_BEGINS, ACT_FIRES, ACT_LOST, ACT_CRASHES };
 
 struct choice {
@@ -96,7 +97,7 @@ struct choices {
     uint32_t count, capacity;
 };
 
-enum act explore_act_of(enum pending_kind kind); /* the act that lets such an event happen */
+enum act explore_act_of(enum pending_kind kind); /* the act that executes an event of this kind */
 uint64_t explore_choice_name(uint64_t what, enum act act, node_id node);
 void explore_choices_reserve(struct choices *choices, uint32_t count);
 /* Replaces the choices with those of a state, in no particular order. */
@@ -105,7 +106,7 @@ void explore_list_choices(const struct explorer *explorer, const struct explore_
 void explore_sort_choices(struct choices *choices);
 /* Sets `left` and `touched` of the state after a choice. */
 void explore_spend(const struct explore_state *from, const struct choice *choice, struct explore_state *to);
-/* Sets the sequence of a choice from a state that was read. */
+/* Sets a choice's `sequence`, using a state that was read from the world. */
 void explore_find_event(const struct explore_state *state, struct choice *choice);
 void explore_execute(struct run *run, const struct choice *choice);
 /* Whether both orders of these two choices lead from this state to the same state. */
@@ -117,14 +118,14 @@ struct effects; /* remembered effects of earlier events */
 
 struct effects *effects_new(void);
 void effects_free(struct effects *effects);
-/* Remembers a step that was executed in the world; both states were read. `probes`: a hash of what the node reported;
- * 0: nothing. */
+/* Remembers a step that was executed in the world; both states must have been read from it. `probes` is a hash of what
+ * the node reported, or 0 for nothing. */
 void effects_learn(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
                    const struct explore_state *to, uint64_t probes);
 /* From now on, this choice is not predicted for a part in this state, because its effect varies. */
 void effects_distrust(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
                       const struct explore_state *to);
-/* Fills in the state after a choice. False: not all of it is known. */
+/* Predicts the state after a choice. Returns false if part of it is not known. */
 bool effects_predict(const struct explorer *explorer, const struct explore_state *from, const struct choice *choice,
                      struct explore_state *to);
 
@@ -136,7 +137,7 @@ struct level {
     struct choices choices;
     struct choices sleep; /* choices that need not be tried here, because another order of the same events was tried */
     uint32_t next;        /* the choice to try next */
-    uint32_t made;        /* steps up to here that were not urgent */
+    uint32_t made;        /* number of non-urgent steps up to here */
     struct snapshot *snapshot; /* snapshot of the world in this state; NULL: none */
 };
 
@@ -155,7 +156,7 @@ struct explorer {
     struct explored *explored;
     uint32_t node_count;
     uint32_t longest; /* longest path of this search */
-    uint32_t most;    /* limit on a path's choices during the search for the shortest; else UINT32_MAX */
+    uint32_t most;    /* limit on a path's choices when searching for the shortest failure; otherwise UINT32_MAX */
     uint32_t jobs;    /* processes that a search may use */
     bool has_equals;  /* some nodes are interchangeable */
     bool was_shared;  /* several processes took part in the last search */
@@ -169,7 +170,7 @@ struct explorer {
     struct explore_state predicted;
     struct choice path[EXPLORE_STEPS];
     uint32_t path_length;                /* length of the current path; after SEARCH_FOUND, of the failing one */
-    uint32_t world_level;                /* the level whose state the world has; UINT32_MAX: none */
+    uint32_t world_level;                /* the level that matches the world's current state; UINT32_MAX if none does */
     char *line;                          /* text of the step that is replayed, to which probes are added; or NULL */
     uint64_t contents[EXPLORE_CONTENTS]; /* values proposed and decided on that path, named A, B, ... */
     uint32_t content_count;
@@ -185,8 +186,8 @@ static inline uint32_t explore_part(const struct explorer *explorer, node_id nod
 
 void explore_path_begin(struct explorer *explorer); /* the world must be at its start */
 void explore_path_free(struct explorer *explorer);
-/* Brings the world to the end of the path. False: a prediction on the way was wrong. The path then ends with the
- * world's actual state, which the caller has to enter. */
+/* Advances the world to the end of the path. Returns false if a prediction was wrong. The path then ends with the
+ * world's actual state, which the caller must enter. */
 bool explore_path_catch_up(struct explorer *explorer);
 /* Extends the path by one step, unless it finds a wrong prediction. May set SEARCH_FOUND. */
 void explore_path_step(struct explorer *explorer, const struct choice *choice);
@@ -198,22 +199,22 @@ void explore_path_cut(struct explorer *explorer, uint32_t length);
 void explore_search(struct explorer *explorer);
 /* Lists the choices to try at the end of the path. That level's sleep set must be filled in already. */
 void explore_enter(struct explorer *explorer);
-/* Tries what is left at all levels of the path. False: it paused, because a team should take over. */
+/* Tries the remaining choices at all levels of the path. Returns false if it paused so that a team can take over. */
 bool explore_continue(struct explorer *explorer);
 /* Adds the counts and findings of another search, but not its steps or its failure. */
 void explore_add_up(struct explored *sum, const struct explored *other);
 
 /* ---- explore_team.c: several processes ---- */
 
-/* Lets explorer->jobs processes finish the search. False: this system cannot do that. */
+/* Lets explorer->jobs processes finish the search. Returns false if the platform does not support that. */
 bool explore_in_team(struct explorer *explorer);
-/* A worker calls it every few steps: reports progress, gives work to idle workers, and checks whether the search has
+/* A worker calls this every few steps to report progress, give work to idle workers, and check whether the search has
  * ended. */
 void explore_team_meet(struct explorer *explorer);
 
 /* ---- explore_judged.c: what invariants look at ---- */
 
-/* Those of the set (bits 1 << enum invariant_kind) that had something to judge in some system. */
+/* Returns the subset of `invariants` (bits 1 << enum invariant_kind) that had something to judge in some system. */
 uint32_t explore_judged(const struct run *run, uint32_t invariants);
 
 /* ---- explore_tell.c ---- */
@@ -231,7 +232,7 @@ struct script;
 struct script *script_new(const struct run *run);                            /* the run must be at its start */
 void script_note_choice(struct script *script, const struct choice *choice); /* before it is executed */
 void script_note_pending(struct script *script);                             /* after each choice is executed */
-/* False if no scenario was found that breaks this check in this way. */
+/* Returns false if it finds no scenario that violates this check in the same way. */
 bool script_write(struct script *script, const struct model_list *models, const char *check, struct text *out);
 void script_free(struct script *script);
 

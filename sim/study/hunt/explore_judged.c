@@ -27,8 +27,8 @@ static bool claims_any(const struct system_config *config, uint32_t invariants) 
     return false;
 }
 
-/* Nodes may report what an invariant judges although their model claims none. An ordinary run soon shows whether they
- * do. */
+/* Nodes may report probes for an invariant even though their model claims no invariant. An ordinary run soon shows
+ * whether they do. */
 bool explore_can_judge(const struct scenario *scenario) {
     enum { PART = 1000, MOST = 200000 };
     struct run *run = run_prepare(scenario, &(struct run_options){0});

@@ -2,16 +2,17 @@
  * has to be executed, the world goes back to a snapshot on the path, and catches up from there. Every step that it
  * executes is compared with its prediction.
  *
- * A prediction is wrong if the step had another effect earlier than it has now. The search then drops the states after
- * it, and continues from the world's actual state. A failure is always found in the world, never in a prediction. */
+ * A prediction is wrong if the step has a different effect now than it had earlier. The search then drops the states
+ * after it, and continues from the world's actual state. A failure is always found in the world, never in a
+ * prediction. */
 #include "sim/study/hunt/explore_internal.h"
 
 #include <stdlib.h>
 
 enum {
-    CHECKED_FIRST = 2048, /* steps that are executed although they could be predicted */
+    CHECKED_FIRST = 2048, /* number of initial steps that are executed even if they could be predicted */
     CHECKED_EVERY = 8192, /* steps between later checks, each of a whole path */
-    SAVED_EVERY = 4       /* levels, while the world catches up */
+    SAVED_EVERY = 4       /* levels between snapshots while the world catches up */
 };
 
 void explore_path_begin(struct explorer *explorer) {
@@ -46,7 +47,7 @@ void explore_path_cut(struct explorer *explorer, uint32_t length) {
 
 /* ---- The world ---- */
 
-/* The last level up to this one that has a snapshot. The start has one. */
+/* The last level up to this one that has a snapshot. The start always has one. */
 static uint32_t last_saved(const struct explorer *explorer, uint32_t at) {
     while (explorer->levels[at].snapshot == NULL) {
         at--;
@@ -82,7 +83,7 @@ static void learn(struct explorer *explorer) {
     }
 }
 
-/* Executes the step of the path after the world's level, and reads the next state. */
+/* Executes the path's next step after the world's level, and reads the resulting state. */
 static void execute(struct explorer *explorer) {
     uint32_t at = explorer->world_level++;
     struct explore_state *from = &explorer->levels[at].state, *to = &explorer->levels[at + 1].state;

@@ -1,11 +1,11 @@
-/* The search, depth first: it leaves out states that were visited, and orders of events that were covered. */
+/* The depth-first search. It skips states that were visited, and orders of events that were already covered. */
 #include "sim/study/hunt/explore_internal.h"
 #include "sim/study/sweep/stop.h"
 
 enum {
     MEET_EVERY = 256,       /* steps between checks on the team and on requests to stop */
     PROGRESS_EVERY = 65536, /* steps */
-    ALONE_FOR = 65536       /* steps before other processes join: short searches do not pay for them */
+    ALONE_FOR = 65536       /* steps before other processes join; they are not worth starting for a short search */
 };
 
 /* ---- Sleep sets ---- */
@@ -40,7 +40,7 @@ static const struct choice *take_next(const struct explorer *explorer, struct le
     return choice;
 }
 
-/* `earlier`: a visit from which everything was tried, except what slept; NULL: none. */
+/* `earlier` is a visit from which every choice outside its sleep set was tried, or NULL. */
 static void list_awake(const struct explorer *explorer, struct level *level, const struct visit *earlier) {
     struct choices *choices = &level->choices;
     uint32_t kept = 0;
@@ -63,7 +63,7 @@ static void visit_state(struct explorer *explorer, struct level *level) {
     struct visit earlier, visit = {.hash = level->state.hash,
                                    .left = {(uint16_t)left->operations, (uint16_t)left->timeouts,
                                             (uint16_t)left->crashes, (uint16_t)left->losses, (uint16_t)choices_left}};
-    if (level->sleep.count > VISIT_ASLEEP) { /* the others wake up: that costs time, but loses nothing */
+    if (level->sleep.count > VISIT_ASLEEP) { /* dropping the rest of the sleep set costs time, but misses nothing */
         level->sleep.count = VISIT_ASLEEP;
     }
     for (uint32_t i = 0; i < level->sleep.count; i++) {
@@ -100,7 +100,7 @@ void explore_enter(struct explorer *explorer) {
         explored->was_cut = true;
     } else if (explored->states >= options->most_states) {
         explorer->end = SEARCH_GAVE_UP;
-    } else if (has_urgent) { /* it offers no choice, so it is not compared */
+    } else if (has_urgent) { /* such a state offers no choice, so it is not compared with visited states */
         explore_list_choices(explorer, &level->state, &level->choices);
     } else if (level->state.is_strange) {
         explored->is_merged = false;

@@ -38,7 +38,7 @@ static bool contains(const struct explore_bounds *a, const struct explore_bounds
            a->losses >= b->losses;
 }
 
-/* The largest state count of any earlier stage that this one includes; UINT64_MAX: one had too many. */
+/* The largest state count of any earlier stage that this one includes; UINT64_MAX if one of them had too many. */
 static uint64_t states_within(const struct explore_stage *stages, uint32_t count) {
     uint64_t most = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -50,8 +50,8 @@ static uint64_t states_within(const struct explore_stage *stages, uint32_t count
     return most;
 }
 
-/* Tries a stage if enough states are left for it: each further bound takes several times as many. False: it was not
- * tried. */
+/* Tries a stage if the state budget still allows it; each wider bound needs several times as many states. Returns false
+ * if the stage was not tried. */
 static bool try_stage(const struct scenario *scenario, const struct explore_options *options,
                       struct explore_stage *stages, uint32_t count, struct explored *explored) {
     struct explore_stage *stage = &stages[count];

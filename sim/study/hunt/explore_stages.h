@@ -13,7 +13,7 @@ struct explore_stage {
     bool is_whole, has_come_far, is_broken;
 };
 
-/* Calls `told` after each stage. Ends with the first stage that finds a failure, whose steps are in `explored`. Without
+/* Calls `told` after each stage. Stops at the first stage that finds a failure, whose steps are in `explored`. Without
  * a failure, `explored` has the sums over all stages; it counts as complete if some complete stage had events and, if
  * there are clients, operations. Of options->bounds only `steps` is used; options->most_states is the limit for all
  * stages together. */

@@ -101,7 +101,7 @@ void explore_state_read(struct explorer *explorer, struct explore_state *state) 
 /* ---- Sums ---- */
 
 /* Work that waits for a core is done in order, so it counts as if it had just arrived. Syncs finish at once while a
- * node boots, and when no node may crash any more: that limits what is explored, and is not one of the reductions. */
+ * node boots, and once no node may crash. That limits what is explored, and is not one of the reductions. */
 static bool is_urgent(const struct explore_state *state, const struct pending_event *event) {
     return event->kind != PENDING_DISK || state->left.crashes == 0 || (state->down >> event->node & 1) != 0;
 }
@@ -117,7 +117,7 @@ void explore_state_sum_up(const struct explorer *explorer, struct explore_state 
     bool has_events = false;
     for (uint32_t i = 0; i < state->count; i++) {
         const struct pending_event *event = &state->events[i];
-        if (event->kind >= PENDING_TIMER) { /* the digests of nodes have their timers */
+        if (event->kind >= PENDING_TIMER) { /* the nodes' digests already cover their timers */
             timers += explore_may_happen(&state->left, event->kind) ? event->name : 0;
             continue;
         }
@@ -131,7 +131,7 @@ void explore_state_sum_up(const struct explorer *explorer, struct explore_state 
         }
     }
     for (uint32_t part = 0; part <= explorer->node_count; part++) {
-        sum += state->digests[part]; /* a node's digest has its number */
+        sum += state->digests[part]; /* a node's digest includes its number */
     }
     state->hash = state->is_strange ? 0 : sum + (sum == 0);
     state->timers = timers;

@@ -1,9 +1,9 @@
 /* Several processes that search together. They share the table of visited states. Each has its own world, its own path
  * and its own predictions.
  *
- * The first worker goes on where the single process was. While a worker is idle, a busy one gives it the untried choice
- * that is nearest to the start, with the path that leads there. The search is over when all are idle. The process that
- * started them only waits, so it notices when one of them crashes. */
+ * The first worker continues where the single process stopped. While a worker is idle, a busy one gives it the untried
+ * choice that is nearest to the start, with the path that leads there. The search is over when all are idle. The
+ * process that started them only waits, so it notices when one of them crashes. */
 #include "sim/study/hunt/explore_internal.h"
 #include "sim/study/hunt/spin_lock.h"
 #include "sim/study/sweep/stop.h"
@@ -14,7 +14,7 @@
 
 enum {
     JOB_ASLEEP = 64,
-    SIGN_OF_LIFE_EVERY = 1024, /* meetings or idle waits */
+    SIGN_OF_LIFE_EVERY = 1024, /* counted in calls of explore_team_meet, or in idle waits */
     PROGRESS_MS = 100
 };
 
@@ -24,11 +24,12 @@ struct job {
     struct {
         uint64_t hash, timers;
     } states[EXPLORE_STEPS];         /* after each step */
-    struct choice sleep[JOB_ASLEEP]; /* those that sleep there, or are tried by others */
+    struct choice sleep[JOB_ASLEEP]; /* choices that are in the sleep set there, or that other workers try */
     uint32_t length, sleep_count;
 };
 
-/* In shared memory. The lock guards everything but `states`; atomic members can be read without it. */
+/* The team's state in shared memory. The lock guards everything except `states`; atomic members can be read without
+ * it. */
 struct shared {
     struct spin_lock lock;
     _Atomic uint64_t states;
@@ -36,13 +37,13 @@ struct shared {
     _Atomic enum search_end end;
     atomic_bool has_job;
     uint32_t workers;
-    struct job job;                       /* for an idle worker */
+    struct job job;                       /* the job offered to an idle worker */
     struct choice failure[EXPLORE_STEPS]; /* the path after SEARCH_FOUND */
     uint32_t failure_length;
-    struct explored total; /* of workers that have ended, without their states */
+    struct explored total; /* totals of the workers that have ended, without their state counts */
 };
 
-/* As one worker sees it. */
+/* One worker's view of the team. */
 struct team {
     struct shared *shared;
     struct worker_line *line;
@@ -108,7 +109,7 @@ void explore_team_meet(struct explorer *explorer) {
     show_life(explorer->team);
 }
 
-/* False: the search is over. */
+/* Waits for a job. Returns false if the search is over. */
 static bool await_job(struct team *team, struct job *job) {
     struct shared *shared = team->shared;
     spin_lock_acquire(&shared->lock);
@@ -193,7 +194,7 @@ static int work(const void *context, uint64_t number, struct worker_line *line) 
 
 /* ---- In the process that starts them ---- */
 
-/* Reads what a worker wrote. True: it has ended, and is freed. */
+/* Reads a worker's output. Returns true if the worker has ended, and then frees it. */
 static bool has_ended(struct worker_process *worker, bool *has_crashed) {
     struct text ignored = {0};
     bool is_over = worker_process_read(worker, &ignored);
@@ -206,7 +207,7 @@ static bool has_ended(struct worker_process *worker, bool *has_crashed) {
     return is_over;
 }
 
-/* False: a worker crashed. It may have held a lock, so the others are killed. */
+/* Returns false if a worker crashed. It may have held a lock, so the other workers are killed. */
 static bool await_workers(struct explorer *explorer, struct shared *shared, struct worker_process **workers) {
     const struct explore_options *options = explorer->options;
     bool has_crashed = false, has_news[MOST_WORKERS];

@@ -1,4 +1,4 @@
-/* The path of a failure, step by step and in words. */
+/* Describes the path of a failure, step by step. */
 #include "sim/check/checks.h"
 #include "sim/study/hunt/explore_internal.h"
 
@@ -17,7 +17,7 @@ static void __attribute__((format(printf, 2, 3))) add(char *line, const char *fo
 
 /* ---- Operations of clients ---- */
 
-/* The client's only operation in progress; NULL: there is none, or several. */
+/* Returns the client's only operation in progress, or NULL if it has none or several. */
 static const struct operation *operation_of(const struct run *run, node_id client) {
     const struct history *history = load_history(run->load);
     const struct operation *found = NULL;
@@ -89,7 +89,7 @@ static void describe(void *context, sim_time at, uint64_t sequence, const struct
     }
 }
 
-/* Without the time, which says nothing here. */
+/* The description omits the time, which has no meaning here. */
 static void describe_step(const struct explorer *explorer, const struct choice *choice, char *line) {
     static const char *const words[] = {
         [ACT_LOST] = "is lost: ", [ACT_CRASHES] = "crashes", [ACT_RESTARTS] = "restarts"};

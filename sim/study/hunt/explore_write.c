@@ -1,9 +1,9 @@
 /* Writes the path of a failure as a scenario that an ordinary run reproduces: each step gets a time.
  *
- * Clocks of nodes hardly move, so that only the chosen timers fire. Each message has a fault of its own that delays or
- * loses it, from the moment it is sent; so has each sync of a disk. Some paths cannot be expressed in this way: those
- * with a node that gives up waiting, or with rules that depend on time. Such a scenario does not fail when it is tried,
- * and is not written. */
+ * The nodes' clocks barely advance, so that only the chosen timers fire. Each message has its own fault that delays or
+ * drops it, starting when it is sent. Each disk sync has its own fault too. Some paths cannot be expressed in this way:
+ * those with a node that gives up waiting, or with rules that depend on time. Such a scenario does not fail when it is
+ * tried, and is not written. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/scenario/json.h"
@@ -121,8 +121,8 @@ static sim_time natural_end(const struct script *script, const struct script_ite
     return script->moves[item->since].at + item->length;
 }
 
-/* A move that follows by itself takes its usual time, unless it had to wait for an earlier one. Each of the others gets
- * a time of its own. */
+/* An urgent move takes its usual time, unless it had to wait for an earlier move. Every other move gets a time of its
+ * own. */
 static void set_times(struct script *script, sim_time pace) {
     sim_time last = 0;
     for (uint32_t i = 1; i < script->move_count; i++) {
@@ -143,7 +143,7 @@ static sim_time end_of(const struct script *script) {
 
 /* ---- Its faults ---- */
 
-/* `until`: SIM_NEVER for the end of the run; equal to `from` for an instant. */
+/* `until` is SIM_NEVER for a fault that lasts to the end, and equals `from` for an instant. */
 static cJSON *add_fault(cJSON *faults, sim_time from, sim_time until) {
     cJSON *fault = cJSON_CreateObject();
     json_set_time(fault, "at", from);
@@ -222,7 +222,7 @@ static void write_moves(const struct script *script, cJSON *faults) {
 
 /* ---- Its clients ---- */
 
-/* Loses the requests of a client that acts when it is another one's turn. */
+/* Drops the requests that clients send at this time, when it is another client's turn. */
 static void silence(sim_time at, cJSON *faults) {
     cJSON *degrade =
         cJSON_AddObjectToObject(add_fault(faults, at - MARGIN, at + MARGIN), fault_kind_name(FAULT_DEGRADE));
@@ -230,8 +230,8 @@ static void silence(sim_time at, cJSON *faults) {
     cJSON_AddNumberToObject(degrade, "loss", 1);
 }
 
-/* Clients take turns at the times of a trace. Idle clients take their turn right before the next one.
- * False: no client acts. */
+/* Clients take turns at the times of a trace. Idle clients take their turn right before the next one. Returns false if
+ * no client acts. */
 static bool write_arrivals(const struct script *script, const struct workload_config *workload, cJSON *to,
                            cJSON *faults) {
     cJSON *trace = cJSON_CreateArray();
@@ -316,7 +316,8 @@ static void write_workloads(const struct script *script, cJSON *root, cJSON *fau
 static void write_scenario(const struct script *script, const char *check, cJSON *root) {
     static const char *const keys[] = {"$schema", "question", "answer", "warmup", "phases",   "faults",
                                        "expect",  "chance",   "vary",   "size",   "duration", NULL};
-    const sim_time rest = script->longest > 0 ? script->longest : SIM_MILLISECOND; /* the last step is in it */
+    /* Extra time, in which the last step completes. */
+    const sim_time rest = script->longest > 0 ? script->longest : SIM_MILLISECOND;
     drop(root, keys);
     json_set_time(root, "duration", end_of(script) + rest);
     cJSON *faults = cJSON_AddArrayToObject(root, "faults");

@@ -2,8 +2,8 @@
  *
  * A fingerprint names the check that broke, and the sentence that explains the violation, without its names, numbers
  * and times. If several checks broke, the first invariant counts, because later violations are its consequence; then
- * linearizability, then the others in their order. If no check broke, the fingerprint is the text of the first
- * expectation that did: "expected write.availability at least 99 %". */
+ * linearizability, then the others in their order. If no check broke, the fingerprint is the text of the first failed
+ * expectation: "expected write.availability at least 99 %". */
 #ifndef SIM_STUDY_HUNT_FINGERPRINT_H
 #define SIM_STUDY_HUNT_FINGERPRINT_H
 
@@ -19,8 +19,8 @@ struct fingerprint {
 const struct run_check *fingerprint_check(const struct run *run);
 
 /* The expectation that failed although no check did: a bound, a label, a fault that affected nothing, or a violation
- * that did not happen. An expectation about a metric without samples is returned only if no other failed. NULL:
- * none. */
+ * that did not happen. An expectation about a metric without samples is returned only if no other failed. Returns NULL
+ * if there is none. */
 const struct run_expectation *fingerprint_expectation(const struct run *run);
 
 struct fingerprint fingerprint_of(const struct run *run);
@@ -34,8 +34,8 @@ bool fingerprint_is_same(const struct fingerprint *a, const struct fingerprint *
 /* The name of the check alone: "election-safety". Returns `name`. */
 const char *fingerprint_check_name(const struct fingerprint *fingerprint, char *name, size_t size);
 
-/* Length of the part to show beside the violation itself: the name of a check without the pattern, or all of a crash or
- * an expectation. */
+/* Length of the prefix to show beside the violation: for a check, its name without the pattern; for a crash or an
+ * expectation, the whole text. */
 int fingerprint_title(const struct fingerprint *fingerprint);
 
 #endif

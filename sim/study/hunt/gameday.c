@@ -75,7 +75,7 @@ static void choose_expectations(const struct scenario *scenario, uint32_t faults
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         struct expectation it = scenario->expectations[i];
         const char *fault = it.kind == EXPECT_FAULT ? it.subject : it.kind == EXPECT_METRIC ? it.window : NULL;
-        if (it.is_violated) { /* perhaps in some of many seeds; here the check counts in each run */
+        if (it.is_violated) { /* the scenario may expect this in only some seeds; here the check counts in every run */
             it.is_violated = false;
             it.seed_first = it.seed_last = 0;
         }
@@ -208,7 +208,7 @@ static void add_sets(struct gameday *day, uint32_t fault_count, uint32_t faults,
     }
 }
 
-/* True if one of them broke. */
+/* Returns true if one of the sets broke. */
 static bool try_sets(const struct scenario *scenario, const struct gameday_options *options, struct gameday_set *sets,
                      uint32_t count, uint64_t seeds, bool *lacks_memory) {
     struct trying trying = {

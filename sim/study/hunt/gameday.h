@@ -1,4 +1,4 @@
-/* A game day: a scenario's faults one at a time, in pairs, and so on, until something breaks.
+/* A game day tries a scenario's faults one at a time, then in pairs, and so on, until something breaks.
  *
  * The faults of a set begin together: at the earliest time of a fault in the scenario, or after a tenth of the run if
  * none has a time. Each lasts as long as the scenario says; a random one lasts for its mean length. Expectations about
@@ -16,19 +16,19 @@
 enum { GAMEDAY_MOST_FAULTS = 32, GAMEDAY_DETAIL_BYTES = 400 };
 
 struct gameday_set {
-    uint32_t faults;                /* bits, by their number in the scenario */
+    uint32_t faults;                /* set of faults: one bit per fault, by its number in the scenario */
     uint32_t size;                  /* number of faults */
     uint32_t broken;                /* number of seeds with which something broke */
     bool is_whole;                  /* each fault begins at its time in the scenario */
     bool is_idle;                   /* none of its faults had an effect, with any seed */
     bool is_open;                   /* all expectations are about faults outside the set, so nothing was judged */
-    char why[GAMEDAY_DETAIL_BYTES]; /* what broke first, with the first of these seeds */
-    uint64_t seed;                  /* the first of these seeds */
+    char why[GAMEDAY_DETAIL_BYTES]; /* the first thing that broke, in the run with `seed` */
+    uint64_t seed;                  /* the first seed with which something broke */
 };
 
 struct gameday_options {
     uint64_t first, last; /* range of seeds for each set */
-    uint32_t least, most; /* faults per set: sets of more than `least` are only tried if nothing has broken */
+    uint32_t least, most; /* range of set sizes; sets larger than `least` are tried only if nothing has broken */
     uint32_t jobs;        /* worker processes; 0: one per core */
     void (*progress)(uint64_t done, uint64_t runs, uint32_t size); /* NULL: no callback */
 };

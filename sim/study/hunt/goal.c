@@ -13,7 +13,7 @@ static const char *const bound_words[][2] = {
     {" at least ", "at_least"}, {" at most ", "at_most"}, {" exactly ", "equals"}};
 enum { BOUNDS = sizeof bound_words / sizeof bound_words[0] };
 
-/* Where the next bound begins, and which it is; the end of the text if there is none. */
+/* Returns the start of the next bound and sets its kind; returns the end of the text if there is none. */
 static const char *next_bound(const char *text, int *bound) {
     const char *next = text + strlen(text);
     *bound = BOUNDS;

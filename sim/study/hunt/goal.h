@@ -12,9 +12,9 @@
  * names in it are checked later, when the scenario is read. */
 cJSON *goal_read(const char *words, struct text *error);
 
-/* Adds those expectations of a resolved scenario that also make sense under another fault schedule: bounds on metrics,
- * except in the windows of its own faults and times, labels, and states that must sometimes be reached. Returns how
- * many were left out. */
+/* Adds the expectations of a resolved scenario that also make sense under another fault schedule: labels, states that
+ * must sometimes be reached, and bounds on metrics (unless their window depends on the scenario's own faults or times).
+ * Returns how many were left out. */
 uint32_t goal_take(const char *scenario, cJSON *goals);
 
 #endif

@@ -14,7 +14,7 @@
 #include <string.h>
 #include <time.h>
 
-/* Seeds per process: starting one costs as much as several short runs. */
+/* Seeds per process: starting a process costs as much as several short runs. */
 enum { SHORT_BATCH = 16, LONG_BATCH = 64 };
 
 struct seed_report {
@@ -24,16 +24,16 @@ struct seed_report {
 };
 
 struct batch {
-    uint64_t first, last, next; /* next: the first seed without a result */
-    double heard;               /* when the last seed was done; 0: none is */
+    uint64_t first, last, next; /* `next` is the first seed without a result */
+    double heard;               /* when the latest seed finished; 0 if none has */
     bool is_done;
 };
 
 struct hunt {
     const struct hunt_options *options;
     struct hunt_result *result;
-    struct batch *batches;         /* of this round, in the order of their seeds */
-    uint64_t batch_count, settled; /* settled: batches before it are done */
+    struct batch *batches;         /* the batches of this round, in seed order */
+    uint64_t batch_count, settled; /* all batches before index `settled` are done */
     double started;
     bool is_stopped;
 };
@@ -46,8 +46,8 @@ static double now(void) {
 
 /* ---- In the worker ---- */
 
-/* Under another fault schedule, a violation that the author expects need not come, and a metric need not have samples.
- */
+/* Under another fault schedule, a violation that the author expects need not occur, and a metric need not have
+ * samples. */
 static bool is_failure(const struct scenario *scenario, const struct trial *trial) {
     return trial->fingerprint.text[0] != '\0' && !trial->lacks_samples &&
            (trial->expectation < 0 || scenario->expectations[trial->expectation].kind != EXPECT_CHECK);
@@ -189,12 +189,12 @@ static void record_open_run(struct hunt *hunt, uint64_t seed, const char *why) {
     record_seed(hunt, &report);
 }
 
-/* Called while no worker reports, because time may run out then, too. */
+/* Called while no worker reports, because the time limit may also expire then. */
 static bool is_idle(void *context) {
     return goes_on(context);
 }
 
-/* Reports a run that was cut off if it took most of the hunt's time; others had just begun. */
+/* Reports a run that was cut off, but only if it took most of the hunt's time; the others had only just begun. */
 static void batch_cut(void *context, const struct worker_result *result) {
     struct hunt *hunt = context;
     const struct batch *batch = &hunt->batches[result->task];
@@ -251,8 +251,8 @@ static void list_rest(struct hunt *hunt) {
     hunt->batch_count = kept;
 }
 
-/* Batches are long if there are enough of them to keep all workers busy to the end. The findings do not depend on it.
- */
+/* Batches are long if there are enough of them to keep all workers busy to the end. The findings do not depend on the
+ * batch length. */
 static uint64_t batch_length(const struct hunt_options *options, uint64_t seeds) {
     uint64_t jobs = options->jobs > 0 ? options->jobs : cores_given();
     uint64_t length = seeds / (4 * jobs);
@@ -451,7 +451,7 @@ void hunt_scenario(const struct hunt_options *options, const struct hunt_finding
     }
     cJSON *root = cJSON_Parse(scenario->resolved);
     expect_failing_check(root, finding);
-    bool is_crash = fingerprint_is_crash(&finding->trial.fingerprint); /* would crash this process, too */
+    bool is_crash = fingerprint_is_crash(&finding->trial.fingerprint); /* running it would crash this process too */
     if (!is_crash && !try_resolved(scenario, options, finding, &root, false)) {
         try_resolved(scenario, options, finding, &root, true);
     }

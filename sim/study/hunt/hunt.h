@@ -35,11 +35,11 @@ struct hunt_progress {
 struct hunt_options {
     const struct swarm_options *swarm;
     uint64_t seed_first, seed_last;
-    double seconds; /* limit on wall-clock time; 0: until all seeds are done */
+    double seconds; /* number of worker processes; 0 means one per core */
     uint32_t jobs;  /* 0: one per core */
     bool finds_all; /* continues after a failure */
-    uint64_t clean; /* seeds that must be judged and clean: more seeds replace those without a verdict. 0: just the
-                       seeds above */
+    /* Required number of clean, judged seeds; extra seeds replace those without a verdict. 0 means no extra seeds. */
+    uint64_t clean;
     /* Called after each run, and periodically while no run ends; returning false stops the hunt. NULL: no callback. */
     bool (*progress)(void *context, const struct hunt_progress *progress);
     void *progress_context;
@@ -48,17 +48,17 @@ struct hunt_options {
 enum { HUNT_MOST_FINDINGS = 64, HUNT_MOST_GOALS = 64 };
 
 struct hunt_goal {
-    bool is_state; /* the goal is a state to reach; else an expectation to judge */
+    bool is_state; /* true: the goal is a state to reach; false: an expectation to judge */
     uint64_t runs; /* runs that reached or judged it */
 };
 
 struct hunt_result {
     struct hunt_progress totals;
-    /* Ordered by seed; further kinds of failure only count as failed. */
+    /* Findings, ordered by seed. Further kinds of failure are only counted as failed runs. */
     struct hunt_finding findings[HUNT_MOST_FINDINGS];
     uint32_t finding_count;
     struct hunt_coverage reached;
-    struct hunt_goal goals[HUNT_MOST_GOALS]; /* the last of the swarm's goals, if there are more */
+    struct hunt_goal goals[HUNT_MOST_GOALS]; /* if the swarm has more goals than fit, only the last ones */
     uint32_t goal_count;
     uint64_t next_seed;        /* if the hunt was interrupted (stop.h): all seeds before this one are done */
     struct hunt_doubt *doubts; /* ordered by seed; free() them */
@@ -67,8 +67,8 @@ struct hunt_result {
 
 void hunt_run(const struct hunt_options *options, struct hunt_result *result);
 
-/* Why a hunt without findings proves nothing: no run had anything to judge, or no fault had any effect. NULL: it does
- * prove something. */
+/* Returns why a hunt without findings proves nothing: no run had anything to judge, or no fault had any effect. Returns
+ * NULL if it does prove something. */
 const char *hunt_lack(const struct hunt_result *result);
 
 /* Number of runs that did not fail and in which everything was judged. Confidence in untried seeds rests on these. */

@@ -12,7 +12,7 @@
 struct resolution {
     struct run *run;
     uint32_t endpoints;
-    bool *acts;           /* occurrence by occurrence: from * endpoints + to */
+    bool *acts;           /* one matrix of links per occurrence, indexed by from * endpoints + to */
     uint32_t occurrences; /* number of occurrences in `acts` */
 };
 
@@ -41,7 +41,7 @@ static const bool *row_of(const struct resolution *resolution, uint32_t occurren
 
 /* ---- Written as faults ---- */
 
-/* Clients have no names as targets: a partition that cuts some of them cannot be written in this way. */
+/* Clients cannot be named as targets, so a partition that cuts off some of them cannot be pinned. */
 static bool cuts_clients(const struct resolution *resolution, uint32_t occurrence) {
     uint32_t nodes = resolution->run->scenario->node_count;
     for (node_id from = 0; from < resolution->endpoints; from++) {
@@ -68,7 +68,8 @@ static bool is_cut(const struct resolution *resolution, uint32_t occurrence, nod
     return memchr(row_of(resolution, occurrence, from), 1, nodes * sizeof(bool)) != NULL;
 }
 
-/* Nodes that lose the same links are a group; it is one partition into groups if each group loses all the others. */
+/* Nodes that lose the same links form a group. Returns whether each group is cut off from all other groups, so that the
+ * fault is a single partition into groups. */
 static bool is_grouped(const struct resolution *resolution, uint32_t occurrence) {
     uint32_t nodes = resolution->run->scenario->node_count;
     for (node_id a = 0; a < nodes; a++) {
@@ -121,7 +122,7 @@ static cJSON *when(const struct resolution *resolution, uint32_t index, uint32_t
     }
     char text[160];
     cJSON *fault = cJSON_CreateObject();
-    /* The first one keeps its name, and with it the draws for single messages. */
+    /* The first occurrence keeps the fault's name, and thus its random draws for single messages. */
     snprintf(text, sizeof text, number == 1 ? "%s" : "%s.%u", name, number);
     size_t length = strlen(text);
     if (part > 0) {
@@ -227,7 +228,8 @@ static void write_faults(const struct resolution *resolution, cJSON *root, sim_t
         enum fault_kind kind = run->scenario->faults[occurrence->fault].kind;
         const cJSON *item = cJSON_GetArrayItem(given, (int)occurrence->fault);
         bool is_chance = fault_harms(kind, HARM_CHANCE);
-        /* A crash or pause of a node that is already down counts as no effect, but may keep it down for longer. */
+        /* A crash or pause of a node that is already down counts as having no effect, but may keep it down for
+         * longer. */
         bool had_effect = fault_harms(kind, HARM_DOWN | HARM_PAUSE) ||
                           fault_touched_total(&run->scenario->faults[occurrence->fault], occurrence) > 0;
         if (occurrence->start > until || !had_effect || (is_chance && keeps_chance)) {

@@ -93,7 +93,7 @@ static struct interval judged_interval(const struct scenario *scenario) {
     return (struct interval){from, from + judged_time};
 }
 
-/* Long enough for the judged operations to end. */
+/* The run must be long enough for the judged operations to end. */
 static sim_time duration_of(const struct scenario *scenario) {
     sim_time longest = 0;
     for (uint32_t i = 0; i < scenario->workload_count; i++) {

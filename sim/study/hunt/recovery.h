@@ -19,17 +19,17 @@ struct recovery_case {
     uint32_t system;
     char words[200];      /* "db is 10 times slower" */
     uint32_t collapsed;   /* number of seeds with a collapse */
-    uint64_t seed;        /* the first of those seeds; without any, the first seed */
+    uint64_t seed;        /* the first seed with a collapse, or the first seed if there was none */
     double during, after; /* availability with that seed; -1: there were no operations */
 };
 
 struct recovery {
-    struct recovery_case *cases; /* the first has no fault, and its `after` is the lowest of all seeds */
+    struct recovery_case *cases; /* the first case has no fault, and its `after` is the lowest over all seeds */
     uint32_t count;
     char metric[64];   /* "request.availability" */
     double least;      /* the availability that counts as recovered */
     bool is_steady;    /* most operations succeed without faults; if not, no fault was tried */
-    char problem[400]; /* why there is no result; "": there is one */
+    char problem[400]; /* why there is no result; empty if there is one */
 };
 
 /* The options `least` and `most` have no meaning here. Free with recovery_free. */

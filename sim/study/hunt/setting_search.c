@@ -33,7 +33,7 @@ const char *setting_kind_name(enum setting_kind kind) {
 /* ---- The settings of a scenario ---- */
 
 struct calling {
-    const char *name, *called, *path; /* name NULL: the only workload */
+    const char *name, *called, *path; /* `name` is NULL for the scenario's only workload */
     bool is_workload;
 };
 
@@ -178,7 +178,7 @@ struct searching {
     const struct scenario *scenario;
     const struct model_list *models;
     struct setting_search *search;
-    struct judged_run unchanged[SETTING_SEEDS]; /* with the scenario's seed and the next ones */
+    struct judged_run unchanged[SETTING_SEEDS]; /* runs of the unchanged scenario, with its seed and the next ones */
 };
 
 static void describe_failure(const struct run *run, struct judged_run *outcome) {
@@ -227,7 +227,7 @@ static struct judged_run run_with(const struct searching *searching, const struc
     struct scenario *scenario =
         scenario_parse(original->resolved, strlen(original->resolved), original->path, &options, &errors);
     if (scenario != NULL) {
-        scenario->is_changed = original->is_changed; /* or else expectations marked as an effect would always hold */
+        scenario->is_changed = original->is_changed; /* otherwise expectations marked as an effect would always hold */
         trial_watch();
         struct run *run = run_execute(scenario, &(struct run_options){0});
         judge_run(run, searching->search->expectation, &outcome);

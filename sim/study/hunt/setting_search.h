@@ -9,7 +9,7 @@
 
 enum { SETTING_SEEDS = 3 };
 
-/* Those before SETTING_BUDGET are settings that the scenario has, and so can be a cause. */
+/* The kinds before SETTING_BUDGET are settings that the scenario already has, so they can be a cause. */
 enum setting_kind {
     SETTING_TIMEOUT,
     SETTING_DEADLINE,
@@ -24,26 +24,26 @@ enum setting_kind {
 struct setting_result {
     char value[32];  /* the smallest change that helps with most seeds, or else the largest one: "2s" */
     uint32_t step;   /* number of smaller changes */
-    uint32_t held;   /* seeds that hold with it; 0 unless the scenario's own seed does */
+    uint32_t held;   /* number of seeds that pass with this change; 0 unless the scenario's own seed passes */
     char result[64]; /* value of the failed expectation with the scenario's own seed: "99.8%"; "": none */
 };
 
 /* A setting for the calls from one caller to one system, which may have several entries in "uses". */
 struct setting {
     enum setting_kind kind;
-    char *caller, *called; /* names; caller NULL: the only workload */
+    char *caller, *called; /* names; `caller` is NULL for the scenario's only workload */
     bool is_workload;
     char **paths; /* for --set */
     uint32_t path_count;
     int64_t value; /* nanoseconds, or attempts */
-    char old[32];  /* as in a scenario; "none" */
+    char old[32];  /* the old value as written in a scenario, or "none" */
     struct setting_result best;
 };
 
 struct setting_search {
     struct setting *settings;
     uint32_t count;
-    char failure[400];             /* in words; "": the scenario does not fail */
+    char failure[400];             /* description of the failure; empty if the scenario does not fail */
     int32_t expectation;           /* the expectation that failed; -1: a check failed */
     uint64_t seeds[SETTING_SEEDS]; /* seeds that fail in this way, the scenario's own first */
     uint32_t seed_count;

@@ -98,8 +98,8 @@ static bool is_promised(const struct shrink *shrink, const cJSON *candidate) {
     return is_promised;
 }
 
-/* True if the candidate fails for another reason: also without the original cause, or without a claim that was there
- * before. */
+/* True if the candidate fails for a different reason: it fails even without the original cause, or the models no longer
+ * claim the check. */
 static bool has_drifted(struct shrink *shrink, const cJSON *candidate) {
     return (shrink->keeps_promise && !is_promised(shrink, candidate)) ||
            (shrink->blames_bug && fails_mended(shrink, candidate, keep_the_rule, shrink->sound_seeds)) ||
@@ -126,7 +126,7 @@ bool shrink_try(struct shrink *shrink, cJSON *candidate) {
     if (is_good && !is_crash && trial.seed < (UINT64_C(1) << 53)) {
         cJSON_ReplaceItemInObjectCaseSensitive(candidate, "seed", cJSON_CreateNumber((double)trial.seed));
     }
-    /* A signal would cut a run short. */
+    /* A stop signal may have cut the run short, so the candidate is rejected after one. */
     is_good = is_good && trial.calm >= shrink->calm && !has_drifted(shrink, candidate) && stop_signal() == 0;
     if (is_good) {
         keep(shrink, candidate, &trial);
@@ -192,7 +192,7 @@ static void expect_only(struct shrink *shrink, int32_t expectation) {
 
 static void resolve(struct shrink *shrink, bool keeps_chance, bool has_times) {
     struct scenario *scenario = parse(shrink, shrink->best);
-    if (scenario == NULL || fingerprint_is_crash(&shrink->wanted)) { /* it would crash this process */
+    if (scenario == NULL || fingerprint_is_crash(&shrink->wanted)) { /* running it would crash this process */
         scenario_free(scenario);
         return;
     }
@@ -245,8 +245,8 @@ static void cut_off(struct shrink *shrink) {
     }
 }
 
-/* If many faults seem necessary, they often only change the random draws: without one of them, the run fails with other
- * seeds. */
+/* If many faults seem necessary, they often only change the random draws: without one of them, the run may still fail
+ * with another seed. */
 static void shrink_chances(struct shrink *shrink) {
     enum { MANY_FAULTS = 10, SEEDS = 60 };
     uint64_t before = shrink->more_seeds;
@@ -276,7 +276,7 @@ static bool shrink_nodes_patiently(struct shrink *shrink) {
 
 /* ---- The whole ---- */
 
-/* Finds what else must stay the same, so that the failure keeps its cause. */
+/* Finds the conditions that candidates must preserve, so that the failure keeps its cause. */
 static void find_reasons(struct shrink *shrink, const struct trial *trial) {
     char name[FINGERPRINT_BYTES];
     const struct check *check = check_find(fingerprint_check_name(&shrink->wanted, name, sizeof name));
@@ -293,7 +293,8 @@ static void find_reasons(struct shrink *shrink, const struct trial *trial) {
     shrink->keeps_promise = is_promised(shrink, shrink->best);
 }
 
-/* False if a round ended with this tree before: then rounds only move times earlier and round them back. */
+/* Returns false if an earlier round ended with this same tree. Rounds then only move times earlier and round them
+ * back. */
 static bool is_new(struct shrink *shrink) {
     struct text text = {0};
     json_print(shrink->best, &text);
@@ -382,7 +383,7 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
     json_print(shrink.best, &text);
     struct trial trial = trial_run(text.bytes, text.length, options->models);
     shrink.checker_steps = TRIAL_CHECKER_STEPS;
-    if (trial.fingerprint.text[0] == '\0' && trial.is_inconclusive) { /* with a larger budget */
+    if (trial.fingerprint.text[0] == '\0' && trial.is_inconclusive) { /* retry with a larger budget */
         const struct trial_order patient = {.models = options->models};
         trial = trial_run_seeds(text.bytes, text.length, &patient);
         shrink.checker_steps = 0;

@@ -3,12 +3,13 @@
  * First every fault occurrence becomes a single fault with its time and targets (pin_faults.h), and everything after
  * the failure is cut off. Then, round by round until nothing gets smaller: faults, operations, clients and nodes are
  * removed (halves first, then single ones: Zeller's delta debugging), parameters fall back to their defaults,
- * distributions become constants, times become round and short. Each step is a run in a process of its own, and stays
- * only if that run fails with the same fingerprint and for the same reason: if the models claimed the broken check
- * before, they still do; and if it held without the parameter "bug", or without faults, it still does. If the end of
- * the run is judged, faults must still be over by then; if a bound broke, all nodes stay. When nothing gets smaller
- * with the scenario's seed, each step is also tried with some other seeds. At the end, if few faults are left, every
- * smaller set of them is tried. The result depends on the scenario alone, unless a time limit ends it.
+ * distributions become constants, times become round and short. Each step is a run in a process of its own, and is kept
+ * only if that run fails with the same fingerprint and for the same reason. If the models claimed the broken check
+ * before, they must still claim it. If the check held without the parameter "bug", or without faults, it must still
+ * hold. If the end of the run is judged, faults must still be over by then; if a bound broke, all nodes stay. When
+ * nothing gets smaller with the scenario's seed, each step is also tried with some other seeds. At the end, if few
+ * faults are left, every smaller set of them is tried. The result depends on the scenario alone, unless a time limit
+ * ends it.
  *
  * Runs of real programs take seconds. For them, the steps that make runs cheaper come first, no other seeds are tried,
  * and parameters stay, because they say which messages the program understands. If the end of the run is judged, the
@@ -43,9 +44,9 @@ struct shrink_result {
     struct text scenario;           /* free with text_free */
     struct shrink_size before, after;
     uint64_t runs;
-    uint32_t sets_tried; /* number of smaller sets of its faults, if all were tried and none fails in the same way with
-                            its seed; else 0 */
-    bool ran_out;        /* it used up its runs, or was stopped: a smaller scenario may still exist */
+    /* Number of smaller fault sets, if all were tried and none failed in the same way with its seed; otherwise 0. */
+    uint32_t sets_tried;
+    bool ran_out; /* it used up its runs, or was stopped: a smaller scenario may still exist */
 };
 
 void shrink_scenario(const struct scenario *scenario, const struct shrink_options *options,

@@ -17,10 +17,10 @@ struct shrink {
     uint64_t more_seeds; /* number of seeds to try a candidate with, besides its own */
     uint64_t checker_steps;
     bool blames_bug;      /* the parameter "bug" is set, and the scenario does not fail without it */
-    uint64_t sound_seeds; /* number of seeds with which that was tried, besides the scenario's own */
+    uint64_t sound_seeds; /* number of extra seeds with which the scenario was tried without the bug */
     bool blames_faults;   /* a check of histories or of the final state broke, and holds without faults */
     bool is_bound;        /* a bound on a metric broke, or another expectation that is not a check */
-    bool keeps_ends; /* the end of the run is judged, and faults that last until then would break that by themselves */
+    bool keeps_ends; /* the end of the run is judged, and a fault that lasts until then would itself cause a failure */
     sim_time calm;   /* time without faults that must remain at the end; -1: a fault may last to the end */
     bool keeps_promise;  /* the models claim the check that breaks */
     uint32_t sets_tried; /* sets of faults tried, each smaller than that of `best` */
@@ -34,7 +34,7 @@ struct shrink {
 /* Takes ownership of the candidate. If it fails in the wanted way, it becomes the best; otherwise it is deleted. */
 bool shrink_try(struct shrink *shrink, cJSON *candidate);
 
-/* A copy of the best, to change and try. */
+/* Returns a copy of the best tree, to change and try. */
 cJSON *shrink_copy(const struct shrink *shrink);
 
 /* Delta debugging of the array that `find` finds in a tree: removes as many elements as it can. */
@@ -49,7 +49,7 @@ bool shrink_sets(struct shrink *shrink);
 
 /* Each of these tries its steps once; true if something got smaller. */
 bool shrink_fault_count(struct shrink *shrink);
-bool shrink_faults(struct shrink *shrink); /* their number, and then their targets */
+bool shrink_faults(struct shrink *shrink); /* reduces the number of faults, and then their targets */
 bool shrink_arrivals(struct shrink *shrink);
 bool shrink_nodes(struct shrink *shrink);
 bool shrink_machines(struct shrink *shrink); /* parameters, disks, clocks, service times */

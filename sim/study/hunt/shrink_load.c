@@ -1,4 +1,4 @@
-/* Fewer clients, fewer and simpler operations. */
+/* Shrinks the load: fewer clients, and fewer and simpler operations. */
 #include "sim/scenario/json.h"
 #include "sim/study/hunt/shrink_internal.h"
 

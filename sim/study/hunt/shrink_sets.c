@@ -1,5 +1,5 @@
-/* The smallest set of faults: after delta debugging, each remaining fault is necessary, but another set may be smaller.
- */
+/* Finds the smallest set of faults. After delta debugging, each remaining fault is necessary, but another set may be
+ * smaller. */
 #include "sim/scenario/json.h"
 #include "sim/study/hunt/shrink_internal.h"
 

@@ -1,4 +1,4 @@
-/* Fewer faults, fewer and simpler machines, a simpler network, round times. */
+/* Shrinking steps: fewer faults, fewer and simpler machines, a simpler network, and round times. */
 #include "sim/scenario/json.h"
 #include "sim/study/hunt/shrink_internal.h"
 
@@ -9,7 +9,7 @@ static cJSON *get(cJSON *object, const char *key) {
     return cJSON_GetObjectItemCaseSensitive(object, key);
 }
 
-/* Tries the candidate without a member of `object`, which is part of it. */
+/* Tries the candidate without the member `key` of `object`, which belongs to the candidate. */
 static bool try_without_member(struct shrink *shrink, cJSON *candidate, cJSON *object, const char *key) {
     if (object == NULL || get(object, key) == NULL) {
         cJSON_Delete(candidate);
@@ -79,7 +79,7 @@ bool shrink_faults(struct shrink *shrink) {
     return is_smaller;
 }
 
-/* The fault that an occurrence comes from: "crash-1" of "crash-1.5". */
+/* The length of the name of an occurrence's original fault: "crash-1" in "crash-1.5". */
 static size_t origin_length(const cJSON *fault) {
     const cJSON *name = json_get(fault, "name");
     const char *dot = cJSON_IsString(name) ? strrchr(name->valuestring, '.') : NULL;
@@ -169,9 +169,9 @@ static bool try_fewer_nodes(struct shrink *shrink, int system, int less) {
     return shrink_try(shrink, candidate);
 }
 
-/* Some failures need a majority to crash. Four nodes have the same majority as five: without one node the crash may
- * miss it, and without two it may hit it again. If a bound broke, all nodes stay: fewer would break it by themselves,
- * without a majority or with too little capacity. */
+/* Some failures need a majority to crash. Four nodes have the same majority as five, so with one node fewer the crash
+ * may miss the majority, and with two fewer it may hit it again. If a bound broke, all nodes stay, because removing
+ * nodes would itself break the bound, for lack of a majority or of capacity. */
 bool shrink_nodes(struct shrink *shrink) {
     bool is_smaller = false;
     int systems = shrink->is_bound ? 0 : cJSON_GetArraySize(get(shrink->best, "systems"));
@@ -185,7 +185,7 @@ bool shrink_nodes(struct shrink *shrink) {
 
 /* ---- Machines ---- */
 
-/* Tries a constant of about the size of the distribution at `key`, unless it is one already. */
+/* Tries replacing the distribution at `key` with a constant of about the same size, unless it is already constant. */
 static bool try_constant(struct shrink *shrink, cJSON *(*find)(cJSON *root, int system), int system, const char *key) {
     static const char *const constants[] = {"0ms", "1ms", "5ms", "10ms", "20ms", "50ms"};
     cJSON *owner = find(shrink->best, system);
@@ -269,7 +269,7 @@ bool shrink_network(struct shrink *shrink) {
 
 /* ---- Times ---- */
 
-/* The roundest time that still fails: whole seconds first, single milliseconds last. */
+/* Finds the roundest time that still fails. Tries whole seconds first, and single milliseconds last. */
 static bool round_time(struct shrink *shrink, int fault, const char *key) {
     static const sim_time units[] = {SIM_SECOND,           500 * SIM_MILLISECOND, 100 * SIM_MILLISECOND,
                                      50 * SIM_MILLISECOND, 10 * SIM_MILLISECOND,  SIM_MILLISECOND};
@@ -293,7 +293,7 @@ static bool round_time(struct shrink *shrink, int fault, const char *key) {
     return false;
 }
 
-/* All faults from number `first` on come earlier: this removes half of the time between them and the fault before. */
+/* Moves all faults from number `first` on earlier, by half of the gap to the preceding fault. */
 static bool try_earlier(struct shrink *shrink, int first) {
     const cJSON *faults = find_faults(shrink->best);
     int64_t before = 0, at = 0;
@@ -319,7 +319,7 @@ bool shrink_times(struct shrink *shrink) {
         is_smaller = try_earlier(shrink, i) || is_smaller;
     }
     for (int i = 0; i < cJSON_GetArraySize(find_faults(shrink->best)) && !shrink->is_over; i++) {
-        if (!shrink->keeps_ends) { /* a fault that never ends would break the end of the run by itself */
+        if (!shrink->keeps_ends) { /* a fault that never ends would itself fail the checks at the end of the run */
             cJSON *candidate = shrink_copy(shrink), *fault = cJSON_GetArrayItem(find_faults(candidate), i);
             is_smaller = try_without_member(shrink, candidate, fault, "for") || is_smaller;
         }

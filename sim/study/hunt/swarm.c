@@ -62,7 +62,7 @@ static const char *boundary_params(const struct swarm *swarm) {
     return boundary != NULL ? boundary->params : NULL;
 }
 
-/* The last setting counts: the user's override the boundary's. */
+/* The last setting wins, so the user's settings override the boundary's. */
 const char *swarm_setting(const struct swarm *swarm, const char *parameter) {
     const struct swarm_options *options = swarm->options;
     const char *at = boundary_params(swarm), *setting, *found = NULL;
@@ -103,7 +103,7 @@ static void add_seed(const struct swarm *swarm) {
  * its messages to another one after its timeouts. */
 #define REDELIVERY (35 * SIM_SECOND)
 
-/* The faults last until then, and what has been stuck for a minute counts a minute after them. */
+/* Extra run time to detect stuck work: something counts as stuck only a minute after the faults have ended. */
 #define PATIENCE (130 * SIM_SECOND)
 
 /* Counters and sets are read once more at the end: after 5 s without faults, and two deadlines before the end. */
@@ -210,8 +210,8 @@ static struct scenario *read_drawn(const struct swarm *swarm, struct text *error
     return scenario;
 }
 
-/* Draws the faults, and stops clients early enough if replicas are to be compared. Checks that this run leaves no time
- * for are not judged. */
+/* Draws the faults, and stops clients early enough if replicas are to be compared. A check is not judged if this run
+ * leaves no time for it. */
 static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draft) {
     if (swarm->stops_clients_early || swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_SILENCE) ||
         swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_CATCHING_UP) || claimed_is_unknown(draft)) {
@@ -258,7 +258,7 @@ struct scenario *swarm_draw(const struct swarm_options *options, uint64_t seed, 
     struct swarm swarm = {.options = options, .seed = seed};
     struct swarm_options front;
     swarm_choose_front(&swarm, &front);
-    swarm_choose_edge(&swarm); /* once: parameters that do not fit it are drawn again */
+    swarm_choose_edge(&swarm); /* chosen only once; parameters that do not fit the boundary are drawn again */
     swarm_choose_claim(&swarm);
     size_t before = errors->length;
     struct scenario *scenario = NULL;
@@ -267,7 +267,7 @@ struct scenario *swarm_draw(const struct swarm_options *options, uint64_t seed, 
         swarm.edge = swarm_keeps_presets(&swarm) ? NULL : swarm.edge;
         errors->length = before;
         scenario = attempt(&swarm, errors);
-        if (was_fitted || swarm.fitted == NULL) { /* otherwise the same draws again, with the fitted parameters */
+        if (was_fitted || swarm.fitted == NULL) { /* otherwise repeat the same draws with the fitted parameters */
             cJSON_Delete(swarm.fitted);
             swarm.fitted = NULL;
             swarm.attempt++;

@@ -1,10 +1,10 @@
 /* Swarm testing: whole scenarios drawn at random, each from one seed.
  *
  * A seed draws the size of the cluster, parameters, disks, clocks, network, clients, the order of simultaneous events,
- * and a mix of faults in which some kinds are off and some are heavy: a run with all kinds at once hides what a run
- * with few of them shows (Groce et al., Swarm Testing, ISSTA 2012). Besides single faults there are fault bursts, whose
- * faults follow each other within the time of an election. Half of the seeds test one claim, with parameters under
- * which the claim applies; some approach one of its boundaries without crossing it.
+ * and a mix of faults in which some kinds are off and some are heavy: a run with all kinds at once hides bugs that a
+ * run with only a few reveals (Groce et al., Swarm Testing, ISSTA 2012). Besides single faults there are fault bursts,
+ * whose faults follow each other within the time of an election. Half of the seeds test one claim, with parameters
+ * under which the claim applies; some approach one of its boundaries without crossing it.
  *
  * Faults come in the first part of the run, the storm; in some seeds a minority of nodes stays faulty after it, while
  * nothing else happens. Then all faults have ended, and the system must make progress. In other seeds clients stop
@@ -23,8 +23,8 @@ struct swarm_options {
     const char *scenario_path; /* for messages */
     const char *const *params; /* with a model: parameters set by the user, "bug=R01" */
     uint32_t param_count;
-    /* With a model: draws the faults that cross this boundary and few others, and expects only its check; NULL: none.
-     */
+    /* Only with a model: draws mostly the faults that cross this boundary, and expects only its check. NULL means no
+     * boundary. */
     const struct boundary *boundary;
     const char *goals; /* an array of further expectations, as in scenarios; NULL: none */
     bool goes_beyond;  /* also draws faults under which the models claim nothing, and clocks that drift beyond their

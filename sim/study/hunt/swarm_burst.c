@@ -17,7 +17,7 @@ struct burst {
 
 enum { MOST_BURSTS = 2, MOST_FAULTS_OF_A_BURST = 3 };
 
-/* At a boundary, takes the boundary's kinds of faults in turn. */
+/* When testing a boundary, cycles through the boundary's fault kinds. */
 static enum fault_kind edge_kind(const struct swarm *swarm, uint64_t number) {
     uint64_t at = 0;
     for (uint32_t i = 0;; i = (i + 1) % fault_hunted_count()) {
@@ -62,7 +62,7 @@ static void add_shot(struct swarm *swarm, cJSON *faults, struct burst *burst) {
     }
     swarm_draw_what(&plan);
     cJSON_AddItemToArray(faults, plan.fault);
-    burst->after += swarm_chance(&plan.draw, 0.3) ? length : 0; /* or from its end on */
+    burst->after += swarm_chance(&plan.draw, 0.3) ? length : 0; /* sometimes the gap is counted from this fault's end */
     burst->after += swarm_time(&plan.draw, scale, 300 * scale);
 }
 

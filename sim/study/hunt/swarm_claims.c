@@ -11,7 +11,7 @@
 
 /* ---- Allowed faults, and expectations ---- */
 
-/* The kinds of a list of names; UINT32_MAX: no limit. */
+/* The fault kinds in a list of names, as bits; UINT32_MAX means no limit. */
 static uint32_t kinds_named(const char *names) {
     uint32_t named = strcmp(names, "*") == 0 ? UINT32_MAX : 0;
     for (uint32_t i = 0; i < fault_hunted_count(); i++) {
@@ -37,7 +37,7 @@ static bool stands(const struct scenario *draft, uint32_t system, const struct c
     return config->model->claim_stands == NULL || config->model->claim_stands(claim, config->params, config->nodes);
 }
 
-/* The faults under which a system claims something at all. */
+/* The faults under which a system makes at least one claim. */
 static uint32_t faults_of_claims(const struct scenario *draft, uint32_t system) {
     uint32_t any = 0;
     for (const struct claim *claim = draft->systems[system].model->claims; claim != NULL && claim->check != NULL;
@@ -55,9 +55,9 @@ static bool is_about(const struct swarm *swarm, uint32_t system, const char *nam
     return swarm->options->model == NULL || system == 0 || check == NULL || check->evidence == CHECK_PROBES;
 }
 
-/* A claim that tolerates fewer faults than others is judged in some seeds, without the faults that it does not
- * tolerate, and ignored in others: together with all claims that tolerate the same faults, or hardly any seed would
- * have the other faults. The claim under test faces all faults that it tolerates. */
+/* A claim that tolerates fewer faults than others is judged in some seeds, which omit the faults that it does not
+ * tolerate, and is ignored in the rest. Claims that tolerate the same faults are chosen together; otherwise hardly any
+ * seed would have the other faults. The claim under test faces all faults that it tolerates. */
 static bool is_claimed(const struct swarm *swarm, const struct scenario *draft, uint32_t system,
                        const struct claim *claim) {
     if (!stands(draft, system, claim)) {
@@ -93,7 +93,7 @@ static uint32_t tolerated_by(const struct swarm *swarm, const struct scenario *d
     return all == UINT32_MAX ? common_kinds() : all;
 }
 
-#define DRIFT_OF_NO_CONSEQUENCE 1000 /* for a model that does not rely on clocks, in parts per million */
+#define DRIFT_OF_NO_CONSEQUENCE 1000 /* drift in parts per million, for a model that does not rely on clocks */
 
 /* NULL if the model does not rely on clocks. */
 static const struct parameter *find_drift_bound(const struct model *model) {
@@ -167,7 +167,7 @@ void swarm_choose_edge(struct swarm *swarm) {
     }
 }
 
-/* If the parameters void the claim, it has no boundary to go to, and another one is chosen. */
+/* If the parameters void the claim, its boundary cannot be approached, so another one is chosen. */
 bool swarm_is_at_edge(struct swarm *swarm, const struct scenario *draft) {
     if (swarm->edge == NULL || claims(swarm, draft, swarm->edge->check)) {
         return true;
@@ -190,8 +190,8 @@ void swarm_choose_claim(struct swarm *swarm) {
     }
 }
 
-/* Not every run is long enough to judge claims about time. If these parameters leave only such claims, although others
- * leave more, there may be nothing to judge. */
+/* Not every run is long enough to judge claims about time. If these parameters leave only such claims, while other
+ * parameters would leave more, there may be nothing to judge. */
 static bool claims_too_little(const struct scenario *draft) {
     bool has_more = false;
     for (const struct claim *claim = draft->systems[0].model->claims; claim != NULL && claim->check != NULL; claim++) {
@@ -233,7 +233,7 @@ bool swarm_drifts_beyond(const struct swarm *swarm) {
 }
 
 void swarm_allow_drift(struct swarm *swarm, double bound) {
-    const double within = 0.8, beyond = 900000; /* up to ten times as slow */
+    const double within = 0.8, beyond = 900000; /* `beyond` makes a clock up to ten times slower */
     double most = within * bound;
     swarm->drift_ppm = swarm_drifts_beyond(swarm) && most < beyond ? beyond : most;
 }
@@ -245,7 +245,7 @@ static uint32_t lost_with_power(const struct system_config *system, uint32_t tol
     return system->disk_delay > 0 && !bears_lies ? 1u << FAULT_CRASH | 1u << FAULT_TORN_WRITE : 0;
 }
 
-/* The kinds that a scenario of these systems may have. */
+/* The fault kinds that a scenario with these systems can have. */
 static uint32_t kinds_understood(const struct scenario *draft) {
     uint32_t understood = 0;
     for (uint32_t i = 0; i < draft->system_count; i++) {

@@ -17,9 +17,9 @@ sim_time swarm_draw_delay(const struct swarm *swarm, struct draw *draw, const st
     return swarm_time(draw, from * swarm->scale, (to > from ? to : from) * swarm->scale);
 }
 
-/* One factor scales all durations of a run, so that their order stays; each also varies a little on its own. A range,
- * from which nodes draw different values to avoid collisions, is often cut to its lower part. A feature that is off by
- * default (0s), such as health checks or a delay, is on in some runs. */
+/* One factor scales all durations of a run, so that their relative order is preserved; each also varies a little on its
+ * own. A range, from which nodes draw different values to avoid collisions, is often cut to its lower part. A feature
+ * that is off by default (0s), such as health checks or a delay, is on in some runs. */
 static void draw_duration(const struct swarm *swarm, struct draw *draw, const struct parameter *parameter,
                           bool is_hunted, cJSON *params) {
     cJSON *preset = cJSON_Parse(parameter->preset);
@@ -50,9 +50,9 @@ static void draw_duration(const struct swarm *swarm, struct draw *draw, const st
     cJSON_Delete(preset);
 }
 
-/* Mostly the default; often the lowest value, at which a pipeline or a batch hides the fewest bugs. A feature that is
- * off by default (0) is switched on with a small number, and small numbers (of replicas, of votes) are sometimes
- * slightly larger. */
+/* Usually draws the default, and often the lowest value, at which a pipeline or a batch hides the fewest bugs. A
+ * feature that is off by default (0) is switched on with a small number, and small numbers (of replicas, of votes) are
+ * sometimes slightly larger. */
 static void draw_count(const struct swarm *swarm, struct draw *draw, const struct parameter *parameter, bool is_hunted,
                        cJSON *params) {
     const double small = 16, most_more = 3;
@@ -87,8 +87,8 @@ static void draw_bytes(const struct swarm *swarm, struct draw *draw, const struc
     cJSON_Delete(given);
 }
 
-/* Mostly the default: a share means something different in each model. In some runs, what is off by default is on, and
- * what is on is off. */
+/* Usually keeps the default, because a share means something different in each model. Some runs switch on a feature
+ * that is off by default, or the reverse. */
 static void draw_share(struct draw *draw, const struct parameter *parameter, bool is_hunted, cJSON *params) {
     double preset = atof(parameter->preset), on = (double)draw_between(draw, 1, 10) / 20;
     if (is_hunted && swarm_chance(draw, 0.4)) {
@@ -187,7 +187,7 @@ static void draw_lone_duration(struct swarm *swarm, const struct model *model, c
 }
 
 /* Only the user switches on deliberate bugs, and the user's settings apply to the hunted model, not to its
- * dependencies. Those keep their claims, because the claims of the hunted model rely on them. */
+ * dependencies. Dependencies keep their claims, because the claims of the hunted model rely on them. */
 static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
     bool is_hunted = model == swarm->options->model;
     cJSON *params = cJSON_CreateObject();
@@ -274,7 +274,7 @@ static cJSON *draw_system(struct swarm *swarm, cJSON *systems, const char *name,
     sim_time sync_mean = swarm_time(&draw, 0.5 * swarm->scale, 20 * swarm->scale);
     json_set_time(cJSON_AddObjectToObject(sync, "exponential"), "mean", sync_mean);
     swarm->operation_s += (double)sync_mean / 1e9;
-    if (swarm_chance(&draw, 0.3)) { /* without service times, a slow node is as fast as any */
+    if (swarm_chance(&draw, 0.3)) { /* without service times, slowing a node down has no effect */
         cJSON *service = cJSON_AddObjectToObject(system, "service");
         cJSON *request = cJSON_AddObjectToObject(service, "default");
         json_set_time(cJSON_AddObjectToObject(request, "exponential"), "mean", swarm_time(&draw, 0.02, 0.2));
@@ -306,7 +306,7 @@ static void add_use(const struct swarm *swarm, cJSON *uses, const char *name) {
     json_set_time(retries, "backoff", swarm_time(&draw, 5, 50));
 }
 
-/* Names for dependencies whose number the scenario decides: a few stand for any number. */
+/* Names for dependencies whose number is up to the scenario. A few are enough to represent any number. */
 static const char *const open_uses[] = {"one", "two", "three"};
 
 static void draw_use(struct swarm *swarm, cJSON *systems, cJSON *hunted, const char *name, const struct model *used,

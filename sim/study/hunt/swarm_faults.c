@@ -95,8 +95,8 @@ static const char *draw_message_type(struct swarm_plan *plan) {
     return which < count ? model->messages[which].name : which == count ? "request" : "reply";
 }
 
-/* A drift that a boundary requires is at least half of the largest one, in either direction; otherwise two clocks often
- * hardly differ. */
+/* A drift that a boundary requires is at least half of the largest drift, in either direction; otherwise two clocks
+ * often hardly differ. */
 static int64_t draw_drift(struct swarm_plan *plan) {
     int64_t most = (int64_t)plan->swarm->drift_ppm, ppm = draw_between(&plan->draw, -most, most);
     if (swarm_is_forced(plan->swarm, plan->kind)) {
@@ -118,7 +118,7 @@ static void draw_argument(struct swarm_plan *plan, const struct fault_argument *
     case ARGUMENT_MESSAGE:
         cJSON_AddStringToObject(what, key, draw_message_type(plan));
         break;
-    case ARGUMENT_TIMER: /* of a kind that is not hunted */
+    case ARGUMENT_TIMER: /* only used by a fault kind that hunts do not draw */
         break;
     case ARGUMENT_FLAG:
         cJSON_AddBoolToObject(what, key, swarm_chance(draw, 0.5));
@@ -201,7 +201,7 @@ static void draw_when(struct swarm_plan *plan) {
 /* ---- The mix ---- */
 
 /* When a boundary is hunted, its faults are rare enough for each to take its full effect, and few others interfere. The
- * same applies to a sequence. */
+ * same applies to a fault sequence. */
 static enum swarm_weight draw_weight(const struct swarm *swarm, struct draw *draw, uint32_t kind) {
     double off = swarm->forced != 0 || swarm->is_focused ? 0.9 : fault_kinds[kind].hunted > 1 ? 0.25 : 0.65;
     double at = draw_unit(draw);

@@ -1,9 +1,9 @@
-/* Parameters under which a model makes the chosen claim, with one of its features on.
+/* Finds parameters under which a model makes the chosen claim, with one of its features on.
  *
  * Independent draws void most claims, and those that remain are mostly claims of a system whose features are off: a
  * store without replicas loses nothing in a failover. So this draws whole sets of parameters until one of them makes
  * the claim and has a given feature, such as replicas or a delay. Only the model's own `claim_stands` and
- * `check_params` are asked, so hundreds of sets take no longer than a short part of the run. */
+ * `check_params` are called, so hundreds of sets take no longer than a short part of the run. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/scenario/json.h"

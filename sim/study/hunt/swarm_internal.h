@@ -9,7 +9,8 @@
 
 #define SWARM_DRIFT_PARAMETER "max_clock_drift_ppm" /* parameter with the drift bound of models that rely on clocks */
 
-enum { SWARM_MOST_SYSTEMS = 16, SWARM_MOST_ATTEMPTS = 16 }; /* parameters that do not fit together are drawn again */
+/* Each attempt redraws parameters that do not fit together. */
+enum { SWARM_MOST_SYSTEMS = 16, SWARM_MOST_ATTEMPTS = 16 };
 
 struct swarm_system {
     const char *name;
@@ -24,11 +25,11 @@ struct swarm {
     const char *behind_name; /* name of the hunted system, which is then a dependency */
     uint64_t seed, attempt;
     const struct boundary *edge; /* boundary that this seed approaches without crossing it; or NULL */
-    uint64_t no_edges;           /* bits: boundaries whose claim is void with these parameters */
+    uint64_t no_edges;           /* bit set of the boundaries whose claim is void with these parameters */
     /* The claim to test: parameters are drawn until it applies. NULL: all claims that apply are judged. */
     const struct claim *wanted;
     cJSON *fitted;          /* parameters that replace drawn ones, so that the claim applies; NULL: none */
-    bool has_lone_duration; /* one duration does not fit the others, so timeouts prove nothing */
+    bool has_lone_duration; /* one duration is out of proportion to the others, so timeouts prove nothing */
     cJSON *root;
     struct swarm_system systems[SWARM_MOST_SYSTEMS];
     uint32_t system_count;
@@ -74,12 +75,12 @@ uint32_t swarm_kinds_borne(const struct claim *claim);
 /* Called once per seed: choose the boundary to approach and the claim to test, if any. */
 void swarm_choose_edge(struct swarm *swarm);
 void swarm_choose_claim(struct swarm *swarm);
-/* Whether the chosen boundary or claim is still valid with the drawn parameters. `draft` is the scenario with these,
- * but without faults. If not, parameters are drawn again. */
+/* Whether the chosen boundary or claim is still valid with the drawn parameters. If not, parameters are drawn again.
+ * `draft` is the scenario with these parameters, but without faults. */
 bool swarm_is_at_edge(struct swarm *swarm, const struct scenario *draft);
 bool swarm_has_claim(struct swarm *swarm, const struct scenario *draft);
-/* Finds parameters under which the claim to test applies, usually by enabling a feature that is off by default. True:
- * draw the scenario again, with `fitted`. */
+/* Finds parameters under which the claim to test applies, usually by enabling a feature that is off by default. Returns
+ * true if the scenario must be drawn again with `fitted`. */
 bool swarm_fit_claim(struct swarm *swarm, const struct scenario *draft);
 
 /* Whether the check requires work to end in time. Work may never end if timeouts do not fit each other. */
@@ -100,15 +101,15 @@ void swarm_choose_front(struct swarm *swarm, struct swarm_options *front);
 /* The model to serve as this dependency: the one with the strongest claims among those that need no other system. NULL:
  * the hunted model does not need this dependency. */
 const struct model *swarm_find_used(const struct swarm_options *options, const struct model_use *use);
-/* The same, but the hunted model may name the dependency itself (`companions`), depending on its parameters `params`.
- * `*companion` is then that row, or else NULL. */
+/* Like swarm_find_used, but the hunted model may name the dependency itself (`companions`), depending on its parameters
+ * `params`. Sets `*companion` to that row, or to NULL. */
 const struct model *swarm_choose_used(const struct swarm *swarm, const cJSON *params, const struct model_use *use,
                                       const struct companion **companion);
 void swarm_set_companion(const struct companion *companion, cJSON *params);
 
 bool swarm_chance(struct draw *draw, double probability);
 double swarm_log_uniform(struct draw *draw, double low, double high);
-double swarm_round(double value); /* to two significant digits, for readable scenarios */
+double swarm_round(double value); /* rounds to two significant digits, for readable scenarios */
 sim_time swarm_time(struct draw *draw, double low_ms, double high_ms); /* log-uniform, with two significant digits */
 /* A value for a duration that is 0 by default. */
 sim_time swarm_draw_delay(const struct swarm *swarm, struct draw *draw, const struct parameter *parameter);
@@ -119,7 +120,7 @@ bool swarm_lingers(const struct model *model);
 /* Takes the systems from the hunted scenario, and sets the times of faults and quiet period. `expected`: the author's
  * expectations. */
 void swarm_take_scenario(struct swarm *swarm, const cJSON *expected);
-void swarm_stop_clients(struct swarm *swarm); /* for the quiet period at the end */
+void swarm_stop_clients(struct swarm *swarm); /* stops them for the quiet period at the end */
 
 /* Call these in this order: the load depends on how long an operation takes. */
 void swarm_draw_systems(struct swarm *swarm); /* the hunted one and its dependencies */

@@ -15,8 +15,8 @@ static double draw_deletions(const struct swarm *swarm) {
     return swarm_chance(&draw, 0.3) ? 0.5 : 0;
 }
 
-/* The mix for a model that does not serve all operations of the drawn one: the default of half reads and half writes
- * or, if it lacks one of these, equal shares of all that it serves. */
+/* Sets the mix for a model that does not serve all operations in the drawn mix. It uses the default of half reads and
+ * half writes. If the model lacks one of these, all operations that it serves get equal shares. */
 static void mix_what_is_served(uint32_t known, cJSON *workload) {
     uint32_t served = known & OPERATIONS_ON_KEYS;
     double share = 1.0 / __builtin_popcount(served);
@@ -97,7 +97,8 @@ static void draw_mix(struct swarm *swarm, struct draw *draw, cJSON *workload) {
     }
     int64_t count = draw_between(draw, 1, swarm->edge != NULL ? 2 : 8);
     draw_bulk(swarm, workload, &count);
-    /* In some seeds, each write goes to a new key, and reads to the newest ones: no later write hides a lost one. */
+    /* In some seeds, each write goes to a new key, and reads go to the newest keys, so no later write hides a lost
+     * one. */
     struct draw once = swarm_topic(swarm, "keys");
     bool is_about_losses = swarm->wanted != NULL && strcmp(swarm->wanted->check, "no-lost-writes") == 0;
     bool is_once = swarm->edge == NULL && swarm_chance(&once, is_about_losses ? 0.6 : 0.2);
@@ -110,7 +111,8 @@ static void draw_mix(struct swarm *swarm, struct draw *draw, cJSON *workload) {
 static double steps_of(const struct model *model) {
     bool does_work = (model->operations & 1u << OP_REQUEST) != 0;
     int most = model->home != NULL ? 4 : 1; /* a transaction locks, decides and unlocks, and may wait for others */
-    most = (model->operations & 1u << OP_LOAD) != 0 ? 2 : most; /* a third are posts, which go to several followers */
+    /* A third of the operations are posts, which go to several followers. */
+    most = (model->operations & 1u << OP_LOAD) != 0 ? 2 : most;
     for (const struct model_use *use = model->uses; does_work && use != NULL && use->name != NULL; use++) {
         int steps = __builtin_popcount(use->operations);
         most = steps > most ? steps : most;
@@ -144,7 +146,7 @@ static void draw_arrivals(struct swarm *swarm, struct draw *draw, double clients
     }
 }
 
-/* Few users, so that many follow the same ones. */
+/* Draws few users, so that many of them follow the same ones. */
 static void add_graph(const struct swarm *swarm, struct draw *draw) {
     cJSON *graph = cJSON_AddObjectToObject(cJSON_AddObjectToObject(swarm->root, "inputs"), "graph");
     cJSON *power = cJSON_AddObjectToObject(cJSON_AddObjectToObject(graph, "followers"), "power");
@@ -172,7 +174,8 @@ static bool draw_feed(const struct swarm *swarm, cJSON *workload) {
     return true;
 }
 
-/* Questions, for models that serve nothing else, and in half of the seeds for models that serve whole pages. */
+/* Draws a query workload: always for models that serve nothing else, and in half of the seeds for models that serve
+ * whole pages. */
 static bool draw_questions(const struct swarm *swarm, cJSON *workload) {
     uint32_t served = swarm->options->model->operations;
     bool answers = (served & 1u << OP_ASK_ORDER) != 0 && (served & 1u << OP_READ) == 0;
@@ -188,7 +191,7 @@ static bool draw_questions(const struct swarm *swarm, cJSON *workload) {
     return answers || shows;
 }
 
-/* Ids, for models that serve nothing else, and in some seeds for stores that also issue them. */
+/* Draws an id workload: always for models that serve nothing else, and in some seeds for stores that also issue ids. */
 static bool draw_ids(const struct swarm *swarm, cJSON *workload) {
     uint32_t served = swarm->options->model->operations;
     struct draw draw = swarm_topic(swarm, "ids");
@@ -199,7 +202,7 @@ static bool draw_ids(const struct swarm *swarm, cJSON *workload) {
     return gives;
 }
 
-/* Counters, sets and echoes: one kind in each seed. */
+/* Draws a workload of counters, sets or echoes, one kind per seed. */
 static bool draw_replicated_data(const struct swarm *swarm, cJSON *workload) {
     static const struct {
         const char *name;
@@ -278,9 +281,9 @@ static bool has_shards(const struct model *model) {
     return use != NULL && use->name != NULL;
 }
 
-/* In some seeds, and if the model has them: transactions, keys that expire, or keys whose versions are compared. A
- * database with isolation levels gets transactions in half of the seeds, and one that spreads its data gets them almost
- * as often. */
+/* In some seeds, draws transactions, keys that expire, or keys whose versions are compared, if the model supports them.
+ * A database with isolation levels gets transactions in half of the seeds, and one that spreads its data gets them
+ * almost as often. */
 static bool draw_transactions(struct swarm *swarm, cJSON *workload) {
     struct draw draw = swarm_topic(swarm, "transactions"), kind = swarm_topic(swarm, "rows");
     uint32_t served = swarm->options->model->operations;
@@ -318,7 +321,7 @@ static void draw_versions(const struct swarm *swarm, cJSON *workload) {
     }
 }
 
-/* Longer than queues let a consumer wait for messages. */
+/* Longer than any queue keeps a consumer waiting for messages. */
 #define LONGEST_POLL (35 * SIM_SECOND)
 
 void swarm_draw_workload(struct swarm *swarm) {
@@ -341,8 +344,8 @@ void swarm_draw_workload(struct swarm *swarm) {
     draw_arrivals(swarm, &draw, clients, workload);
     double shortest = swarm->options->model->home != NULL ? 1500 : 300; /* several systems take several rounds */
     json_set_time(workload, "deadline", swarm_time(&draw, shortest * swarm->scale, 3000 * swarm->scale));
-    /* A consumer that gives up before an empty queue replies may lose the messages that come next. To see what is
-     * stuck, it has to receive all replies. */
+    /* A consumer that gives up before an empty queue replies may lose the messages that come next. To detect stuck
+     * messages, it must receive all replies. */
     bool waits = swarm->is_patient && cJSON_HasObjectItem(workload, "consumers");
     if (waits) {
         json_set_time(workload, "deadline", LONGEST_POLL);

@@ -60,8 +60,8 @@ bool swarm_draw_messages(const struct swarm *swarm, cJSON *workload) {
     json_set_time(workload, "work", swarm_time(&draw, 0.1 * swarm->scale, 5 * swarm->scale));
     if (swarm_chance(&draw, 0.4)) {
         cJSON *lives = cJSON_AddObjectToObject(cJSON_AddObjectToObject(workload, "lives"), "exponential");
-        double shortest =
-            swarm->is_patient ? 20000 : 500 * swarm->scale; /* a minute without a crash shows what is stuck */
+        /* Stuck messages only show after a minute without a crash. */
+        double shortest = swarm->is_patient ? 20000 : 500 * swarm->scale;
         json_set_time(lives, "mean", swarm_time(&draw, shortest, 10 * shortest));
         json_set_time(workload, "absence", swarm_time(&draw, 10 * swarm->scale, 2000 * swarm->scale));
     }

@@ -55,7 +55,7 @@ static void see_final_reads(struct swarm *swarm, cJSON *workload) {
 void swarm_take_scenario(struct swarm *swarm, const cJSON *expected) {
     static const char *const dropped[] = {"faults", "vary", "warmup", NULL};
     const sim_time longest = 20 * SIM_SECOND, recovery = 3500 * SIM_MILLISECOND;
-    const sim_time soonest = SWARM_FAULTS_BEGIN + 500 * SIM_MILLISECOND; /* end of the faults */
+    const sim_time soonest = SWARM_FAULTS_BEGIN + 500 * SIM_MILLISECOND; /* earliest end of the faults */
     const cJSON *item;
     bool has_plan = json_get(swarm->root, "phases") != NULL || json_get(swarm->root, "workloads") != NULL;
     sim_time duration = time_of(swarm->root, "duration", 0);

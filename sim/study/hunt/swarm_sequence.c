@@ -55,7 +55,8 @@ static sim_time share(struct sequence *sequence, double low, double high) {
 
 /* ---- Steps ---- */
 
-/* Adds a fault that begins `after` the start of the sequence; `length` 0: an instant. The caller adds its kind. */
+/* Adds a fault that begins `after` the start of the sequence. A `length` of 0 means an instant. The caller adds its
+ * kind. */
 static cJSON *add_step(struct sequence *sequence, sim_time after, sim_time length) {
     char name[40];
     sim_time begins = sequence->begins + after;
@@ -114,7 +115,7 @@ static void fail_in_turn(struct sequence *sequence) {
     json_set_time(jump, "by", (swarm_chance(&sequence->draw, 0.5) ? 1 : -1) * share(sequence, 0.5, 10));
 }
 
-/* Copies arrive after one, two or more changes of the leader. */
+/* Duplicate messages arrive after one, two or more leader changes. */
 static void replay_and_hand_over(struct sequence *sequence) {
     sim_time next = share(sequence, 1, 3);
     cJSON *link = add_what(sequence, FAULT_DEGRADE, 0, 3 * next);
@@ -155,7 +156,7 @@ void swarm_draw_sequence(struct swarm *swarm, cJSON *faults) {
         snprintf(node, sizeof node, "leader");
     }
     sequence.timeout = shortest_timeout(swarm);
-    /* With a margin for rounding. */
+    /* The factor leaves a margin for rounding. */
     sim_time lasts = (sim_time)(1.1 * sequences[which].lasts * (double)sequence.timeout);
     sequence.every = lasts + swarm_draw_gap(swarm, &sequence.draw, SWARM_LIGHT);
     sequence.begins = SWARM_FAULTS_BEGIN + (sim_time)draw_below(&sequence.draw, (uint64_t)sequence.every);

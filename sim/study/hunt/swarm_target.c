@@ -41,7 +41,7 @@ void swarm_draw_node(const struct swarm *swarm, struct draw *draw, char *name, s
     snprintf(name, size, "%s/%d", system->name, (int)draw_between(draw, 1, system->nodes));
 }
 
-/* Mostly leaders, because protocols are weakest there. */
+/* Usually targets leaders, because protocols are weakest there. */
 cJSON *swarm_draw_target(struct swarm_plan *plan) {
     static const char *const roles[] = {"leader", "leader", "leader", "followers", "minority", "majority", "all"};
     const struct swarm *swarm = plan->swarm;

@@ -23,8 +23,8 @@ const char *swarm_hunted_name(const struct model *model) {
     return needs_others(model) ? model->name : "store";
 }
 
-/* Models with versions of keys rank first, because the caller may need them. Next counts the number of fault kinds
- * under which a model claims to be linearizable. */
+/* Models with versioned keys rank first, because the caller may need versions. The second criterion is the number of
+ * fault kinds under which a model claims to be linearizable. */
 static uint32_t rank_of(const struct model *model) {
     uint32_t kinds = 0;
     for (const struct claim *claim = model->claims; claim != NULL && claim->check != NULL; claim++) {
@@ -54,7 +54,7 @@ const struct model *swarm_find_used(const struct swarm_options *options, const s
 
 /* ---- Systems in front of the hunted one ---- */
 
-/* The operations that clients of some workload can ask for. */
+/* The operations that clients of some workload can request. */
 static uint32_t asked_by_clients(void) {
     uint32_t asked = 0;
     for (size_t i = 0; i < WORKLOAD_KIND_COUNT; i++) {
@@ -63,7 +63,7 @@ static uint32_t asked_by_clients(void) {
     return asked;
 }
 
-/* The claims of a system in front rely on the guarantees that the hunted one has by default. */
+/* A system in front of the hunted one makes claims that rely on the hunted system's default guarantees. */
 static bool has_other_promises(const struct swarm *swarm) {
     const char *const *name = swarm->options->model->promises;
     while (name != NULL && *name != NULL && swarm_setting(swarm, *name) == NULL) {
@@ -105,7 +105,7 @@ static bool is_value(const char *value, const char *wanted) {
     return value != NULL && strncmp(value, wanted, length) == 0 && (value[length] == '\0' || value[length] == ' ');
 }
 
-/* "lock=redlock": compares the value that the user set, or else the drawn one, or else the default. */
+/* Tests a condition such as "lock=redlock" against the user's value, or else the drawn value, or else the default. */
 static bool fits(const struct swarm *swarm, const cJSON *params, const char *when) {
     const char *equals = strchr(when, '=');
     for (const struct parameter *parameter = swarm->options->model->parameters; parameter->name != NULL; parameter++) {

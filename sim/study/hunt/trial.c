@@ -104,7 +104,7 @@ struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps) {
 }
 
 struct ordered {
-    const struct scenario *scenario; /* instead of a text */
+    const struct scenario *scenario; /* used instead of a scenario text */
     const char *text;
     size_t length;
     const struct trial_order *order;

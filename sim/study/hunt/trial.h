@@ -15,10 +15,10 @@ struct trial {
     struct fingerprint fingerprint; /* empty: it did not fail */
     bool is_judged;                 /* some check or expectation found something to judge */
     bool lacks_samples;             /* only bounds on metrics without samples broke */
-    uint64_t goals_judged;          /* goals judged or reached, as bits: the lowest is for the last expectation */
+    uint64_t goals_judged;          /* bit set of the goals judged or reached; the lowest bit is the last expectation */
     struct states_reached reached;  /* empty if the process crashed */
-    int32_t expectation;            /* index in the scenario, if a bound broke and no check; else -1 */
-    sim_time failed_at;             /* -1: unknown */
+    int32_t expectation; /* index of the failed expectation, if a bound broke but no check did; otherwise -1 */
+    sim_time failed_at;  /* -1: unknown */
     sim_time ended;
     sim_time calm; /* time between the last fault and the end; -1: a fault lasts to the end */
     uint64_t events;
@@ -26,7 +26,7 @@ struct trial {
     uint64_t runs;                   /* runs needed */
     char detail[TRIAL_DETAIL_BYTES]; /* first line of the check's explanation, or the result that was found instead of
                                         the expected one */
-    char open_check[40];             /* the first that is inconclusive; empty: none */
+    char open_check[40];             /* the first inconclusive check; empty if there is none */
     char open_why[160];
 };
 
@@ -41,8 +41,8 @@ struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps);
 struct trial trial_of_scenario(const struct scenario *scenario);
 struct trial trial_run(const char *text, size_t length, const struct model_list *models);
 
-/* Whether the program survives a run to the scenario's end, which may lie long after the failure: a broken rule can
- * break others. Tried in a process of its own. */
+/* Whether the program survives a run to the scenario's end, which may lie long after the failure: one broken rule can
+ * break others. Runs in a process of its own. */
 bool trial_reaches_end(const struct scenario *scenario);
 
 struct trial_order {
@@ -56,9 +56,9 @@ struct trial_order {
  * the last one. */
 struct trial trial_run_seeds(const char *text, size_t length, const struct trial_order *order);
 
-/* For worker processes: ends this process by a signal if one run uses more than TRIAL_SECONDS of processor time. Real
- * time says little, because other programs may use the processors, too; only a run that waits forever, such as for a
- * program that does not answer, ends after TRIAL_SLOWEST_MACHINE times as long. */
+/* For worker processes: ends this process by a signal if one run uses more than TRIAL_SECONDS of processor time.
+ * Wall-clock time is a poor measure, because other programs may share the processors. But a run that waits forever, for
+ * example on a program that does not reply, is ended after TRIAL_SLOWEST_MACHINE times as much wall-clock time. */
 void trial_watch(void);
 
 #endif

@@ -18,11 +18,11 @@ struct search {
     struct turning_point *turning;
     struct run *run;
     struct snapshot *snapshots[TURNING_MOMENTS]; /* one per moment */
-    enum turning_outcome *outcomes;              /* of each moment's futures */
-    uint32_t asked, done; /* index of the moment whose futures run now; how many of them are done */
+    enum turning_outcome *outcomes;              /* outcomes of each moment's branches */
+    uint32_t asked, done; /* index of the moment whose branches are running, and how many of them are done */
 };
 
-/* ---- Futures ---- */
+/* ---- Branches ---- */
 
 static bool fails_alike(const struct fingerprint *a, const struct fingerprint *b) {
     char names[2][64];
@@ -63,7 +63,7 @@ static bool count_failure(void *context, const struct worker_result *result) {
 
 /* ---- Moments ---- */
 
-/* Moves the moments from `from` on to the place `to`. */
+/* Moves the moments from index `from` onwards so that they start at index `to`. */
 static void move_moments(struct search *search, uint32_t from, uint32_t to) {
     struct turning_point *turning = search->turning;
     uint32_t count = turning->count - from;
@@ -74,7 +74,7 @@ static void move_moments(struct search *search, uint32_t from, uint32_t to) {
     turning->count = to + count;
 }
 
-/* False if the process was told to stop on the way. */
+/* Returns false if the process received a request to stop meanwhile. */
 static bool advance(struct run *run, uint64_t events) {
     enum { STEP = 100000 };
     while (events > 0 && stop_signal() == 0) {
@@ -84,8 +84,8 @@ static bool advance(struct run *run, uint64_t events) {
     return stop_signal() == 0;
 }
 
-/* Adds the moment after `events` events at `index`, continuing from the moment before it. False if the process was told
- * to stop: the moment is not added then. */
+/* Adds the moment after `events` events at `index`, continuing from the moment before it. Returns false, without adding
+ * the moment, if the process received a request to stop. */
 static bool add_moment(struct search *search, uint32_t index, uint64_t events) {
     struct turning_point *turning = search->turning;
     if (index > 0) {
@@ -114,7 +114,7 @@ static int rise_after(const struct turning_point *turning, uint32_t index) {
     return (int)turning->moments[index + 1].failed - (int)turning->moments[index].failed;
 }
 
-/* The first of the greatest rises between the moments `first` and `last`. */
+/* Finds the steepest rise between the moments `first` and `last`; the first one wins a tie. */
 static uint32_t steepest(const struct turning_point *turning, uint32_t first, uint32_t last) {
     uint32_t best = first;
     for (uint32_t i = first + 1; i < last; i++) {
@@ -134,12 +134,12 @@ static bool is_rise(const struct turning_point *turning, uint32_t index) {
     return tells_apart(turning->futures, turning->moments[index].failed, turning->moments[index + 1].failed);
 }
 
-/* ---- The time that futures have ---- */
+/* ---- How long branches run ---- */
 
 #define LEAST_ROOM SIM_SECOND
 
-/* The scenario with another duration: clients that continue to its end still do. `workloads` has room for its
- * workloads. */
+/* Returns the scenario with another duration. Clients that ran to the old end run to the new end. `workloads` must have
+ * room for the scenario's workloads. */
 static struct scenario lasting(const struct scenario *scenario, sim_time duration, struct workload_config *workloads) {
     struct scenario longer = *scenario;
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
@@ -153,8 +153,8 @@ static struct scenario lasting(const struct scenario *scenario, sim_time duratio
     return longer;
 }
 
-/* Some runs end right after their failure, as shrunk ones do. Futures in which the same failure comes a little later
- * need more time, so they branch from a longer run, if that fails in the same way. */
+/* Some runs end right after their failure, as shrunk ones do. Branches in which the same failure comes a little later
+ * need more time, so they start from a longer run, provided that it fails in the same way. */
 static struct scenario with_room(const struct scenario *scenario, const struct trial *trial,
                                  struct workload_config *workloads) {
     if (trial->failed_at < 0) {
@@ -214,8 +214,8 @@ static void narrow(struct search *search) {
     }
 }
 
-/* Spreads moments from the beginning to the failure, at most one for each event. If so many futures fail from the
- * beginning that no rise could be significant, these two are enough. */
+/* Spreads moments from the beginning to the failure, at most one for each event. If so many branches fail from the
+ * beginning that no rise could be significant, the first and the last moment are enough. */
 static void spread(struct search *search, uint64_t events) {
     struct turning_point *turning = search->turning;
     uint64_t steps = 0, most = events < FIRST_MOMENTS ? events : FIRST_MOMENTS - 1;
@@ -238,7 +238,7 @@ void turning_find(const struct scenario *scenario, const struct turning_options 
     turning->futures = options->futures > 0 ? options->futures : USUAL_FUTURES;
     turning->trial = trial_of_scenario(scenario);
     turning->is_stopped = stop_signal() != 0;
-    bool is_crash = fingerprint_is_crash(&turning->trial.fingerprint); /* would take this process down */
+    bool is_crash = fingerprint_is_crash(&turning->trial.fingerprint); /* running it would crash this process */
     if (turning->is_stopped || turning->trial.fingerprint.text[0] == '\0' || is_crash) {
         return;
     }
@@ -260,7 +260,7 @@ void turning_find(const struct scenario *scenario, const struct turning_options 
 
 /* ---- For an existing run ---- */
 
-/* True if the run failed in another way than by lacking an expected violation. */
+/* True if the run failed for any reason other than a missing expected violation. */
 static bool fails_by_itself(const struct run *run) {
     const struct run_expectation *broken = fingerprint_expectation(run);
     return fingerprint_check(run) != NULL || (broken != NULL && broken->expectation->kind != EXPECT_CHECK);

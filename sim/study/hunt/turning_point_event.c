@@ -1,6 +1,6 @@
-/* Futures that start just before the event also have other randomness while it is handled. If the same event happens in
- * futures that hold, the event itself did not decide, but the random draws in it did. Their effects show this: a
- * message takes longer or is lost, or a timer waits for another time. */
+/* Branches that start just before the event also draw different random numbers while it is handled. If the same event
+ * happens in branches that hold, its random draws were decisive, not the event itself. The effects of the draws show
+ * this: a message takes longer or is lost, or a timer waits for a different time. */
 #include "sim/study/hunt/turning_point_event.h"
 
 #include "sim/base/memory.h"
@@ -101,7 +101,7 @@ static int by_time(const void *a, const void *b) {
     return one->at != other->at ? (one->at < other->at ? -1 : 1) : by_order(a, b);
 }
 
-/* Empty if the order among ties does not follow sequences. */
+/* Returns no effects if simultaneous events are not ordered by sequence number. */
 static struct effects effects_of(const struct run *run, const struct happening *happening) {
     struct effects effects = {.cluster = run->cluster, .first = happening->first};
     if (run->scenario->tie_salt == 0) {
@@ -127,9 +127,9 @@ static void keep_soonest(struct effects *effects, struct turning_point *turning)
     }
 }
 
-/* ---- The same event in other futures ---- */
+/* ---- The same event in other branches ---- */
 
-/* One possible effect of the event. `times` has an element for each future, and a last one for the run. */
+/* One possible effect of the event. `times` has an element for each branch, and a last one for the run. */
 struct row {
     char text[TURNING_TEXT];
     sim_time *times; /* time since the event; SIM_NEVER: it does not happen */
@@ -188,9 +188,9 @@ static void add_future(struct comparison *comparison, struct run *run, uint32_t 
     free(effects.items);
 }
 
-/* How well the time of an effect separates futures that fail from those that hold, over all pairs of the two: 1 if it
- * always comes sooner in those that fail, or always later; 0 if neither is more common. Failing futures count from
- * number `first` on. */
+/* Measures how well the time of an effect separates failing branches from those that hold, over all pairs of the two.
+ * The result is 1 if the effect always comes sooner in the failing ones, or always later, and 0 if neither is more
+ * common. Only failing branches from number `first` on count. */
 static double tells(const struct comparison *comparison, const struct row *row, uint32_t first) {
     double balance = 0, pairs = 0;
     for (uint32_t i = first; i <= comparison->futures; i++) {
@@ -220,7 +220,7 @@ static int by_length(const void *a, const void *b) {
     return *one < *other ? -1 : *one > *other;
 }
 
-/* Leaves out a tenth of the times at each end, because some futures hold for other reasons. */
+/* Leaves out a tenth of the times at each end, because some branches hold for other reasons. */
 static struct random_effect drawn_of(const struct comparison *comparison, const struct row *row, double telling) {
     struct random_effect drawn = {.after = row->times[comparison->futures], .least = SIM_NEVER, .telling = telling};
     sim_time *times = memory_new(comparison->futures + (size_t)1, sizeof *times);
@@ -281,7 +281,8 @@ static void compare(struct turning_point *turning, struct run *run, const struct
         keep_telling(&comparison, 0, turning);
     }
     bool is_sure = turning->moments[turning->after].failed * 10 >= turning->futures * 9;
-    if (turning_is_chance(turning) && turning->drawn_count == 0 && is_sure) { /* others fail for other reasons */
+    /* The other branches fail for other reasons. */
+    if (turning_is_chance(turning) && turning->drawn_count == 0 && is_sure) {
         keep_telling(&comparison, turning->futures, turning);
     }
     for (uint32_t i = 0; i < comparison.count; i++) {
@@ -293,7 +294,7 @@ static void compare(struct turning_point *turning, struct run *run, const struct
 
 /* ---- The whole ---- */
 
-/* Names the effect that decided, if only one separates the futures. */
+/* Names the decisive effect, if only one effect separates the branches. */
 static void name_chance(struct turning_point *turning) {
     const struct random_effect *drawn = &turning->drawn[0];
     char after[32];

@@ -6,8 +6,8 @@
 
 enum turning_outcome { FUTURE_UNKNOWN, FUTURE_HOLDS, FUTURE_FAILS };
 
-/* Describes the event right after `before`, the last moment at which the failure was undecided. `outcomes`: those of
- * the branches from there, in their order. Leaves the run at some later time. */
+/* Describes the event right after `before`, the last moment at which the failure was undecided. `outcomes` lists the
+ * outcomes of the branches from that moment, in order. Leaves the run at some later time. */
 void turning_name_event(struct turning_point *turning, struct run *run, const struct snapshot *before,
                         const enum turning_outcome *outcomes);
 

@@ -9,7 +9,7 @@
 #include <string.h>
 
 enum { SEGMENT_BITS = 8, SEGMENTS = 1 << SEGMENT_BITS, FIRST_CAPACITY = 4, VISITS_PER_STATE = 4 };
-enum { WITHDRAWN = 2 }; /* in `asleep[0]`; short names are odd */
+enum { WITHDRAWN = 2 }; /* marker stored in `asleep[0]`; no short name equals it, since they are odd */
 
 struct segment {
     struct spin_lock lock;
@@ -20,7 +20,7 @@ struct segment {
 
 struct visited_states {
     struct segment segments[SEGMENTS];
-    uint32_t most_capacity; /* of a segment in shared memory, which grows in place; 0: the table is not shared */
+    uint32_t most_capacity; /* capacity limit of a shared segment, which grows in place; 0 if the table is not shared */
 };
 
 struct visited_states *visited_states_new(void) {
@@ -32,7 +32,7 @@ struct visited_states *visited_states_new(void) {
     return states;
 }
 
-/* In shared memory, the visits begin at a whole page after the table. */
+/* In shared memory, the visits begin at the first page boundary after the table. */
 enum { HEAD_BYTES = (sizeof(struct visited_states) + 4095) / 4096 * 4096 };
 
 static uint64_t shared_bytes(uint32_t most_capacity) {

@@ -16,7 +16,7 @@ enum { VISIT_BOUNDS = 5, VISIT_ASLEEP = 7 };
 struct visit {
     uint64_t hash; /* not 0 */
     uint16_t left[VISIT_BOUNDS];
-    uint16_t asleep[VISIT_ASLEEP]; /* short names of choices that were not tried; the rest is 0 */
+    uint16_t asleep[VISIT_ASLEEP]; /* short names of the choices that were not tried; unused entries are 0 */
 };
 
 /* The short name of a choice, never 0. A collision costs time, but loses nothing. */
@@ -32,7 +32,7 @@ struct visited_states *visited_states_new(void);
 void visited_states_free(struct visited_states *states);
 
 /* Moves the table into memory that worker processes share, with addresses for at least `most` states. Returns the new
- * table; NULL: there is no such memory, and the old table stays. */
+ * table. Returns NULL and keeps the old table if shared memory is unavailable. */
 struct visited_states *visited_states_share(struct visited_states *states, uint64_t most);
 
 enum visit_result {

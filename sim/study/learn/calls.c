@@ -31,8 +31,8 @@ void call_counts_add(struct call_counts *counts, uint32_t nth) {
     counts->with[nth]++;
 }
 
-/* A request that timed out does not show its node. It most likely went where the slow requests did. So in the shares of
- * a router with unequal nodes, it counts towards the nodes of those requests. */
+/* A request that timed out does not show its node. It most likely went to the same nodes as the slow requests. So it
+ * counts towards those nodes in the shares of a router with unequal nodes. */
 static void route_timeouts(struct learning *learning, uint32_t count) {
     const struct visits *visits = learning->visits;
     const struct overload *overload = &learning->overload;
@@ -62,7 +62,7 @@ void learn_calls(struct learning *learning) {
         struct learned_use *use = use_at(caller, learning->service_of[visit->service] - 1);
         retries_add(&use->retries, visit);
         use->is_local = visit->is_local;
-        /* The shares are those of visits that succeed, whose times matter most. */
+        /* The shares come from the visits that succeed, because their times matter most. */
         const struct visit *by = &visits->items[visit->caller];
         if (!visit->is_repeated && !by->is_repeated && !by->is_error) {
             learning->order[count++] =
@@ -81,7 +81,7 @@ void learn_calls(struct learning *learning) {
         nth = i > 0 && learning->order[i - 1].key == learning->order[i].key ? nth + 1 : 0;
         of_caller = is_same_caller ? of_caller + 1 : 0;
         service->followers += of_caller > 0;
-        service->squares += 2 * of_caller + 1; /* the difference of two squares */
+        service->squares += 2 * of_caller + 1; /* (n + 1)^2 - n^2, where n is the caller's calls so far */
         use->calls++;
         call_counts_add(&use->counts, nth);
     }
@@ -89,7 +89,7 @@ void learn_calls(struct learning *learning) {
     for (uint32_t i = 0; i < learning->learned.service_count; i++) {
         struct learned_service *service = &learning->learned.services[i];
         uint32_t kept = 0;
-        for (uint32_t k = 0; k < service->use_count; k++) { /* a use may have only calls that were repeated elsewhere */
+        for (uint32_t k = 0; k < service->use_count; k++) { /* drop a use whose calls were all retried elsewhere */
             if (service->uses[k].calls > 0 && service->uses[k].service != i) {
                 service->uses[kept++] = service->uses[k];
             } else {
@@ -117,7 +117,7 @@ void learn_pools(struct learning *learning) {
             events[count++].what = 2 * (uint64_t)i + 1;
         }
     }
-    for (uint32_t pass = 0; pass < 3; pass++) { /* by time, ends first; then by caller and service */
+    for (uint32_t pass = 0; pass < 3; pass++) { /* sort by time, ends first; then by caller and service */
         for (uint32_t i = 0; i < count; i++) {
             const struct visit *visit = &visits->items[events[i].what / 2];
             bool is_begin = (events[i].what & 1) != 0;

@@ -1,4 +1,4 @@
-/* How much a service can do: its nodes, their cores, and the time that a request needs at a core. */
+/* Learns a service's capacity: its nodes, their cores, and the time that a request needs on a core. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/study/learn/learning.h"
@@ -39,8 +39,8 @@ static void count_nodes(struct learning *learning) {
 
 /* ---- Cores ---- */
 
-/* `events`: the starts and ends of a node's busy intervals, in order. Returns the most intervals that overlap, and
- * notes for each how many others were open at its start. */
+/* `events` are the starts and ends of a node's busy intervals, in order. Returns the largest number of overlapping
+ * intervals, and records for each interval how many others were open at its start. */
 static uint32_t count_together(const struct sort_entry *events, uint32_t count, uint32_t *others) {
     uint32_t now = 0, most = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -147,7 +147,7 @@ static bool is_alone(struct learning *learning, const struct visit *visit, uint3
     return shows_work(visit) && !visit->is_repeated && (!service->is_limited || met < service->cores);
 }
 
-/* `met`: for each visit, the most others that overlapped with it. */
+/* `met` gives, for each visit, the largest number of other visits that overlapped with it. */
 static void add_work(struct learning *learning, const uint32_t *met) {
     const struct visits *visits = learning->visits;
     struct line *lines = memory_new(learning->spans->words.count, sizeof *lines);
@@ -200,7 +200,7 @@ static void learn_work(struct learning *learning, const uint32_t *others) {
     }
     uint32_t services = learning->learned.service_count;
     struct crowd *crowds = memory_new((uint64_t)services * (MOST_OTHERS + 1), sizeof *crowds);
-    uint32_t *met = memory_new(visits->count, sizeof *met); /* most others that overlapped with a visit */
+    uint32_t *met = memory_new(visits->count, sizeof *met); /* by visit: peak number of overlapping visits */
     for (uint32_t i = 0; i < visits->busy_count; i++) {
         uint32_t *most = &met[visits->busy[i].visit];
         *most = others[i] > *most ? others[i] : *most;

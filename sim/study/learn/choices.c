@@ -1,6 +1,6 @@
-/* How callers choose one of several nodes. Under each policy, we know how often a request should miss the nodes with
- * the fewest open requests: if a share f of the nodes has the fewest, one of 1 - f requests at random; with the better
- * of two nodes, (1 - f)^2; none if the caller compares all nodes. Requests in turn are easy to see. */
+/* Learns how callers choose one of several nodes. Each policy predicts how often a request misses the nodes with the
+ * fewest open requests. If a share f of the nodes has the fewest, a random choice misses with probability 1 - f, the
+ * better of two nodes with (1 - f)^2, and a comparison of all nodes never. Round-robin is easy to recognise. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/study/learn/learn.h"
@@ -9,16 +9,16 @@
 
 enum { MOST_NODES = 64, LEAST_MISSES = 20, LEAST_TURNS = 100 };
 
-struct choosing { /* among the nodes of one service */
+struct choosing { /* choices among the nodes of one service */
     uint32_t nodes[MOST_NODES];
-    uint32_t next[MOST_NODES]; /* chosen after this one, the last time */
+    uint32_t next[MOST_NODES]; /* by node: the node that was chosen after it last time */
     uint32_t open[MOST_NODES];
     uint32_t count, last;
     uint32_t choices, turns, misses;
     double of_random, of_two;
 };
 
-/* The place of a node; MOST_NODES if there are too many. */
+/* The index of a node, or MOST_NODES if there are too many nodes. */
 static uint32_t place_of(struct choosing *choosing, uint32_t node) {
     for (uint32_t i = 0; i < choosing->count; i++) {
         if (choosing->nodes[i] == node) {
@@ -39,7 +39,7 @@ static void choose(struct choosing *choosing, uint32_t chosen, uint32_t nodes) {
         with_fewest = choosing->open[i] < fewest ? 1 : with_fewest + (choosing->open[i] == fewest);
         fewest = choosing->open[i] < fewest ? choosing->open[i] : fewest;
     }
-    if (choosing->count == nodes) { /* all have shown themselves */
+    if (choosing->count == nodes) { /* every node has been seen */
         double others = 1 - (double)with_fewest / nodes;
         choosing->misses += choosing->open[chosen] > fewest;
         choosing->of_random += others;

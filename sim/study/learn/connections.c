@@ -56,7 +56,7 @@ void visits_find_connecting(struct visits *visits) {
             order[count++].what = i;
         }
     }
-    for (uint32_t pass = 0; pass < 3; pass++) { /* the sort is stable: the last key counts most */
+    for (uint32_t pass = 0; pass < 3; pass++) { /* the sort is stable, so the last key is the primary one */
         for (uint32_t i = 0; i < count; i++) {
             const struct visit *visit = &visits->items[order[i].what];
             order[i].key = pass == 0   ? sort_key_of(visit->called)

@@ -1,4 +1,4 @@
-/* Reads from disks, in our own traces. A disk has a queue of its own, so each read is a visit to another part of the
+/* Learns disk reads from our own traces. A disk has its own queue, so each read is a visit to a separate part of the
  * service. */
 #include "sim/base/memory.h"
 #include "sim/study/learn/parts.h"

@@ -1,4 +1,4 @@
-/* Attempts that fail or get no answer: how many, and whether a retry fails more often than a first attempt. */
+/* Attempts that fail or get no reply: how many, and whether a retry fails more often than a first attempt. */
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
 #include "sim/study/learn/learning.h"
@@ -14,7 +14,7 @@ struct retry_seen {
 
 struct tally {       /* of one service */
     double timeouts; /* sum of the times after which callers gave up */
-    uint32_t slow;   /* answers that came late because of a queue */
+    uint32_t slow;   /* replies that were late because of a queue */
     uint32_t late_errors, unanswered_again;
     struct retry_seen *retries;
 };
@@ -43,7 +43,7 @@ static void count_attempt(struct learned_failures *failures, struct tally *tally
 struct lasting {
     sim_time period; /* 0: no end */
     double again;    /* share of failures within the same period */
-    double fit;      /* logarithm of the likelihood of all retries */
+    double fit;      /* log-likelihood of all retries */
 };
 
 static double chance_of_same(const struct retry_seen *retry, sim_time period) {
@@ -67,7 +67,7 @@ static struct lasting try_period(const struct learned_failures *failures, const 
     return lasting;
 }
 
-/* The most likely period from 1 ms to 1 min, if it explains the retries clearly better than none. */
+/* The most likely period from 1 ms to 1 min, if it explains the retries clearly better than having no period. */
 static struct lasting find_lasting(const struct learned_failures *failures, const struct tally *tally, double first) {
     const double clearly = 5;
     struct lasting best = try_period(failures, tally, first, 0);

@@ -1,6 +1,6 @@
-/* Work that the traces do not show. Our own traces lack background work, and without `--trace-calls all` they have only
- * the slowest of several parallel calls. But they say when a request waited for a core. If
- * the node was not busy with visible work all that time, other work was ahead in the queue.
+/* Infers work that the traces do not show. Our own traces lack background work, and without `--trace-calls all` they
+ * have only the slowest of several parallel calls. But they say when a request waited for a core. If the node was not
+ * busy with visible work all that time, other work was ahead in the queue.
  *
  * If such work is steady, the requests cause it, and it grows with the load. So it is charged to the request that
  * waited behind it. On a node with one core it becomes that request's work; otherwise it becomes a batch of calls that
@@ -13,18 +13,18 @@
 
 #include <stdlib.h>
 
-enum { PERIODS = 10, LEAST_WAITS = 100, MOST_BATCHED = 2000000 /* calls that are added to one service */ };
+enum { PERIODS = 10, LEAST_WAITS = 100, MOST_BATCHED = 2000000 /* limit on the calls added to one service */ };
 
 struct hidden {     /* during one wait */
-    sim_time takes; /* time in which a core did no visible work */
-    sim_time work;  /* time of all cores for such work, since the last wait ended */
+    sim_time takes; /* time during which some core did no visible work */
+    sim_time work;  /* hidden work summed over all cores, since the last wait ended */
 };
 
 struct hiding { /* at one service */
     double work[PERIODS], sum, seen_work;
     uint32_t waits, visits, cores;
     bool has_calls;
-    double owed; /* part of a call that the last batch left over */
+    double owed; /* fraction of a call left over from the last batch */
 };
 
 enum moment { BUSY_ENDS, BUSY_BEGINS, WAIT_BEGINS, WAIT_ENDS };
@@ -33,7 +33,7 @@ static const struct busy *span_of(const struct visits *visits, uint64_t what) {
     return (what & 3) <= BUSY_BEGINS ? &visits->busy[what >> 2] : &visits->waits[what >> 2];
 }
 
-/* All begins and ends by node, and then by time. */
+/* Returns all starts and ends, sorted by node and then by time. */
 static struct sort_entry *sort_events(const struct visits *visits, uint32_t *count) {
     uint32_t most = 2 * (visits->busy_count + visits->wait_count);
     struct sort_entry *events = memory_new(most, sizeof *events), *spare = memory_new(most, sizeof *spare);
@@ -46,7 +46,7 @@ static struct sort_entry *sort_events(const struct visits *visits, uint32_t *cou
         events[(*count)++].what = i << 2 | WAIT_BEGINS;
         events[(*count)++].what = i << 2 | WAIT_ENDS;
     }
-    for (uint32_t pass = 0; pass < 3; pass++) { /* the sort is stable: the last key counts most */
+    for (uint32_t pass = 0; pass < 3; pass++) { /* the sort is stable, so the last key is the primary one */
         for (uint32_t i = 0; i < *count; i++) {
             uint64_t what = events[i].what;
             const struct busy *span = span_of(visits, what);
@@ -62,8 +62,8 @@ static struct sort_entry *sort_events(const struct visits *visits, uint32_t *cou
 }
 
 /* The most requests that one node served at a time. Work that several requests waited for is in the trace of each, so
- * it looks like more cores. But all cores are busy whenever a wait ends. So a number does not count if it is a hundred
- * times as rare as waits. */
+ * it looks like more cores. But all cores are busy whenever a wait ends. So a level of concurrency is ignored if it is
+ * a hundred times rarer than waits. */
 static uint32_t count_cores(const struct sort_entry *events, uint32_t count) {
     struct durations together = {0};
     uint32_t now = 0, waits = 0;
@@ -163,7 +163,7 @@ static bool is_steady(const struct hiding *service) {
     return service->waits >= LEAST_WAITS && service->seen_work > 0;
 }
 
-/* Requests that timed out are hidden work too, but the scenario has these already. */
+/* Requests that timed out are hidden work too, but the scenario already produces them. */
 static bool has_many_timeouts(const struct visits *visits) {
     uint32_t unanswered = 0;
     for (uint32_t i = 0; i < visits->count; i++) {
@@ -172,7 +172,7 @@ static bool has_many_timeouts(const struct visits *visits) {
     return unanswered > visits->request_count / 100;
 }
 
-/* The visit becomes one of a batch; the others together do `work`. */
+/* Makes the visit part of a batch, whose other visits together do `work`. */
 static void add_batch(struct visits *visits, uint32_t index, struct hiding *service, sim_time work) {
     uint32_t name = visits_name_part(visits, visits->items[index].service, "batch");
     uint32_t batch = visits_put_before(visits, index, name, VISIT_BATCH);

@@ -1,4 +1,4 @@
-/* The scenario as text. Each value has a comment that says how many spans it comes from. */
+/* Writes the scenario as text. Each value has a comment that says how many spans it comes from. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/scenario/fit.h"
@@ -19,7 +19,7 @@ static bool is_among(const char *const *names, const char *name) {
     return *names != NULL;
 }
 
-/* Whether another one has this name, or it means something else in a scenario. */
+/* Whether the name is already in use, or is reserved in scenarios. */
 static bool is_taken(char *const *names, uint32_t count, const char *name) {
     for (uint32_t i = 0; i < count; i++) {
         if (strcmp(name, names[i]) == 0) {
@@ -130,7 +130,8 @@ static void write_unknown(const struct writing *writing) {
     }
 }
 
-/* Traces begin in a system at work, and a run with empty queues: long enough for these to fill. */
+/* Traces begin in a busy system, but a run begins with empty queues. The warm-up must be long enough for them to
+ * fill. */
 static sim_time warmup_of(const struct learned *learned, sim_time takes) {
     sim_time longest = SIM_SECOND;
     for (uint32_t i = 0; i < learned->load_count; i++) {

@@ -5,9 +5,9 @@
 #include "sim/base/sort.h"
 #include "sim/study/learn/learn.h"
 
-/* At the service where the most requests nearly timed out in a queue. */
+/* Overload at the service where the most requests nearly timed out in a queue. */
 struct overload {
-    uint32_t unanswered, slow; /* attempts that timed out because of it, and those that nearly did */
+    uint32_t unanswered, slow; /* attempts that timed out because of the overload, and those that nearly did */
     sim_time queued;           /* a slow request waited longer than this in queues */
 };
 
@@ -16,7 +16,7 @@ struct learning {
     const struct visits *visits;
     struct learned learned;
     struct overload overload;
-    uint32_t *service_of;             /* by word: index + 1 */
+    uint32_t *service_of;             /* by word: the service's index + 1 */
     struct sort_entry *order, *spare; /* room for all visits */
 };
 
@@ -29,7 +29,8 @@ void learn_calls(struct learning *learning);    /* calls.c; after the pools */
 void learn_failures(struct learning *learning); /* failures.c; after the capacity, before the calls */
 void learn_loads(struct learning *learning);    /* loads.c */
 
-/* Fills in `shares` and the paths of all services (paths.c). `calls`: all that count, by caller and then by service. */
+/* Fills in `shares` and the paths of all services (paths.c). `calls` lists all calls that count, sorted by caller and
+ * then by service. */
 void learn_shares(struct learning *learning, const struct sort_entry *calls, uint32_t count);
 
 /* Counts the call number `nth`, from 0, of one visit. */
@@ -38,7 +39,7 @@ void learned_paths_free(struct learned_service *service);
 
 /* retries.c */
 void retries_add(struct learned_retries *retries, const struct visit *visit);
-void retries_finish(struct learned_retries *retries); /* after the last one */
+void retries_finish(struct learned_retries *retries); /* call it after the last retry was added */
 void retries_free(struct learned_retries *retries);
 
 #endif

@@ -20,9 +20,9 @@ struct turn {           /* of one visit */
     sim_time acquired;  /* when it got the lock */
     sim_time asked;     /* when it began to wait for it */
     sim_time overtaken; /* the latest start of a visit that got the lock before it */
-    bool has_waited;    /* the visit before it had not ended when it began */
+    bool has_waited;    /* the previous holder had not ended when this visit began */
     bool is_waiting;    /* its calls from `asked` on only wait for the lock */
-    uint32_t locked;    /* visit for what it does under the lock */
+    uint32_t locked;    /* the visit that represents its work under the lock */
 };
 
 /* ---- Which services have a lock ---- */
@@ -37,7 +37,7 @@ static double shortfall(const struct durations *ends, sim_time holding) {
     return sum / ends->count / (double)holding;
 }
 
-/* `order`: the visits of one service, by their ends. */
+/* `order` lists the visits of one service, sorted by end time. */
 static bool takes_turns(const struct visits *visits, const struct sort_entry *order, uint32_t count, sim_time holding) {
     struct durations ends = {0}, by_chance = {0}, alone = {0};
     double total = 0, queued = 0;
@@ -57,7 +57,8 @@ static bool takes_turns(const struct visits *visits, const struct sort_entry *or
     durations_sort(&by_chance);
     bool is_serial = shortfall(&by_chance, holding) > 3 * shortfall(&ends, holding) + 0.01;
     durations_sort(&alone);
-    /* If a request takes much longer than a turn even when it is alone, its turn may be anywhere in that time. */
+    /* If a request takes much longer than the holding time even without contention, it may hold the lock at any point
+     * during that time. */
     bool is_at_end = alone.count < LEAST_ALONE || durations_quantile(&alone, 0.5) <= 2 * holding;
     free(alone.items);
     free(ends.items);
@@ -67,7 +68,7 @@ static bool takes_turns(const struct visits *visits, const struct sort_entry *or
     return is_serial && !is_core && is_at_end;
 }
 
-/* Whether requests take turns at this service; if so, notes when each did. */
+/* Whether requests take turns at this service. If so, records when each had its turn. */
 static bool find_turns(const struct visits *visits, const struct sort_entry *order, uint32_t count, struct turn *turns,
                        bool *is_serial) {
     struct durations gaps = {0};
@@ -175,8 +176,8 @@ static void add_locked_visits(struct visits *visits, struct turn *turns, const b
         if (turns[i].holding == 0 || is_gone[i]) {
             continue;
         }
-        /* The scenario's lock serves in order. So a visit that was overtaken asks for it after those that overtook
-         * it. */
+        /* The scenario's lock is first come, first served. So a visit that was overtaken must request it after the
+         * visits that overtook it. */
         sim_time asked = turns[i].overtaken > turns[i].asked ? turns[i].overtaken : turns[i].asked;
         asked = turns[i].has_waited ? asked : turns[i].acquired;
         visit->held = asked > turns[i].asked ? asked - turns[i].asked : 0;

@@ -42,8 +42,8 @@ uint32_t visits_put_before(struct visits *visits, uint32_t visit, uint32_t servi
 
 enum { SPLIT_MOST_NODES = 16 };
 
-/* `order`: the visits of one service, by node. A node that serves nearly everything is a leader, and the other nodes do
- * not count. */
+/* `order` lists the visits of one service, sorted by node. A node that serves nearly everything is a leader, and the
+ * other nodes do not count. */
 static bool is_unequal(const struct sort_entry *order, uint32_t count) {
     uint32_t nodes = 0, most = 0;
     double squares = 0;
@@ -66,7 +66,7 @@ static uint32_t name_node(struct visits *visits, uint32_t service, uint32_t node
     return says_both ? node : visits_name_part(visits, service, of_node);
 }
 
-/* Attempts that were repeated stay with the router: their node may never have shown a span. */
+/* Attempts that were repeated stay with the router: their node may never have recorded a span. */
 static void split(struct visits *visits, const struct sort_entry *order, uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
         uint32_t index = (uint32_t)order[i].what, service = visits->items[index].service;

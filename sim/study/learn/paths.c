@@ -1,5 +1,5 @@
-/* Which calls of a service come together. A cache miss brings a query and a write to the cache, and each endpoint has
- * its own calls. If no simple rule describes that, the scenario lists the paths that requests take. */
+/* Learns which calls of a service occur together. A cache miss causes a query and a write to the cache, and each
+ * endpoint has its own calls. If no simple rule describes that, the scenario lists the paths that requests take. */
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
 #include "sim/study/learn/learning.h"
@@ -93,7 +93,7 @@ void learned_paths_free(struct learned_service *service) {
     service->path_count = 0;
 }
 
-/* NULL if there are too many. */
+/* Returns NULL if there are too many paths. */
 static struct learned_path *path_at(struct learned_service *service, uint32_t operation, uint64_t called) {
     for (uint32_t i = 0; i < service->path_count; i++) {
         if (service->paths[i].operation == operation && service->paths[i].called == called) {
@@ -158,7 +158,7 @@ static int compare_paths(const void *a, const void *b) {
 
 /* ---- The choice ---- */
 
-/* Whether some visits call the service more often than others that call it. */
+/* Whether the visits that call the service differ in how often they call it. */
 static bool varies(const struct call_counts *counts) {
     return counts->with[counts->most - 1] < counts->with[0];
 }

@@ -1,8 +1,8 @@
 /* Services that call in rounds: several calls at once, and the next ones when all of these have ended.
  *
  * A station makes its calls either one after another or all at once. So each round of several calls becomes a visit of
- * its own, which the service calls in turn. Rounds of about the same size share a name. That keeps together what
- * belongs together: a request that makes one large round often makes a second one. */
+ * its own, which the service calls in turn. Rounds of about the same size share a name. That preserves a correlation: a
+ * request that makes one large round often makes a second one. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/study/learn/parts.h"
@@ -15,7 +15,7 @@ enum { RARE = 50 };
 
 struct order_of_calls { /* of one service */
     uint32_t visits;
-    uint32_t parallel, in_turn; /* calls after the first of their visit */
+    uint32_t parallel, in_turn; /* counts of calls, excluding the first call of each visit */
     bool has_pool;
 };
 

@@ -13,7 +13,7 @@
 
 #define MOST_BYTES ((size_t)1 << (sizeof(size_t) > 4 ? 32 : 30))
 
-#define LONGEST_SPAN (INT64_C(10) * 24 * 3600 * SIM_SECOND) /* longer ones have a wrong time */
+#define LONGEST_SPAN (INT64_C(10) * 24 * 3600 * SIM_SECOND) /* a longer span must have a wrong timestamp */
 
 enum { KEY_BYTES = 64, WORD_BYTES = 200 };
 
@@ -81,16 +81,16 @@ static void read_list(struct reading *reading, void (*read)(struct reading *read
 
 /* ---- Attributes ---- */
 
-/* What we look for in the attributes of a span, a resource or a process. Of several names for the same, the first in
- * this list counts. */
+/* The facts that we look for in the attributes of a span, a resource or a process. If several names give the same fact,
+ * the first in this list wins. */
 struct facts {
     char service[WORD_BYTES], node[WORD_BYTES], peer[WORD_BYTES], part[16];
-    uint32_t node_rank, peer_rank; /* 0: none yet; otherwise lower ones count */
-    int kind;                      /* enum seen_kind; -1: not said */
+    uint32_t node_rank, peer_rank; /* 0 means not found yet; otherwise the lowest rank wins */
+    int kind;                      /* enum seen_kind; -1 if not given */
     bool is_error;
 };
 
-/* OpenTelemetry's semantic conventions, with names of older versions, and Jaeger's. */
+/* Attribute names from OpenTelemetry's semantic conventions, including older versions, and from Jaeger. */
 static const char *const node_names[] = {
     "service.instance.id", "k8s.pod.name", "container.id", "host.name", "host.id", "hostname", "ip", NULL};
 static const char *const peer_names[] = {"spacelike.peer",

@@ -1,4 +1,4 @@
-/* Spans from files of OpenTelemetry and Jaeger, in one form.
+/* Reads spans from OpenTelemetry and Jaeger files into a common form.
  *
  * OTLP as JSON: opentelemetry-proto, trace/v1/trace.proto, one object for the whole file or one on each line. Jaeger's
  * JSON, as its query service and its page give it: {"data": [{"traceID": ..., "spans": [...], "processes": {...}}]}. */
@@ -10,15 +10,16 @@
 
 enum { SPANS_MOST = 20000000, SPANS_NO_WORD = 0 };
 
-/* What a span is. Those from SEEN_WAIT on are in Spacelike's own traces only, which also say what a node waited for. */
+/* The kind of a span. The kinds from SEEN_WAIT on occur only in Spacelike's own traces, which also say what a node
+ * waited for. */
 enum seen_kind {
     SEEN_INTERNAL,
     SEEN_SERVER,  /* a service handles a request, or a message */
     SEEN_CLIENT,  /* a service calls another one, or sends it a message */
-    SEEN_CALL,    /* the same in our own traces, which name the called node */
+    SEEN_CALL,    /* a call in our own traces, which name the called node */
     SEEN_WAIT,    /* for a core */
     SEEN_SERVICE, /* at a core */
-    SEEN_NETWORK, /* a message is on its way */
+    SEEN_NETWORK, /* a message is in flight */
     SEEN_CONNECTION,
     SEEN_RETRY, /* waiting for a reply that did not arrive in time, or between two attempts */
     SEEN_OTHER, /* disks, batches, leaders */
@@ -30,11 +31,11 @@ struct seen_span {
     uint32_t service, node, name; /* words */
     uint32_t peer;                /* word of the called service, or node in our own traces; SPANS_NO_WORD: unknown */
     uint8_t kind;                 /* enum seen_kind */
-    bool is_error, is_ok;         /* neither: it does not say */
+    bool is_error, is_ok;         /* both are false if the span has no status */
     bool is_unanswered;           /* the caller gave up; own traces only */
 };
 
-/* Each different name once. Word 0 is empty. */
+/* A table that stores each distinct name once, as a numbered word. Word 0 is empty. */
 struct words {
     char **items;
     uint32_t count;
@@ -54,9 +55,9 @@ struct seen_spans {
 
 /* Adds the spans of a file. False with a message in `error`. */
 bool spans_read_file(struct seen_spans *spans, const char *path, struct text *error);
-/* The same from text; `name` is for messages. */
+/* Like spans_read_file, but reads from `text`. `name` is used in messages. */
 bool spans_read_text(struct seen_spans *spans, const char *name, const char *text, size_t length, struct text *error);
-/* Removes the traces that begin in this first part of the time that all of them cover. */
+/* Removes the traces that begin within the first `part` of the traced time. */
 void spans_skip(struct seen_spans *spans, sim_time part);
 void seen_spans_free(struct seen_spans *spans);
 

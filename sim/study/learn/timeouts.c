@@ -27,8 +27,8 @@ static sim_time round_down(sim_time time) {
     return time / unit * unit;
 }
 
-/* The timeout of `calls`, which go from one service to another; 0: they show none. Other errors come sooner, and a few
- * calls notice their timeout late. So this takes the longest duration that enough failures share. */
+/* Returns the timeout of `calls`, which go from one service to another, or 0 if they show none. Other errors come
+ * sooner, and a few calls notice their timeout late. So this takes the longest duration that enough failures share. */
 static sim_time find_timeout(const struct visits *visits, const struct sort_entry *calls, uint32_t count) {
     sim_time *failures = memory_new(count, sizeof *failures), timeout = 0;
     uint32_t failed = 0, slow = 0;

@@ -12,13 +12,13 @@
 
 #define NO_SPAN UINT32_MAX
 
-enum { MOST_CALLERS = 1000 }; /* looked at, in a chain of calls */
+enum { MOST_CALLERS = 1000 }; /* limit on the callers examined in a chain of calls */
 
 /* Where the children of a span belong. */
 struct place {
-    uint32_t request; /* from outside; NO_VISIT: none yet */
-    uint32_t visit;   /* that makes their calls; NO_VISIT: the client makes them */
-    uint32_t call;    /* a call in progress whose service has not shown a span yet; NO_VISIT: none */
+    uint32_t request; /* the external request; NO_VISIT if there is none yet */
+    uint32_t visit;   /* the visit that makes their calls; NO_VISIT if the client makes them */
+    uint32_t call;    /* a call in progress for which the service has no span yet; NO_VISIT if none */
 };
 
 struct family {
@@ -160,7 +160,7 @@ static void add_wait(struct visits *visits, uint32_t visit, sim_time from, sim_t
     visits->waits[visits->wait_count++] = (struct busy){.visit = visit, .from = from, .until = until};
 }
 
-/* The difference of the caller's span and the service's is the network's, there and back. */
+/* The caller's span minus the service's span is the network's round-trip time. */
 static void add_ways_around(struct visits *visits, const struct visit *visit) {
     sim_time both = (visit->returned - visit->called) - (visit->until - visit->from);
     uint32_t caller = visit->caller == NO_VISIT ? SPANS_NO_WORD : visits->items[visit->caller].service;
@@ -185,7 +185,7 @@ static struct place begin_request(struct placing *placing, const struct seen_spa
 
 /* ---- Spans of any system ---- */
 
-/* A service shows a span of its own. */
+/* Handles a span that a service recorded itself. */
 static struct place enter_service(struct placing *placing, struct place place, const struct seen_span *span) {
     struct visits *visits = &placing->visits;
     if (place.call != NO_VISIT && visits->items[place.call].is_unseen) {
@@ -214,7 +214,7 @@ static struct place enter_service(struct placing *placing, struct place place, c
     return place;
 }
 
-/* A service calls another one, which may show a span of its own, or not. */
+/* Handles a call to another service, which may or may not record its own span. */
 static struct place begin_call(struct placing *placing, struct place place, const struct seen_span *span) {
     struct words *words = &placing->spans->words;
     uint32_t called = span->peer;
@@ -293,7 +293,7 @@ static void add_segment(struct placing *placing, const struct place *place, cons
     uint32_t index = is_read || waits_to_read ? visits_add_read(visits, place->visit, span) : place->visit;
     struct visit *visit = &visits->items[index];
     sim_time takes = span->until - span->from;
-    if (span->kind == SEEN_RETRY) { /* it fills a call that timed out, or else is a pause between two calls */
+    if (span->kind == SEEN_RETRY) { /* the span covers a call that timed out, or a pause between two calls */
         if (span->peer == visit->node && span->from == visit->called) {
             visit->is_repeated = visit->is_unanswered = visit->has_failed = true;
         }
@@ -357,10 +357,10 @@ static void place_all(struct placing *placing, const struct family *family, cons
     free(stack);
 }
 
-/* ---- Calls of one visit among each other ---- */
+/* ---- Relations between the calls of one visit ---- */
 
 struct calls {
-    sim_time covered; /* until when the visit has waited for calls */
+    sim_time covered; /* the time until which the visit has waited for calls */
     uint32_t last;    /* its latest call */
 };
 

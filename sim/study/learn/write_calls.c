@@ -1,4 +1,4 @@
-/* The calls of a service as its "uses", and how a caller routes and retries. */
+/* Writes the calls of a service as its "uses", and how a caller routes and retries. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/scenario/fit.h"
@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-enum { MOST_COUNT = 1000 }; /* of one use in a scenario */
+enum { MOST_COUNT = 1000 }; /* largest count of one use in a scenario */
 
 void write_route(struct text *out, const struct learned_service *called) {
     text_add(out, called->policy == POLICY_IN_TURN ? ", \"route\": \"round-robin\"" : "");
@@ -39,8 +39,8 @@ static uint32_t end_of_entry(const struct call_counts *counts, uint32_t from) {
     return until;
 }
 
-/* Numbers of calls differ between visits: an entry for the first call, one for the second, and so on. `path`: NULL, or
- * its name. */
+/* The number of calls varies between visits, so this writes one entry for the first call, one for the second, and so
+ * on. `path` is the name of the path, or NULL. */
 static void write_use(struct writing *writing, const struct learned_service *service, const struct learned_use *use,
                       const struct call_counts *counts, const char *path) {
     struct text *out = writing->out;

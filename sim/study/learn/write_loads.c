@@ -1,4 +1,4 @@
-/* The requests from outside as the workloads of the scenario. */
+/* Writes the external requests as the workloads of the scenario. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/scenario/fit.h"
@@ -96,7 +96,7 @@ static void write_arrivals(struct writing *writing, const struct learned_load *l
     write_ramp(writing, &starts);
 }
 
-/* Each client keeps to one of several nodes. */
+/* Whether each client sticks to one of several nodes. */
 static bool is_sticky(const struct learned_load *load, const struct learned_service *target) {
     return target->nodes > 1 && load->gaps.count >= 20 && load->stays >= 0.99 * load->gaps.count;
 }

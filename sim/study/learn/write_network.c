@@ -1,4 +1,4 @@
-/* The times of messages as the network of the scenario. */
+/* Writes the message latencies as the network of the scenario. */
 #include "sim/scenario/fit.h"
 #include "sim/study/learn/writing.h"
 
@@ -19,8 +19,7 @@ static const char *next_place(const struct writing *writing, uint32_t word, uint
     return NULL;
 }
 
-/* Whether messages on this route differ in latency from all messages, so that the network's latency does not fit
- * them. */
+/* Whether this route's latency differs so much from that of all messages that the network's latency does not fit it. */
 static bool differs(const struct learned_way *way, const struct durations *all) {
     static const double shares[] = {0.1, 0.5, 0.9};
     for (size_t i = 0; i < sizeof shares / sizeof *shares; i++) {
@@ -43,7 +42,7 @@ static void write_instant(struct writing *writing, const char *one, const char *
     }
 }
 
-/* Without a client's span, the way to the first service is unknown, and the latencies in the traces lack it. */
+/* Without a client's span, the latency to the first service is unknown, and the traced latencies do not include it. */
 static void write_links(struct writing *writing) {
     const struct learned *learned = writing->learned;
     struct text *out = writing->out;

@@ -1,13 +1,13 @@
-/* A service as a system of the scenario. */
+/* Writes a service as a system of the scenario. */
 #include "sim/base/units.h"
 #include "sim/scenario/fit.h"
 #include "sim/study/learn/writing.h"
 
-/* If no request waited for a core, the scenario has this many times the cores that were seen busy. With only those
+/* If no request waited for a core, the scenario has this many times as many cores as were seen busy. With only those
  * cores, one more request would have to wait, and no trace shows that. */
 enum { UNLIMITED = 10, MOST_CORES = 100000 };
 
-/* `,\n      "KEY": DISTRIBUTION`, and what it comes from. */
+/* `,\n      "KEY": DISTRIBUTION`, with a comment on its source. */
 static void add_times(struct writing *writing, const char *before, const char *key, const struct durations *durations) {
     text_add(writing->out, "%s\"%s\": ", before, key);
     if (durations_are_zero(durations)) {

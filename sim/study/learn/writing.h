@@ -14,7 +14,7 @@ struct writing {
     struct text *out;
 };
 
-/* A valid name like `from` that none of the others has; free() it. */
+/* Returns a valid name that resembles `from` and is not in `names`; free() it. */
 char *new_scenario_name(char *const *names, uint32_t count, const char *from);
 
 /* For comments: "3 spans", "p50 1 ms, p99 2 ms". */
@@ -26,7 +26,7 @@ void write_system(struct writing *writing, uint32_t index);
 void write_uses(struct writing *writing, const struct learned_service *service);
 void write_loads(struct writing *writing);
 
-/* Further members of a use or a workload, each after a comma, if there is something to say (write_calls.c). */
+/* These write optional members of a use or a workload, each after a comma (write_calls.c). */
 void write_route(struct text *out, const struct learned_service *called);
 void write_retries(struct text *out, const struct learned_retries *retries);
 
