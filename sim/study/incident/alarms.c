@@ -58,10 +58,10 @@ static struct ended *list_ended(const struct run *run, const struct scrapes *scr
 
 struct between {      /* two scrapes */
     double failures;  /* share */
-    double slow;      /* share of those that succeeded */
+    double slow;      /* share of the successful requests that were slow */
     double mean_p99;  /* mean of the servers' own p99s, in nanoseconds */
     uint32_t servers; /* servers that replied */
-    node_id slowest;  /* by its own p99 */
+    node_id slowest;  /* the server with the highest p99 */
     sim_time slowest_p99;
 };
 

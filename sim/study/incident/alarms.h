@@ -8,7 +8,7 @@ void alarms_of_clients(const struct run *run, const struct scrapes *scrapes, sim
                        struct telemetry_report *report);
 void alarms_of_nodes(const struct run *run, const struct scrapes *scrapes, struct telemetry_report *report);
 
-/* Adds a hint for the caller to fill in. At first it says that nothing has shown the incident. */
+/* Adds a hint for the caller to fill in. Its initial state means that the incident was not detected. */
 struct telemetry_hint *telemetry_add_hint(struct telemetry_report *report, const char *source);
 
 #endif

@@ -27,7 +27,7 @@ static void quote(const cJSON *line, const char *key, const char *separator, str
     }
 }
 
-/* The first line after the incident began, whatever it is about. */
+/* Finds the first log line after the incident began, whatever its subject. */
 static void look_at_log(const struct run_log *log, struct telemetry_report *report) {
     struct telemetry_hint *hint = telemetry_add_hint(report, "log");
     snprintf(hint->watched, sizeof hint->watched, "first line");

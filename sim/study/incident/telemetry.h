@@ -11,7 +11,7 @@ enum { TELEMETRY_HINTS = 9 };
 struct telemetry_hint {
     const char *source; /* "metrics", "log", "traces" */
     char watched[80];   /* "p99 of all over 100 ms" */
-    sim_time at;        /* SIM_NEVER: it did not show the incident */
+    sim_time at;        /* when it showed the incident; SIM_NEVER if it never did */
     char said[320];     /* the machines or the wait that it named; may be empty */
 };
 

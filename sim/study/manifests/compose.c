@@ -29,7 +29,7 @@ static const char *path_beside(struct reading_state *state, const char *file, co
     return arena_format(&state->manifests->arena, "%.*s%.4000s", length, file, path);
 }
 
-/* The first document of the file that a value names; missing after a problem. */
+/* Returns the first document of the file that a value names. After a problem, the result is a missing value. */
 static struct keyed read_named_file(struct reading_state *state, const struct keyed *at) {
     const char *name = reading_text(state, at), *problem = "too many files";
     if (name == NULL) {
@@ -63,7 +63,7 @@ static void read_replicas(struct reading_state *state, const struct keyed *item,
         }
         reading_whole(state, &at, 0, MANIFESTS_MOST_REPLICAS, &service->replicas);
     }
-    service->has_replicas = true; /* nothing but these keys changes the number */
+    service->has_replicas = true; /* only these keys can change the number of replicas */
 }
 
 static void read_limits(struct reading_state *state, const struct keyed *item, struct deployed *service) {

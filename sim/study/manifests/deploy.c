@@ -21,7 +21,7 @@ struct deploying {
     const struct scenario *scenario;
     struct scenario_edit edit;
     struct deploy_match *matches;
-    double *busy_cores;     /* by system, of all its nodes together */
+    double *busy_cores;     /* by system: busy cores, summed over all its nodes */
     const char **balancers; /* by system: name of the balancer added in front of it; NULL: none */
     struct text *summary;
 };
@@ -265,7 +265,7 @@ static void set_mesh_route(struct deploying *deploying, const cJSON *caller, con
     }
 }
 
-/* `caller`: a use or a workload, which names the called system under `key`. */
+/* `caller` is a use or a workload that names the called system under `key`. */
 static void redirect_caller(struct deploying *deploying, const cJSON *caller, const char *key) {
     uint32_t called = system_named(deploying->scenario, cJSON_GetStringValue(json_get(caller, key)));
     if (called == UINT32_MAX || deploying->matches[called].service == NULL) {

@@ -9,12 +9,12 @@
 struct deploy_order {
     const struct manifests *manifests; /* finished, with at least one service */
     const struct model_list *models;
-    const char *const *traced; /* names of the services in the traces; NULL: the scenario is from deploy_outline */
+    const char *const *traced; /* names of the services in the traces; NULL if the scenario comes from deploy_outline */
     uint32_t traced_count;
 };
 
-/* A scenario with a station for each service, in their order, and with assumed times and load. `files`: for the title.
- */
+/* Writes a scenario with a station for each service, in order, and with assumed times and load. `files` is used in the
+ * title. */
 void deploy_outline(const struct manifests *manifests, const char *files, struct text *out);
 
 /* Adds what the manifests say to the text of a scenario. `summary` gets sentences on which names matched and what was
@@ -26,7 +26,7 @@ bool deploy_apply(const struct deploy_order *order, const char *scenario, struct
 struct deploy_match {
     const struct deployed *service; /* NULL: none */
     bool is_part;                   /* the system is one node of the service, or its inner calls */
-    uint32_t equals;                /* services that match as well as this one, itself included */
+    uint32_t equals;                /* number of services that match equally well, including this one */
 };
 
 /* The service of each system; the caller frees the array. */

@@ -1,5 +1,5 @@
-/* A first scenario from manifests alone. They say which services there are and which name each other, but nothing about
- * times and load: these are assumed, and the scenario says so. */
+/* Writes a first scenario from manifests alone. They say which services exist and which refer to each other, but
+ * nothing about times and load. These are assumed, and the scenario says so. */
 #include "sim/base/memory.h"
 #include "sim/scenario/reader.h"
 #include "sim/study/manifests/deploy.h"
@@ -23,17 +23,17 @@ enum search_state { NOT_SEEN, ON_PATH, FINISHED };
 
 struct outlined {
     char name[120];
-    uint32_t *calls, call_count; /* without calls that close a cycle */
+    uint32_t *calls, call_count; /* its calls, except those that would close a cycle */
     uint32_t depth;              /* calls in the longest chain that begins here */
     enum search_state state;
     bool is_called, is_entry, is_behind_exposed;
-    double visits; /* for one request at each entry */
+    double visits; /* number of visits if each entry gets one request */
 };
 
 struct outline {
     const struct manifests *manifests;
     struct outlined *services;
-    uint32_t *finished, finished_count; /* each service after those that it calls */
+    uint32_t *finished, finished_count; /* services in post-order: each comes after those that it calls */
     uint32_t entry_count;
     bool calls_one; /* each request calls only one dependency, to limit the number of calls */
     struct text dropped;
@@ -221,8 +221,7 @@ void deploy_outline(const struct manifests *manifests, const char *files, struct
                               .finished = memory_new(manifests->count, sizeof *outline.finished)};
     struct text title = {0};
     choose_names(&outline);
-    for (uint32_t i = 0; i < 2 * manifests->count;
-         i++) { /* from the exposed services first, so that their calls stay */
+    for (uint32_t i = 0; i < 2 * manifests->count; i++) { /* start at exposed services, so that their calls are kept */
         if (i >= manifests->count || manifests->services[i]->is_exposed) {
             follow_calls(&outline, i % manifests->count);
         }

@@ -1,6 +1,6 @@
-/* Kubernetes objects that run pods, and those that refer to pods: Services, Ingresses,
- * autoscalers, ConfigMaps, and Istio's VirtualServices. A second object of the same name overrides the values that it
- * has, as a simple patch does.
+/* Kubernetes objects that run pods, and those that refer to pods: Services, Ingresses, autoscalers, ConfigMaps, and
+ * Istio's VirtualServices. A second object of the same name overrides only the values that it sets, as a simple patch
+ * does.
  *
  * Sources: the Kubernetes API reference (apps/v1, core/v1, autoscaling/v2, networking/v1); Istio, "Virtual Service". */
 #include "sim/study/manifests/reading.h"
@@ -259,7 +259,7 @@ static void connect_autoscaler(struct reading_state *state, const struct related
     }
 }
 
-/* Replaces the stand-ins of read_environment. */
+/* Replaces the placeholders that read_environment left. */
 static void connect_config_map(struct reading_state *state, const struct related_object *object) {
     const struct keyed at = {.value = object->value}, data = reading_get(state, &at, "data");
     size_t length = object->name != NULL ? strlen(object->name) : 0;
@@ -285,7 +285,7 @@ static void connect_config_map(struct reading_state *state, const struct related
     }
 }
 
-/* Routes are tried in their order, so the last one is for the usual request. */
+/* Routes are tried in order, so the last one is the default for ordinary requests. */
 static void connect_virtual_service(struct reading_state *state, const struct related_object *object) {
     const struct keyed at = {.value = object->value}, routes = reading_get(state, &at, "spec.http");
     uint32_t count = reading_count(state, &routes, SHAPE_LIST), retries = 0;
@@ -320,7 +320,7 @@ void kubernetes_connect(struct reading_state *state) {
     static const struct {
         const char *kind;
         void (*connect)(struct reading_state *state, const struct related_object *object);
-    } kinds[] = {{"Service", connect_service}, /* first, because others use the names of Services */
+    } kinds[] = {{"Service", connect_service}, /* must be first, because other kinds use the names of Services */
                  {"Ingress", connect_ingress},
                  {"HorizontalPodAutoscaler", connect_autoscaler},
                  {"ConfigMap", connect_config_map},

@@ -46,7 +46,7 @@ static bool recognise_json(struct json_pull *pull) {
         }
         if (text_has_word("resourceSpans batches spans", key) ||
             (strcmp(key, "data") == 0 && json_pull_peek(pull) == '[')) {
-            return false; /* traces, which may be long */
+            return false; /* the file has traces, which may be long */
         }
         json_pull_skip(pull);
     }
@@ -194,8 +194,8 @@ static bool is_address_variable(const char *name) {
     return false;
 }
 
-/* Hosts in "cart:7070", "postgres://user:secret@db/shop" and DB_HOST=db, but not in POSTGRES_USER=db. Requests do not
- * wait for the collector of traces. */
+/* Finds hosts in "cart:7070", "postgres://user:secret@db/shop" and DB_HOST=db, but not in POSTGRES_USER=db. Requests do
+ * not wait for the collector of traces. */
 static void add_calls_of_variable(struct hosts *hosts, struct deployed *caller, const struct named_text *variable) {
     static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
     const char *text = variable->text;

@@ -46,9 +46,9 @@ struct deployed {
     struct mesh_route route;
     bool is_exposed;                     /* external clients can reach it */
     struct named_texts labels, selector; /* all labels of its pods; the labels that select them */
-    struct named_texts aliases;          /* its other names, without texts */
+    struct named_texts aliases;          /* its other names; the texts are unused */
     struct named_texts environment;
-    struct named_texts needs; /* names of services, without texts */
+    struct named_texts needs; /* names of the services that it needs; the texts are unused */
     struct named_texts profiles;
     uint32_t *calls, call_count; /* after manifests_finish: the services that it names, by index */
 };
@@ -69,8 +69,9 @@ void manifests_free(struct manifests *manifests); /* NULL is allowed */
 /* Whether the text looks like a Compose or Kubernetes file, in YAML or JSON. */
 bool manifests_recognise(const char *text, size_t length);
 
-/* Adds what a file says; later files override earlier ones. `path` is for messages, and its folder for .env and for
- * the files that it names. False with "file:line:column: key: found ...; expected ..." in `error`. */
+/* Adds what a file says; later files override earlier ones. `path` is used in messages; .env and the files that the
+ * file names are looked up in its folder. Returns false with "file:line:column: key: found ...; expected ..." in
+ * `error`. */
 bool manifests_read(struct manifests *manifests, const char *path, const char *text, size_t length, struct text *error);
 
 /* Call it once, after the last file: connects objects that name each other, and removes services that do not run. */

@@ -15,8 +15,9 @@ struct name_table {
     uint32_t count, size;
 };
 
-void name_table_put(struct name_table *table, const char *name, const void *thing); /* replaces an earlier one */
-const void *name_table_get(const struct name_table *table, const char *name);       /* NULL: none */
+/* Replaces an earlier item of that name. */
+void name_table_put(struct name_table *table, const char *name, const void *thing);
+const void *name_table_get(const struct name_table *table, const char *name); /* NULL: none */
 void name_table_free(struct name_table *table);
 
 #endif

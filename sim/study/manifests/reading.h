@@ -31,8 +31,8 @@ struct reading_state {
     bool interpolates; /* ${NAME} in values is replaced */
     struct name_table variables; /* variables from .env files */
     struct name_table unset;     /* variables that were needed, and have no value */
-    struct name_table trees;     /* by path: files that others name */
-    struct name_table by_name;   /* services; Kubernetes ones as "namespace/name" */
+    struct name_table trees;     /* parsed files that other files refer to, by path */
+    struct name_table by_name;   /* services by name; for Kubernetes, "namespace/name" */
     bool has_variables;          /* the first Compose file and the .env beside it have been read */
     struct related_object *objects;
     uint32_t object_count, object_capacity;
@@ -63,7 +63,7 @@ struct unit_factor {
     const char *suffix; /* NULL ends a table */
     double factor;
 };
-/* A number from 0 to `most` after its suffix was applied. */
+/* Reads a number that must be between 0 and `most` after its suffix is applied. */
 bool reading_quantity(struct reading_state *state, const struct keyed *at, const struct unit_factor *units, double most,
                       const char *expected, double *to);
 
@@ -72,7 +72,8 @@ const char *reading_place(struct reading_state *state, const struct yaml_value *
 /* Replaces the text of this name, or adds it. */
 void reading_put(struct reading_state *state, const struct keyed *at, struct named_texts *texts, const char *name,
                  const char *text);
-/* The service of this name, which is added if it is new. NULL if there was a problem. `namespace`: NULL for Compose. */
+/* The service of this name, which is added if it is new. Returns NULL after a problem. `namespace` is NULL for
+ * Compose. */
 struct deployed *reading_service(struct reading_state *state, const struct keyed *at, const char *namespace,
                                  const char *name);
 

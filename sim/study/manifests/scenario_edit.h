@@ -5,7 +5,7 @@
 #include "sim/scenario/source.h"
 
 struct text_change {
-    size_t at, removed; /* number of bytes removed */
+    size_t at, removed; /* offset of the change, and number of bytes removed */
     uint32_t order;     /* order of changes at the same place */
     char *added;
 };
@@ -22,7 +22,7 @@ struct scenario_edit {
 void scenario_edit_begin(struct scenario_edit *edit, const char *text);
 void scenario_edit_end(struct scenario_edit *edit, struct text *out);
 
-/* Gives a key a new value, which is JSON. An old value is a number, or a string without escapes. */
+/* Sets a key to a new value, given as JSON. Any old value must be a number, or a string without escapes. */
 __attribute__((format(printf, 4, 5))) void scenario_edit_set(struct scenario_edit *edit, const cJSON *object,
                                                              const char *key, const char *format, ...);
 /* Removes the comment that follows a member's number or string in its line, if there is one. */

@@ -51,7 +51,7 @@ static void add_value(struct replacing *replacing, const char *name, const char 
 
 static void replace_part(struct replacing *replacing, uint32_t depth, bool is_used);
 
-/* Reads from after the name in "${NAME:-default}" to after the closing brace. */
+/* Reads the rest of "${NAME:-default}", from just after the name through the closing brace. */
 static void replace_braces(struct replacing *replacing, const char *name, uint32_t depth, bool is_used) {
     const char *value = variables_get(replacing->state, name);
     bool has_colon = *replacing->at == ':';
@@ -75,7 +75,8 @@ static void replace_braces(struct replacing *replacing, const char *name, uint32
     }
 }
 
-/* Reads to the end of the text, or to the brace that ends a default. An unused part is only checked. */
+/* Reads to the end of the text, or to the brace that ends a default. A part that is not used is only checked for
+ * errors. */
 static void replace_part(struct replacing *replacing, uint32_t depth, bool is_used) {
     uint32_t open = 0; /* braces in a default */
     while (*replacing->at != '\0' && !(depth > 0 && open == 0 && *replacing->at == '}') &&

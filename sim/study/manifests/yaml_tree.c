@@ -15,8 +15,8 @@ struct parsing {
     yaml_event_t event; /* the current one */
     struct arena *arena;
     const char *file, *text;
-    struct name_table anchors; /* of the current document */
-    const char *key;           /* the latest one, for messages; NULL: none */
+    struct name_table anchors; /* anchors of the current document */
+    const char *key;           /* the latest key, for messages; NULL if there is none */
     uint32_t budget;
     struct text *error;
 };
@@ -100,7 +100,8 @@ static bool read_elements(struct parsing *parsing, struct yaml_value *list, uint
     return false;
 }
 
-/* A mapping's own keys count first, then those of the merged mappings, in their order (yaml.org/type/merge.html). */
+/* A mapping's own keys take precedence, then those of the merged mappings, in their order
+ * (yaml.org/type/merge.html). */
 static bool merge_keys(struct parsing *parsing, struct yaml_value *mapping, uint32_t *capacity, struct name_table *keys,
                        const struct yaml_value *merged) {
     bool is_list = merged->shape == SHAPE_LIST;
@@ -221,7 +222,7 @@ static const struct yaml_value *read_value(struct parsing *parsing, uint32_t dep
         value->count = 0;
     }
     value->weight = before - parsing->budget;
-    if (name != NULL) { /* only now, so that no value contains itself */
+    if (name != NULL) { /* register the anchor only now, so that no value contains itself */
         name_table_put(&parsing->anchors, name, value);
     }
     return value;
@@ -249,7 +250,8 @@ static bool read_documents(struct parsing *parsing, struct yaml_value *documents
     return false;
 }
 
-/* libyaml compares each %TAG with all before it, before it reports anything. */
+/* Limits the size and the number of %TAG directives, because libyaml compares each with all earlier ones before it
+ * reports anything. */
 static bool check_size(struct parsing *parsing, size_t length) {
     uint32_t directives = 0;
     if (length > MANIFESTS_MOST_BYTES) {

@@ -8,7 +8,7 @@
 #include "sim/base/arena.h"
 #include "sim/base/text.h"
 
-/* An alias counts as all the values that it repeats, and a long text as one value for every 64 bytes. */
+/* An alias counts as all the values that it refers to, and a long text as one value for every 64 bytes. */
 enum { YAML_TREE_MOST_VALUES = 1 << 21, YAML_TREE_MOST_DEPTH = 100 };
 
 enum yaml_shape { SHAPE_NULL, SHAPE_SCALAR, SHAPE_LIST, SHAPE_MAPPING };
@@ -24,13 +24,13 @@ struct yaml_value {
     struct yaml_member *members;
     uint32_t count;
     uint32_t line, column; /* from 1 */
-    uint32_t weight;       /* values in it, for YAML_TREE_MOST_VALUES */
+    uint32_t weight;       /* number of values in it, for YAML_TREE_MOST_VALUES */
     uint8_t shape;         /* enum yaml_shape */
     bool replaces;         /* Compose's tags !reset and !override: it is not merged with an earlier file's value */
 };
 
 /* The file's documents as a list, in `arena`. On failure, returns NULL with "file:line:column: ..." in `error`. `file`
- * must outlive the tree. `budget`: the values that may still be read; it is reduced. */
+ * must outlive the tree. `budget` is the number of values that may still be read; the call reduces it. */
 const struct yaml_value *yaml_tree_read(struct arena *arena, const char *file, const char *text, size_t length,
                                         uint32_t *budget, struct text *error);
 

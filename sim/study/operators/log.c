@@ -53,7 +53,7 @@ static void end_line(struct run_log *log) {
 static void on_booted(void *context, node_id node, bool is_restart) {
     struct run_log *log = context;
     (void)is_restart;     /* a process does not know whether it was restarted */
-    log->leads[node] = 0; /* nor whether it led before */
+    log->leads[node] = 0; /* nor does it know whether it was leader before */
     begin_line_of(log, node, "info", "booted");
     end_line(log);
 }

@@ -116,7 +116,8 @@ static void add_up(struct tally *tally, const struct tally *before) {
     tally->sum_ns += before->sum_ns;
 }
 
-/* By workload and kind, a row with a tally for each scrape; NULL where there was no such operation. */
+/* Returns a row for each workload and kind, with a tally for each scrape. A row is NULL if there was no such
+ * operation. */
 static struct tally **count_operations(const struct run *run, const struct scrapes *scrapes, uint32_t rows) {
     const struct history *history = load_history(run->load);
     struct tally **tallies = memory_new(rows, sizeof *tallies);

@@ -10,8 +10,8 @@
 
 enum node_metric {
     NODE_UP,
-    NODE_LEADER,  /* if the node has a role */
-    NODE_WAITING, /* this and the next two: only if work takes time at the node */
+    NODE_LEADER,  /* only if the node has a role */
+    NODE_WAITING, /* this and the next two exist only if work takes time at the node */
     NODE_CORES,
     NODE_BUSY_S,
     NODE_SYNCS,
@@ -26,7 +26,7 @@ struct scrapes {
     sim_time every;
     uint32_t count, nodes;
     sim_time *times;             /* 0, `every`, 2 * `every`, ..., and the end of the run */
-    struct node_sample *samples; /* `nodes` of them for each time */
+    struct node_sample *samples; /* `nodes` samples for each time */
 };
 
 #define SCRAPE_LEAST (10 * SIM_MILLISECOND) /* minimum interval, because monitoring tools store milliseconds */

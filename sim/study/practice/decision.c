@@ -1,5 +1,4 @@
-/* The moment that decided a design's result: it is taken from the first missed goal of the first run that missed one.
- */
+/* Finds the moment that decided a design's result, from the first missed goal of the first run that missed one. */
 #include "sim/study/practice/decision.h"
 
 #include <stdio.h>

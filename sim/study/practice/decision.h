@@ -7,7 +7,7 @@
 
 struct decision {
     uint64_t seed;
-    char goal[DESIGN_DETAIL_BYTES]; /* the goal in words; or the guarantee that broke although no goal names it */
+    char goal[DESIGN_DETAIL_BYTES]; /* the goal in words, or a broken guarantee that no goal names */
     struct deciding_moment moment;
 };
 

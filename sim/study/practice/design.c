@@ -103,7 +103,7 @@ static int run_seed(void *context, uint64_t task, struct text *out) {
 
 /* ---- All runs ---- */
 
-/* How far the value is on the wrong side of a bound; negative on the right side. */
+/* How far the value is outside its bound; negative if it is inside. */
 static double badness(const struct expectation *expectation, double value) {
     return expectation->has_equal   ? fabs(value - expectation->equal)
            : !expectation->has_low  ? value - expectation->high

@@ -8,7 +8,7 @@ enum { DESIGN_DETAIL_BYTES = 256, DESIGN_MOST_SETS = 256 };
 
 struct judged_goal {
     uint32_t missed; /* number of runs that miss it */
-    /* The worst run: its seed, and its result for readers. */
+    /* The seed of the worst run, followed by its result. */
     uint64_t seed;
     bool has_value;
     double value; /* value of a metric, or the number of affected nodes or messages */
@@ -16,9 +16,9 @@ struct judged_goal {
 };
 
 struct judged_design {
-    /* Why the options exclude each other; empty: they do not. If they do, nothing ran. */
+    /* Why the chosen options conflict; empty if they do not. If they conflict, nothing ran. */
     char problem[DESIGN_DETAIL_BYTES];
-    bool has_crashed; /* a run ended its process; `problem` says which */
+    bool has_crashed; /* a run crashed its process; `problem` says which run */
     double price;
     bool is_too_expensive;
     uint32_t runs;
@@ -57,10 +57,10 @@ struct design_order design_order_of(const struct scenario *scenario, const struc
 void design_judge(const struct design_order *order, const struct challenge_design *design,
                   struct judged_design *judged);
 
-/* "Web servers: 8; On a miss: one loads": what differs from the starting design. */
+/* Describes what differs from the starting design: "Web servers: 8; On a miss: one loads". */
 void design_words(const struct challenge *challenge, const struct challenge_design *design, struct text *out);
 
-/* "99% of pages arrive": in the author's words, or in ours */
+/* Describes a goal in the author's words, or else in generated ones: "99% of pages arrive". */
 void design_goal_words(const struct expectation *goal, struct text *out);
 /* What the worst run measured: "61%". */
 void design_result_words(const struct expectation *goal, const struct judged_goal *judged, struct text *out);
@@ -69,7 +69,7 @@ void design_result_words(const struct expectation *goal, const struct judged_goa
 void design_price_words(const struct challenge *challenge, double price, struct text *out);
 void design_budget_words(const struct challenge *challenge, struct text *out); /* "$1,200 a month" */
 
-/* Whether `design` has all changes of `solution`, or costlier options in their place: then it may hold, too. */
+/* Whether `design` has all changes of `solution`, or costlier options in their place: if so, it may hold too. */
 bool design_contains(const struct challenge *challenge, const struct challenge_design *design,
                      const struct challenge_design *solution);
 

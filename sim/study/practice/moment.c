@@ -47,14 +47,14 @@ static uint32_t cut(const struct run *run, const struct expectation *goal, struc
     return count;
 }
 
-/* The first and last slice of the worst stretch; false if no slice has a value. */
+/* Finds the first and last slice of the worst period. Returns false if no slice has a value. */
 static bool find_stretch(const struct expectation *goal, const struct slice *slices, uint32_t count, uint32_t *first,
                          uint32_t *last) {
     double worst = 0, sum = 0;
     uint32_t start = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (!slices[i].has_value) {
-            continue; /* nothing was served in this slice, so the current stretch continues */
+            continue; /* nothing was served in this slice, so the current period continues */
         }
         if (expectation_allows(goal, slices[i].value)) {
             sum = 0;
@@ -68,7 +68,8 @@ static bool find_stretch(const struct expectation *goal, const struct slice *sli
             *last = i;
         }
     }
-    for (uint32_t i = 0; i < count && worst <= 0; i++) { /* a sum: each slice alone is within the bound */
+    /* The metric is a sum: each single slice is within the bound. */
+    for (uint32_t i = 0; i < count && worst <= 0; i++) {
         bool is_most = slices[i].has_value &&
                        (!slices[*first].has_value || (goal->has_high ? slices[i].value > slices[*first].value
                                                                      : slices[i].value < slices[*first].value));
@@ -83,8 +84,8 @@ static sim_time latency_of(const struct operation *operation) {
     return operation->completed == SIM_NEVER ? 0 : operation->completed - operation->invoked;
 }
 
-/* The slowest successful operations that began in that time; without any, the failed ones. `is_about_failures`: the
- * other way round. */
+/* Chooses the slowest successful operations that began in that time, or the failed ones if none succeeded. With
+ * `is_about_failures`, failed operations are preferred instead. */
 static uint32_t choose_slowest(const struct run *run, sim_time from, sim_time until, uint32_t *chosen,
                                bool *has_failed) {
     const struct history *history = load_history(run->load);
@@ -119,7 +120,7 @@ static int compare_indices(const void *a, const void *b) {
 
 /* "The slowest operations then took 2.1 s, 86% of it waiting for a core of database/1." */
 static void tell_waits(const struct run *run, struct deciding_moment *moment) {
-    const double worth_telling = 0.5; /* share of their time; a smaller one explains nothing */
+    const double worth_telling = 0.5; /* minimum share of their time; a smaller share explains nothing */
     uint32_t chosen[FOLLOWED + 1];
     bool has_failed;
     uint32_t count = choose_slowest(run, moment->at, moment->until, chosen, &has_failed);
@@ -161,8 +162,8 @@ static void tell_waits(const struct run *run, struct deciding_moment *moment) {
 
 /* ---- What happened ---- */
 
-/* The last line of the story before the end of the first slice, `latest`. If it is less than a slice away, the moment
- * begins with it. */
+/* Uses the last line of the story before `latest`, the end of the first slice. If that line is less than a slice before
+ * the moment, the moment begins there. */
 static void tell_event(const struct run *run, sim_time latest, struct deciding_moment *moment) {
     struct story story;
     const struct story_line *found = NULL;
@@ -212,7 +213,7 @@ static sim_time first_time_in(const char *evidence) {
     return -1;
 }
 
-/* The first lines, as long as they fit. */
+/* Copies as many of the first lines as fit. */
 static void copy_evidence(const char *evidence, char text[MOMENT_WORDS_BYTES]) {
     enum { MOST_LINES = 4 };
     size_t length = 0;

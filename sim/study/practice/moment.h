@@ -1,8 +1,8 @@
 /* The moment that decided a goal: when a run began to miss it, and what happened then.
  *
  * A bound on a metric belongs to a whole run or window, not to a moment. So the metric is measured again in a hundred
- * slices of that window. The goal was decided where the slices that miss it are worst, with adjacent slices taken
- * together. If every slice alone is within the bound, as with a sum, it is the slice that added most. */
+ * slices of that window. The deciding moment is the worst group of adjacent slices that miss the goal. If every single
+ * slice is within the bound, as can happen with a sum, it is the slice that added most. */
 #ifndef SIM_STUDY_PRACTICE_MOMENT_H
 #define SIM_STUDY_PRACTICE_MOMENT_H
 
@@ -13,8 +13,8 @@ enum { MOMENT_WORDS_BYTES = 600 };
 struct deciding_moment {
     sim_time at;    /* -1: the goal has no such moment */
     sim_time until; /* end of the period in which it was missed; equal to `at` for a single event */
-    char
-        event[MOMENT_WORDS_BYTES]; /* what happened there: a line of the run's story, or a few of evidence; may be "" */
+    /* What happened then: a line of the run's story, or a few lines of evidence; may be "". */
+    char event[MOMENT_WORDS_BYTES];
     char waits[MOMENT_WORDS_BYTES]; /* what the slowest operations of that time waited for: a sentence; may be "" */
 };
 

@@ -20,10 +20,11 @@ void practice_describe(const struct scenario *scenario, struct text *out);
  *   holds                      all goals are reached
  *   problem                    why the options exclude each other, or a run crashed; null: neither
  *   runs                       number of runs
- *   goals                      {"goal", "is_reached", "value": in words, "missed": number of runs, "seed": of the
- * worst} is_too_expensive           the price is above the budget broken                     the guarantee that broke
- * although no goal names it; null: none sets                       the design as settings for --set decision null, or
- * {"seed", "goal", "at_s", "until_s", "event", "waits"} */
+ *   goals                      {"goal", "is_reached", "value": in words, "missed": run count, "seed": worst run}
+ *   is_too_expensive           the price is above the budget
+ *   broken                     a broken guarantee that no goal names; null: none
+ *   sets                       the design as settings for --set
+ *   decision                   null, or {"seed", "goal", "at_s", "until_s", "event", "waits"} */
 void practice_tell(const struct scenario *scenario, const struct challenge_design *design,
                    const struct judged_design *judged, const struct decision *decision, struct text *out);
 

@@ -45,7 +45,7 @@ static struct estimate estimate_of(const struct figure *figure, const struct poi
 
 static bool is_precise(const struct figure *figure, const struct estimate *ours) {
     double half = fmax(ours->high - ours->value, ours->value - ours->low);
-    double scale = ours->value != 0 ? fabs(ours->value) : 0.2; /* a value of 0 is a share of runs: none of them */
+    double scale = ours->value != 0 ? fabs(ours->value) : 0.2; /* a value of 0 is a share: 0% of the runs */
     return isfinite(half) && half <= figure->precision * scale;
 }
 

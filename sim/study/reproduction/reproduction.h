@@ -15,31 +15,31 @@
 #include "sim/study/sweep/points.h"
 #include "sim/study/sweep/sweep.h"
 
-/* Confidence level of all intervals here: with a hundred figures that agree, one table in ten shows a figure outside
+/* Confidence level of all intervals here: in tables of a hundred correct figures, one table in ten has a figure outside
  * its interval. */
 #define REPRODUCTION_LEVEL 0.999
 
 struct experiment {
-    const char *name, *scenario; /* the path from the working directory */
+    const char *name, *scenario; /* `scenario` is a path relative to the working directory */
     const char **sets;
     uint32_t set_count;
     struct grid grid;
     uint64_t first, last, quick_last; /* ranges of seeds */
-    const char **quick_sets;          /* used instead of `sets` for a quick look: `sets` and additional ones */
+    const char **quick_sets;          /* replaces `sets` for a quick run: all of `sets`, plus further settings */
     uint32_t quick_set_count;
-    const struct study_metric *extra;       /* a measure beyond the metrics; NULL: none */
+    const struct study_metric *extra;       /* an additional study metric; NULL means none */
     const char **samples, **sample_windows; /* metrics for samples.csv */
     uint32_t sample_count;
     const char **kept; /* names of metrics that the figures and samples need; ends with NULL */
 };
 
 enum statistic {
-    STATISTIC_MEAN,     /* over the runs; Student's t */
-    STATISTIC_RMS,      /* root of the mean square over the runs; Student's t of the squares */
-    STATISTIC_QUANTILE, /* over the runs; between order statistics */
+    STATISTIC_MEAN,     /* mean over the runs; interval by Student's t */
+    STATISTIC_RMS,      /* root mean square over the runs; interval by Student's t on the squares */
+    STATISTIC_QUANTILE, /* quantile over the runs; interval from order statistics */
     STATISTIC_MAX,      /* maximum of all runs; no interval */
-    STATISTIC_SHARE,    /* of the runs whose value is above a limit; Wilson */
-    STATISTIC_HELD      /* share of the runs in which a check held; Wilson */
+    STATISTIC_SHARE,    /* share of the runs whose value is above a limit; Wilson interval */
+    STATISTIC_HELD      /* share of the runs in which a check held; Wilson interval */
 };
 
 enum comparison {
@@ -47,7 +47,7 @@ enum comparison {
     COMPARISON_ABOVE,   /* the whole interval should lie above it */
     COMPARISON_BELOW,   /* the whole interval should lie below it */
     COMPARISON_DIFFERS, /* the interval should not contain it: "because" says why */
-    COMPARISON_BESIDE   /* both are only shown, because the source leaves something open: "because" says what */
+    COMPARISON_BESIDE   /* both are shown but not compared, because the source omits something: "because" says what */
 };
 
 struct figure {
@@ -65,7 +65,8 @@ struct figure {
     double precision; /* largest half width of the interval, as a share of the value */
     const char *unit; /* "ms", "s", "%", "" */
     const char *because;
-    const char *row, *column; /* its cell in the page's matrix, which replaces a line of the table; NULL: none */
+    /* Its cell in the page's matrix, which it uses instead of a table line; NULL means none. */
+    const char *row, *column;
 };
 
 struct reproduction {
@@ -89,7 +90,7 @@ enum finding {
     FINDING_AGREES,
     FINDING_CONTRADICTS,
     FINDING_OPEN,  /* there are too few runs to tell */
-    FINDING_BESIDE /* the figure is not meant to decide anything */
+    FINDING_BESIDE /* the figure is shown for information only */
 };
 
 struct measured {
@@ -113,7 +114,7 @@ void figure_show(const struct figure *figure, double value, const struct estimat
 
 const char *finding_word(enum finding finding); /* "agrees", "contradicts", ... */
 
-/* The matrix of the figures that have a cell, and the commands that run the examples in it. Both add nothing if
+/* These write the matrix of the figures that have a cell, and the commands that run its examples. Both write nothing if
  * there are no such figures. */
 void reproduction_matrix(const struct reproduction *reproduction, const struct measured *measured, struct text *out);
 void reproduction_commands(const struct reproduction *reproduction, const struct measured *measured, struct text *out);
@@ -124,8 +125,8 @@ void reproduction_figures_csv(const struct reproduction *reproduction, const str
 bool reproduction_samples_csv(const struct reproduction *reproduction, struct store *const *stores, struct text *out,
                               struct text *error);
 
-/* The page of all reproductions: `head`, and the tables of the single pages in the given order, `texts[i]` of
- * `names[i]`. */
+/* Writes the index page of all reproductions: `head`, then the table of each page in the given order. `texts[i]` is the
+ * page of `names[i]`. */
 void reproduction_index(const char *head, const char *const *names, const char *const *texts, uint32_t count,
                         struct text *out);
 

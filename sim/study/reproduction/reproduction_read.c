@@ -1,4 +1,4 @@
-/* reproduction.json: read by tables of fields, as scenarios are. */
+/* Reads reproduction.json with tables of fields, in the same way as scenarios. */
 #include "sim/base/memory.h"
 #include "sim/scenario/reader.h"
 #include "sim/study/reproduction/reproduction_internal.h"

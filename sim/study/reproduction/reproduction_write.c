@@ -16,7 +16,8 @@ static double scale_of(const struct figure *figure) {
     return strcmp(unit, "us") == 0 ? 1e6 : strcmp(unit, "ms") == 0 ? 1e3 : strcmp(unit, "%") == 0 ? 100 : 1;
 }
 
-/* Two digits of the interval's half width; without an interval, four of the value. */
+/* Returns enough decimals for two digits of the interval's half width; without an interval, for four digits of the
+ * value. */
 static int decimals_of(double value, const struct estimate *interval, double scale) {
     double half = interval == NULL ? NAN : fmax(interval->high - interval->value, interval->value - interval->low);
     double decimals = NAN;
@@ -136,7 +137,7 @@ static void add_verdict(const struct reproduction *reproduction, const struct me
              reproduction->says != NULL ? reproduction->says : "");
 }
 
-/* Each formula once, with its source. */
+/* Lists each formula once, with its source. */
 static void add_formulas(const struct reproduction *reproduction, struct text *out) {
     bool is_any = false;
     for (const struct theory *theory = theories; theory->name != NULL; theory++) {

@@ -77,7 +77,7 @@ bool run_change(struct run *run, const struct scenario *scenario, struct text *e
 bool branches_run(struct run *run, const struct scenario *const *scenarios, uint32_t count, branch_teller tell,
                   void *context, struct text *error) {
     if (run->is_warm) {
-        measures_note(run->measures); /* of before and after */
+        measures_note(run->measures); /* so that a window can begin or end at this moment */
     }
     struct snapshot *start = run_save(run, NULL);
     bool is_good = true;

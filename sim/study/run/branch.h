@@ -13,15 +13,16 @@
 void run_choose_future(struct run *run, uint64_t number);
 
 /* Continues the run with `scenario`: the run's own scenario, read again with changes from this moment on
- * (scenario_options.changes). Call it between two calls of run_advance and before the conclusion. Both have to outlive
- * the run. False, with a sentence in `error` and nothing changed, if they differ in what cannot change. */
+ * (scenario_options.changes). Call it between two calls of run_advance and before the conclusion. Both scenarios must
+ * outlive the run. If they differ in something that cannot change, returns false with a sentence in `error`, and
+ * changes nothing. */
 bool run_change(struct run *run, const struct scenario *scenario, struct text *error);
 
 /* Called after each branch is concluded, before the next begins. */
 typedef void (*branch_teller)(void *context, struct run *run, uint32_t branch);
 
-/* Runs all branches from the run's current moment. `scenarios` has one per branch; NULL: unchanged. Afterwards, the run
- * is the last branch. False with a sentence in `error`, as for run_change. */
+/* Runs all branches from the run's current moment. `scenarios` has one scenario per branch; NULL means unchanged.
+ * Afterwards, the run is the last branch. False with a sentence in `error`, as for run_change. */
 bool branches_run(struct run *run, const struct scenario *const *scenarios, uint32_t count, branch_teller tell,
                   void *context, struct text *error);
 

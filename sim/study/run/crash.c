@@ -17,13 +17,14 @@ enum { USUAL_TICK_US = 500000, TICKS_TO_TELL = 6, TICKS_TO_END = 120 }; /* of pr
 /* Global, because a signal handler has no other context. */
 static struct {
     int status;
-    const char *assertion; /* that failed; NULL: none */
+    const char *assertion; /* the assertion that failed; NULL if none did */
     char *note;
     bool is_in_events;
     int64_t tick_us;
-    uint64_t events;                      /* at the last tick, if a handler was running */
-    uint32_t ticks;                       /* since the last event */
-    _Alignas(16) char stack[STACK_BYTES]; /* for the handler, because the model may have overflowed its own */
+    uint64_t events; /* event count at the last tick, if a handler was running */
+    uint32_t ticks;  /* ticks since the last event */
+    /* The signal handler's stack, because the model may have overflowed its own. */
+    _Alignas(16) char stack[STACK_BYTES];
 } crash;
 
 static const struct {
@@ -95,7 +96,7 @@ static void on_tick(int number) {
     errno = error;
 }
 
-/* The timer counts the time that this process uses, and is not inherited by others. */
+/* The timer counts the time that this process uses, and child processes do not inherit it. */
 static void start_ticks(void) {
     int64_t tick_us = crash.tick_us > 0 ? crash.tick_us : USUAL_TICK_US;
     const struct timeval tick = {.tv_sec = tick_us / 1000000, .tv_usec = tick_us % 1000000};

@@ -14,13 +14,13 @@
 enum { CRASH_NOTE_BYTES = 512 };
 
 /* From now on, a signal that ends this process (a bad access, an abort, an alarm) is reported on stderr, with the last
- * command given to crash_replay, and the process exits with `status`. In builds with sanitizers, these report instead.
- */
+ * command given to crash_replay, and the process exits with `status`. In builds with sanitizers, the sanitizers report
+ * instead. */
 void crash_watch(int status);
 
 /* A handler that does not return counts as a crash: it is reported on stderr after 3 s of processor time, and after 60
- * s the process ends. Waiting for a busy machine does not count, nor do many short events. This applies only during
- * events, because a check may call a model's `peek` for minutes, each time briefly. */
+ * s the process ends. Time spent waiting for a processor does not count, nor do many short events. This applies only
+ * during events, because a check may call a model's `peek` for minutes, each time briefly. */
 void crash_in_events(bool is_inside);
 /* For tests: replaces the tick of half a second; the two limits are 6 and 120 ticks. */
 void crash_tick(int64_t tick_us);

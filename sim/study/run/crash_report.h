@@ -10,12 +10,12 @@ struct crash_text {
 };
 void crash_text_add(struct crash_text *note, const char *text); /* truncated if it does not fit */
 
-/* Adds what was running: "the model raft (built in) crashed in its handler message at store/2, 1.5 s", for the `what`
- * "crashed". */
+/* Adds what was running. If `what` is "crashed": "the model raft (built in) crashed in its handler message at store/2,
+ * 1.5 s". */
 void crash_describe(struct crash_text *note, const char *what);
 void crash_tell(const struct crash_text *note); /* prints it on stderr */
 void crash_tell_replay(void);                   /* the command that repeats the run, if it is known */
 
-const struct cluster *crash_cluster(void); /* the running one; NULL: none */
+const struct cluster *crash_cluster(void); /* the running cluster; NULL if there is none */
 
 #endif

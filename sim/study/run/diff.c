@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST_WINDOW = 20000 }; /* events of either run after the first difference */
+enum { MOST_WINDOW = 20000 }; /* limit on each run's events after the first difference */
 
 /* ---- Events in words ---- */
 
 struct seen {
     char line[DIFF_LINE];
     uint64_t hash;
-    node_id node, from; /* from: of a delivery, else NODE_NONE */
+    node_id node, from; /* `from` is the sender for a delivery, otherwise NODE_NONE */
     sim_time at;
     bool is_there;
 };
@@ -102,8 +102,8 @@ static bool is_same_line(const struct side *sides) {
     return strcmp(sides[0].last.line, sides[1].last.line) == 0;
 }
 
-/* The same name may have another number in another scenario, so descriptions are compared. If all descriptions are
- * equal, the first event with different content is the difference. */
+/* The same name may have a different number in the other scenario, so descriptions are compared. If all descriptions
+ * are equal, the first event with different content is the difference. */
 static void find_first(struct side *sides, struct diff *diff) {
     uint64_t number = 0, first_inside = 0;
     struct seen inside[2];

@@ -12,8 +12,8 @@ struct diff {
     sim_time at;              /* the earlier of the two times */
     char first[2][DIFF_LINE]; /* that event in each run; empty: that run is over */
     bool differs_inside;      /* the events have the same description, but different content */
-    /* Events of the next second without a match in the other run, at the endpoint of the first difference or at
-     * endpoints that messages from there have reached. */
+    /* Events in the following second that have no match in the other run. They happen at the endpoint of the first
+     * difference, or at endpoints that its messages have reached. */
     char following[2][DIFF_FOLLOWING][DIFF_LINE];
     uint32_t following_count[2];
     struct moved_metrics moved; /* valid until diff_free */

@@ -7,14 +7,14 @@
 /* "write.availability in cut at least 90%" */
 void expectation_words(const struct expectation *expectation, struct text *out);
 
-/* The same as a name, which stored sweeps and fingerprints of failures contain. It keeps the released spelling, with a
- * space before each percent sign. */
+/* Like expectation_words, but writes the name that stored sweeps and fingerprints use. It keeps the spelling of
+ * released versions, with a space before each percent sign. */
 void expectation_name(const struct expectation *expectation, struct text *out);
 
 /* The result alone: "98.8%"; nothing if there is none. */
 void expectation_result(const struct run_expectation *judged, struct text *out);
 
-/* Both: "write.availability in cut at least 90%: 98.8%" */
+/* The expectation and its result: "write.availability in cut at least 90%: 98.8%" */
 void expectation_outcome(const struct run_expectation *judged, struct text *out);
 
 #endif

@@ -1,4 +1,5 @@
-/* The verdict of a run: which checks are judged, what was expected of them, of the metrics and of the faults. */
+/* Computes the verdict of a run: which checks are judged, and whether checks, metrics and faults met their
+ * expectations. */
 #include "sim/study/run/run.h"
 
 #include "sim/check/checks.h"
@@ -121,8 +122,8 @@ static void judge_owner(struct run *run, const struct check *check, uint32_t own
     }
 }
 
-/* Drops verdicts that had nothing to judge. If a check has several owners, one to which it does not apply must not make
- * the whole check inconclusive. */
+/* Drops verdicts that had nothing to judge. If a check has several owners, an owner to which it does not apply must not
+ * make the whole check inconclusive. */
 static void drop_baseless(struct run *run, uint32_t first) {
     uint32_t kept = first;
     for (uint32_t i = first; i < run->check_count; i++) {
@@ -143,7 +144,7 @@ static void drop_baseless(struct run *run, uint32_t first) {
     run->check_count = kept;
 }
 
-/* Judges the given rows in order. A check that is always judged and was asked for, but has no probes, is listed once as
+/* Judges the given rows in order. A check that is always judged and was requested, but has no probes, is listed once as
  * inconclusive. */
 static void judge_rows(struct run *run, const struct check *first, const struct check *end) {
     uint32_t before = run->check_count;
@@ -180,7 +181,7 @@ const char *run_check_owner(const struct run *run, const struct run_check *check
                                                                          : NULL;
 }
 
-/* The name alone if no other row has it. */
+/* Returns the check's name, plus its owner if another check has the same name. */
 static const char *label_of(const struct run *run, const struct run_check *check) {
     const char *owner = run_check_owner(run, check);
     for (uint32_t i = 0; i < run->check_count && owner != NULL; i++) {
@@ -326,7 +327,7 @@ static bool may_be_gone(const struct run_expectation *judged) {
     return expectation->is_effect || is_better;
 }
 
-/* True for a failure that the rest of a stopped run could not have undone: a check that broke, but should hold. */
+/* True for a failure that the rest of a stopped run could not have undone: a check that should hold has broken. */
 static bool is_broken_for_good(const struct expectation *expectation) {
     return expectation->kind == EXPECT_CHECK && !expectation->is_violated;
 }
@@ -337,7 +338,7 @@ static void judge_expectations(struct run *run) {
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *expectation = &scenario->expectations[i];
         if (expectation->seed_last != 0) {
-            continue; /* it is about many seeds, so one run cannot judge it */
+            continue; /* the expectation is about many seeds, so one run cannot judge it */
         }
         struct run_expectation *judged = &run->expectations[run->expectation_count++];
         judged->expectation = expectation;
@@ -360,7 +361,7 @@ static void judge_expectations(struct run *run) {
     }
 }
 
-/* ---- The verdict of all ---- */
+/* ---- The overall verdict ---- */
 
 bool run_check_is_unexpected(const struct run *run, const struct run_check *check) {
     if (check->result.verdict != VERDICT_VIOLATED || check->violation_expected) {

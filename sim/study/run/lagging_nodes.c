@@ -7,7 +7,7 @@
 struct place {
     uint64_t reached; /* highest index that it knows to be committed */
     sim_time since;   /* when another node got past that index; SIM_NEVER: none has */
-    bool has_begun;   /* it has known some committed entry; a node that was never a member has not */
+    bool has_begun;   /* it has seen a committed entry; false for a node that was never a member */
 };
 
 static void forget(struct place *place, uint64_t first, sim_time at) {

@@ -4,10 +4,10 @@
 
 #include "sim/study/run/run.h"
 
-/* By node: the time since which it has lagged behind the most advanced node of its system, until the end of the run;
- * SIM_NEVER if it does not lag, or only for some seconds. Nodes that are down, paused or isolated at the end are left
- * out, because the story already gives the reason; so are nodes that are not members. Needs kept probes; free the
- * result. */
+/* Returns, for each node, the time since which it has lagged behind the most advanced node of its system, up to the end
+ * of the run. The time is SIM_NEVER if the node does not lag, or has lagged for only a few seconds. Nodes that are
+ * down, paused or isolated at the end are left out, because the story already gives the reason; so are non-members.
+ * Requires kept probes. Free the result. */
 sim_time *lagging_since(const struct run *run);
 
 #endif

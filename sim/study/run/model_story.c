@@ -60,7 +60,7 @@ static struct model_metrics_sample *choose_samples(const struct teller *teller, 
     return chosen;
 }
 
-/* A burst ends when nothing comes for as long as `lull`. */
+/* A burst ends when no sample arrives for the time `lull`. */
 static uint32_t find_bursts(const struct teller *teller, const struct model_metrics_sample *samples, uint32_t count,
                             sim_time lull, struct burst *bursts) {
     bool is_each = has(teller, "{}"), is_of_node = has(teller, "{node}");
@@ -90,7 +90,8 @@ static void print_value(const struct teller *teller, int64_t value, char *text, 
     metric_print(text, size, name, (double)value / (metric_is_scaled(name) ? 1e9 : 1));
 }
 
-/* Fills a placeholder of the text; false if it is none. `*number` is the last number before it. */
+/* Fills a placeholder of the text; returns false if this is not a placeholder. `*number` is the last number before
+ * it. */
 static bool fill(const struct teller *teller, const struct burst *burst, const char *place, size_t length,
                  uint64_t *number, char *text, size_t size) {
     const struct {

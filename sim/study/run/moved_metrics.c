@@ -21,7 +21,8 @@ static int place_of(const struct run *run, const char *name) {
     return is_expected(run, name) ? -1 : (int)metric_importance(name);
 }
 
-/* From 0 to 2 as a share of the greater value; a metric that one run lacks has moved more than all others. */
+/* The difference as a share of the greater value, from 0 to 2. A metric that one run lacks counts as having moved
+ * most. */
 static double movement(const struct moved_metric *metric) {
     if (metric->has[0] != metric->has[1]) {
         return INFINITY;

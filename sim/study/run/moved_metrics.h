@@ -18,9 +18,8 @@ struct moved_metrics {
     uint32_t total; /* all metrics that moved, including those that do not fit into `items` */
 };
 
-/* Metrics of both whole runs that differ by at least a hundredth. First come those with an expectation in the first
- * scenario, then what clients see, what happens in systems, and the others; within each group, those that moved most.
- */
+/* Finds the whole-run metrics that differ by at least 1%. Metrics with an expectation in the first scenario come first,
+ * then client metrics, system metrics, and the rest. Within each group, the largest changes come first. */
 void moved_metrics_find(const struct run *a, const struct run *b, struct moved_metrics *moved);
 
 /* Whether the second value is "better" or "worse"; "" if neither applies. */

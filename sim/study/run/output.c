@@ -22,7 +22,7 @@ static bool make_folder(const char *folder, struct text *error) {
     for (char *at = path + 1; at[0] != '\0'; at++) {
         if (*at == '/') {
             *at = '\0';
-            mkdir(path, 0777); /* an error shows at the last folder */
+            mkdir(path, 0777); /* any error shows up when the last folder is created */
             *at = '/';
         }
     }
@@ -82,7 +82,7 @@ static bool is_special(const char *path) {
 
 /* ---- Before the work ---- */
 
-/* "." for a name without a folder */
+/* Writes the folder of a path; "." for a name without a folder. */
 static void folder_of(const char *path, struct text *out) {
     const char *slash = strrchr(path, '/');
     text_add(out, "%.*s", slash == NULL || slash == path ? 1 : (int)(slash - path), slash == NULL ? "." : path);

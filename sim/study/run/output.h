@@ -19,7 +19,7 @@ bool output_write(const char *folder, const struct output_file *files, size_t co
 /* Writes one file at `path` in the same way; if `path` is a device or a pipe, writes to it directly. */
 bool output_write_file(const char *path, const struct text *content, struct text *error);
 
-/* The same for a file that is too large to be built in memory. */
+/* Writes a file that is too large to build in memory, in the same atomic way. */
 struct output_stream {
     const char *path;
     struct text temporary; /* name until the file is complete; empty for a device or a pipe */
@@ -31,8 +31,8 @@ struct output_stream {
 struct output_stream output_open(const char *path);
 void output_add(struct output_stream *stream, const char *bytes, size_t length);
 bool output_close(struct output_stream *stream, struct text *error);
-/* A file without a name, for parts that must wait for their turn. It is on the stream's disk, or in the folder for
- * temporary files. NULL: the stream has failed. */
+/* Opens an unnamed scratch file for parts that cannot be written yet. It is on the stream's disk, or in the folder for
+ * temporary files. Returns NULL if the stream has failed. */
 FILE *output_open_scratch(struct output_stream *stream);
 void output_fail(struct output_stream *stream); /* notes errno as a failure */
 
@@ -44,7 +44,7 @@ bool output_check_folder(const char *path, struct text *error);
 /* True if there is no file at `path`, or one with this content already. Call it before writing sources and scenarios,
  * which the user may have edited; results are simply replaced. */
 bool output_loses_nothing(const char *path, const struct text *content);
-/* The same, for the command line: false with a message in `error` that ends with the `remedy`. */
+/* Like output_loses_nothing, for the command line. Returns false with a message in `error` that ends with `remedy`. */
 bool output_check_unchanged(const char *path, const struct text *content, const char *remedy, struct text *error);
 
 /* Adds `path` if writing there loses nothing, else the first of "bug-2.json", "bug-3.json", ... that loses nothing. */

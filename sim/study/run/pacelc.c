@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { SHORT_HISTORY = 50000 }; /* operations up to which consistency levels are always judged */
+enum { SHORT_HISTORY = 50000 }; /* consistency levels are always judged up to this many operations */
 /* Budget to judge one level in one window: a second or two. */
 static const uint64_t level_steps = UINT64_C(20) * 1000 * 1000;
 

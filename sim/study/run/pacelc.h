@@ -11,9 +11,9 @@ extern const char *const pacelc_windows[];                                      
 struct pacelc_window {
     const struct window *window;
     struct level_result level;
-    bool is_judged; /* its consistency level was searched for */
+    bool is_judged; /* a search for its consistency level was run */
     uint64_t reads, stale_reads;
-    double stale_low, stale_high; /* 95%: Clopper and Pearson; without stale reads, the one-sided bound */
+    double stale_low, stale_high; /* 95% interval (Clopper and Pearson); without stale reads, the one-sided bound */
 };
 
 struct pacelc {
@@ -29,10 +29,11 @@ struct pacelc {
  * when a partition took place, when an expectation needs them, or when the history is short. */
 const struct pacelc *pacelc_of_run(struct run *run, uint32_t system);
 
-/* The systems that clients call, in order; the label of the first one is the run's. UINT32_MAX: no more. */
+/* Returns system number `index` among those that clients call, or UINT32_MAX if there are no more. The first system's
+ * label is the run's label. */
 uint32_t pacelc_system(const struct run *run, uint32_t index);
 
-/* Judges an expected label by that of the first system. */
+/* Judges an expected label against the label of the first system. */
 enum verdict pacelc_judge_expectation(struct run *run, const char *label, char *detail, size_t size);
 
 /* "\"pacelc\": {...}" of a summary, without a comma after it. */

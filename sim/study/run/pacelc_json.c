@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Adds a key to the object that is being written; not its first one. */
+/* Adds a key to the object being written; it must not be the first key. */
 static void add_number(struct text *out, const char *key, double value) {
     text_add(out, ", \"%s\": ", key);
     text_add_json_number(out, value); /* NaN: null */

@@ -46,7 +46,7 @@ static struct recent_probe *recent_at(struct recent_probes *recent, uint32_t pla
     return &recent->ring[(recent->count - places_back) % RING];
 }
 
-/* The probe that repeats `before`; false if there is none. */
+/* Predicts the probe that repeats `before`. Returns false if there is none. */
 static inline bool predict(const struct recent_probe *before, const struct known_log *log, struct probe *next) {
     *next = before->probe;
     if (next->kind == PROBE_MEASURE) {
@@ -87,7 +87,7 @@ static inline bool extend_row(struct probes *probes, const struct probe *probe, 
     return true;
 }
 
-/* Not inlined, so that a probe in a row takes a short path. */
+/* Not inlined, so that a probe in a row takes the fast path. */
 static __attribute__((noinline)) void begin_row_or_record(struct probes *probes, const struct probe *probe) {
     uint64_t count = probes->recent.count;
     for (uint32_t period = 1; probes->newest.row == 0 && period <= PROBES_MOST_PERIOD && period <= count; period++) {

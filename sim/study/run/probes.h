@@ -42,7 +42,7 @@ struct recent_probes {
 };
 
 struct probes {
-    struct arena *stream; /* for records only, which never change */
+    struct arena *stream; /* holds only the records, which never change */
     struct arena *state;  /* for the logs */
     struct probe_record *records;
     uint32_t count, capacity;
@@ -59,16 +59,16 @@ struct probe_reader {
     const struct probes *probes;
     struct known_log *logs;
     uint32_t nodes, next;  /* the next record */
-    uint32_t period, left; /* probes left in the row of the previous record */
+    uint32_t period, left; /* `left` counts the probes left in the previous record's row */
     struct recent_probes recent;
 };
 
 struct probe_reader probes_read(const struct probes *probes, uint32_t nodes);
 bool probes_next(struct probe_reader *reader, struct probe *probe); /* false: no more probes */
 /* Like probes_next, but skips the middle of each row, so that the time to read does not grow with the length of the
- * logs that nodes recover. Of the probes of one kind in a row, the reader still gets the first and the last. */
+ * logs that nodes recover. The reader still gets the first and the last probe of each kind in a row. */
 bool probes_skim(struct probe_reader *reader, struct probe *probe);
-/* The term of the entry that the node published last at this index, up to here; 0: unknown. */
+/* The term of the last entry that the node has published at this index so far; 0 if unknown. */
 uint64_t probes_term_at(const struct probe_reader *reader, node_id node, uint64_t index);
 void probes_end(struct probe_reader *reader);
 

@@ -13,7 +13,7 @@ struct splitting {
     struct run *run;
     const struct danger *danger;
     struct load_ended counted;
-    uint64_t futures; /* futures so far: each has a number of its own */
+    uint64_t futures; /* number of branches so far; each has its own number */
     struct rare_result result;
 };
 

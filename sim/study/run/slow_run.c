@@ -25,10 +25,10 @@ static struct {
     void (*say)(const char *line); /* NULL: no callback */
     atomic_bool *is_said;          /* shared with the workers */
     const struct run *run;
-    sim_time from, now; /* simulated time at the first and the latest look */
+    sim_time from, now; /* simulated time at the first and the latest check */
     double began;       /* start of the present part, wall clock, s */
     double passed;      /* wall-clock time of all parts, s */
-    double looks_at;    /* value of `passed` at which to look next, s */
+    double looks_at;    /* value of `passed` at which to check next, s */
     bool counts;        /* counts events during the present part */
     struct event_count counts_of[KINDS];
     uint32_t kind_count;
@@ -48,7 +48,7 @@ static double wall_clock(void) {
 
 /* ---- The events that keep a run busy ---- */
 
-/* Timers and messages by their names, and by the system where they happen. */
+/* Counts timers and messages by name, and by the system in which they happen. */
 static void count_event(void *context, sim_time now, const struct event *event, uint64_t hash) {
     (void)now;
     (void)hash;

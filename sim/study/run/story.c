@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* All lines of a story before it is cut to size; on the C heap, freed by story_tell. */
+/* All lines of a story before it is shortened; on the C heap, freed by story_tell. */
 struct draft {
     struct story_line *lines;
     uint32_t count;
@@ -22,7 +22,7 @@ static struct story_line *add_line(struct draft *draft, sim_time at) {
     return line;
 }
 
-/* A short occurrence is one line, a long one has a line for its beginning and one for its end. */
+/* A short occurrence gets one line. A long one gets a line for its beginning and one for its end. */
 static void add_faults(const struct run *run, struct draft *draft) {
     const sim_time short_ns = 100 * SIM_MILLISECOND;
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
@@ -187,8 +187,8 @@ static void add_votes(const struct run *run, struct draft *draft, sim_time viola
     probes_end(&reader);
 }
 
-/* Adds, for the same time, the first commit of each leader, which also commits its predecessors' entries, and entries
- * dropped from logs. */
+/* Adds log changes shortly before a violation: each leader's first commit, which also commits its predecessors'
+ * entries, and entries dropped from logs. */
 static void add_log_changes(const struct run *run, struct draft *draft, sim_time violated_at) {
     const sim_time moments = 2 * SIM_SECOND;
     bool *is_new = memory_new(cluster_node_count(run->cluster) + (size_t)1, sizeof *is_new);
@@ -239,7 +239,7 @@ static void keep_lines(const struct draft *draft, const bool *is_kept, uint32_t 
     }
 }
 
-/* The first and the last lines of a rank, at most `room`; returns how many. */
+/* Keeps the first and the last lines of a rank, at most `room` in all. Returns how many. */
 static uint32_t choose_of_rank(const struct draft *draft, enum story_rank rank, uint32_t room, bool *is_kept) {
     uint32_t count = 0, place = 0;
     for (uint32_t i = 0; i < draft->count; i++) {
@@ -263,9 +263,9 @@ static void choose_ends(const struct draft *draft, bool *is_kept) {
     choose_of_rank(draft, STORY_ROUTINE, room, is_kept);
 }
 
-/* With a violation: keeps what broke, and what came just before the first violation, above all lines of models; the
- * rest of the run is its consequence. If it is known when the failure was decided, also keeps what happened around that
- * moment. */
+/* With a violation: keeps what broke, and what came just before the first violation, preferring the lines of models;
+ * the rest of the run is its consequence. If it is known when the failure was decided, also keeps what happened around
+ * that moment. */
 static void choose_causes(const struct draft *draft, uint32_t first_violation, sim_time decided_at, bool *is_kept) {
     enum { MOST_VIOLATIONS = 3, BEFORE_DECISION = 2, FROM_DECISION = 4 };
     uint32_t room = STORY_LINES, decision = 0;

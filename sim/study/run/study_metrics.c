@@ -39,8 +39,8 @@ static double *response_times(const struct run *run, size_t *count) {
     return times;
 }
 
-/* Whether an interval by twenty batches, of the first values after the warm-up, covers the truth, and whether the batch
- * means were found to be dependent: 1 or 0 each, for several sizes. */
+/* For several sample sizes, measures two things as 1 or 0: whether an interval from twenty batches of the first values
+ * after the warm-up covers the true mean, and whether the batch means were found to be dependent. */
 static void measure_batch_means(const struct run *run, void (*add)(void *context, const char *name, double value),
                                 void *context) {
     static const size_t sizes[] = {16, 64, 256, 1024, 4096};
@@ -78,7 +78,7 @@ static bool covers(struct estimate estimate, double truth) {
     return estimate.low <= truth && truth <= estimate.high;
 }
 
-/* Measures whether intervals from the first `count` values cover the truth. The values are exponential with mean
+/* Measures whether intervals from the first `count` values cover the true value. The values are exponential with mean
  * `mean`. */
 static void measure_sample(const double *values, size_t count, double mean, uint64_t seed, double covered[static 6]) {
     double sorted[100], others[100];
@@ -122,7 +122,7 @@ static void measure_intervals(const struct run *run, void (*add)(void *context, 
     free(times);
 }
 
-/* ---- When an alarm goes off ---- */
+/* ---- When an alarm fires ---- */
 
 /* Measures the time from the first failed request to the alarm. The first workload must have an objective. */
 static void measure_burn_rate(const struct run *run, void (*add)(void *context, const char *name, double value),

@@ -1,4 +1,4 @@
-/* Measures of a run beyond its metrics, for studies of the statistics themselves. */
+/* Additional metrics of a run, for studies of the statistics themselves. */
 #ifndef SIM_STUDY_RUN_STUDY_METRICS_H
 #define SIM_STUDY_RUN_STUDY_METRICS_H
 

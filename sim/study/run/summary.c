@@ -18,7 +18,7 @@ static bool needs_quotes(const char *word) {
     return word[strcspn(word, " \t\n\r\"'$&|;<>()*?[]{}\\`!#~")] != '\0' || word[0] == '\0';
 }
 
-/* A word as a POSIX shell reads it back. */
+/* Adds a word, quoted so that a POSIX shell reads it back unchanged. */
 static void add_shell_word(struct text *out, const char *word) {
     if (!needs_quotes(word)) {
         text_add(out, "%s", word);
@@ -40,7 +40,7 @@ void summary_add_option(struct text *out, const char *option, const char *value)
     add_shell_word(out, value);
 }
 
-/* From the command line, so one for the whole process. */
+/* These come from the command line, so one list serves the whole process. */
 static struct text plugins;
 
 void summary_add_plugin(const char *path) {
@@ -58,7 +58,7 @@ const char *summary_plugins(void) {
 }
 
 void summary_replay_of(const char *path, uint64_t seed, const char *const *sets, uint32_t set_count, struct text *out) {
-    text_add(out, "spacelike run %s", path[0] == '-' ? "./" : ""); /* not to be taken for an option */
+    text_add(out, "spacelike run %s", path[0] == '-' ? "./" : ""); /* so that it is not mistaken for an option */
     add_shell_word(out, path);
     text_add(out, " --seed %llu", (unsigned long long)seed);
     for (uint32_t i = 0; i < set_count; i++) {
@@ -263,7 +263,7 @@ void summary_json(struct run *run, const char *replay, const struct summary_host
     text_add_json(out, run->scenario->path);
     text_add(out, ",\n  \"title\": ");
     text_add_json(out, run->scenario->title);
-    /* A seed may need all 64 bits, but numbers in JSON are only exact up to 53. */
+    /* A seed may need all 64 bits, but numbers in JSON are only exact up to 53 bits. */
     text_add(out, run->seed < UINT64_C(1) << 53 ? ",\n  \"seed\": %llu,\n" : ",\n  \"seed\": \"%llu\",\n",
              (unsigned long long)run->seed);
     text_add(out, "  \"trace_hash\": \"%016llx\",\n  \"verdict\": \"%s\",\n  \"simulated_s\": ",

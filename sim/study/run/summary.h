@@ -12,15 +12,14 @@ struct summary_host {
     const char *more;     /* a further member that was requested, such as "where": [...]; NULL: none */
 };
 
-/* The command that repeats the run: "spacelike run scenarios/raft/healthy.json --seed 7 --set ...", with those of the
+/* The command that repeats the run: "spacelike run scenarios/raft/healthy.json --seed 7 --set ...", including any
  * `options` that change the events or the verdicts. */
 void summary_replay(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                     const struct run_options *options, struct text *out);
 void summary_replay_of(const char *path, uint64_t seed, const char *const *sets, uint32_t set_count, struct text *out);
 
-/* Every such command ends with the plug-ins and programs of this process: " --plugin ./mine.so --program mine=./node",
- * or
- * "" as long as there is none. */
+/* Every replay command ends with the plug-ins and programs of this process, if there are any: " --plugin ./mine.so
+ * --program mine=./node". */
 void summary_add_plugin(const char *path);
 void summary_add_program(const char *program); /* "mine=./node" */
 const char *summary_plugins(void);
@@ -28,8 +27,8 @@ const char *summary_plugins(void);
 /* Adds a command-line option, such as " --at 12.5s", with its value quoted for a shell. */
 void summary_add_option(struct text *out, const char *option, const char *value);
 
-/* One JSON object ("schema": 1), followed by a line break. All but "host" depends on version, scenario and seed
- * only. */
+/* One JSON object ("schema": 1), followed by a line break. Everything except "host" depends only on the version,
+ * scenario and seed. */
 void summary_json(struct run *run, const char *replay, const struct summary_host *host, struct text *out);
 
 /* One operation per line: index, process, kind, key, value, expected, result, invoked_ns, completed_ns, outcome,

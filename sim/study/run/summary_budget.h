@@ -4,7 +4,7 @@
 
 #include "sim/study/run/run.h"
 
-/* A member "error_budgets" and a comma; nothing if no workload has an objective. */
+/* Adds the member "error_budgets" and a comma, or nothing if no workload has an objective. */
 void summary_add_budgets(const struct run *run, struct text *out);
 
 #endif

@@ -18,7 +18,7 @@ struct templates {
     const struct staged_fault *fault;
     uint32_t number, count;
     struct text *out;
-    const char *namespace; /* of the first pods that a fault hits; NULL: none yet */
+    const char *namespace; /* namespace of the first pods that a fault hits; NULL if there are none yet */
 };
 
 static void begin_template(struct templates *templates, const char *kind) {
@@ -52,7 +52,7 @@ static void add_netem(const struct fault_config *config, struct text *out) {
     }
 }
 
-/* `to` NULL: everything that the pods send. */
+/* If `to` is NULL, the fault affects everything that the pods send. */
 static void add_link_fault(struct templates *templates, const struct pod_group *from, const struct pod_group *to,
                            bool is_both) {
     const struct fault_config *config = templates->fault->config;
@@ -81,7 +81,8 @@ static void add_cut(struct templates *templates, const struct cut *cut) {
     pod_groups_free(&to);
 }
 
-/* A fault of all messages from some nodes needs no target. So it also hits replies to clients, which are not pods. */
+/* A fault that affects all messages from some nodes needs no target. So it also hits replies to clients, which are not
+ * pods. */
 static void add_link_faults(struct templates *templates) {
     const struct staged_fault *fault = templates->fault;
     const struct selector_group *to = &fault->config->to;
@@ -177,7 +178,7 @@ static void add_fault(struct templates *templates) {
     pod_groups_free(&groups);
 }
 
-/* What the tool does differently; "": nothing. */
+/* Describes how the tool deviates from the fault; "" if it does not. */
 static const char *difference(const struct staged_fault *fault) {
     switch (fault->config->kind) {
     case FAULT_TORN_WRITE:

@@ -41,8 +41,8 @@ static bool is_blocked(const struct cut *cut, node_id from, node_id to) {
     return (is_from && is_to) || (cut->is_both && is_from_back && is_to_back);
 }
 
-/* Jepsen heals all partitions at once. So after each change, it gets all links that are cut then: for each node, those
- * whose messages it drops. */
+/* Jepsen heals all partitions at once. So after each change, it is given all links that are cut at that time: for each
+ * node, the nodes whose messages it drops. */
 static void set_partitions(const struct schedule *schedule, struct steps *steps, sim_time at) {
     uint32_t nodes = cluster_node_count(schedule->run->cluster);
     struct text grudge = {0};
@@ -87,7 +87,7 @@ static void jump(struct steps *steps, const struct staged_fault *fault) {
     staged_steps_add(steps, fault->start, operation.bytes);
 }
 
-/* False: Jepsen has no nemesis for it. */
+/* Returns false if Jepsen has no nemesis for the fault. */
 static bool add_fault(const struct schedule *schedule, struct steps *steps, const struct staged_fault *fault) {
     switch (fault->config->kind) {
     case FAULT_PARTITION:

@@ -18,8 +18,8 @@ struct pod_groups {
 
 /* Adds the nodes that are not in a group yet. Nodes that model a Service are not pods, and are left out. */
 void pod_groups_add(struct pod_groups *groups, const struct run *run, const node_id *nodes, uint32_t count);
-/* The pods at one end of a cut. If that end has only Services, they stand for their pods. If those pods are at the
- * other end, the Services stand for their callers instead. */
+/* The pods at one end of a cut. If that end has only Services, they represent their pods. If those pods are at the
+ * other end, the Services represent their callers instead. */
 struct pod_groups pod_groups_of_end(const struct run *run, const struct cut *cut, bool is_from);
 void pod_groups_free(struct pod_groups *groups);
 

@@ -35,7 +35,8 @@ void schedule_for_toxiproxy(const struct schedule *schedule, struct text *out);
 void schedule_for_jepsen(const struct schedule *schedule, struct text *out);
 
 double staged_seconds(sim_time time);
-/* A comment line that begins with `mark`: what the fault does, when, and `but`, why the tool does something else. */
+/* Adds a comment line that begins with `mark`, and says what the fault does and when. `but` explains why the tool does
+ * something else. */
 void schedule_note(const struct schedule *schedule, const struct staged_fault *fault, const char *mark, const char *but,
                    struct text *out);
 /* How much longer a sync of the fault's disks takes. */

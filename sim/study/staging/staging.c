@@ -58,7 +58,7 @@ static void join_directions(struct links *links) {
     }
 }
 
-/* Nodes that the fault separates from the same others share a cut. */
+/* Nodes that the fault separates from the same set of nodes share one cut. */
 static void find_cuts(const struct cluster *cluster, uint32_t occurrence, struct links *links) {
     uint32_t nodes = cluster_node_count(cluster);
     node_id *to = memory_new(nodes + 1, sizeof *to);

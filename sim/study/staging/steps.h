@@ -20,8 +20,8 @@ struct steps {
 /* Steps may come in any order. Takes ownership of `command`. */
 void staged_steps_add(struct steps *steps, sim_time at, char *command);
 
-/* Writes all steps in order of time, with `between` between any two lines, and frees them. A wait is its number of
- * seconds between `wait` and `wait_end`. */
+/* Writes all steps in order of time, separated by `between`, and frees them. A wait is written as `wait`, its number of
+ * seconds, and `wait_end`. */
 void staged_steps_write(struct steps *steps, const char *wait, const char *wait_end, const char *between,
                         struct text *out);
 

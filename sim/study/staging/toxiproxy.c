@@ -1,6 +1,5 @@
-/* Toxiproxy: a shell script that adds and removes toxics with toxiproxy-cli. Proxies carry one direction's connections,
- * from node to node: store-1_store-2 is what store/1 connects to in order to reach store/2. Source: Shopify/toxiproxy,
- * README. */
+/* Toxiproxy: a shell script that adds and removes toxics with toxiproxy-cli. Each proxy carries the connections from
+ * one node to another: store/1 connects to store-1_store-2 to reach store/2. Source: Shopify/toxiproxy, README. */
 #include "sim/study/staging/schedule.h"
 #include "sim/study/staging/steps.h"
 
@@ -22,7 +21,7 @@ static void add_proxy(const struct schedule *schedule, node_id from, node_id to,
 static const char *toxic_of(const struct staged_fault *fault, char *text, size_t size) {
     const struct fault_config *config = fault->config;
     if (config->kind == FAULT_PARTITION) {
-        return "timeout -a timeout=0"; /* data no longer arrives, and the connection stays */
+        return "timeout -a timeout=0"; /* data no longer arrives, but the connection stays open */
     }
     if (config->kind != FAULT_DEGRADE || dist_mean(&config->delay) <= 0) {
         return NULL;

@@ -58,7 +58,7 @@ struct estimate statistics_share(uint64_t successes, uint64_t trials, double lev
     double z = gsl_cdf_ugaussian_Pinv(0.5 + level / 2);
     double middle = (share + z * z / (2 * n)) / (1 + z * z / n);
     double half = z * sqrt(share * (1 - share) / n + z * z / (4 * n * n)) / (1 + z * z / n);
-    /* In exact arithmetic the ends meet 0 and 1; rounding must not lose that. */
+    /* In exact arithmetic the ends reach 0 and 1, so set them exactly to avoid rounding errors. */
     return (struct estimate){share, successes == 0 ? 0 : middle - half, successes == trials ? 1 : middle + half};
 }
 
@@ -82,7 +82,7 @@ struct estimate statistics_share_exact(uint64_t successes, uint64_t trials, doub
     }
     double k = (double)successes, n = (double)trials;
     if (successes > MANY && trials - successes > MANY) {
-        /* Where the beta function has no digits left, both give the same. */
+        /* At this size the beta function loses its precision, and both methods agree. */
         return statistics_share(successes, trials, level);
     }
     if (successes == 0 || successes == trials) {
@@ -143,8 +143,8 @@ static long long greatest_below(size_t count, double q, double chance) {
     return low;
 }
 
-/* B, the number of values below the quantile, is binomial. The quantile is below X(l) when B < l, and above X(u) when
- * B >= u: either may happen with half of 1 - level at most. */
+/* B, the number of values below the quantile, is binomial. The quantile is below X(l) when B < l, and above X(u) when B
+ * >= u: each has a probability of at most (1 - level) / 2. */
 struct estimate statistics_quantile_interval(const double *sorted, size_t count, double q, double level) {
     struct estimate quantile = {statistics_quantile(sorted, count, q), -INFINITY, INFINITY};
     double tail = (1 - level) / 2;
@@ -170,7 +170,7 @@ static int ascending(const void *a, const void *b) {
     return (x > y) - (x < y);
 }
 
-/* Efron's acceleration from the statistic without each value in turn. */
+/* Efron's acceleration, computed by leaving out each value in turn. */
 static double acceleration(const double *values, size_t count, const struct bootstrap *bootstrap, double *work) {
     double *without = memory_new(count, sizeof(double));
     for (size_t i = 0; i < count; i++) {
@@ -274,7 +274,8 @@ size_t statistics_warmup_mser5(const double *values, size_t count) {
     if (batches < 2) {
         return count;
     }
-    /* From the end, so that mean and squares of what remains grow by one batch at a time (Welford 1962). */
+    /* Works backwards from the end, so that the mean and squares of the remainder grow by one batch at a time (Welford
+     * 1962). */
     double mean = 0, squares = 0, least = INFINITY;
     size_t best = 0;
     for (size_t kept = 1; kept <= batches; kept++) {
@@ -283,7 +284,7 @@ size_t statistics_warmup_mser5(const double *values, size_t count) {
         mean += delta / (double)kept;
         squares += delta * (value - mean);
         double error = squares / ((double)kept * (double)kept);
-        /* The last few batches vary little by luck alone; White keeps them out of the search. */
+        /* The last few batches may vary little by pure chance, so White excludes them from the search. */
         if (kept >= STEP && error <= least) {
             least = error;
             best = batch;

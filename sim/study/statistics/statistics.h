@@ -20,7 +20,8 @@ struct estimate {
 };
 
 double statistics_mean(const double *values, size_t count);
-double statistics_variance(const double *values, size_t count); /* of the population, unbiased; 0 for one value */
+/* Unbiased estimate of the population variance; 0 for one value. */
+double statistics_variance(const double *values, size_t count);
 
 /* The mean of independent values by Student's t: exact for normal ones, approximate for others when there are many. */
 struct estimate statistics_mean_t(const double *values, size_t count, double level);
@@ -36,16 +37,17 @@ struct estimate statistics_paired_t(const double *a, const double *b, size_t cou
  * only successes. */
 struct estimate statistics_share(uint64_t successes, uint64_t trials, double level);
 
-/* The same without approximation (Clopper and Pearson 1934): it covers at least `level`. With no successes or no
- * failures, all the uncertainty is on one side: the bound is then the one-sided one, 3 / trials for a level of 0.95. */
+/* The share of successes without approximation (Clopper and Pearson 1934). Its coverage is at least `level`. With no
+ * successes or no failures, all the uncertainty is on one side: the bound is then the one-sided one, 3 / trials for a
+ * level of 0.95. */
 struct estimate statistics_share_exact(uint64_t successes, uint64_t trials, double level);
 
-/* Compares every one of `few` values with every one of `many` from the same distribution: the probability that the
- * value of the few is greater in at most `misplaced` pairs (Mann and Whitney 1947). Exact whatever the distribution, if
- * no two are equal. */
+/* Compares each of `few` values with each of `many` values from the same distribution. Returns the probability that the
+ * value from the few is the greater one in at most `misplaced` pairs (Mann and Whitney 1947). This is exact for any
+ * distribution, if no two values are equal. */
 double statistics_rank_chance(size_t few, size_t many, size_t misplaced);
 
-/* The smallest value that at least the share `q` of all values does not exceed: an observed one. `sorted` must be
+/* Returns the smallest observed value such that at least the share `q` of all values is no greater. `sorted` must be
  * ascending. */
 double statistics_quantile(const double *sorted, size_t count, double q);
 
@@ -56,7 +58,7 @@ struct estimate statistics_quantile_interval(const double *sorted, size_t count,
 /* Any statistic of independent values, by resampling: Efron's bias-corrected and accelerated bootstrap (BCa, 1987). The
  * resamples are drawn from the addressed stream `key` (draw_key), so the interval is always the same. */
 struct bootstrap {
-    double (*statistic)(const void *context, const double *values, size_t count); /* of values in any order */
+    double (*statistic)(const void *context, const double *values, size_t count); /* receives the values in any order */
     const void *context;
     uint32_t resamples; /* 2000 are enough for a level of 0.95 */
     uint64_t key;
@@ -64,8 +66,8 @@ struct bootstrap {
 struct estimate statistics_bootstrap(const double *values, size_t count, const struct bootstrap *bootstrap,
                                      double level);
 
-/* The mean of a stationary series of dependent values, by batch means. `batches` (20 is usual, at least 2) of count /
- * batches values each; values that fill no batch are dropped from the front, where the warm-up is. */
+/* The mean of a stationary series of dependent values, by batch means. It forms `batches` batches (usually 20, at least
+ * 2) of count / batches values each. Leftover values are dropped from the front, where the warm-up is. */
 struct batch_means {
     struct estimate mean;
     size_t batches, batch_size;
@@ -78,8 +80,8 @@ struct batch_means {
 struct batch_means statistics_batch_means(const double *values, size_t count, size_t batches, double level);
 
 /* How many values to drop from the front of a series to remove its warm-up: MSER-5 (White 1997; White, Cobb and Spratt
- * 2000), the cut that minimises the standard error of the mean of what remains, in steps of 5. `count` when the minimum
- * lies in the second half: the series is too short to tell. */
+ * 2000), the cut that minimises the standard error of the mean of what remains, in steps of 5. Returns `count` if the
+ * minimum lies in the second half, because the series is then too short to tell. */
 size_t statistics_warmup_mser5(const double *values, size_t count);
 
 #endif

@@ -20,7 +20,8 @@ static double mm1_quantile(const double *a) {
     return a[0] < a[1] ? -log1p(-a[2]) / (a[1] - a[0]) : NAN;
 }
 
-/* Servers with the same arrivals, a share of which is slower: the share of requests that take longer than `time`. */
+/* The share of requests that take longer than `time`, if all servers get the same arrivals and some of them are
+ * slower. */
 static double mixed_excess(double time, const double *a) {
     return (1 - a[3]) * exp(-(a[1] - a[0]) * time) + a[3] * exp(-(a[1] / a[2] - a[0]) * time);
 }
@@ -29,7 +30,7 @@ static double mixed_quantile(const double *a) {
     if (!(a[0] < a[1] && a[0] < a[1] / a[2] && a[4] < 1)) {
         return NAN;
     }
-    /* The same quantile of the slowest server alone. */
+    /* The upper bound is the same quantile for the slowest server alone. */
     double low = 0, high = -log1p(-a[4]) / fmin(a[1] - a[0], a[1] / a[2] - a[0]);
     for (int i = 0; i < 100; i++) {
         double middle = (low + high) / 2;
@@ -53,7 +54,7 @@ static double mg1_wait(const double *a) {
     return load < 1 ? load * a[1] * (1 + a[2]) / (2 * (1 - load)) : NAN;
 }
 
-/* By its recursion over the servers, in which nothing overflows. */
+/* Uses the recursion over the number of servers, which cannot overflow. */
 static double erlang_b(const double *a) {
     double offered = a[0] / a[1], blocked = 1;
     for (double server = 1; server <= a[2]; server++) {
@@ -75,7 +76,7 @@ static double mmc_response(const double *a) {
     return mmc_wait(a) + 1 / a[1];
 }
 
-/* From B(c) on, each further place in the queue is one more state, with the rate c mu out of it. */
+/* Starts from B(c). Each further queue slot adds one state, which is left at the rate c mu. */
 static double mmck_loss(const double *a) {
     double load = a[0] / (a[1] * a[2]), loss = erlang_b(a);
     for (double place = 1; place <= a[3]; place++) {
@@ -88,7 +89,8 @@ struct gim1 {
     double servers, load;
 };
 
-/* sigma less the transform of the time between the arrivals at one of n servers in turn, at mu (1 - sigma). */
+/* Returns sigma minus the Laplace transform of the interarrival time at one of n round-robin servers, evaluated at mu
+ * (1 - sigma). */
 static double gim1_excess(double sigma, void *context) {
     const struct gim1 *queue = context;
     double rate = queue->servers * queue->load;
@@ -139,7 +141,7 @@ static double mmck_success(const double *a) {
     return 1 - mmck_loss(a);
 }
 
-/* The client's requests until the server stalls, and the one that meets the stall. */
+/* Averages the client's requests before the server stalls, and the one request that hits the stall. */
 static double stall_closed_loop(const double *a) {
     double answered = a[0] * a[2];
     return (answered * a[1] + a[1] + a[3]) / (answered + 1);
@@ -156,8 +158,8 @@ static double stall_open_loop(const double *a) {
 
 /* ---- Probabilities ---- */
 
-/* A full queue that every attempt reaches empties below this load, and above it only by chance: the longer it is, the
- * less likely. */
+/* Below this load, a full queue that every attempt reaches will drain. Above it, the queue drains only by chance, which
+ * is less likely the longer the queue is. */
 static double retries_safe(const double *a) {
     return a[0] * a[2] < a[1];
 }
@@ -180,8 +182,8 @@ static double all_fast(const double *a) {
     return exp(a[1] * log1p(-a[0]));
 }
 
-/* The first candidate gets no majority if too many others become candidates before its request arrives. Of times drawn
- * uniformly, the gap between the first and the one k places later is beta-distributed. */
+/* The first candidate gets no majority if too many others become candidates before its request arrives. For uniformly
+ * drawn times, the gap between the first and the one k places later is beta-distributed. */
 static double split_vote(const double *a) {
     double needed = floor(a[0] / 2) + 1;
     double most_others = a[1] - needed; /* number of other candidates with which it still wins */
@@ -218,7 +220,8 @@ static double quorum_misses(const double *a) {
     return pow(missed, a[3]);
 }
 
-/* Each of the n - 1 live members pings one of n - 1 others in a period: the periods are geometric. */
+/* Each of the n - 1 live members pings one of n - 1 others in a period: the number of periods is geometrically
+ * distributed. */
 static double swim_first_detection(const double *a) {
     return -1 / expm1((a[0] - 1) * log1p(-1 / (a[0] - 1)));
 }
@@ -244,7 +247,7 @@ static double ring_moved(const double *a) {
 /* ---- Caches ---- */
 
 struct lru {
-    double keys, exponent, room, sum; /* sum: of the weights */
+    double keys, exponent, room, sum; /* `sum` is the sum of the weights */
 };
 
 /* Expected number of different keys among `time` reads, minus the size of the cache. */
@@ -283,7 +286,7 @@ static double lru_hits(const double *a) {
 /* ---- Storage engines. rows: their number; buffer: rows that are collected in memory before they are written; log:
  * bytes in the log for each byte of a row */
 
-/* Updates of n things, drawn evenly, until `touched` different ones have been touched. */
+/* The number of uniformly drawn updates of n items until `touched` distinct items have been updated. */
 static double updates_until(double touched, double n) {
     return n * log(n / (n - touched));
 }
@@ -331,8 +334,8 @@ static double wilson_coverage(const double *a) {
     return coverage;
 }
 
-/* Between the order statistics i and j, counted from 1, the quantile lies when at least i and fewer than j of the
- * values are below it. With the ranks as values, the interval's ends are i and j. */
+/* The quantile lies between the order statistics i and j, counted from 1, if at least i and fewer than j values are
+ * below it. With the ranks as values, the interval's ends are i and j. */
 static double quantile_coverage(const double *a) {
     unsigned count = (unsigned)a[0];
     double ranks[1000];

@@ -11,10 +11,11 @@ enum { THEORY_MOST_ARGUMENTS = 5 };
 
 struct theory {
     const char *name;
-    const char *arguments[THEORY_MOST_ARGUMENTS + 1]; /* end with NULL; rates are per second, times in seconds */
-    const char *formula;                              /* uses the names of the arguments */
+    /* Argument names, ending with NULL; rates are per second, times in seconds. */
+    const char *arguments[THEORY_MOST_ARGUMENTS + 1];
+    const char *formula; /* uses the names of the arguments */
     const char *source;
-    /* Arguments in the order of their names; NaN if the formula does not apply. */
+    /* Takes the arguments in the order of their names. Returns NaN if the formula does not apply. */
     double (*value)(const double *arguments);
 };
 

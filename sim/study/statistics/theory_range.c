@@ -8,7 +8,7 @@
 /* Limits for forms that loop over all servers, keys or trials, so that they take seconds at most. */
 enum { MOST_SERVERS = 100000, MOST_KEYS = 100000, MOST_TRIALS = 10000, MOST_COUNT = 1000 };
 
-#define MOST 1e12 /* for rates, times and numbers that a form only calculates with */
+#define MOST 1e12 /* limit for rates, times and numbers over which no form loops */
 
 static const struct theory_range ranges[] = {
     {"actions", 1, MOST_COUNT, true},

@@ -29,7 +29,7 @@ void baseline_end(struct text *out) {
 
 struct writer {
     struct text *out;
-    char *metric, *window; /* of the previous row */
+    char *metric, *window; /* metric and window of the previous row */
 };
 
 static bool write_trace(void *context, bool is_header, int columns, const struct store_cell *cells) {
@@ -266,7 +266,7 @@ static bool compare_traces(const cJSON *kept, struct store *store, struct baseli
     return is_good;
 }
 
-/* Released versions wrote another hash: that of the whole text, title and all. */
+/* Released versions wrote a different hash, which covered the whole text, including the title. */
 static bool is_same_scenario(const char *kept, struct store *store) {
     uint64_t hash = strtoull(kept, NULL, 16), today = strtoull(store_provenance(store, "scenario_hash"), NULL, 16);
     return hash == today || hash == hash_text(store_provenance(store, "scenario_text")) ||

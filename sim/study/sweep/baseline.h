@@ -26,7 +26,7 @@ enum baseline_change {
 struct baseline_finding {
     enum baseline_change change;
     char *metric, *window; /* for BASELINE_DIFFERS, "trace" if the traces differ */
-    double was, is;        /* means over the seeds */
+    double was, is;        /* old and new mean over the seeds */
 };
 
 struct baseline_result {
@@ -46,14 +46,14 @@ struct baseline *baseline_read(const char *path, struct text *error);
 void baseline_free(struct baseline *baseline);
 void baseline_seeds(const struct baseline *baseline, uint64_t *first, uint64_t *last);
 
-/* Chooses what to compare between different versions: these metrics in all windows, or, if none are given, what
- * clients notice over the whole run. `scenarios`: how many are compared in total; BASELINE_LUCK is the error
+/* Chooses what to compare between different versions: these metrics in all windows, or, if none are given, what clients
+ * notice over the whole run. `scenarios` is the total number of scenarios compared; BASELINE_LUCK is the error
  * probability for all of them together. */
 void baseline_choose(struct baseline *baseline, const char *const *metrics, uint32_t count, size_t scenarios);
 
 bool baseline_is_noticed(const char *metric); /* whether clients notice it */
 
-/* Writing: the beginning, then the results of each scenario (point 0 of its store), then the end. */
+/* To write a baseline: begin it, add the results of each scenario (point 0 of its store), then end it. */
 void baseline_begin(struct text *out, const char *version, const char *commit, uint64_t first, uint64_t last);
 bool baseline_add(struct text *out, struct store *store, bool is_first, struct text *error);
 void baseline_end(struct text *out);

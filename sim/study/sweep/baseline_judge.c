@@ -16,7 +16,7 @@ static size_t count_misplaced(const struct baseline_values *old, const struct ba
     return misplaced;
 }
 
-/* Enough new seeds for a verdict though some values overlap. */
+/* The number of new seeds needed for a verdict even if some values overlap. */
 static size_t seeds_needed(size_t old, double luck) {
     const double room = 4;
     size_t seeds = old;
@@ -52,7 +52,8 @@ enum baseline_verdict baseline_judge(const struct baseline_values *old, const st
         return BASELINE_SAME;
     }
     double chance = statistics_rank_chance(old->count, new->count, count_misplaced(old, new, is > was));
-    /* Only now, because tests after every few seeds would sooner or later find a difference by luck. */
+    /* Decides only at the full number of seeds, because testing after every few seeds would eventually find a
+     * difference by chance. */
     if (new->seeds >= needed) {
         return chance < luck ? BASELINE_MOVED : BASELINE_SAME;
     }

@@ -12,21 +12,21 @@
 
 enum { BASELINE_MOST_SEEDS = 256 }; /* seeds of the current build */
 
-/* Values of the runs that have samples; `seeds` counts the others, too. */
+/* Values of the runs that have samples; `seeds` also counts the runs without samples. */
 struct baseline_values {
     double *items;
     size_t count, seeds;
 };
 
 enum baseline_verdict {
-    BASELINE_SAME,   /* also if the difference can be explained by randomness */
+    BASELINE_SAME,   /* unchanged, or randomness can explain the difference */
     BASELINE_MOVED,  /* it moved by more than the band, and more than randomness explains */
     BASELINE_LOST,   /* all runs of the baseline have it, and none does now */
     BASELINE_UNKNOWN /* more seeds of the current build are needed */
 };
 
-/* `limit`: by how much the mean may move. `luck`: the probability that an unchanged metric is reported as moved.
- * `wanted`: for BASELINE_UNKNOWN, how many seeds. */
+/* `limit` is how far the mean may move. `luck` is the probability that an unchanged metric is reported as moved. For
+ * BASELINE_UNKNOWN, sets `wanted` to the number of seeds needed. */
 enum baseline_verdict baseline_judge(const struct baseline_values *old, const struct baseline_values *new, double limit,
                                      double luck, size_t *wanted);
 

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Variances of larger values leave the range of a double. */
+/* The variance of larger values would overflow a double. */
 #define MOST_VALUE 1e100
 
 static const char whole[] = "a baseline, written by spacelike baseline save";

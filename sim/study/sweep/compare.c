@@ -83,7 +83,8 @@ bool compare_metric(const struct design *designs, uint32_t count, const char *me
     return is_good;
 }
 
-/* Sums up an objective for a design against another: above 0 it is better, below 0 worse, 0 not known to be either. */
+/* Compares two designs on one objective. Above 0 means that `one` is better, below 0 that it is worse, and 0 that
+ * neither is known. */
 static bool judge(const struct design *one, const struct design *other, const char *objective, const char *window,
                   int *sign, struct text *error) {
     struct design pair[2] = {*other, *one};

@@ -13,12 +13,12 @@ struct design {
     uint64_t point; /* point in the store's grid */
 };
 
-/* A metric of a design, against the first design. */
+/* A design's metric, compared with that of the first design. */
 struct compared {
     size_t runs;                /* number of runs that have a value */
     struct estimate mean;       /* NaN without values */
     size_t pairs;               /* seeds for which both have a value */
-    struct estimate difference; /* this design minus the first, mean over the pairs; for the first itself: 0 */
+    struct estimate difference; /* mean of this design minus the first, over the pairs; 0 for the first design */
     bool is_different;          /* the interval of the difference excludes 0 */
 };
 
@@ -28,9 +28,9 @@ bool compare_metric(const struct design *designs, uint32_t count, const char *me
 
 enum { COMPARE_ON_FRONT = -1 };
 
-/* By design: the first that dominates it, or COMPARE_ON_FRONT. One dominates another when it is better in some
- * objective and worse in none; "better" and "worse" are differences whose interval excludes 0. An objective is ignored
- * if one of the two has no values for it. */
+/* For each design, finds the first design that dominates it, or COMPARE_ON_FRONT. A design dominates another when it is
+ * better in some objective and worse in none; "better" and "worse" are differences whose interval excludes 0. An
+ * objective is ignored if one of the two has no values for it. */
 bool compare_front(const struct design *designs, uint32_t count, const char *const *objectives,
                    uint32_t objective_count, const char *window, int32_t *beaten_by, struct text *error);
 

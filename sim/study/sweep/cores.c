@@ -25,8 +25,8 @@ static bool read_line(const char *folder, const char *name, char *line, int size
     return is_read;
 }
 
-/* Microseconds of processor time in each period. Version 2 has both in one file ("150000 100000", or "max 100000"),
- * version 1 each in its own, with -1 for no quota. */
+/* A quota is microseconds of processor time per period. Version 2 keeps both numbers in one file ("150000 100000", or
+ * "max 100000"). Version 1 has a file for each, with -1 for no quota. */
 static uint32_t quota_of(const char *folder) {
     char line[64], period_line[64];
     long quota = 0, period = 0;

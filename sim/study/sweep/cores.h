@@ -4,8 +4,8 @@
 
 #include <stdint.h>
 
-/* At least 1: the processors that the process may run on (taskset, Slurm, cpusets), within the quota of its control
- * groups (containers, pods). */
+/* Returns the number of processors that the process may run on (taskset, Slurm, cpusets), limited by the quota of its
+ * control groups (containers, pods). The result is at least 1. */
 uint32_t cores_given(void);
 
 /* The number of cores that the quotas of a control group and its parents allow, rounded up; UINT32_MAX: no quota.

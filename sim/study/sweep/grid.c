@@ -92,7 +92,7 @@ static void write_quantity(enum quantity quantity, double value, char *text, siz
     case QUANTITY_BYTES:
         snprintf(text, size, "%.0fB", value);
         break;
-    default: /* six digits, but whole numbers without an exponent: units have none */
+    default: /* six digits; whole numbers get no exponent, because quantities allow none */
         snprintf(text, size, "%.6g", value);
         if (is_whole(strtod(text, NULL))) {
             snprintf(text, size, "%.0f", strtod(text, NULL));

@@ -20,9 +20,9 @@ struct grid {
     uint32_t axis_count;
 };
 
-/* "path=a,b,c" (commas in brackets, braces and quotes do not separate), "path=1ms..100ms:20:log": 20 values from 1 ms
- * to 100 ms, evenly on a logarithmic scale (without ":log" on a linear one), "path=1..5": whole numbers. On failure,
- * returns false with a one-line message in `error`. */
+/* Adds an axis. "path=a,b,c" lists values; commas inside brackets, braces and quotes do not separate them.
+ * "path=1ms..100ms:20:log" gives 20 values from 1 ms to 100 ms, evenly spaced on a logarithmic scale (linear without
+ * ":log"). "path=1..5" gives whole numbers. On failure, returns false with a one-line message in `error`. */
 bool grid_add(struct grid *grid, const char *text, struct text *error);
 
 /* Adds the axes of "vary" from the JSON text of a scenario, if it has any. */
@@ -39,8 +39,8 @@ void grid_free(struct grid *grid);
 uint64_t grid_point_count(const struct grid *grid);
 const char *grid_value(const struct grid *grid, uint64_t point, uint32_t axis);
 
-/* "path=value" for every axis, after the `count` of `sets`, as scenario_options takes them; free with grid_free_sets.
- */
+/* Returns the `count` entries of `sets`, followed by "path=value" for every axis, in the form that scenario_options
+ * takes. Free with grid_free_sets. */
 const char **grid_sets(const struct grid *grid, uint64_t point, const char *const *sets, uint32_t count);
 void grid_free_sets(const struct grid *grid, const char **sets, uint32_t count);
 

@@ -19,8 +19,9 @@ struct point_metric {
 
 struct point_check {
     char *kind, *name;
-    uint64_t held, judged; /* number of runs; inconclusive ones count as judged, but not as held. For "pacelc": runs
-                              with this label, and all runs */
+    /* Numbers of runs; inconclusive runs count as judged, but not as held. For "pacelc": runs with this label, and all
+     * runs. */
+    uint64_t held, judged;
     struct estimate share;
 };
 

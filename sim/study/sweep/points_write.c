@@ -151,7 +151,7 @@ static void add_cell(struct text *out, const char *text) {
 }
 
 struct columns {
-    char **names; /* "metric@window" sorted as SQLite sorts them */
+    char **names; /* "metric@window", sorted as SQLite sorts them */
     double *values;
     uint32_t count;
 };

@@ -31,8 +31,8 @@ struct record {
     char *bytes; /* the text that the names point into, if the record was read; free with record_free */
 };
 
-/* The record of a finished run, as text that point_read reads back exactly. `kept`: only these metrics (ends with
- * NULL); NULL: all. `extra`: an additional measure, in the window "all"; NULL: none. */
+/* Writes the record of a finished run, as text that point_read reads back exactly. `kept` is a NULL-terminated list of
+ * the metrics to write, or NULL for all. `extra` is an additional study metric for the window "all", or NULL. */
 void point_write(struct run *run, uint64_t point, const char *const *kept, const struct study_metric *extra,
                  struct text *out);
 

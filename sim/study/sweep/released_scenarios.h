@@ -1,5 +1,5 @@
-/* The hashes that released versions gave to the scenarios that come with Spacelike. They also depended on the title,
- * the question and the answer, and a baseline keeps nothing else of its scenarios. */
+/* The hashes that released versions gave to the scenarios that come with Spacelike. Those hashes also depended on the
+ * title, the question and the answer. A baseline identifies its scenarios by hash alone. */
 #ifndef SIM_STUDY_SWEEP_RELEASED_SCENARIOS_H
 #define SIM_STUDY_SWEEP_RELEASED_SCENARIOS_H
 

@@ -16,7 +16,7 @@ bool requested_seeds_only(struct store *store, uint64_t first, uint64_t last, st
 
 struct requested_seeds_gaps {
     uint64_t asked, missing; /* runs */
-    struct text words;       /* "seeds 7, 17 to 20, ..."; of a grid by its points; free with text_free */
+    struct text words;       /* "seeds 7, 17 to 20, ...", listed by point for a grid; free with text_free */
 };
 bool requested_seeds_find_gaps(struct store *store, struct requested_seeds_gaps *gaps, struct text *error);
 

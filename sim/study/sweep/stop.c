@@ -25,7 +25,7 @@ void stop_watch(void) {
     came = 0;
     for (int i = 0; i < SIGNAL_COUNT; i++) {
         sigaction(signals[i], NULL, &before[i]);
-        if (before[i].sa_handler != SIG_IGN) { /* nohup ignores SIGHUP, and that must stay so */
+        if (before[i].sa_handler != SIG_IGN) { /* nohup ignores SIGHUP, and it must stay ignored */
             sigaction(signals[i], &action, NULL);
         }
     }

@@ -5,15 +5,15 @@
 
 #include <stdbool.h>
 
-/* From now on, SIGTERM, SIGINT and SIGHUP do not end the process; stop_signal reports them. Workers started
- * after this ignore them: a scheduler signals all processes of a task, but this process must end the others. Calls may
- * be nested; the last stop_end counts. */
+/* From now on, SIGTERM, SIGINT and SIGHUP do not end the process; stop_signal reports them. Workers started after this
+ * ignore them: a scheduler signals all processes of a task, but this process must end the others. Calls may be nested;
+ * only the last stop_end takes effect. */
 void stop_watch(void);
 int stop_signal(void); /* 0: no signal has arrived */
 void stop_in_worker(void);
 
-/* Restores the signals' previous handlers, so that a second one ends the process at once. Returns the signal that was
- * received; 0: none. */
+/* Restores the signals' previous handlers, so that a second signal ends the process at once. Returns the signal that
+ * was received; 0: none. */
 int stop_end(void);
 
 /* Ends the process in the way that this signal would have, after flushing its output; does nothing for 0. */

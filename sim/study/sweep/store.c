@@ -280,7 +280,7 @@ static void fill_cell(sqlite3_stmt *statement, int column, struct store_cell *ce
     }
 }
 
-/* Without an error, SQLite would run only the first of several statements, and nothing for an empty text. */
+/* Rejects several statements or an empty text. SQLite would silently run only the first statement, or nothing. */
 static bool prepare_one(struct store *store, const char *sql, sqlite3_stmt **statement, struct text *error) {
     const char *rest = sql;
     sqlite3_stmt *second = NULL;

@@ -14,10 +14,10 @@
  * mixed. */
 struct provenance {
     const char *version, *commit;
-    const char *scenario; /* its path, which may differ */
+    const char *scenario; /* the scenario's path, which may differ between stores */
     const char *plugins;  /* " --plugin ./mine.so" for replays, or ""; paths may differ, as `commit` has their hashes */
     const char *scenario_hash, *scenario_text;
-    const char *sets;     /* JSON array: the --set of the whole sweep */
+    const char *sets;     /* JSON array of the --set options of the whole sweep */
     const char *vary;     /* as grid_write writes it */
     const char *measures; /* JSON array of the stored metrics; NULL: all */
 };
@@ -55,8 +55,8 @@ void store_settle(struct store *store);
  */
 bool store_merge(struct store *store, const char *path, uint64_t *added, struct text *error);
 
-/* For callers with their own SQL statements: the text in a column of the current row ("" for null, which a damaged
- * file may have anywhere). */
+/* For callers with their own SQL statements. Returns the text in a column of the current row, or "" for null, which a
+ * damaged file may have anywhere. */
 const char *store_text(sqlite3_stmt *statement, int column);
 bool store_finish(struct store *store, sqlite3_stmt *statement, struct text *error);
 
@@ -66,7 +66,7 @@ struct store_cell {
     bool is_number;
 };
 
-/* SQL queries of users: calls `row` with the names of the columns (`is_header`), and then with the values of each
+/* Runs a user's SQL query. Calls `row` with the names of the columns (`is_header`), and then with the values of each
  * row. */
 typedef bool (*store_row)(void *context, bool is_header, int columns, const struct store_cell *cells);
 bool store_query(struct store *store, const char *sql, store_row row, void *context, struct text *error);

@@ -9,7 +9,7 @@ enum { STORE_FORMAT = 1 };
 struct store {
     sqlite3 *database;
     char *path;
-    char *uri;      /* the name by which SQLite opens it: the path, or with parameters if the folder is read-only */
+    char *uri;      /* the name passed to SQLite: the path, plus parameters if the folder is read-only */
     bool is_writer; /* the file belongs to us, and is open for writing */
     bool is_settled;
     double settled_at, settling_s; /* when the log was last moved into the file, and how long that took */

@@ -53,7 +53,7 @@ static bool copy_runs(struct store *store, const char *path, bool is_new, uint64
     return is_good;
 }
 
-/* Files older than this table do not say which seeds were requested. */
+/* Files written before this table existed do not record which seeds were requested. */
 static bool copy_asked(struct store *store, struct text *error) {
     uint64_t has_table = 0;
     return store_count(store, "SELECT count(*) FROM other.sqlite_master WHERE name='asked'", &has_table, error) &&

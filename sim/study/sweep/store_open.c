@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { APPLICATION = 0x53504c4b /* "SPLK": tells our files from other people's */ };
+enum { APPLICATION = 0x53504c4b /* "SPLK": distinguishes our files from other SQLite files */ };
 
 static const char *const schema =
     "CREATE TABLE IF NOT EXISTS provenance(key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;"
@@ -97,7 +97,7 @@ struct store *store_open(const char *path, struct text *error) {
 }
 
 /* SQLite wants to write beside a file that has, or may have, a write-ahead log. If it cannot write there, and there is
- * no such log, the file alone is complete. */
+ * no such log, the file is complete by itself. */
 static bool is_complete_alone(const char *path) {
     struct text log = {0};
     struct stat status;
@@ -142,8 +142,8 @@ struct store *store_open_existing(const char *path, struct text *error) {
     return store;
 }
 
-/* Moves the log into the file, which can then be copied alone, and read where nothing can be written. If another
- * process is reading the file, the log stays, and nothing is lost. */
+/* Moves the log into the file, which can then be copied by itself, and read from a read-only folder. If another process
+ * is reading the file, the log stays, and nothing is lost. */
 static void join_log(struct store *store) {
     sqlite3_busy_timeout(store->database, 1000);
     sqlite3_exec(store->database, "PRAGMA journal_mode=DELETE", NULL, NULL, NULL);

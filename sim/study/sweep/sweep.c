@@ -59,7 +59,7 @@ void sweep_record(struct scenario *scenario, uint64_t point, uint64_t seed, stru
     struct text out = {0};
     write_run(&all, scenario, point, seed, &out);
     if (!point_read(out.bytes, out.length, record)) {
-        abort(); /* the text was written by this program */
+        abort(); /* cannot happen: this program wrote the text */
     }
     text_free(&out);
 }

@@ -1,7 +1,7 @@
 /* A sweep: many runs of a scenario, for every point of a grid and every seed of a range, on worker processes, into a
  * store.
  *
- * Work is numbered: item = point * seeds + (seed - first). Shard i of n does the items that are i - 1 modulo n,
+ * Work is numbered: item = point * seeds + (seed - first). Shard i of n runs the items whose number is i - 1 modulo n,
  * and skips those that the store already has. A run's results depend only on its point and seed, so the stored rows are
  * the same however the work was divided and interrupted. A run that crashes its process is recorded as crashed, and
  * only that one is lost. */
@@ -27,10 +27,10 @@ struct sweep_options {
     const struct grid *grid;
     uint64_t seed_first, seed_last;
     uint32_t shard, shards;           /* counted from 1; shard 1 of 1 is the whole sweep */
-    uint32_t jobs;                    /* 0: as many as cores_given */
+    uint32_t jobs;                    /* number of worker processes; 0 means cores_given */
     const char *const *kept;          /* only these metrics are stored; ends with NULL. NULL: all */
     const char *const *metrics;       /* names of additional metrics to compute; ends with NULL. NULL: none */
-    const struct study_metric *extra; /* an additional measure; NULL: none */
+    const struct study_metric *extra; /* an additional study metric; NULL means none */
     /* Called after each run; returning false stops. NULL: no callback. */
     bool (*progress)(void *context, const struct sweep_progress *progress);
     void *progress_context;

@@ -24,7 +24,7 @@ void worker_process_pause(void);
 
 /* ---- In the worker ---- */
 
-struct worker_line; /* from the worker to the process that started it, and back */
+struct worker_line; /* a two-way channel between a worker and the process that started it */
 void worker_line_write(struct worker_line *line, const char *bytes, size_t length);
 bool worker_line_read_task(struct worker_line *line, uint64_t *task); /* waits for it; false: there are no more tasks */
 
@@ -36,18 +36,18 @@ struct worker_process *worker_process_new(int (*work)(const void *context, uint6
                                           const void *context, uint64_t task);
 void worker_process_free(struct worker_process *process);
 
-bool worker_process_give(struct worker_process *process, uint64_t task); /* false: it has ended */
+bool worker_process_give(struct worker_process *process, uint64_t task); /* returns false if the worker has ended */
 
-/* Waits until some workers have written or ended, marks them, and returns their number. 0: timed out; negative: a
- * signal arrived. */
+/* Waits until some workers have written or ended, marks them, and returns their number. Returns 0 on a timeout, and a
+ * negative number if a signal arrived. */
 int worker_process_wait(struct worker_process *const *processes, bool *has_news, uint32_t count, int most_ms);
-/* Adds the worker's output to `out`; true: the worker has ended. */
+/* Adds the worker's output to `out`. Returns true if the worker has ended. */
 bool worker_process_read(struct worker_process *process, struct text *out);
 
 void worker_process_kill(struct worker_process *process, int signal);
 
 struct worker_end {
-    int status, signal; /* `signal` ended it; 0: it returned `status` */
+    int status, signal; /* the signal that ended it; if that is 0, it returned `status` */
 };
 /* Tells the worker that there are no more tasks, and waits for it to end. */
 struct worker_end worker_process_end(struct worker_process *process);

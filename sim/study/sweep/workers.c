@@ -9,7 +9,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { PATIENCE_MS = 500 /* a signal may come just before the wait begins */ };
+enum { PATIENCE_MS = 500 /* wait limit, because a signal may arrive just before the wait begins */ };
 
 struct worker_parts {
     struct worker_line *line;
@@ -131,8 +131,8 @@ static struct worker_result reap(struct worker *worker) {
     };
 }
 
-/* A run that gets no memory ends with 4, as a command does. SIGKILL during a task also means too little memory, because
- * only the operating system sends it; workers that take too long get SIGALRM. */
+/* A run that gets no memory exits with status 4, as a command does. SIGKILL during a task also means too little memory,
+ * because only the operating system sends it; workers that take too long get SIGALRM. */
 bool worker_lacked_memory(const struct worker_result *result) {
     return result->status == 4 || (result->status < 0 && result->signal == SIGKILL);
 }

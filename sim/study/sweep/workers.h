@@ -17,7 +17,7 @@ struct worker_result {
     double wall_s;
 };
 
-/* The task ended because this machine has too little memory for it, which says nothing about the run itself. */
+/* Whether the task ended because this machine has too little memory for it, which says nothing about the run itself. */
 bool worker_lacked_memory(const struct worker_result *result);
 
 /* Runs tasks 0 to `tasks` - 1, `jobs` at the same time (0: as many as cores_given). `task` runs in the worker. `done`
@@ -26,9 +26,9 @@ bool worker_lacked_memory(const struct worker_result *result);
 void workers_run(uint64_t tasks, uint32_t jobs, int (*task)(void *context, uint64_t task, struct text *out),
                  bool (*done)(void *context, const struct worker_result *result), void *context);
 
-/* For tasks with many parts, each of which counts as soon as it is complete. A part that a task passes to worker_part
- * arrives at `part` while the task continues, complete and in order, even if the task is killed later. `part` and
- * `done` return false to stop; the result given to `done` has no bytes. */
+/* For tasks with many parts, each of which counts as soon as it is complete. Each part that a task passes to
+ * worker_part is delivered to `part` while the task continues. Parts arrive complete and in order, even if the task is
+ * killed later. `part` and `done` return false to stop; the result given to `done` has no bytes. */
 struct worker_parts;
 void worker_part(struct worker_parts *parts, const char *bytes, size_t length);
 struct worker_part_task {

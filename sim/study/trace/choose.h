@@ -5,23 +5,23 @@
 #include "sim/study/run/run.h"
 
 struct choice {
-    uint32_t *indices; /* in the history; ascending, each once; free() */
+    uint32_t *indices; /* indices in the history, ascending and distinct; free() them */
     uint32_t count;
     bool with_side_calls; /* for traces: see side_calls.h */
 };
 
-/* Each wish is one of these: "slowest", "median" or "failed" (including operations without a result), for each kind of
- * operation after the warm-up; a sampling method (sampling.h), for all operations that ended; or an index in the
- * history (ops.csv). `most` limits the slowest and the failed operations of each kind. False with a message for a wish
- * that is none of these, or an operation that is not there or has not ended. */
+/* Each element of `wishes` is one of these: "slowest", "median" or "failed" (including operations without a result),
+ * for each kind of operation after the warm-up; a sampling method (sampling.h), for all operations that ended; or an
+ * index in the history (ops.csv). `most` limits the slowest and the failed operations of each kind. Returns false with
+ * a message for any other text, or for an operation that does not exist or has not ended. */
 bool choose_operations(const struct run *run, const char *const *wishes, uint32_t wish_count, uint32_t most,
                        struct choice *choice, struct text *error);
 
-/* Whether a wish is valid; needs no run. */
+/* Whether the text is valid for choose_operations. This needs no run. */
 bool choose_check(const char *wish, struct text *error);
 
-/* Chooses a single operation: if the wish applies to several kinds, the one that took longest. False with a message,
- * or without one if no operation matches. */
+/* Chooses a single operation. If `wish` matches several kinds, chooses the one that took longest. Returns false with a
+ * message on an error, and false without one if no operation matches. */
 bool choose_operation(const struct run *run, const char *wish, uint32_t *index, struct text *error);
 
 /* The operations that succeeded after the warm-up, and took at least as long as this quantile of their kind. */

@@ -1,6 +1,6 @@
-/* Spans with the clock times of the nodes that recorded them, as in real tracing: a message is sent by one clock and
- * received by another. With clock skew, it may seem to arrive before it was sent, or a call may seem to be served
- * before it was made. */
+/* Spans with the clock times of the nodes that recorded them, as in real tracing: one clock times the sending of a
+ * message, and another its arrival. With clock skew, it may seem to arrive before it was sent, or a call may seem to be
+ * served before it was made. */
 #ifndef SIM_STUDY_TRACE_CLOCKS_H
 #define SIM_STUDY_TRACE_CLOCKS_H
 

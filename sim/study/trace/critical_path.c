@@ -29,7 +29,7 @@ const char *const part_meanings[PART_COUNT] = {
 struct hop {
     step_name name;
     node_id node; /* the node that acts; NODE_NONE: a message in flight, or unknown */
-    bool waited;  /* the operation waited at the node between the previous hop, by time, and this one */
+    bool waited;  /* the operation waited at the node between the preceding hop in time and this one */
 };
 
 struct walk {
@@ -41,7 +41,7 @@ struct walk {
     struct coming {
         step_name name;
         node_id node;
-    } * comings; /* arrivals of the operation at a node: the first one, or with a request or a reply */
+    } * comings; /* the operation's arrivals at nodes: its first arrival, and those by request or reply */
     uint32_t coming_count;
     struct request_seen {
         node_id from;
@@ -125,9 +125,9 @@ static bool is_touched(struct walk *walk, step_name name) {
 
 /* ---- Causes ---- */
 
-/* Finds the write for which the operation waited, among those that a sync covers: the operation's first write, or else
- * `usual`; 0: the last write. A sync that began at the end of another one covers everything that was written during
- * that one. A disk's own event writes after it has begun the next sync. */
+/* Finds the write for which the operation waited, among those that a sync covers. That is the operation's first write,
+ * or else `usual`, or the last write if `usual` is 0. A sync that began as another ended covers everything written
+ * during the earlier sync. A disk's own event writes after it has begun the next sync. */
 static step_name writer_of(struct walk *walk, step_name begun, step_name usual) {
     const struct step *step = steps_at(walk->steps, begun);
     step_name last = usual, own = 0;
@@ -146,8 +146,8 @@ static step_name writer_of(struct walk *walk, step_name begun, step_name usual) 
     return own != 0 ? own : last != 0 ? last : begun;
 }
 
-/* The deadline of a call is set when the call begins, but the client's last action is closer to it. Not every action
- * names its operation, but steps that this operation caused are its own client's. */
+/* A call's deadline is set when the call begins, but the client's last action is closer to the timeout. Not every
+ * action names its operation, but a client step that this operation caused must belong to its own client. */
 static step_name last_act(struct walk *walk, step_name deadline) {
     for (step_name name = deadline - 1; name > walk->root; name--) {
         node_id node = steps_at(walk->steps, name)->account.node;
@@ -191,7 +191,8 @@ static node_id actor_of(const struct step *cause, const struct step *step) {
     return steps_are_same_route(cause, step) ? NODE_NONE : step->account.from;
 }
 
-/* From a hop to the last timer at its node that followed from it: the operation waited there all that time. */
+/* Advances from a hop to the last timer at its node that followed from it. The operation waited at the node all that
+ * time. */
 static uint32_t after_timers(const struct walk *walk, uint32_t hop) {
     uint32_t last = hop;
     for (uint32_t i = hop; i > walk->base && walk->hops[i - 1].node == walk->hops[hop].node; i--) {
@@ -215,8 +216,8 @@ static step_name came_before(const struct walk *walk, const struct hop *hop) {
     return 0;
 }
 
-/* Called when the path reaches a step from before the operation. The search continues from the node that the
- * operation had reached last: from the earliest hop there since then. Hops that the operation caused are already on the
+/* Called when the path reaches a step from before the operation. The search continues at the node that the operation
+ * had reached last, from the earliest hop there since it arrived. Hops that the operation caused are already on the
  * right path. */
 static void turn_to_operation(struct walk *walk) {
     uint32_t at = walk->count - 1;

@@ -15,14 +15,14 @@ enum part {
     PART_NETWORK,    /* ports included */
     PART_DISK,       /* waiting for a sync or a read, and for the disk's earlier work */
     PART_BATCH,      /* waiting at a node until something else let it continue: another reply, or a timer */
-    PART_LEADER,     /* the same, while nodes of that system took other roles */
+    PART_LEADER,     /* like PART_BATCH, but while nodes of that system changed roles */
     PART_RETRY,      /* waiting for a reply that did not arrive in time, or between two attempts */
     PART_CONNECTION, /* waiting for a free connection to the called system */
     PART_COUNT
 };
 
 extern const char *const part_names[PART_COUNT];    /* "core": for files */
-extern const char *const part_phrases[PART_COUNT];  /* "for a core": for texts */
+extern const char *const part_phrases[PART_COUNT];  /* phrases for sentences, such as "for a core" */
 extern const char *const part_meanings[PART_COUNT]; /* a clause */
 
 struct path_segment {
@@ -43,8 +43,8 @@ struct path_segments {
     uint32_t count;
 };
 
-/* From the step in which `client` invoked the operation to the one in which it ended. free() the items.
- * `is_on_path`: NULL, or a flag for each step from `root` on, which is set for the steps of the path. */
+/* Finds the path from the step in which `client` invoked the operation to the step in which it ended. free() the items.
+ * `is_on_path` is NULL, or has a flag for each step from `root` on; the flags of the path's steps are set. */
 struct path_segments critical_path_find(const struct steps *steps, const struct cluster *cluster, node_id client,
                                         step_name root, step_name end, bool *is_on_path);
 

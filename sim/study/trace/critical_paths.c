@@ -20,14 +20,14 @@ struct pursuit {
     struct steps *steps;
     struct critical_paths paths;
     uint32_t invoked;      /* number of operations so far */
-    uint32_t begun, ended; /* numbers of the chosen operations */
+    uint32_t begun, ended; /* how many of the chosen operations have begun, and have ended */
     struct open *open;     /* by their beginning */
     uint32_t open_count;
     step_name forget_at; /* old steps are forgotten when this many are known */
     void (*visit)(void *context, const struct critical_path *path); /* NULL: the paths are kept */
     void *context;
     bool is_in_order, with_side_calls;
-    uint32_t visited; /* number of paths, if they are visited in order */
+    uint32_t visited; /* number of paths visited so far, if they are visited in order */
 };
 
 static void visit_path(const struct pursuit *pursuit, struct critical_path *path) {

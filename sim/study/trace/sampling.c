@@ -10,7 +10,7 @@
 
 enum { RANDOM_BITS = 56 };
 
-/* The value in a wish such as "head=1%"; NULL if it has another name. */
+/* The value in a text such as "head=1%"; NULL if the text has another name. */
 static const char *value_of(const char *wish, const char *name) {
     size_t length = strlen(name);
     return strncmp(wish, name, length) == 0 && wish[length] == '=' ? wish + length + 1 : NULL;

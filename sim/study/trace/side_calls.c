@@ -14,8 +14,8 @@ static bool is_request_arrival(const struct step *step) {
     return step->held == WAIT_NONE && step->account.call != 0 && step->account.status < 0;
 }
 
-/* Goes back from the arrival of a request, through the network and the waits at the caller, to the operation's own
- * step that led to it. 0: the request belongs to other work. */
+/* Goes back from the arrival of a request, through the network and the waits at the caller, to the operation's own step
+ * that led to it. Returns 0 if the request belongs to other work. */
 static step_name find_origin(const struct search *search, step_name name) {
     const struct step *request = steps_at(search->steps, name);
     while (name >= search->root && !search->is_own[name - search->root]) {
@@ -31,7 +31,7 @@ static step_name find_origin(const struct search *search, step_name name) {
     return name >= search->root ? name : 0;
 }
 
-/* 0: no reply arrived before the end. */
+/* Returns 0 if no reply arrived before the end. */
 static step_name find_reply(const struct search *search, step_name arrival) {
     const struct event_summary *request = &steps_at(search->steps, arrival)->account;
     for (step_name name = arrival + 1; name <= search->end; name++) {

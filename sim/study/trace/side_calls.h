@@ -1,7 +1,7 @@
 /* The calls of an operation that are not on its critical path: parallel calls that were faster than the slowest one.
  *
- * A call counts if it left in a step of the operation, and its reply arrived before the operation ended. So calls that
- * got no reply are missing, and so is work that continues in the background. */
+ * A call counts if it was sent in a step of the operation, and its reply arrived before the operation ended. So calls
+ * that got no reply are missing, and so is work that continues in the background. */
 #ifndef SIM_STUDY_TRACE_SIDE_CALLS_H
 #define SIM_STUDY_TRACE_SIDE_CALLS_H
 
@@ -17,8 +17,8 @@ struct side_calls {
     uint32_t count;
 };
 
-/* `root` and `end` are those of the operation. `is_own` has a flag for each step between them: it marks the steps of
- * the critical path, and gets those of the side calls. */
+/* `root` and `end` are the operation's first and last step. `is_own` has a flag for each step between them. On entry it
+ * marks the steps of the critical path; the steps of the side calls are added. */
 struct side_calls side_calls_find(const struct steps *steps, const struct cluster *cluster, step_name root,
                                   step_name end, bool *is_own);
 void side_calls_free(struct side_calls *calls);

@@ -155,7 +155,8 @@ static bool is_handled_by(const struct cluster *cluster, const struct span *span
            cluster_system_of(cluster, span->peer) == cluster_system_of(cluster, node);
 }
 
-/* A side call belongs to the request that its caller was handling all that time. Without one, it is left out. */
+/* A side call belongs to the request that its caller was handling all that time. If there is no such request, the call
+ * is left out. */
 static void add_side_call(struct growing *growing, const struct side_call *call) {
     sim_time from = call->segments.items[0].from, until = call->segments.items[call->segments.count - 1].until;
     for (uint32_t i = growing->spans.count; i-- > 0;) {

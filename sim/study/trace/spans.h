@@ -7,10 +7,11 @@
 enum span_status { SPAN_OPEN, SPAN_OK, SPAN_FAILED, SPAN_REDIRECTED, SPAN_UNKNOWN, SPAN_UNANSWERED };
 
 struct span {
-    char name[96];           /* for texts: "write", "asks store/2", "raft.append to store/3" */
-    uint32_t parent;         /* index, smaller than its own; UINT32_MAX: the operation itself, which comes first */
+    char name[96]; /* for texts: "write", "asks store/2", "raft.append to store/3" */
+    /* Index of the parent, always lower than its own; UINT32_MAX for the operation, which comes first. */
+    uint32_t parent;
     uint32_t depth;          /* 0 for the operation */
-    uint32_t side_call;      /* its number, from 1; 0: the span is on the critical path */
+    uint32_t side_call;      /* number of its side call, from 1; 0 if the span is on the critical path */
     enum part part;          /* PART_COUNT: a call, or the operation */
     enum span_status status; /* for a call or the operation; otherwise SPAN_OPEN */
     sim_time from, until;
@@ -19,8 +20,8 @@ struct span {
 };
 
 struct spans {
-    uint32_t index;     /* of the operation in the history */
-    struct span *items; /* in order of beginning, parents first; then the same for each side call */
+    uint32_t index;     /* index of the operation in the history */
+    struct span *items; /* sorted by start, parents first; each side call's spans follow in the same order */
     uint32_t count;
 };
 

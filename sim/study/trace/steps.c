@@ -37,7 +37,7 @@ bool steps_are_same_route(const struct step *one, const struct step *other) {
            one->account.from == other->account.from && one->account.node == other->account.node;
 }
 
-/* The last step that began before any later sequence number was drawn. */
+/* Finds the last step that began before any later sequence number was assigned. */
 step_name steps_scheduler(const struct steps *steps, const struct step *step) {
     size_t low = 0, high = steps->count;
     while (low < high) {

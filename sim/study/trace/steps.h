@@ -1,6 +1,6 @@
 /* Records the cause of each step during a run.
  *
- * A step is an event, or the part of one in which waiting work of a machine continues. Each step records the next
+ * A step is an event, or the part of an event in which a machine resumes waiting work. Each step records the next
  * sequence number at its beginning, so an event's own sequence number shows which step scheduled it. Steps have names
  * from 1 on, in the order in which they happen; the oldest can be forgotten. */
 #ifndef SIM_STUDY_TRACE_STEPS_H
@@ -31,13 +31,13 @@ struct steps *steps_new(struct cluster *cluster, void (*ended)(void *context), v
 void steps_free(struct steps *steps);
 
 step_name steps_last(const struct steps *steps); /* the newest one */
-/* Returns a step that was not forgotten yet; valid until the next step. */
+/* Returns a step, which must not have been forgotten. The pointer is valid until the next step. */
 const struct step *steps_at(const struct steps *steps, step_name name);
 bool steps_has(const struct steps *steps, step_name name);
 void steps_note_invocation(struct steps *steps); /* in the newest step */
 void steps_forget(struct steps *steps, step_name before);
 
-/* Whether both are events of messages from the same sender to the same receiver. A message that passes ports is
+/* Whether both steps are message events with the same sender and receiver. A message that passes through ports causes
  * several such events. */
 bool steps_are_same_route(const struct step *one, const struct step *other);
 

@@ -64,7 +64,7 @@ struct writer {
     const struct run *run;
     struct output_stream *stream;
     struct text text;
-    uint32_t count; /* of operations so far */
+    uint32_t count; /* number of operations so far */
 };
 
 static void write_path(void *context, const struct critical_path *path) {

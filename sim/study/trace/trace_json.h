@@ -7,22 +7,22 @@
 #include "sim/study/trace/choose.h"
 #include "sim/study/trace/clocks.h"
 
-/* OTLP's JSON (OpenTelemetry's protocol), with a trace for each operation and a resource for each node: for Jaeger,
- * Tempo or a collector. With `impossible`, the times are those of the nodes' own clocks, and spans that look
- * impossible are counted there; NULL: true times. Beyond TRACE_HELD_BYTES, spans wait in a scratch file until the
- * spans of the nodes before theirs are written. */
+/* Writes OTLP JSON (OpenTelemetry's protocol) for Jaeger, Tempo or a collector, with a trace per operation and a
+ * resource per node. If `impossible` is NULL, it uses true times. Otherwise it uses the nodes' own clocks, and counts
+ * the spans that look impossible in `impossible`. Beyond TRACE_HELD_BYTES, a node's spans wait in a scratch file until
+ * those of earlier nodes are written. */
 enum { TRACE_HELD_BYTES = 8 << 20 };
 void trace_otlp(const struct run *run, const struct choice *choice, struct impossible *impossible,
                 struct output_stream *stream);
 
-/* The same with an object on each line, as OpenTelemetry's collector reads files (specification,
- * protocol/file-exporter). By default, it cuts lines at 1 MiB (`max_log_size`). */
+/* Writes OTLP JSON with one object per line, the format in which OpenTelemetry's collector reads files (specification,
+ * protocol/file-exporter). By default, the collector truncates lines at 1 MiB (`max_log_size`). */
 enum { TRACE_LINE_BYTES = 1000000 };
 void trace_otlp_lines(const struct run *run, const struct choice *choice, struct impossible *impossible,
                       struct output_stream *stream);
 
-/* Chrome's trace events, with a process for each operation and a thread for each node: for Perfetto (ui.perfetto.dev)
- * and Chrome. */
+/* Writes Chrome trace events for Perfetto (ui.perfetto.dev) and Chrome, with a process per operation and a thread per
+ * node. */
 void trace_events(const struct run *run, const struct choice *choice, struct output_stream *stream);
 
 #endif

@@ -49,7 +49,7 @@ static void add_operation(const struct run *run, const struct critical_path *pat
 
 /* ---- Spans ---- */
 
-/* The protocol has no times before 1970, which a wrong clock may show. */
+/* The protocol has no times before 1970, but a skewed clock may show one. */
 static uint64_t unix_ns(sim_time at) {
     return at < -(sim_time)epoch_ns ? 0 : epoch_ns + (uint64_t)at;
 }
@@ -113,7 +113,7 @@ static void begin_resource(const struct run *run, node_id node, struct text *out
 struct resource {
     struct text newest;
     struct stored_part {
-        off_t at; /* in the scratch file */
+        off_t at; /* offset in the scratch file */
         size_t length;
     } * parts; /* the earlier spans */
     uint32_t part_count;
@@ -130,7 +130,7 @@ struct writer {
     off_t stored; /* bytes in the scratch file */
 };
 
-/* free() the items of its spans. */
+/* The caller must free() the items of the trace's spans. */
 static struct trace make_trace(const struct writer *writer, const struct critical_path *path) {
     struct trace trace = {path, spans_of(writer->run, path), sampling_id(writer->run, path->index)};
     if (writer->impossible != NULL) {
@@ -226,9 +226,9 @@ void trace_otlp(const struct run *run, const struct choice *choice, struct impos
     free(writer.resources);
 }
 
-/* ---- An object a line ---- */
+/* ---- One object per line ---- */
 
-/* The spans of an operation on one node: a line, or several if it would become too long. */
+/* Writes an operation's spans on one node as one line, or as several if the line would be too long. */
 static void add_lines(const struct run *run, const struct trace *trace, node_id node, struct text *out) {
     struct text span = {0};
     size_t begin = SIZE_MAX; /* where the current line begins */

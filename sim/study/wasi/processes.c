@@ -1,4 +1,4 @@
-/* Signals, crashes and cores as the launcher of the module knows them. */
+/* Signals, crashes and cores, as provided by the module's launcher. */
 #include "sim/base/wasi/host.h"
 #include "sim/study/run/crash_report.h"
 #include "sim/study/sweep/cores.h"
@@ -46,7 +46,7 @@ void stop_unwatch(void) {
 /* ---- Crashes ---- */
 
 void crash_watch(int status) {
-    (void)status; /* the launcher has it */
+    (void)status; /* the launcher already knows the status */
 }
 
 void crash_after(uint32_t busy_seconds, uint32_t real_seconds) {

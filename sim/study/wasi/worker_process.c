@@ -94,7 +94,7 @@ int worker_process_wait(struct worker_process *const *processes, bool *has_news,
     (void)processes;
     int has_come = host_wait((uint32_t)most_ms);
     for (uint32_t i = 0; i < count; i++) {
-        has_news[i] = has_come != 0; /* reading shows which worker it was */
+        has_news[i] = has_come != 0; /* a read then shows which worker has news */
     }
     return has_come;
 }

@@ -9,7 +9,7 @@ struct worker_parts {
 
 bool worker_lacked_memory(const struct worker_result *result) {
     (void)result;
-    return false; /* it would have ended this worker of the page, too */
+    return false; /* a crash would have ended the page's worker too */
 }
 
 void workers_run(uint64_t tasks, uint32_t jobs, int (*task)(void *context, uint64_t task, struct text *out),
