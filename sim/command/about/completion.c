@@ -1,4 +1,4 @@
-/* spacelike completion: what the Tab key offers in a shell. */
+/* spacelike completion: prints a script for tab completion in a shell. */
 #include "sim/command/about/groups.h"
 #include "sim/command/about/option_words.h"
 #include "sim/command/practice/practice_find.h"
@@ -44,7 +44,7 @@ static void each_option(const struct command *command,
     }
 }
 
-/* Names that the operand of a command may have, besides those of files. */
+/* What a command's operand can be, other than a file name. */
 enum names { NAMES_NONE, NAMES_MODELS, NAMES_CHALLENGES };
 static const char *const variables[] = {"", "models", "challenges"};
 

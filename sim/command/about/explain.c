@@ -1,4 +1,4 @@
-/* spacelike explain: explains a name in words, and writes models to begin with. */
+/* spacelike explain: describes models and scenario settings, and writes templates for new models. */
 #include "models/templates/templates.h"
 #include "sim/base/text.h"
 #include "sim/check/recorded/anomaly.h"
@@ -29,7 +29,7 @@ static void print_steps(const char *name) {
     text_free(&headers);
 }
 
-/* False if it would replace a model that the user has edited. */
+/* False if writing the file would overwrite one that the user has edited. */
 static bool is_free(const char *folder, const struct output_file *file, struct text *error) {
     struct text path = {0};
     text_add(&path, "%s/%s", folder, file->name);
@@ -149,7 +149,7 @@ static bool explain_counted(const struct description *to, const char *name) {
     return is_known;
 }
 
-/* "saga.settle.time", perhaps with a statistic at the end: a metric that a model defines. */
+/* Explains a model metric such as "saga.settle.time", which may end with a statistic. */
 static bool explain_own_metric(const struct description *to, const char *name) {
     const struct model_list *list = built_in_models();
     for (uint32_t i = 0; i < list->count; i++) {
@@ -174,7 +174,7 @@ static bool explain_own_metric(const struct description *to, const char *name) {
     return false;
 }
 
-/* "kv", "questions": one kind of workload, which is explained together with the others. */
+/* Explains a kind of workload, such as "kv" or "questions", together with the other kinds. */
 static bool explain_kind(const struct description *to, const char *name) {
     struct text all = {0}, quoted = {0};
     text_add(&quoted, "\"%s\"", name);
@@ -199,7 +199,7 @@ static bool explain_anomaly(const struct description *to, const char *name) {
     return is_known;
 }
 
-/* "for a core": one thing that operations wait for on their critical path, or all of them. */
+/* Explains one kind of wait on the critical path, such as "for a core". "critical-path" explains them all. */
 static bool explain_wait(const struct description *to, const char *name) {
     bool is_all = strcmp(name, "critical-path") == 0, is_known = is_all;
     if (is_all) {
@@ -250,7 +250,7 @@ static enum exit_status unknown_name(const char *command, const char *name) {
     return status;
 }
 
-/* Scenarios have keys with the names of some models, such as "service" and "queue": then both are explained. */
+/* Some names, such as "service" and "queue", are both a model and a scenario key. Then both are explained. */
 static void explain_model(const struct model *model, const struct description *to) {
     struct text topic = {0};
     scenario_explain(model, to->width, to->out);

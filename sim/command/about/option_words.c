@@ -11,7 +11,7 @@ static bool is_known(const struct option_words *options, size_t count, const cha
     return i < count;
 }
 
-/* A line may have several: "--png FILE, --svg FILE   write the picture there". */
+/* A line of help may describe several options: "--png FILE, --svg FILE  write the picture there". */
 static size_t read_line(const char *line, struct option_words *out, size_t count, size_t most) {
     const char *end = strchr(line, '\n'), *gap = strstr(line, "  ");
     size_t length = end != NULL ? (size_t)(end - line) : strlen(line);

@@ -1,4 +1,4 @@
-/* The options of a command, as its help describes them: for shell completion. */
+/* Extracts a command's options from its help text, for shell completion. */
 #ifndef SIM_COMMAND_ABOUT_OPTION_WORDS_H
 #define SIM_COMMAND_ABOUT_OPTION_WORDS_H
 

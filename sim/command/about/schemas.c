@@ -1,5 +1,7 @@
-/* spacelike explain schemas: while it prints the page, it writes records with one schema and reads them with
- * another, in each format. */
+/*
+ * spacelike explain schemas: writes records with one schema and reads them with another, in each format, and prints the
+ * results.
+ */
 #include "models/rpc/record.h"
 #include "sim/base/text.h"
 #include "sim/command/about/formats.h"
@@ -14,7 +16,7 @@ struct change {
     const char *name;
     struct field written[MOST_FIELDS];
     struct value values[MOST_FIELDS]; /* the written values */
-    struct field read[MOST_FIELDS];   /* the first one shows it */
+    struct field read[MOST_FIELDS];   /* the reader's fields; the first shows the difference */
     struct value fallback;            /* its default */
     const char *right;                /* the expected value; other values are marked */
     bool is_blind;                    /* Avro's reader assumes that the writer used the reader's schema */

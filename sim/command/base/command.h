@@ -17,7 +17,7 @@ enum exit_status {
     EXIT_OWN_FAULT = 4     /* an error in Spacelike itself, including a run that is not reproducible */
 };
 
-/* The more severe of two exit statuses, in the order 4, 2, 1, 3, 0. */
+/* Returns the more severe of two exit statuses. From most to least severe: 4, 2, 1, 3, 0. */
 enum exit_status exit_worse(enum exit_status a, enum exit_status b);
 
 struct command {
@@ -26,7 +26,7 @@ struct command {
     const char *summary;                            /* one line, for the list */
     const char *help;                               /* what it does, options, examples */
     enum exit_status (*run)(int argc, char **argv); /* argv[0] is the command's name */
-    bool takes_plugins;                             /* it uses models, including those of `--plugin` */
+    bool takes_plugins;                             /* the command uses models, so it accepts `--plugin` */
 };
 
 extern const struct command command_baseline;
@@ -74,15 +74,17 @@ struct option_spec {
     bool *flag;          /* set by options without a value */
     const char **values; /* instead of `value`, for options that may be repeated; needs room for argc entries */
     uint32_t *value_count;
-    enum option_output output; /* for a path that is written after the work: checks beforehand that this is possible */
-    bool is_metric; /* the value is the name of a metric, and is replaced by its released name (metric_released_name) */
+    enum option_output output; /* for an output path: checked for writability before the work starts */
+    bool is_metric; /* the value is a metric name, which metric_released_name replaces */
 };
 
 /* Whether the output of this option can be written to `path`; if not, says why on stderr. */
 bool option_can_write(const char *command, const struct option_spec *spec, const char *path);
 
-/* Sorts argv: stores the options' values, and moves the operands to the front of argv, from 1 on. Returns the number
- * of operands, or -1 after a message on stderr. */
+/*
+ * Stores the options' values, and moves the operands to the front of argv, starting at argv[1]. Returns the number of
+ * operands, or -1 after a message on stderr.
+ */
 int options_parse(int argc, char **argv, const struct option_spec *specs);
 
 /* Prints a message on stderr ("spacelike run: ..."), and returns EXIT_INPUT. */
@@ -102,9 +104,11 @@ enum exit_status options_check_metrics(const char *command, const char *const *m
 double wall_seconds(void);           /* from a monotonic clock */
 const char *build_description(void); /* "release gcc 12.2.0 x86_64" */
 
-/* The sources that this program was built from, such as "1f0c9a3b52d4". If they were changed or are unknown, a hash
- * of the program follows: "1f0c9a3b52d4-dirty+5c1e...". The loaded plug-ins follow too, with a hash of each.
- * Programs that return the same text may share results. */
+/*
+ * Identifies the sources that this program was built from, such as "1f0c9a3b52d4". If the sources were modified or are
+ * unknown, a hash of the program follows: "1f0c9a3b52d4-dirty+5c1e...". Then come the loaded plug-ins, each with its
+ * hash. Programs that return the same text may share results.
+ */
 const char *build_commit(void);
 const char *build_commit_tag(void); /* git's description of the sources at build time; "unknown" without git */
 
@@ -116,11 +120,13 @@ const struct model_list *built_in_models(void);
 const char *scenario_folder(void);
 const char *results_folder(void); /* folder of the reproductions */
 const char *header_folder(void);  /* folder of spacelike.h, for plug-ins */
-const char *page_frame(void);     /* a file: the web page of `spacelike page`, without its scenarios */
+const char *page_frame(void);     /* path of the page template for `spacelike page`, which has no scenarios */
 bool is_installed(void);          /* the files above are installed copies, which must not be changed */
 
-/* The file that an operand refers to. "scenarios/raft/healthy.json" is the program's own copy if there is no such file
- * here. */
+/*
+ * Resolves an operand to a file. If "scenarios/raft/healthy.json" does not exist in the current folder, it refers to
+ * the bundled copy.
+ */
 char *shipped_path(char *operand);
 bool is_shipped(const char *path); /* whether it is a bundled scenario */
 
@@ -129,7 +135,7 @@ char *read_file(const char *command, const char *path, size_t *length);
 
 /* ---- Commands to repeat or continue ---- */
 
-/* Call it before anything is printed: stores how the program was called. */
+/* Stores how the program was called. Call it before anything is printed. */
 void program_called(const char *name);
 
 /* The text to put before the program's name, so that a printed command works in the current folder: "./",

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A hash of this program's file, to distinguish two builds of changed sources. */
+/* A hash of this program's file, to distinguish two builds from modified sources. */
 static uint64_t program_hash(void) {
     char path[PATH_MAX];
     FILE *file = program_file(path) ? fopen(path, "rb") : NULL;

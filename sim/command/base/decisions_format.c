@@ -15,7 +15,7 @@ void decisions_add_format(struct text *decisions) {
     for (size_t i = 0; i < decisions->length; i++) {
         lines += decisions->bytes[i] == '\n';
     }
-    text_add(&whole, "%s%d, %zu decisions: ", mark, FORMAT, lines - 1); /* the first is the fingerprint */
+    text_add(&whole, "%s%d, %zu decisions: ", mark, FORMAT, lines - 1); /* line 1 is the fingerprint */
     text_add_bytes(&whole, decisions->bytes, decisions->length);
     text_free(decisions);
     *decisions = whole;

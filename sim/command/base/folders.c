@@ -10,8 +10,10 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Files of an installed program are next to the folder that it was started from, in ../share or ../include. Those of
- * a program in a build folder are in the source tree. */
+/*
+ * An installed program finds its files in ../share or ../include, relative to its own folder. A program in a build
+ * folder finds them in the source tree.
+ */
 static const char *find_folder(const char *installed, const char *in_sources, char path[PATH_MAX]) {
     char program[PATH_MAX];
     char *slash = program_file(program) ? strrchr(program, '/') : NULL;
@@ -86,7 +88,7 @@ bool is_shipped(const char *path) {
 static struct text folder_typed;
 
 void program_called(const char *name) {
-    const char *launcher = getenv("SPACELIKE_LAUNCHER"); /* the program itself is in a build folder */
+    const char *launcher = getenv("SPACELIKE_LAUNCHER"); /* set by the script that starts a program in a build folder */
     name = launcher != NULL && launcher[0] != '\0' ? launcher : name;
     const char *slash = strrchr(name, '/');
     text_add(&folder_typed, "%s", program_starter());

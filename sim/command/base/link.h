@@ -10,8 +10,10 @@
 /* Whether an operand is a link, not a path. */
 bool is_link(const char *operand);
 
-/* Reads the scenario of a link. The link's changes come before those of `reading`. On failure, returns NULL with
- * messages in `errors`. */
+/*
+ * Reads the scenario of a link. The link's settings are applied before those in `reading`. On failure, returns NULL
+ * with messages in `errors`.
+ */
 struct scenario *link_read(const char *link, const struct scenario_options *reading, struct text *errors);
 
 #endif

@@ -7,9 +7,12 @@
 #include "viz/many/many.h"
 #include "viz/page/html_page.h"
 
-/* "spacelike sweep scenarios/raft/healthy.json --seeds 1-20", quoted for a shell, without its --report. */
+/*
+ * Writes the command line without --report, quoted for a shell: "spacelike sweep scenarios/raft/healthy.json --seeds
+ * 1-20".
+ */
 void page_command(int argc, char *const *argv, struct text *out);
-/* The same, but also without `option`, which takes a value. */
+/* Like page_command, but also omits `option` and its value. */
 void page_command_without(int argc, char *const *argv, const char *option, struct text *out);
 
 struct page_origin page_origin_of(const char *command, double wall_s);
@@ -20,7 +23,7 @@ enum exit_status page_write(const char *command, const char *path, const struct 
 /* Finishes a picture, writes it, and frees it; on failure, prints a message and returns false. */
 bool page_write_picture(const char *command, const char *path, struct canvas *canvas);
 
-/* The page of a sweep's results. */
+/* Writes the page for a sweep's results. */
 enum exit_status page_write_store(const char *command, const char *path, struct store *store,
                                   const struct many_choice *choice, const struct page_origin *origin, FILE *say_to);
 

@@ -14,8 +14,10 @@ static bool is_scenario_name(const char *name) {
     return length > 5 && strcmp(name + length - 5, ".json") == 0 && strcmp(name, "schema.json") != 0;
 }
 
-/* Other JSON files may lie beside scenarios, such as results or editor settings. A file that is not valid JSON may
- * be a damaged scenario, so the reader has to report it. */
+/*
+ * Folders may contain other JSON files, such as results or editor settings. Invalid JSON counts as a scenario, because
+ * it may be a damaged one whose errors must be reported.
+ */
 static bool is_scenario(const char *path) {
     static const char *const keys[] = {"systems", "extends", "workload", "workloads", "duration"};
     struct source source;
@@ -49,8 +51,10 @@ static void add_path(struct path_list *list, const char *path) {
     list->paths[list->count++] = memory_text(path);
 }
 
-/* In alphabetical order, so that every machine runs them in the same order. Links to folders are not followed within
- * a folder, because they may form cycles. */
+/*
+ * Finds scenarios in alphabetical order, so that every machine runs them in the same order. Symbolic links to folders
+ * are not followed inside a folder, because they may form cycles.
+ */
 static bool find_below(struct path_list *list, const char *path) {
     struct stat status;
     if (stat(path, &status) != 0) {

@@ -1,5 +1,7 @@
-/* The scenario files for the paths on a command line. A file stands for itself, and a folder for every scenario below
- * it, but not for other JSON files. */
+/*
+ * Expands the paths on a command line into scenario files. A folder expands to every scenario below it; other JSON
+ * files are skipped.
+ */
 #ifndef SIM_COMMAND_BASE_PATHS_H
 #define SIM_COMMAND_BASE_PATHS_H
 

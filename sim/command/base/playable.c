@@ -22,7 +22,7 @@ void playable_add_run(struct playable *playable, const char *name, const struct 
     struct text text = {0};
     char seed[32];
     cJSON *tree = cJSON_Parse(scenario->resolved);
-    snprintf(seed, sizeof seed, "%" PRIu64, scenario->seed); /* a JSON number may not have enough digits for the seed */
+    snprintf(seed, sizeof seed, "%" PRIu64, scenario->seed); /* a JSON number is not precise enough for every seed */
     cJSON_DeleteItemFromObjectCaseSensitive(tree, "seed");
     cJSON_AddStringToObject(tree, "seed", seed);
     if (tie_salt != 0) {

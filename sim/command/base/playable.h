@@ -1,11 +1,11 @@
-/* Runs that people can play in a browser: scenarios, together with the whole laboratory, in one page. */
+/* Runs that people can play in a browser: one page that contains the scenarios and the whole laboratory. */
 #ifndef SIM_COMMAND_BASE_PLAYABLE_H
 #define SIM_COMMAND_BASE_PLAYABLE_H
 
 #include "sim/base/text.h"
 #include "sim/scenario/scenario.h"
 
-enum { PLAYABLE_MOST = 20 }; /* a limit for reports of many failures, because each scenario is stored as text */
+enum { PLAYABLE_MOST = 20 }; /* limits the size of reports with many failures: each scenario is stored as text */
 
 /* An all-zero struct has no scenarios. */
 struct playable {
@@ -13,7 +13,7 @@ struct playable {
     struct text files; /* members of a JSON object: the text of each scenario, by name */
 };
 
-/* `text` must run without other files. */
+/* `text` must be a scenario that needs no other files. */
 void playable_add(struct playable *playable, const char *name, const char *text);
 /* Adds the run of this scenario with its seed and all changes. `tie_salt` is the run's salt; 0 means the scenario's. */
 void playable_add_run(struct playable *playable, const char *name, const struct scenario *scenario, uint64_t tie_salt);

@@ -20,7 +20,7 @@ const char plugin_help[] = "  --plugin FILE.so   also load the models of this li
 /* Lives as long as the process; libraries stay loaded until its end. */
 static struct {
     const char *paths[MOST_PLUGINS];
-    struct text doing[MOST_PLUGINS];  /* "loading the plug-in mine.so" */
+    struct text doing[MOST_PLUGINS];  /* context for crash messages: "loading the plug-in mine.so" */
     struct text outside;              /* another possible cause of a crash: plug-in code outside of handlers */
     struct text origin[MOST_PLUGINS]; /* "plug-in mine.so" */
     uint32_t count;
@@ -127,7 +127,10 @@ static bool take_models(const char *path, const struct plugin *plugin) {
     return true;
 }
 
-/* For a name without a slash, dlopen searches the system's libraries, but a file in this folder is meant. */
+/*
+ * Given a name without a slash, dlopen would search the system's libraries, but the user means a file in the current
+ * folder.
+ */
 static void *open_library(const char *path) {
     struct text name = {0};
     text_add(&name, "%s%s", strchr(path, '/') == NULL ? "./" : "", path);

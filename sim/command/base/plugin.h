@@ -11,8 +11,10 @@ extern const char plugin_help[];
  * EXIT_INPUT if one is not a library, has no models, was built for another interface, or has invalid tables. */
 enum exit_status plugins_take(int *argc, char **argv);
 
-/* ", plug-in mine.so 0123456789abcdef" for each loaded plug-in, with the hash of its file, to document where results
- * come from. */
+/*
+ * Records where results come from: returns ", plug-in mine.so 0123456789abcdef" for each loaded plug-in, with the hash
+ * of its file.
+ */
 const char *plugins_description(void);
 
 #endif

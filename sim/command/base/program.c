@@ -7,8 +7,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* With a standard stream closed, the next file that is opened would get its number, and reports would go into it. So
- * each closed stream is replaced by a file that cannot be written (or read), and using it still fails. */
+/*
+ * If a standard stream is closed, the next file to be opened gets its descriptor, and would receive the reports. So
+ * each closed stream is replaced by a file that cannot be written (or read), and using the stream still fails.
+ */
 static void occupy_standard_streams(void) {
     for (int stream = 0; stream <= 2; stream++) {
         if (fcntl(stream, F_GETFD) < 0 && open("/dev/null", stream == 0 ? O_WRONLY : O_RDONLY) != stream) {

@@ -1,5 +1,7 @@
-/* What the operating system knows about this program: program.c asks the kernel, and wasi/program.c asks the module's
- * launcher. The build chooses one. */
+/*
+ * What the operating system knows about this program: program.c asks the kernel, and wasi/program.c asks the launcher
+ * of the WebAssembly module. The build chooses one.
+ */
 #ifndef SIM_COMMAND_BASE_PROGRAM_H
 #define SIM_COMMAND_BASE_PROGRAM_H
 

@@ -13,13 +13,13 @@ struct scenario *single_read(const char *path, const struct scenario_options *re
 void single_replay(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                    const struct run_options *options, struct text *out);
 
-/* If the following run crashes, that command is printed. */
+/* Arranges for that command to be printed if the next run crashes. */
 void single_expect_crash(const struct scenario *scenario, const char *const *sets, uint32_t set_count,
                          const struct run_options *options);
 
-/* Show a progress line on stderr (for run_options.progress), and end it. */
+/* Shows a progress line on stderr; for run_options.progress. */
 bool progress_show(void *context, const struct run_progress *progress);
-/* The same for turning_options.progress. */
+/* Like progress_show, for turning_options.progress. */
 void progress_show_futures(void *context, const struct turning_point *turning, uint32_t futures);
 void progress_clear(void);
 

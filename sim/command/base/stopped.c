@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Kept until the process ends, because sorting the options moves the words of argv. */
+/* A copy of the command line, because options_parse reorders argv. Kept until the process ends. */
 static char **typed;
 static int typed_count;
 

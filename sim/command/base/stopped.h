@@ -5,14 +5,16 @@
 #include "sim/command/base/command.h"
 #include "sim/study/run/run.h"
 
-/* Stores the command as it was given. Call it before the options are sorted. */
+/* Stores the command as it was typed. Call it before options_parse. */
 void stopped_remember(int argc, char *const *argv);
 
 /* Prints "stopped after 3 of 40 runs" on stderr, after all other output. */
 void stopped_tell(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* Then prints the command as it was given, but with this value of an option ("--seeds"; NULL: unchanged). It either
- * continues where this one stopped, or starts again with less to do. */
+/*
+ * Call it after stopped_tell. Prints the original command with a new value for `option` (such as "--seeds"; NULL: no
+ * change). The printed command either continues where this one stopped, or starts again with less to do.
+ */
 void stopped_go_on(const char *option, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void stopped_begin_again(const char *option, const char *format, ...) __attribute__((format(printf, 2, 3)));
 

@@ -25,7 +25,7 @@ void table_end_row(struct table *table) {
     table->row_ends[table->row_count++] = table->cell_count;
 }
 
-/* Characters, not bytes: continuation bytes of UTF-8 and marks for a terminal do not count. */
+/* Counts characters, not bytes: UTF-8 continuation bytes and terminal marks take no width. */
 static int width_of(const char *text) {
     int width = 0;
     for (; *text != '\0'; text++) {

@@ -10,7 +10,10 @@ enum { TABLE_MOST_COLUMNS = 64 };
 
 /* An all-zero struct is an empty table. */
 struct table {
-    /* One letter per column, 'l' or 'r'; the last one also applies to all further columns; NULL: "lr". */
+    /*
+     * One letter per column, 'l' (left) or 'r' (right). The last letter also applies to any further columns. NULL means
+     * "lr".
+     */
     const char *align;
     char **cells;
     size_t *row_ends; /* index after the last cell of each row */

@@ -26,7 +26,7 @@ static void add_character(struct terminal_text *text, struct text *out) {
         shown = sign;
     }
     if (text->length == 1 && shown[0] == '\0') {
-        shown = "\xe2\x90\x80"; /* its visible symbol, which does not end the string */
+        shown = "\xe2\x90\x80"; /* the visible symbol for NUL, which does not end the string */
     }
     text_add(out, "%s", text->held < text->length ? "?" : shown);
     text->held = text->length = 0;

@@ -10,7 +10,7 @@
  * except line breaks and tabs, and the marks below take effect. */
 void terminal_guard(void);
 
-/* Print these only if is_terminal or wants_colour is true. UTF-8 text never contains their first byte. */
+/* Print these marks only if is_terminal or wants_colour is true. Their first byte never occurs in UTF-8 text. */
 #define TERMINAL_MARK 0xff
 #define TERMINAL_BOLD "\377b"
 #define TERMINAL_DIM "\377d"
@@ -22,9 +22,9 @@ void terminal_guard(void);
 #define TERMINAL_CLEAR_REST "\377k"
 #define TERMINAL_START "\377s" /* returns to the start of the line */
 
-bool is_terminal(FILE *stream);      /* it supports cursor movement and colours */
+bool is_terminal(FILE *stream);      /* true if the stream supports cursor movement and colours */
 size_t terminal_width(FILE *stream); /* in characters; 100 if the width is unknown */
-bool wants_colour(FILE *stream);     /* a terminal, and NO_COLOR is not set */
+bool wants_colour(FILE *stream);     /* true for a terminal, unless NO_COLOR is set */
 bool terminal_can_ask(void);         /* the user can read prompts and type answers */
 
 #endif

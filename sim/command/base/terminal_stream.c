@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* fopencookie, and a stdout that can be replaced */
+#define _GNU_SOURCE /* for fopencookie, and to be able to replace stdout */
 #include "sim/command/base/terminal_stream.h"
 
 #include <errno.h>
@@ -44,7 +44,7 @@ void terminal_guard(void) {
     if (guards[0].stream != NULL) {
         setlinebuf(stdout);
     }
-    setbuf(stderr, NULL); /* as it is anyway, if it was not replaced */
+    setbuf(stderr, NULL); /* a replaced stderr must be unbuffered, like the original */
 }
 
 size_t terminal_stream_columns(FILE *stream) {

@@ -1,5 +1,7 @@
-/* How stdout and stderr reach a terminal: terminal_stream.c replaces the streams, wasi/terminal_stream.c lets the
- * module's launcher call in. The build chooses one. */
+/*
+ * Intercepts stdout and stderr on their way to a terminal. terminal_stream.c replaces the streams;
+ * wasi/terminal_stream.c is called by the launcher of the WebAssembly module. The build chooses one.
+ */
 #ifndef SIM_COMMAND_BASE_TERMINAL_STREAM_H
 #define SIM_COMMAND_BASE_TERMINAL_STREAM_H
 
@@ -12,7 +14,7 @@
 struct terminal_text {
     bool is_marked;    /* the next byte selects one of our sequences */
     char character[5]; /* the incomplete UTF-8 character */
-    int held, length;  /* its bytes so far, and its full length */
+    int held, length;  /* bytes received of that character, and its full length */
 };
 
 /* Adds the text for the terminal to `out`: visible signs for control characters, escape sequences for marks. */

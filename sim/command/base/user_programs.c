@@ -32,7 +32,10 @@ static uint64_t hash_files(const char *const *command) {
     return hash;
 }
 
-/* The length of the name of a system before a command: "mine=./node"; 0: there is none, as in "./node --level=3". */
+/*
+ * The length of the system name before a command, as in "mine=./node". Returns 0 if there is none, as in "./node
+ * --level=3".
+ */
 static size_t name_length(const char *value) {
     size_t length = strspn(value, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.");
     return value[length] == '=' ? length : 0;

@@ -11,7 +11,10 @@ extern const char user_programs_help[];
 /* Removes `--program COMMAND` from argv. Prints a message and returns EXIT_INPUT if a command cannot be run. */
 enum exit_status user_programs_take(int *argc, char **argv);
 
-/* ", program mine 0123456789abcdef" for each of them, with a hash of its files, to document where results come from. */
+/*
+ * Records where results come from: returns ", program mine 0123456789abcdef" for each program, with a hash of its
+ * files.
+ */
 const char *user_programs_description(void);
 
 #endif

@@ -1,4 +1,4 @@
-/* spacelike bench: the speed of this machine and build, and the memory that things take. */
+/* spacelike bench: measures the speed of this machine and build, and its memory use. */
 #include "sim/command/bench/bench.h"
 
 #include "sim/base/text.h"

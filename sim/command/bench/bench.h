@@ -12,7 +12,7 @@
 
 struct bench {
     bool json, quick;
-    cJSON *figures; /* by measurement, then by field or by size and field */
+    cJSON *figures; /* results, keyed by measurement, optionally by size, and then by field */
 };
 
 double bench_seconds(void); /* processor time of this thread */
@@ -24,15 +24,16 @@ void bench_add(cJSON *group, const char *name, int decimals, double value);
 /* Prints a human-readable line; prints nothing with --json. */
 void bench_say(const struct bench *bench, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* A scenario of this folder, which must be valid, or the program ends. `set` changes it as --set does; NULL: no
- * change. */
+/*
+ * Parses a benchmark scenario, and ends the program if it is invalid. `set` changes it as --set does; NULL: no change.
+ */
 struct scenario *bench_scenario(const char *text, const struct model_list *models, const char *set);
 
-/* engine.c: the queue and the loop, without nodes; and repeated measurements. */
+/* engine.c: measures the event queue and loop without nodes, and repeats measurements. */
 struct bench_sample {
     double seconds, events, simulated_s, operations;
 };
-/* Adds the median to the figures, and returns the fastest. */
+/* Repeats a measurement, adds the median to the figures, and returns the fastest sample. */
 struct bench_sample bench_repeat(struct bench *bench, const char *name, struct bench_sample (*run)(bool is_quick));
 void bench_engine(struct bench *bench);
 
@@ -71,7 +72,10 @@ extern const struct growth_case growth_cases[]; /* ends with a NULL name */
 uint32_t growth_size(const struct growth_case *growth, bool is_quick);
 struct scenario *growth_scenario(const struct growth_case *growth, uint32_t size);
 
-/* growth.c: runs the cases whose names begin with one of the words, or all, at one and at ten times their size. */
+/*
+ * growth.c: runs each case at its base size and at ten times that size. If words are given, only cases whose names
+ * start with one of them run.
+ */
 enum exit_status bench_growth(struct bench *bench, char **words, int word_count);
 
 /* compare.c: runs this program and another one alternately. */

@@ -1,4 +1,4 @@
-/* The queue and the loop without nodes: PHOLD on the engine's own interface. */
+/* Measures the event queue and loop without nodes, by running PHOLD directly on the engine. */
 #include "sim/command/bench/bench.h"
 
 #include <stdlib.h>

@@ -95,7 +95,7 @@ static void report(struct bench *bench, const char *name, struct cost small, str
               time > most_growth * (events > FACTOR ? events : FACTOR) ? "  grows faster" : "");
 }
 
-/* The two sizes take turns, so that other work on the machine affects both. */
+/* Alternates between the two sizes, so that other work on the machine affects both. */
 static bool measure(struct bench *bench, const struct growth_case *growth) {
     struct trial small = {.growth = growth, .size = growth_size(growth, bench->quick)};
     struct trial large = {.growth = growth, .size = FACTOR * small.size};

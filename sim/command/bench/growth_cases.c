@@ -1,4 +1,4 @@
-/* The cases of `bench --growth`. A new model gets a row with one of its scenarios. */
+/* The cases of `bench --growth`. When you add a model, add a row with one of its scenarios. */
 #include "sim/command/bench/bench.h"
 
 #include "sim/machine/fault_kind.h"

@@ -53,7 +53,7 @@ void bench_snapshots(struct bench *bench) {
     scenario_free(scenario);
 }
 
-/* ---- Bytes per thing: a run with many of them, minus one with few ---- */
+/* ---- Bytes per item: the memory of a run with many items, minus that of a run with few ---- */
 
 struct content {
     unsigned nodes, clients;

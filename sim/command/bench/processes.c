@@ -1,7 +1,8 @@
-/* Nodes that do almost nothing, so that the time is that of the simulator: PHOLD, and messages with a timer.
- *
- * They are ordinary models that only use the public header, except for their random draws, which the lower limit
- * without a simulator shares. */
+/*
+ * Nodes that do almost nothing, so that only the simulator's time is measured: PHOLD, and messages with a timer. They
+ * are ordinary models that use only the public header, except for their random draws, which they share with the
+ * baseline that runs without a simulator.
+ */
 #include "sim/command/bench/bench.h"
 
 #include "sim/base/memory.h"
@@ -59,7 +60,7 @@ static const struct model phold_model = {
     .timer = phold_timer,
 };
 
-/* ---- Messages that never end, each of which postpones a timeout ---- */
+/* ---- Messages that circulate forever; each arrival postpones a timeout ---- */
 
 struct hop {
     uint64_t count, way, rest[2]; /* 32 bytes in all */
@@ -116,7 +117,7 @@ static const struct model hop_model = {
 static const struct model *const models[] = {&phold_model, &hop_model};
 static const struct model_list model_list = {models, sizeof models / sizeof models[0]};
 
-/* ---- The lower limit: PHOLD's handler without a simulator ---- */
+/* ---- The baseline: PHOLD's handler without a simulator ---- */
 
 struct entry {
     sim_time time;
@@ -184,7 +185,7 @@ static void measure_phold(struct bench *bench, uint64_t pending, uint64_t events
     struct run *run = prepare("phold", pending / EVENTS_A_PROCESS, &scenario);
     struct ring ring = ring_new(pending);
     double ns = 0, floor_ns = 0;
-    run_advance(run, SIM_NEVER - 1, events); /* caches are warm, and the event times have reached their steady state */
+    run_advance(run, SIM_NEVER - 1, events); /* warms the caches, and lets event times reach their steady state */
     ring_run(&ring, events);
     for (int i = 0; i < STRETCHES; i++) {
         double start = bench_seconds();

@@ -37,7 +37,7 @@ static double count_writes(const struct history *history) {
     return count;
 }
 
-/* The whole run except its conclusion; `writes` may be NULL. */
+/* Times the whole run except for its final checks; `writes` may be NULL. */
 static struct bench_sample run_scenario(const struct scenario *scenario, bool is_quick, double *writes) {
     double start = bench_seconds();
     struct run *run = run_prepare(scenario, &(struct run_options){0});

@@ -256,7 +256,7 @@ static bool read_total(const char *command, const char *text, struct judge_optio
     return true;
 }
 
-/* `again`: the command as it was given */
+/* `again` is the command line as it was typed. */
 static enum exit_status check_files(int argc, char **argv, const char *again) {
     const char *model = NULL, *level = NULL, *total = NULL, *group = "0", *steps = "0";
     const char *report = NULL;

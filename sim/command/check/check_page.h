@@ -1,4 +1,4 @@
-/* The page of spacelike check: verdicts on histories, collected until all have been judged. */
+/* The HTML report of spacelike check. It collects verdicts until all histories have been judged. */
 #ifndef SIM_COMMAND_CHECK_CHECK_PAGE_H
 #define SIM_COMMAND_CHECK_CHECK_PAGE_H
 

@@ -23,7 +23,7 @@ static void add_escaped(struct text *out, const char *text, bool is_property) {
     }
 }
 
-/* "mine.json:3:5: expected a duration" already includes the location. */
+/* Takes the location from a message that already has one, such as "mine.json:3:5: expected a duration". */
 static void find_place(struct github_failure *failure) {
     size_t length = strlen(failure->path);
     unsigned line, column;

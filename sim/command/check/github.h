@@ -11,7 +11,7 @@ struct github_failure {
     uint32_t line, column;    /* position of the expectation; 0: unknown */
 };
 
-bool github_is_here(void); /* whether this is such a runner */
+bool github_is_here(void); /* whether this process runs on a GitHub runner */
 /* Prints the failures for the runner, and adds them to the summary. `cases` is the total number of cases. */
 void github_tell(const struct github_failure *failures, size_t count, size_t cases);
 

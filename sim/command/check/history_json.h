@@ -1,4 +1,7 @@
-/* Histories in JSON. Their reader also accepts EDN, which is more lenient, so it could misread a damaged file. */
+/*
+ * Validates histories in JSON. The history reader also accepts EDN, which is more lenient, so it could misread a
+ * damaged file.
+ */
 #ifndef SIM_COMMAND_CHECK_HISTORY_JSON_H
 #define SIM_COMMAND_CHECK_HISTORY_JSON_H
 

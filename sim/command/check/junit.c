@@ -1,7 +1,8 @@
-/* Tools differ in what they show of a test case. GitLab only shows its name, so that contains the path and the run.
+/*
+ * Tools differ in what they show of a test case. GitLab only shows its name, so the name contains the path and the run.
  * Jenkins splits the class name at its dots into packages and classes, so folders become packages, and a dot in a file
  * name is replaced. GitHub's tools need a time for every suite, and use the message of a failure as its title.
- * */
+ */
 #include "sim/command/check/junit.h"
 
 #include <string.h>
@@ -31,7 +32,7 @@ static void add_xml_part(struct text *out, const char *text, size_t length) {
     }
 }
 
-/* XML is UTF-8 without control characters, whatever file names contain. */
+/* XML must be UTF-8 without control characters, but file names can contain any bytes. */
 static void add_xml(struct text *out, const char *text) {
     size_t bad = 0;
     while (!text_is_utf8(text, strlen(text), &bad)) {

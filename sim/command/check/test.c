@@ -43,7 +43,7 @@ struct test_point {
     char *output; /* diagnostics */
 };
 
-/* What a scenario says about itself; NULL if it cannot be read. */
+/* A scenario's description of itself; NULL if the scenario cannot be read. */
 struct about {
     char *title, *question;
 };
@@ -58,7 +58,7 @@ struct test {
     bool with_large;
     bool with_all_designs;
     bool with_hashes;
-    bool has_player; /* to play the failures in the report */
+    bool has_player; /* the report can play back the failures */
     enum exit_status worst;
     size_t failed;
 };
@@ -77,8 +77,7 @@ static struct scenario *read_scenario(const char *path, bool has_seed, uint64_t 
     return scenario_read(path, &options, errors);
 }
 
-/* What the scenario needs in order to run, if its file is not at fault: the user's program, or a library that this
- * build lacks. */
+/* If a valid scenario cannot run, returns what is missing: the user's program, or a library that this build lacks. */
 static const char *find_lack(const struct text *errors) {
     const char *found = errors->bytes != NULL && strstr(errors->bytes, command_lack) != NULL
                             ? "needs your program: --program COMMAND"
@@ -221,8 +220,10 @@ static void add_share_failure(const struct expectation *expectation, uint64_t ke
     }
 }
 
-/* The share of seeds for which a check has the expected verdict. For a state that must sometimes be reached, one
- * seed is enough. */
+/*
+ * Checks the share of seeds for which a check has the expected verdict. A "sometimes" state only has to be reached with
+ * one seed.
+ */
 static enum exit_status run_share_point(const struct test_point *point, struct text *out) {
     struct scenario *scenario = read_scenario(point->path, false, 0, out);
     if (scenario == NULL) {
@@ -314,8 +315,10 @@ static void print_points(struct test *test) {
     }
 }
 
-/* The command to continue with: the next seed of the last scenario or, if an expectation covers all its seeds, the
- * whole scenario. */
+/*
+ * Prints the command that continues the tests. It starts at the next seed of the last scenario, or repeats that whole
+ * scenario if an expectation covers all its seeds.
+ */
 static void tell_next(const struct test_point *first, const struct test_point *last) {
     struct text path = {0};
     shell_word(&path, first->path);
@@ -410,7 +413,7 @@ static enum exit_status write_junit(const struct test *test, const char *path) {
 
 /* ---- For GitHub ---- */
 
-/* The place of the first expectation that the output names as not met. */
+/* Finds the position in the scenario of the first expectation that the output reports as not met. */
 static void find_expectation(const struct test_point *point, struct github_failure *failure) {
     struct text errors = {0};
     struct scenario *scenario = read_scenario(point->path, point->has_seed, point->seed, &errors);
@@ -549,7 +552,7 @@ static enum exit_status run_all(struct test *test, uint64_t jobs, const char *ju
     return status;
 }
 
-/* `again`: the command as it was given */
+/* `again` is the command line as it was typed. */
 static enum exit_status test_paths(int argc, char **argv, const char *again) {
     struct test test = {0};
     const char *junit = NULL, *report = NULL, *seeds = NULL, *jobs_text = NULL, *from = NULL;

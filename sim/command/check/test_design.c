@@ -16,7 +16,7 @@ static bool is_same(const struct challenge *challenge, const struct challenge_de
     return memcmp(a->options, b->options, challenge->choice_count * sizeof *a->options) == 0;
 }
 
-/* Whether the design must fail, and no other test says so. */
+/* Whether the design is expected to fail and is not covered by another test. */
 static bool is_other(const struct challenge *challenge, const struct challenge_design *design) {
     bool is_tested = is_same(challenge, design, &challenge->start) ||
                      (challenge->has_budget && challenge_price(challenge, design) > challenge->budget);
@@ -92,7 +92,7 @@ enum exit_status test_design(const struct scenario *scenario, const struct model
     order.is_worker = true;
     order.stops_early = !must_hold;
     design_judge(&order, &design, &judged);
-    if (judged.problem[0] != '\0') { /* undocumented options may exclude each other */
+    if (judged.problem[0] != '\0') { /* options may be incompatible in a design that the challenge does not explain */
         text_add(out, "cannot run: %s\n", judged.problem);
         return judged.has_crashed ? EXIT_OWN_FAULT : test->role == ROLE_OTHER ? EXIT_HELD : EXIT_INPUT;
     }

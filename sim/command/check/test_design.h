@@ -13,15 +13,17 @@ struct design_test {
     uint64_t number; /* for ROLE_OTHER: the design's number (design_of_number) */
 };
 
-/* Calls `add` for each test. `with_all`: also for every other design that must fail, because it neither is nor contains
- * a solution. */
+/*
+ * Calls `add` for each test. With `with_all`, also calls it for every other design that must fail because it does not
+ * contain a solution.
+ */
 void test_designs_list(const struct challenge *challenge, bool with_all,
                        void (*add)(void *context, const struct design_test *test), void *context);
 
-/* "a solution holds, Web servers: 8" */
+/* Writes a label such as "a solution holds, Web servers: 8". */
 void test_design_label(const struct challenge *challenge, const struct design_test *test, struct text *out);
 
-/* Runs the test in this process, and adds what was wrong. */
+/* Runs the test in this process, and describes any failure in the output. */
 enum exit_status test_design(const struct scenario *scenario, const struct model_list *models,
                              const struct design_test *test, struct text *out);
 

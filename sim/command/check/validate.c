@@ -17,7 +17,7 @@ static void describe(const struct scenario *scenario) {
            scenario->expectation_count == 1 ? "" : "s");
 }
 
-/* Checks the scenario at every point of its own "vary", or at the first ones if there are many. */
+/* Validates the scenario at every point of its own "vary" grid, or only at the first points if the grid is large. */
 static bool check_vary(const struct scenario *scenario, const struct scenario_options *reading) {
     enum { MOST_POINTS = 100 };
     struct grid grid = {0};

@@ -65,8 +65,10 @@ static bool was_judged(const struct explored *explored, const char *check) {
     return false;
 }
 
-/* The names of the judged checks, or of those that the scenario expects but that were not judged. Each occurs once.
- * Ends with NULL; to be freed. */
+/*
+ * Lists the checks that were judged or, if `judged` is false, the expected checks that were not. Each name occurs once,
+ * and the list ends with NULL. The caller frees it.
+ */
 static const char **names_of_checks(const struct scenario *scenario, const struct explored *explored, bool judged) {
     const char **names = calloc(INVARIANT_COUNT + scenario->expectation_count + 1, sizeof *names);
     uint32_t count = 0;
@@ -121,7 +123,7 @@ static void print_steps(const struct scenario *scenario, const struct explored *
     }
 }
 
-/* The most effective way to make the search smaller. */
+/* Suggests the most effective way to make the search smaller. */
 static void print_advice(const struct scenario *scenario, const struct explore_bounds *bounds, bool has_elections,
                          bool has_bounds) {
     printf("To make it smaller:\n");
@@ -143,7 +145,7 @@ static void print_advice(const struct scenario *scenario, const struct explore_b
     printf("%s\n", has_bounds ? "  omit all bounds: explore then starts with narrow ones\n" : "");
 }
 
-/* A limit that has no number of its own. */
+/* Mentions a limit that the bounds do not show: without crashes, disks sync immediately. */
 static void print_disks(const struct scenario *scenario, bool may_crash) {
     bool acts = false;
     for (uint32_t i = 0; i < scenario->system_count; i++) {

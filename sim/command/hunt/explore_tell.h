@@ -9,13 +9,13 @@
 /* Also warns of settings that make the search slow. */
 void explore_print_title(const struct scenario *scenario);
 
-/* `stages`: those already printed, or none. */
+/* `has_stages`: whether the table of stages has already been printed. */
 void explore_print(const struct scenario *scenario, const struct explore_options *options, bool has_stages,
                    const struct explored *explored, double wall_s);
 void explore_print_json(const struct scenario *scenario, const struct explore_stage *stages, uint32_t stage_count,
                         const struct explored *explored);
 
-/* For a scenario without anything to judge. */
+/* Explains that the scenario has no invariants that explore can check. */
 void explore_print_unjudged(const struct scenario *scenario, FILE *to);
 
 /* Prints a row of the table of stages; before the first row, it also prints the header. */

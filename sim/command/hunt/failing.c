@@ -7,8 +7,10 @@
 
 #include <stdio.h>
 
-/* Writes "expect=[...]" in which the expected violations must hold, so that the run counts as failed; false if there
- * are none. */
+/*
+ * Writes an "expect=[...]" setting that requires the checks with expected violations to hold, so that the run counts as
+ * failed. Returns false if no violation is expected.
+ */
 static bool expect_to_hold(const struct scenario *scenario, struct text *set) {
     bool is_any = false;
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {

@@ -6,13 +6,14 @@
 
 struct failing_order {
     const char *seed;  /* --seed; NULL: the scenario's */
-    const char **sets; /* --set, with room for one more */
+    const char **sets; /* values of --set; the array has room for one more */
     uint32_t set_count;
 };
 
-/* Reads the single scenario that a command was given; `operands` is the number that options_parse found. If it expects
- * its violation, it is read as if it did not, and `says_so` prints that. On failure, prints a message and returns
- * NULL. */
+/*
+ * Reads the single scenario that a command was given; `operands` is the number that options_parse found. An expected
+ * violation is treated as a failure; with `says_so`, a note says so. On failure, prints a message and returns NULL.
+ */
 struct scenario *failing_read(int operands, char **argv, const struct failing_order *order, bool says_so);
 
 #endif

@@ -56,8 +56,10 @@ static const char *heading_of(uint32_t size, char *text, size_t room) {
     return text;
 }
 
-/* Lists sets that hold one by one only if there are few; otherwise their number is enough. The same goes for sets
- * that prove nothing. */
+/*
+ * Prints the results for fault sets of one size. Sets that hold, and sets that prove nothing, are listed individually
+ * only if there are few; otherwise they are counted.
+ */
 static void print_size(const struct scenario *scenario, const struct gameday *day, uint32_t size, uint64_t seeds) {
     enum { FEW = 12 };
     uint32_t count = 0, broken = 0, idle = 0;

@@ -94,7 +94,9 @@ static void print_json(const struct scenario *scenario, const struct recovery *r
     text_free(&out);
 }
 
-/* "shop.json" becomes "shop.collapse.json". For a scenario that comes with the program, that is in the current folder.
+/*
+ * "shop.json" becomes "shop.collapse.json". For a scenario that comes with the program, the file goes to the current
+ * folder.
  */
 static void choose_path(const char *path, const struct text *content, struct text *out) {
     const char *slash = strrchr(path, '/');

@@ -1,11 +1,17 @@
-/* spacelike gameday for a scenario without faults and expectations: whether the system recovers from common faults. */
+/*
+ * spacelike gameday for a scenario with neither faults nor expectations: tests whether the system recovers from common
+ * faults.
+ */
 #ifndef SIM_COMMAND_HUNT_GAMEDAY_RECOVERY_H
 #define SIM_COMMAND_HUNT_GAMEDAY_RECOVERY_H
 
 #include "sim/command/base/command.h"
 #include "sim/study/hunt/gameday.h"
 
-/* `out`: where to write the scenario of a collapse. If NULL, it goes beside the scenario; with `json`, nowhere. */
+/*
+ * `out`: where to write the scenario of a collapse. If it is NULL, the file goes beside the scenario, or is not written
+ * with `json`.
+ */
 enum exit_status gameday_recovery(const struct scenario *scenario, const struct gameday_options *options,
                                   const char *out, bool json);
 

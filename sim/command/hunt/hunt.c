@@ -79,7 +79,7 @@ static void path_of(const char *folder, const struct hunt_finding *finding, stru
     char check[64];
     text_add(out, "%s/", folder);
     fingerprint_check_name(&finding->trial.fingerprint, check, sizeof check);
-    if (strncmp(check, goal, strlen(goal)) == 0) { /* its first word: "write.availability" */
+    if (strncmp(check, goal, strlen(goal)) == 0) { /* keep the goal's first word: "write.availability" */
         memmove(check, check + strlen(goal), strlen(check + strlen(goal)) + 1);
         check[strcspn(check, " ")] = '\0';
     }
@@ -93,7 +93,8 @@ static bool save(const struct hunt_options *options, const struct hunt_finding *
     char check[64], name[128], record[128];
     hunt_scenario(options, finding, &scenario);
     path_of(folder, finding, &usual);
-    output_unused_path(usual.bytes, &scenario, path); /* an earlier bug, or this one after a user's edit */
+    /* never overwrite an earlier finding, or one that the user has edited */
+    output_unused_path(usual.bytes, &scenario, path);
     snprintf(name, sizeof name, "%s", strrchr(path->bytes, '/') + 1);
     snprintf(record, sizeof record, "%.*s.decisions", (int)strlen(name) - 5, name);
     fingerprint_check_name(&finding->trial.fingerprint, check, sizeof check);
@@ -203,7 +204,7 @@ static enum exit_status check_arguments(const char *command, const struct argume
     return EXIT_HELD;
 }
 
-/* Errors about a goal refer to a generated scenario, so their place is left out. */
+/* Errors in a goal refer to a generated scenario, so their line and column are left out. */
 static void complain(const char *errors) {
     static const char place[] = ": expect.";
     const char *goal = strstr(errors, place), *what = goal != NULL ? strstr(goal + strlen(place), ": ") : NULL;
@@ -227,12 +228,12 @@ static enum exit_status plan_proof(const struct arguments *arguments, const stru
     return status;
 }
 
-/* The folder for findings; false after a message if nothing can be written there. */
+/* Chooses the folder for findings. Prints a message and returns false if it is not writable. */
 static bool choose_folder(const char *operand, const struct arguments *arguments, struct text *folder) {
     struct text error = {0};
     if (arguments->out != NULL) {
         text_add(folder, "%s", arguments->out);
-        return true; /* checked together with the options */
+        return true; /* options_parse has already checked the folder */
     }
     default_folder(operand, arguments, folder);
     bool is_good = output_check_folder(folder->bytes, &error);
@@ -291,7 +292,7 @@ static enum exit_status hunt(const char *operand, const struct arguments *argume
     return status;
 }
 
-/* Reads the goals of --expect and --goals; false after a message. */
+/* Reads the goals of --expect and --goals. On failure, prints a message and returns false. */
 static bool read_goals(const struct arguments *arguments, const struct scenario *scenario, cJSON *goals) {
     for (uint32_t i = 0; i < arguments->expect_count; i++) {
         struct text error = {0};
@@ -340,7 +341,7 @@ static enum exit_status hunt_for_goals(const char *operand, const struct argumen
     return status;
 }
 
-/* "systems.store.params.lease=2s", as for a scenario, means "lease=2s" for a model. */
+/* When a model is hunted, a scenario setting such as "systems.store.params.lease=2s" is shortened to "lease=2s". */
 static const char *setting_of_model(const char *setting) {
     static const char before[] = "systems.", middle[] = ".params.";
     const char *end = strchr(setting, '='), *found = strstr(setting, middle);

@@ -8,7 +8,7 @@
 
 enum { MOST_TOLD = 3 }; /* number of failures whose story is shown */
 
-/* Leaves out a run that crashes the program, because it would crash this one too. */
+/* A run that crashes the program is not repeated for the page, because it would crash this process too. */
 static void add_prey(const struct hunt_options *options, const struct html_prey *prey, bool is_first, bool is_told,
                      struct text *out) {
     struct html_prey told = *prey;

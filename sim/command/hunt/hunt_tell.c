@@ -32,7 +32,7 @@ void hunt_tell_finding(const struct hunt_options *options, const struct hunt_fin
     text_free(&drawn);
 }
 
-/* `open_goals`: only goals that no run judged or reached. */
+/* With `only_open`, lists only the goals that no run judged or reached. */
 static void add_goals(const struct hunt_options *options, const struct hunt_result *result, bool only_open,
                       struct text *out) {
     const char *between = "";
@@ -162,7 +162,7 @@ static void print_reached(const struct hunt_options *options, const struct hunt_
     text_free(&out);
 }
 
-/* Inconclusive seeds by check, with the reason of the first one. */
+/* Prints the inconclusive seeds for each check, with the reason for the first seed. */
 static void print_doubts(const struct hunt_result *result) {
     enum { MOST_SEEDS = 12 };
     for (uint32_t i = 0; i < result->doubt_count; i++) {

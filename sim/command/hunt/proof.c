@@ -11,7 +11,7 @@
 
 /* ---- The file that a hunt saved ---- */
 
-/* The hunted model, which runs on the first system of the file; NULL: there is none. */
+/* Finds the hunted model, which runs on the file's first system. Returns NULL if there is none. */
 static const char *find_hunted(const cJSON *root, const struct model *model) {
     const cJSON *system;
     cJSON_ArrayForEach(system, json_get(root, "systems")) {
@@ -23,7 +23,7 @@ static const char *find_hunted(const cJSON *root, const struct model *model) {
     return NULL;
 }
 
-/* Reads the file as a scenario with the hunt's settings; NULL after its errors on stderr. */
+/* Reads the file as a scenario with the hunt's settings. On failure, prints the errors on stderr and returns NULL. */
 static struct scenario *read_found(const struct proof_order *order, const char *text, size_t length) {
     cJSON *root = cJSON_Parse(text);
     const char *hunted = order->model != NULL ? find_hunted(root, order->model) : NULL;
@@ -117,8 +117,11 @@ static enum exit_status ask_file(const struct proof_order *order, uint64_t *seed
 
 /* ---- Number of seeds ---- */
 
-/* If the first failure came with seed n, a seed fails with a probability of at least 1 - 0.95^(1/n); otherwise it
- * would hardly have come that early. If nothing had changed, this many clean seeds would be just as unlikely. */
+/*
+ * If seed n was the first to fail, each seed fails with a probability of at least 1 - 0.95^(1/n); otherwise such an
+ * early failure would be unlikely. `*clean` is the number of passing seeds that would be equally unlikely if the bug
+ * were still there.
+ */
 enum exit_status proof_plan(const struct proof_order *order, uint64_t *clean) {
     const char *found = order->found;
     uint64_t seed = 0;

@@ -1,4 +1,4 @@
-/* `hunt --fixed`: how many clean seeds make it likely that a bug is gone, and whether it is. */
+/* `hunt --fixed`: computes how many seeds must pass to make it likely that a bug is gone, and reports the result. */
 #ifndef SIM_COMMAND_HUNT_PROOF_H
 #define SIM_COMMAND_HUNT_PROOF_H
 
@@ -14,11 +14,13 @@ struct proof_order {
     bool tells;
 };
 
-/* If the file still fails, the bug is still there, and no hunt is needed: EXIT_BROKE. Otherwise the first `*clean`
- * seeds have to be clean. */
+/*
+ * Returns EXIT_BROKE if the saved file still fails: the bug is still there, and no hunt is needed. Otherwise sets
+ * `*clean` to the number of seeds that must pass.
+ */
 enum exit_status proof_plan(const struct proof_order *order, uint64_t *clean);
 
-/* After a hunt without failures: whether enough seeds were clean. */
+/* Whether a hunt without failures has run enough seeds. */
 bool proof_is_complete(const struct hunt_options *options, const struct hunt_result *result);
 void proof_tell(const struct hunt_options *options, const struct hunt_result *result);
 

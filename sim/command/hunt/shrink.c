@@ -1,4 +1,4 @@
-/* spacelike shrink: a small scenario with the same failure. */
+/* spacelike shrink: finds a smaller scenario that fails in the same way. */
 #include "sim/study/hunt/shrink.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
@@ -21,11 +21,11 @@ struct arguments {
     const char *out, *runs, *duration;
 };
 
-/* Runs of real programs take seconds, so their number is not a useful limit. */
+/* A run of real programs takes seconds, so shrinking is limited by time as well as by the number of runs. */
 static const double PROGRAMS_LIMIT_S = 240;
 
 struct watch {
-    double shown_at, ends_at; /* wall clock, s; ends_at 0: never */
+    double shown_at, ends_at; /* wall-clock times, s; ends_at 0 means no time limit */
     bool is_late;
 };
 

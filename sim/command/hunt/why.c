@@ -1,4 +1,4 @@
-/* spacelike why: the moment that decided a failure. */
+/* spacelike why: finds the moment that decided a failure. */
 #include "sim/command/base/command.h"
 #include "sim/command/base/page.h"
 #include "sim/command/base/single.h"
@@ -49,7 +49,7 @@ static void print_certainty(const struct scenario *scenario, const struct turnin
     }
 }
 
-/* For an event that other branches also have: prints which of its random effects decided. */
+/* If branches that pass contain the same event, prints which of its random effects decided the failure. */
 static void print_chance(const struct turning_point *turning) {
     char share[48] = "all";
     if (turning->happens < turning->holding) {
@@ -152,7 +152,7 @@ static bool show_run(const struct scenario *scenario, const struct turning_point
 
 /* ---- As JSON ---- */
 
-/* Null unless the event's own randomness decided. */
+/* Writes the JSON member "drawn", which is null unless the event's own randomness decided the failure. */
 static void print_drawn(const struct turning_point *turning, struct text *out) {
     if (turning->event[0] == '\0' || !turning_is_chance(turning)) {
         text_add(out, ", \"drawn\": null");
@@ -206,7 +206,7 @@ static void print_json(const struct scenario *scenario, const struct turning_poi
 
 /* ---- The command ---- */
 
-/* Suggests fewer branches: they take less time, but only show greater differences. */
+/* Suggests fewer branches, which take less time but reveal only larger differences. */
 static void tell_stop(const struct turning_point *turning) {
     enum { FEW_FUTURES = 8 };
     stopped_tell("stopped after %u of about %d moments", turning->count, TURNING_USUAL_MOMENTS);

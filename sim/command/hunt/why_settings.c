@@ -11,7 +11,7 @@
 
 /* ---- Commands ---- */
 
-/* "spacelike run shop.json", with the options that chose the run. */
+/* Writes a command such as "spacelike run shop.json", with the options that selected this run. */
 static void add_command(const char *command, const char *path, const struct failing_order *order, struct text *out) {
     text_add(out, "%sspacelike %s %s", program_folder(), command, path[0] == '-' ? "./" : "");
     shell_word(out, path);

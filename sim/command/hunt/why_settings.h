@@ -8,8 +8,10 @@
 enum exit_status why_settings(const struct scenario *scenario, const struct failing_order *order, uint32_t jobs,
                               bool json);
 
-/* Prints the command to run, if the scenario has such settings. `path` is the scenario's path. If `order` is NULL, the
- * command has no options. */
+/*
+ * Suggests `spacelike why --settings` if the scenario has timeout or retry settings. `path` is the scenario's path. If
+ * `order` is NULL, the command has no options.
+ */
 void why_settings_suggest(const struct scenario *scenario, const char *path, const struct failing_order *order);
 
 #endif

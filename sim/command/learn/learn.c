@@ -1,4 +1,4 @@
-/* spacelike learn: a scenario from the traces and manifests of a real system. */
+/* spacelike learn: builds a scenario from the traces and manifests of a real system. */
 #include "sim/study/learn/learn.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
@@ -95,7 +95,7 @@ static bool add_manifests(const struct learn_files *files, struct text *scenario
 }
 
 struct learn_order {
-    const char *command, *names, *to; /* names: of the files and folders, for the title */
+    const char *command, *names, *to; /* `names` lists the input files and folders, for the title */
     double share;
     sim_time skip;
 };

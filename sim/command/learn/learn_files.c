@@ -13,7 +13,7 @@
 
 enum { MOST_FOLDER_DEPTH = 20, MOST_LEFT_OUT = 10 };
 
-/* What Compose reads by default: the first of these that exists, and then an override. */
+/* By default, Compose reads the first of these files that exists, and then its override file. */
 static const char *const compose_names[] = {"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"};
 static const char override_names[] =
     "compose.override.yaml compose.override.yml docker-compose.override.yml docker-compose.override.yaml";
@@ -129,7 +129,7 @@ static size_t compose_rank(const char *name) {
     return rank;
 }
 
-/* Compose's own file comes first, because others override it. */
+/* Sorts Compose's default file first, because the other files override it. */
 static int compare_names(const void *a, const void *b) {
     const char *one = *(char *const *)a, *other = *(char *const *)b;
     size_t first = compose_rank(one), second = compose_rank(other);

@@ -33,7 +33,7 @@ static void add_parameters(const struct system_config *system, const cJSON *give
     }
 }
 
-/* Settings outside of the models that decide most results. */
+/* Adds the settings, other than model parameters, that affect results most. */
 static void add_common(const cJSON *root, struct text *out) {
     static const struct {
         const char *part, *key, *value;

@@ -33,7 +33,7 @@ static bool start(const char *const *arguments, int output, pid_t *process) {
     return is_started;
 }
 
-/* Reads until the end, or until the time is up. */
+/* Reads until the end of the input, or until the time is up. */
 static bool collect(int input, double until, struct text *out) {
     char bytes[65536];
     for (;;) {

@@ -1,4 +1,4 @@
-/* Runs this program once more with other arguments, and collects what it prints. */
+/* Runs another copy of this program with different arguments, and collects its output. */
 #ifndef SIM_COMMAND_MCP_CHILD_H
 #define SIM_COMMAND_MCP_CHILD_H
 

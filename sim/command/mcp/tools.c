@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* Scenarios that the assistant gives as text go here, so that the command that repeats an answer finds them. */
+/* Scenarios that the assistant sends as text are saved here, so that the printed command can repeat the run. */
 static const char folder[] = "spacelike-scenarios";
 
 enum { MOST_ARGUMENTS = 5, MOST_LIST = 20, ANSWER_BYTES = 6000, EXPLANATION_BYTES = 30000 };
@@ -25,7 +25,7 @@ enum argument_kind {
 struct argument {
     const char *name, *meaning;
     enum argument_kind kind;
-    const char *option; /* of the command; NULL: an operand */
+    const char *option; /* the command's option for this argument; NULL: it is an operand */
     const char *usual;  /* value if it is not given; NULL: none */
     bool is_needed;
 };
@@ -167,8 +167,10 @@ static bool write_file(const char *path, const char *content, struct text *out) 
     return is_written;
 }
 
-/* "spacelike-scenarios/a-shop-at-noon-1f0c9a3b.json" for the title and the content, so that another version does not
- * change what an earlier answer was about; free() it. */
+/*
+ * Builds a path from the title and a hash of the content: "spacelike-scenarios/a-shop-at-noon-1f0c9a3b.json". So a new
+ * version never overwrites the scenario of an earlier answer. free() the result.
+ */
 static char *path_for(const cJSON *scenario, const char *content) {
     const char *title = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(scenario, "title"));
     struct text path = {0};
@@ -184,7 +186,7 @@ static char *path_for(const cJSON *scenario, const char *content) {
     return path.bytes;
 }
 
-/* The path of the scenario; free() it. NULL after a message. */
+/* Returns the path of the scenario; free() it. On failure, adds a message to `out` and returns NULL. */
 static char *take_scenario(const cJSON *value, struct text *out) {
     if (cJSON_IsString(value) && value->valuestring[0] != '{') {
         return strdup(value->valuestring);
@@ -299,7 +301,10 @@ static bool add_arguments(struct words *words, const struct tool *tool, const cJ
     return is_good;
 }
 
-/* Hunts judge what models guarantee. An assistant also means the checks that the scenario expects. */
+/*
+ * By default, a hunt checks only what the models guarantee. This adds the checks that the scenario expects, because an
+ * assistant wants those too.
+ */
 static void add_expected_checks(struct words *words) {
     size_t length;
     char *content = read_file("mcp", words->scenario, &length);
@@ -339,7 +344,7 @@ static bool check_names(const struct tool *tool, const cJSON *arguments, struct 
     return true;
 }
 
-/* The beginning and the end of a long answer. Explanations are read whole. */
+/* Keeps only the beginning and the end of a long answer. Explanations have a higher limit. */
 static void add_shortened(struct text *out, const struct text *answer, const struct tool *tool) {
     size_t end = ANSWER_BYTES / 4;
     if (answer->length <= (strcmp(tool->name, "explain") == 0 ? EXPLANATION_BYTES : ANSWER_BYTES)) {

@@ -8,7 +8,7 @@
 
 /* The list of tools, as the protocol's method "tools/list" returns it. */
 cJSON *tools_list(void);
-/* Adds the answer, or what is wrong with the arguments, to `out`. False: an error. */
+/* Adds the answer, or what is wrong with the arguments, to `out`. Returns false on an error. */
 bool tools_call(const char *name, const cJSON *arguments, struct text *out);
 
 #endif

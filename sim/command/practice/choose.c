@@ -11,7 +11,7 @@ void choose_code(uint32_t choice, uint32_t option, char code[8]) {
     snprintf(code, 8, "%u%c", (choice + 1) % 1000, (char)('a' + option));
 }
 
-/* Without case and spaces: "10s" means "10 s", and "webservers" means "Web servers". */
+/* Removes case and spaces, so that "10s" matches "10 s", and "webservers" matches "Web servers". */
 static const char *simplify(const char *words, size_t length, char to[WORD_BYTES]) {
     size_t at = 0;
     for (size_t i = 0; i < length && at + 1 < WORD_BYTES; i++) {
@@ -23,7 +23,7 @@ static const char *simplify(const char *words, size_t length, char to[WORD_BYTES
     return to;
 }
 
-/* The index of the name that is meant: the whole name, or else its beginning, or else a part of it. */
+/* Returns the index of the matching name. An exact match is preferred, then a prefix, then a substring. */
 static int find_name(const char *typed, const char *const *names, uint32_t count) {
     char wanted[WORD_BYTES], name[WORD_BYTES];
     simplify(typed, strlen(typed), wanted);

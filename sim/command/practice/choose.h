@@ -5,8 +5,10 @@
 #include "sim/base/text.h"
 #include "sim/scenario/challenge.h"
 
-/* Changes one option of the design. `words`: "Web servers=8", shorter "web=8"; "1c" for the third option of the first
- * choice; or the name of an option that no other choice has. On failure, returns false with a message. */
+/*
+ * Changes one option of the design. `words` can be "Web servers=8" or just "web=8"; "1c" for the third option of the
+ * first choice; or the name of an option that no other choice has. On failure, returns false with a message.
+ */
 bool choose_option(const struct challenge *challenge, const char *words, struct challenge_design *design,
                    struct text *error);
 

@@ -91,7 +91,7 @@ static void judge(struct practice *practice, const struct arguments *arguments, 
     }
 }
 
-/* What the challenge's author says of this design, if it is one of the solutions or of the popular wrong ones. */
+/* Returns the author's comment on this design, if it is a solution or a popular fix that fails. */
 static const char *find_comment(const struct challenge *challenge, const struct challenge_design *design) {
     const size_t bytes = challenge->choice_count * sizeof design->options[0];
     for (uint32_t i = 0; i < challenge->solution_count + challenge->trap_count; i++) {
@@ -148,7 +148,7 @@ static void explain_designs(const struct practice *practice, const char *title, 
     }
 }
 
-/* The start, the solutions and the popular fixes that fail, measured side by side. */
+/* Measures the starting design, the solutions and the popular fixes that fail, and shows them side by side. */
 static void show_solution(struct practice *practice, const struct arguments *arguments) {
     const struct challenge *challenge = practice->scenario->challenge;
     uint32_t count = 1 + challenge->solution_count + challenge->trap_count;
@@ -184,7 +184,7 @@ static bool is_in_solution(const struct challenge *challenge, uint32_t choice, u
     return false;
 }
 
-/* An example change that shows the syntax; if possible, one that does not reveal a solution. */
+/* Chooses an example change to show the syntax. If possible, it does not reveal a solution. */
 static void choose_example(const struct challenge *challenge, uint32_t *choice, uint32_t *option) {
     *choice = 0;
     *option = challenge->start.options[0] == 0 ? 1 : 0;
@@ -217,7 +217,7 @@ static void tell_choices(const struct practice *practice, bool is_dialogue) {
     text_free(&name);
 }
 
-/* Applies all words of a line; "web servers=8, 2b" has two of them. */
+/* Applies every change on a line; "web servers=8, 2b" has two. */
 static bool choose_line(const struct practice *practice, char *line, struct challenge_design *design) {
     const struct challenge *challenge = practice->scenario->challenge;
     struct challenge_design changed = *design;

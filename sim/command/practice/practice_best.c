@@ -74,7 +74,7 @@ static int try_design(void *context, uint64_t task, struct text *out) {
 static bool tried(void *context, const struct worker_result *result) {
     struct trying *trying = context;
     struct judged_design *judged = memory_new(1, sizeof *judged);
-    if (result->length == sizeof *judged) { /* else the run crashed, and the design does not hold */
+    if (result->length == sizeof *judged) { /* otherwise the run crashed, and the design does not hold */
         memcpy(judged, result->bytes, sizeof *judged);
     }
     trying->candidates[result->task].judged = judged;
@@ -88,7 +88,7 @@ static bool tried(void *context, const struct worker_result *result) {
 
 /* ---- The best ---- */
 
-/* The goal by which designs are compared, besides their price: the first latency, or else the first metric. */
+/* Chooses the goal by which designs are compared, besides price: the first latency goal, or else the first metric. */
 static uint32_t find_axis(const struct scenario *scenario) {
     uint32_t first = UINT32_MAX;
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {

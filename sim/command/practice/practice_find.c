@@ -25,7 +25,7 @@ static char *name_of(const char *path) {
     return name;
 }
 
-/* The place of a challenge's chapter in the course; other chapters come last. */
+/* The position of a challenge's chapter in the course. Chapters that are not in the course come last. */
 static int place_of(const struct scenario *scenario) {
     const char *chapter = scenario->challenge->chapter;
     for (const struct course_question *it = course_questions; it->number != 0 && chapter != NULL; it++) {
@@ -95,7 +95,7 @@ void practices_print_names(void) {
     globfree(&found);
 }
 
-/* ---- One of them ---- */
+/* ---- Finding one challenge ---- */
 
 static void fail_name(const char *command, const char *name) {
     glob_t found = {0};

@@ -153,7 +153,7 @@ void show_result(const struct practice *practice, const struct challenge_design 
     }
 }
 
-/* "./spacelike view scenarios/practice/flash-sale.json --set ... --seed 2" */
+/* Writes a command such as "./spacelike view scenarios/practice/flash-sale.json --set ... --seed 2". */
 static void add_command(const struct practice *practice, const char *command, const struct challenge_design *design,
                         uint64_t seed, struct text *out) {
     const char *sets[DESIGN_MOST_SETS], *path = practice->scenario->path;

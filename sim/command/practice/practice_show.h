@@ -12,7 +12,7 @@ struct practice {
     bool colour;
 };
 
-/* The situation, the goals, and the choices with their codes. `now`: the design whose options are marked. */
+/* Prints the situation, the goals, and the choices with their codes. The options of the design `now` are marked. */
 void show_challenge(const struct practice *practice, const struct challenge_design *now);
 void show_choices(const struct practice *practice, const struct challenge_design *now);
 
@@ -26,8 +26,10 @@ void show_decision(const struct practice *practice, const struct challenge_desig
 /* "read latency p99" for "read.latency.p99" */
 void add_metric_words(const char *metric, struct text *out);
 
-/* Designs side by side: their prices, and the worst result for each goal. `titles`: one for each, or NULL to describe
- * each by its options. */
+/*
+ * Prints designs side by side, with their prices and the worst result for each goal. `titles` has one title per design;
+ * if it is NULL, each design is described by its options.
+ */
 void show_designs(const struct practice *practice, const char *const *titles, const struct challenge_design *designs,
                   const struct judged_design *judged, uint32_t count);
 

@@ -1,4 +1,4 @@
-/* spacelike reproduce: published figures and closed forms, compared with ours. */
+/* spacelike reproduce: compares simulated results with published figures and closed-form results. */
 #include "sim/base/memory.h"
 #include "sim/command/reproduce/reproduce_files.h"
 #include "sim/study/run/output.h"
@@ -47,8 +47,11 @@ static enum exit_status open_sweep(const struct reproduce_work *work, uint32_t i
     return sweeping->scenario != NULL ? EXIT_HELD : EXIT_INPUT;
 }
 
-/* Two processes would do the same work twice, and different builds would discard each other's runs. This lock ends
- * with the process. A lock of flock would be inherited by workers that outlive it for a moment. */
+/*
+ * Locks the folder of runs: two processes would do the same work twice, and different builds would discard each other's
+ * runs. The lock ends with the process. An flock lock would not, because workers inherit it and briefly outlive the
+ * process.
+ */
 static enum exit_status lock_runs(const struct reproduce_work *work, const char *runs) {
     struct text path = {0};
     text_add(&path, "%s/lock", runs);
@@ -71,7 +74,7 @@ static enum exit_status run_experiments(const struct reproduce_work *work) {
     struct sweep_plan plan = {.command = work->arguments->command};
     enum exit_status status = EXIT_HELD;
     text_add(&runs, "%s/runs", reproduction->folder);
-    bool is_kept = !work->arguments->quick && !work->arguments->check; /* a check does not trust earlier runs */
+    bool is_kept = !work->arguments->quick && !work->arguments->check; /* --check must not rely on earlier runs */
     if (is_kept && !output_write(runs.bytes, NULL, 0, &error)) {
         reproduce_complain(work->arguments, &error);
         status = EXIT_INPUT;
@@ -138,7 +141,7 @@ static void print_figures(const struct reproduce_work *work) {
     }
 }
 
-/* With few runs, some figures stay undecided, which is not a failure of --quick. */
+/* --quick makes few runs, so undecided figures do not count as a failure. */
 static enum exit_status status_of(const struct reproduce_work *work) {
     enum finding finding = reproduction_finding(work->reproduction, work->measured);
     return finding == FINDING_CONTRADICTS                       ? EXIT_BROKE
@@ -151,7 +154,7 @@ static enum exit_status status_of(const struct reproduce_work *work) {
 static void free_work(struct reproduce_work *work) {
     for (uint32_t i = 0; i < work->reproduction->experiment_count; i++) {
         store_close(work->sweeps[i].store);
-        scenario_free(work->sweeps[i].scenario); /* the grid is the reproduction's */
+        scenario_free(work->sweeps[i].scenario); /* the reproduction owns the grid */
     }
     text_free(&work->page);
     text_free(&work->figures);
@@ -239,7 +242,7 @@ static struct names find_names(const char *folder) {
     return names;
 }
 
-/* Generates the page of all reproductions from the existing pages. */
+/* Generates the index page from the existing pages of all reproductions. */
 static enum exit_status keep_index(const struct reproduce_arguments *arguments, const struct names *all) {
     struct text *pages = memory_new(all->count + 1, sizeof *pages);
     const char **texts = memory_new(all->count + 1, sizeof *texts);
@@ -316,7 +319,7 @@ static enum exit_status reproduce_all(const struct reproduce_arguments *argument
 
 extern char **environ; /* POSIX requires programs to declare it */
 
-/* Installed results are shared by all users, so someone who measures them again works on a copy. */
+/* Installed results are shared by all users, so new measurements go to a copy. */
 static const char *own_results(const struct reproduce_arguments *arguments) {
     static char copy[] = "results";
     char *const words[] = {"cp", "-R", (char *)results_folder(), copy, NULL};

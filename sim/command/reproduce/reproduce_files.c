@@ -45,7 +45,7 @@ enum exit_status reproduce_compare_file(const char *folder, const char *name, co
     return is_same ? EXIT_HELD : EXIT_BROKE;
 }
 
-/* Drawn from figures.csv, so that it can be redrawn without running anything. */
+/* The plot is drawn from figures.csv, so that it can be redrawn without running anything. */
 static enum exit_status keep_plot(const struct reproduce_work *work, const struct text *figures) {
     const struct reproduction *reproduction = work->reproduction;
     struct measured *measured = memory_new(reproduction->figure_count + 1, sizeof *measured);
@@ -94,7 +94,7 @@ enum exit_status reproduce_keep_files(const struct reproduce_work *work) {
         reproduce_complain(work->arguments, &error);
         status = EXIT_INPUT;
     }
-    /* The width of letters depends on the machine's fonts, so a check leaves out the plot. */
+    /* Text widths depend on the machine's fonts, so --check skips the plot. */
     status = work->arguments->check ? status : exit_worse(status, keep_plot(work, &work->figures));
     text_free(&error);
     return status;

@@ -27,7 +27,8 @@ enum exit_status reproduce_compare_file(const char *folder, const char *name, co
 
 /* Writes the page, figures, samples and plot. With --check, only compares them. */
 enum exit_status reproduce_keep_files(const struct reproduce_work *work);
-enum exit_status reproduce_keep_times(const struct reproduce_work *work); /* its line in host-times.tsv */
+/* updates the reproduction's line in host-times.tsv */
+enum exit_status reproduce_keep_times(const struct reproduce_work *work);
 enum exit_status reproduce_plot_again(const struct reproduce_work *work); /* from figures.csv */
 
 #endif

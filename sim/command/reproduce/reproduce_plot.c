@@ -55,7 +55,7 @@ void reproduce_plot(const struct reproduction *reproduction, const struct measur
 
 /* ---- Reading figures.csv ---- */
 
-/* The end of the field that begins at `at`: a comma or the end of the line. `text` gets the contents. */
+/* Reads the field that begins at `at` into `text`. Returns its end, which is a comma or the end of the line. */
 static const char *read_field(const char *at, struct text *text) {
     text->length = 0;
     text_add_bytes(text, "", 0);

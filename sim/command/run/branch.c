@@ -181,7 +181,7 @@ static enum exit_status run_at(const struct branching *branching, const struct s
 }
 
 enum exit_status branch_run(const struct branching *branching) {
-    struct scenario *scenarios[MOST_BRANCHES + 1] = {NULL}; /* the first one stays NULL, and runs without changes */
+    struct scenario *scenarios[MOST_BRANCHES + 1] = {NULL}; /* the first stays NULL: it is the branch without changes */
     enum exit_status status = EXIT_INPUT;
     sim_time at = 0;
     if (branching->branch_count > MOST_BRANCHES) {

@@ -1,4 +1,4 @@
-/* spacelike run --at --branch: the state of a run at a given time, and several branches from there, compared. */
+/* spacelike run --at --branch: shows the state of a run at a given time, and compares branches that start there. */
 #ifndef SIM_COMMAND_RUN_BRANCH_H
 #define SIM_COMMAND_RUN_BRANCH_H
 

@@ -19,7 +19,10 @@ static bool ends_with(const char *text, const char *end) {
     return length >= end_length && strcmp(text + length - end_length, end) == 0;
 }
 
-/* The usual metrics, and those of every kind of operation. Metrics of partition sides are in their own windows. */
+/*
+ * Selects the usual metrics and the metrics of each kind of operation. Metrics for the sides of a partition have their
+ * own windows.
+ */
 static bool is_shown(const char *metric) {
     bool is_of_side = strncmp(metric, "majority.", 9) == 0 || strncmp(metric, "minority.", 9) == 0;
     return metric_is_usual(metric) ||

@@ -7,11 +7,11 @@
 
 struct future_metric {
     char *name;
-    double value; /* measured from the branch to the end of the run */
+    double value; /* measured from the branching point to the end of the run */
 };
 
 struct future_check {
-    char *name; /* with its system, if there are several: "election-safety of store" */
+    char *name; /* includes the system, if there are several: "election-safety of store" */
     enum verdict verdict;
     bool is_expected; /* the violation is expected */
     char *detail;
@@ -40,7 +40,7 @@ void future_free(struct future *future);
 void futures_show(const struct scenario *scenario, const struct future *futures, uint32_t count,
                   const struct report_style *style, FILE *to);
 
-/* `state`: the state from which they branch, as JSON. */
+/* `state` is the JSON of the state at the branching point. */
 void futures_json(const struct future *futures, uint32_t count, const char *state, FILE *to);
 
 #endif

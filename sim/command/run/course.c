@@ -62,8 +62,10 @@ static struct scenario *read_row(const struct course_row *row, uint64_t seed) {
     return scenario;
 }
 
-/* Runs a scenario once, with its own seed if `seed` is 0, and gets a value for each column, unless the command was
- * told to stop. */
+/*
+ * Runs a scenario once and gets a value for each column, unless the command was interrupted. `seed` 0 means the
+ * scenario's own seed.
+ */
 static enum exit_status measure(const struct course_row *row, const struct course_column *columns, uint64_t seed,
                                 double *values) {
     struct scenario *scenario = read_row(row, seed);
@@ -133,7 +135,7 @@ static enum exit_status add_row(struct table *table, const struct course_row *ro
     return status;
 }
 
-/* `left`: the first row without results, because the command was told to stop. */
+/* `left` is the first row that has no results because the command was interrupted. */
 static enum exit_status answer_table(const struct course_row *rows, const struct course_column *columns, uint32_t seeds,
                                      struct guessed *guessed, const struct course_row **left) {
     enum exit_status status = EXIT_HELD;
@@ -269,7 +271,7 @@ static enum exit_status fail_words(const char *command, int operands, char **arg
     return status;
 }
 
-/* "stampede": answers the question with that word, or lists several. */
+/* Shows the answer to the question that matches words such as "stampede". If several questions match, lists them. */
 static enum exit_status answer_words(const char *command, int operands, char **argv) {
     const struct course_question *found[COURSE_QUESTIONS];
     if (argv[1][1] == '\0') {

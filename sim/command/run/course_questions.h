@@ -22,7 +22,7 @@ struct course_column {
 /* Another table that supports an answer. */
 struct course_table {
     const char *title; /* NULL ends the tables */
-    uint32_t seeds; /* number of runs for the means of each row, with intervals; 0: one run with the scenario's seed */
+    uint32_t seeds; /* number of runs averaged in each row, with intervals; 0: one run with the scenario's seed */
     struct course_row rows[COURSE_ROWS];
     struct course_column columns[COURSE_COLUMNS];
 };
@@ -35,8 +35,11 @@ struct course_question {
     struct course_row rows[COURSE_ROWS];
     struct course_column columns[COURSE_COLUMNS];
     const struct course_table *more; /* NULL: none */
-    const char *slow; /* instead of columns: shows what operators would have seen of the first row's fault, if requests
-                         slower than this count as slow */
+    /*
+     * If set, replaces the columns with what operators would have seen of the first row's fault. Requests that take
+     * longer than this count as slow.
+     */
+    const char *slow;
 };
 
 extern const struct course_question course_questions[];

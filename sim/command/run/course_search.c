@@ -26,7 +26,7 @@ static bool scenarios_contain(const struct course_row *rows, const char *word) {
     return is_found;
 }
 
-/* Also true if it only has the word in the singular. */
+/* Whether the text contains the word or its singular. */
 static bool contains(const char *text, const char *word) {
     char singular[64];
     size_t length = strlen(word);

@@ -93,7 +93,7 @@ static enum exit_status write_template(const char *command, const glob_t *found,
     return status;
 }
 
-/* Where GitHub and GitLab look for it. */
+/* Writes the CI job to the path where GitHub or GitLab looks for it. */
 static enum exit_status write_ci(const char *command, const char *kind, const char *out) {
     bool is_github = strcmp(kind, "github") == 0;
     if (!is_github && strcmp(kind, "gitlab") != 0) {

@@ -28,8 +28,10 @@ bool new_program_speaks(const char *language) {
 
 /* ---- What to do next ---- */
 
-/* Puts the folder in place of each @. Files in the current folder need none, except programs: a shell would search them
- * on the path. */
+/*
+ * Replaces each
+ * @ with the folder. Files in the current folder need no prefix, except programs, which a shell would look for in PATH.
+ */
 static void add_command(struct text *out, const char *command, const char *folder) {
     for (const char *at = command; *at != '\0'; at++) {
         if (*at != '@') {

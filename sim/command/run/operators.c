@@ -6,7 +6,7 @@
 
 #define USUAL_DISTANCE (15 * SIM_SECOND)
 
-/* Reads "--every 15s". The minimum is `least`, which messages call `words`. */
+/* Reads an option such as "--every 15s". `least` is the minimum, and `words` describes it in error messages. */
 static bool read_duration(const char *command, const char *option, const char *value, sim_time least, const char *words,
                           sim_time *duration) {
     char error[200];

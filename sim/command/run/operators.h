@@ -1,5 +1,7 @@
-/* Files that spacelike run writes for operators' tools (metrics and logs), and what they would have shown of a
- * fault. */
+/*
+ * Files that spacelike run writes for operators' tools (metrics and logs), and what those tools would have shown during
+ * a fault.
+ */
 #ifndef SIM_COMMAND_RUN_OPERATORS_H
 #define SIM_COMMAND_RUN_OPERATORS_H
 

@@ -51,14 +51,14 @@ void report_heading(const struct report_style *style, FILE *to, const char *text
 
 /* ---- Text ---- */
 
-/* Number of bytes up to the last space that leaves at most `columns` columns, or all bytes of a longer word. */
+/* The number of bytes that fit in `columns` columns, breaking at a space. A longer word is not split. */
 static size_t bytes_of_line(const char *text, size_t columns) {
     size_t at = 0, column = 0, end = 0;
     while (text[at] != '\0' && text[at] != '\n') {
         if (text[at] == ' ') {
             end = at;
         }
-        column += ((unsigned char)text[at] & 0xc0) != 0x80; /* skips the inner bytes of a character */
+        column += ((unsigned char)text[at] & 0xc0) != 0x80; /* UTF-8 continuation bytes take no column */
         if (column > columns && end > 0) {
             return end;
         }
@@ -106,7 +106,7 @@ void report_story(const struct run *run, const struct report_style *style, FILE 
     if (story->count == 0) {
         fprintf(to, "  only normal load\n");
     }
-    /* Times of day need more room. */
+    /* Times of a day or more need a wider column. */
     int width = story->count > 0 && story->lines[story->count - 1].at >= 86400 * SIM_SECOND ? 14 : 10;
     for (uint32_t i = 0; i < story->count; i++) {
         const struct story_line *line = &story->lines[i];
@@ -238,8 +238,10 @@ static bool is_own(const struct run *run, const char *name) {
     return false;
 }
 
-/* Whether all samples of a metric are 1, as for a metric that only counts. `last`: where the statistic starts in
- * `name`. */
+/*
+ * Whether all samples of a metric are 1, which means that it only counts events. `last` points to the statistic in
+ * `name`.
+ */
 static bool is_always_one(const struct run *run, char *name, char *last, size_t room, const struct window *all) {
     static const char *const ends[] = {".min", ".max"};
     bool is_one = true;
@@ -293,7 +295,7 @@ static void report_own(const struct run *run, const struct report_style *style, 
     }
 }
 
-/* " news 7.6 ms, slow 1.1 min", if several workloads have their own value. */
+/* Prints a value per workload, if several have one: "  news 7.6 ms, slow 1.1 min". */
 static void report_by_workload(const struct run *run, const char *name, const struct window *all, FILE *to) {
     const struct scenario *scenario = run->scenario;
     uint32_t shown = 0;

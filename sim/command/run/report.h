@@ -14,7 +14,7 @@ struct report_style {
     const char *replay;
     const struct where *where;           /* NULL: not requested */
     const struct telemetry_report *seen; /* NULL: not requested */
-    bool is_whole;                       /* with all tables, not only the most important ones */
+    bool is_whole;                       /* prints all tables, not only the most important ones */
     const struct run *unchanged;         /* the same run without the changes of --set; NULL: not compared */
     const char *const *metrics;          /* names given with --metric, ending with NULL; NULL: none */
     sim_time decided_at;                 /* the turning point of its failure; 0: unknown */
@@ -22,15 +22,17 @@ struct report_style {
 
 void report_run(struct run *run, const struct report_style *style, FILE *to);
 
-/* For parts of the report in other files: prints a heading after an empty line; and prints `text`, whose first line
- * begins at column `column`, and further lines at column `indent`. */
+/*
+ * Helpers for the parts of the report in other files. report_heading prints an empty line and a heading. report_wrapped
+ * wraps `text`: its first line begins at `column`, and further lines at `indent`.
+ */
 void report_heading(const struct report_style *style, FILE *to, const char *text);
 void report_wrapped(FILE *to, const char *text, size_t column, size_t indent);
 
-/* Only the story: a dozen lines about what happened. */
+/* Prints only the story: about a dozen lines on what happened. */
 void report_story(const struct run *run, const struct report_style *style, FILE *to);
 
-/* One word, for progress and for tests: "holds", in its colour. */
+/* The verdict as one word, such as "holds", optionally in colour. For progress lines and tests. */
 const char *report_verdict(enum verdict verdict, bool colour);
 
 #endif

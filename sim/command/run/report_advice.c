@@ -52,7 +52,7 @@ static bool may_be_silent(const struct scenario *scenario) {
     return may_be;
 }
 
-/* Whether a single silent node can use up the whole time of an operation. */
+/* Whether one unresponsive node can use up an operation's whole deadline. */
 static bool waits_for_one(const struct call_policy *policy) {
     return policy->retries.attempts < 2 || policy->retries.timeout >= policy->deadline;
 }
@@ -73,7 +73,7 @@ void report_vain_retries(const struct scenario *scenario, FILE *to) {
     }
 }
 
-/* The times during which some node was silent. */
+/* The intervals during which at least one node was unresponsive. */
 static struct intervals find_silence(const struct run *run) {
     struct intervals silence = {0};
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
@@ -86,8 +86,10 @@ static struct intervals find_silence(const struct run *run) {
     return silence;
 }
 
-/* The share of the workload's operations that waited for a silent node until the deadline. 0 if even more of them
- * timed out without such a fault: then the system is overloaded, and retries would make it worse. */
+/*
+ * The share of the workload's operations that waited for an unresponsive node until their deadline. Returns 0 if even
+ * more operations timed out without such a fault: then the system is overloaded, and retries would make it worse.
+ */
 static double share_unanswered(const struct run *run, uint32_t workload) {
     const struct history *history = load_history(run->load);
     sim_time deadline = run->scenario->workloads[workload].policy.deadline;

@@ -8,9 +8,9 @@
 #include <stdio.h>
 
 void report_advice(const struct scenario *scenario, FILE *to);
-/* Warns of retries that never happen, because a silent node uses up the deadline. */
+/* Warns of retries that never happen, because an unresponsive node uses up the deadline. */
 void report_vain_retries(const struct scenario *scenario, FILE *to);
-/* Warns of operations that waited for a silent node until their deadline. */
+/* Warns of operations that waited for an unresponsive node until their deadline. */
 void report_waiting(const struct run *run, FILE *to);
 
 #endif

@@ -19,8 +19,8 @@ enum {
 struct row {
     char label[MOST_LABEL + 16];
     const struct window *window;
-    const char *workload; /* only its operations; NULL: all */
-    uint32_t region;      /* only operations of its clients; CONFIG_NO_REGION: all */
+    const char *workload; /* counts only this workload's operations; NULL: all */
+    uint32_t region;      /* counts only operations of clients in this region; CONFIG_NO_REGION: all */
 };
 
 struct rows {
@@ -60,7 +60,7 @@ static bool has_clients(const struct run *run, uint32_t region) {
     return false;
 }
 
-/* Adds rows by caller if there are several: workloads, and regions with clients. */
+/* Adds a row for each workload and for each region with clients, if there are several. */
 static void add_caller_rows(const struct run *run, struct rows *rows) {
     const struct scenario *scenario = run->scenario;
     for (uint32_t i = 0; scenario->workload_count > 1 && i < scenario->workload_count && i < MOST_ROWS; i++) {
@@ -99,7 +99,10 @@ static void choose_rows(const struct run *run, struct rows *rows) {
 
 /* ---- Values ---- */
 
-/* The same metrics as `columns`, for the clients in one region. False if they sent no such operation. */
+/*
+ * Computes the metrics of `columns` for the clients in one region. Returns false if they sent no operation of this
+ * kind.
+ */
 static bool measure_region(const struct run *run, uint32_t kind, const struct row *row, double values[COLUMNS]) {
     static const uint32_t permille[] = {500, 990, 999, 1000};
     const struct history *history = load_history(run->load);

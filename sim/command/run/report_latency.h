@@ -1,5 +1,7 @@
-/* How long clients waited and how often they were served, in the report of a run: for each operation in total, by
- * window, by workload and by the clients' region. */
+/*
+ * The latency and availability table in a run's report. For each kind of operation, it has a total, and rows by window,
+ * by workload and by client region.
+ */
 #ifndef SIM_COMMAND_RUN_REPORT_LATENCY_H
 #define SIM_COMMAND_RUN_REPORT_LATENCY_H
 

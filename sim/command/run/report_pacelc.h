@@ -4,7 +4,7 @@
 
 #include "sim/command/run/report.h"
 
-/* For each system that clients call, if there was a partition. */
+/* If there was a partition, prints the section for each system that clients call. */
 void report_pacelc(struct run *run, const struct report_style *style, FILE *to);
 
 #endif

@@ -52,7 +52,7 @@ static void add_row(struct table *table, const char *name, const struct sampling
     table_end_row(table);
 }
 
-/* Lists the first failures without any kept trace. Both lists have the same order. */
+/* Lists the first few failures for which no trace was kept. Both lists are in the same order. */
 static void list_missed(const char *name, const struct sampling_cost *kept, const struct sampling_cost *all, FILE *to) {
     uint32_t missed = all->failure_count - kept->failure_count, told = 0;
     if (missed == 0) {

@@ -8,12 +8,14 @@
 #include <stdio.h>
 
 struct sampled {
-    const char **names;          /* as requested, followed by "everything" */
+    const char **names;          /* the requested strategies, followed by "everything" */
     struct sampling_cost *costs; /* in the same order as the names */
     uint32_t count;              /* excludes "everything"; 0: none were requested, and all members are empty */
 };
 
-/* `wishes`: the values of --trace; only sampling strategies count. Free with sampled_free. */
+/*
+ * Evaluates the sampling strategies among the values of --trace, and ignores the other values. Free with sampled_free.
+ */
 struct sampled sampled_of(const struct run *run, const struct traces_order *order);
 void sampled_free(struct sampled *sampled);
 

@@ -35,8 +35,10 @@ static void count_systems(const struct run *run, struct received *received) {
     }
 }
 
-/* Whether requests to the system are passed on to its dependency. That is uncertain if keys are spread over several
- * systems, or if the model calls the dependency for its own purposes, which depends on its parameters. */
+/*
+ * Whether a system is known to forward its requests to this dependency. That is not known if keys are spread over
+ * several systems, or if the model calls the dependency for its own purposes, depending on its parameters.
+ */
 static bool is_passed_on(const struct system_config *system, uint32_t use) {
     return system->uses[use].system != UINT32_MAX && system->uses[use].policy != NULL && system->model->home == NULL &&
            system->model->uses != NULL && model_use_at(system->model, use)->is_passed_on;

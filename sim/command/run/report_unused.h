@@ -1,4 +1,4 @@
-/* Systems in a scenario that never get a request or write from its clients, usually by mistake. */
+/* Warns of systems that never get a request or a write from the scenario's clients, which is usually a mistake. */
 #ifndef SIM_COMMAND_RUN_REPORT_UNUSED_H
 #define SIM_COMMAND_RUN_REPORT_UNUSED_H
 

@@ -3,7 +3,7 @@
 #include "sim/base/units.h"
 #include "sim/command/base/table.h"
 
-/* If no operation waited for something, it has no column. */
+/* A kind of wait gets a column only if some operation waited for it. */
 static bool is_shown(const struct where *where, int part) {
     bool is_any = false;
     for (int kind = 0; kind < OPERATION_COUNT; kind++) {

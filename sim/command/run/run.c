@@ -54,8 +54,10 @@ static uint32_t add_transactions(const struct run *run, struct output_file *file
     return count;
 }
 
-/* An older run in this folder may have had other workloads, whose transactions do not belong to this run. Only
- * deletes the file with the default name, because a user may have made the others. */
+/*
+ * Removes transactions that an older run with other workloads left in this folder. Only the file with the default name
+ * is deleted, because the user may have created the others.
+ */
 static void remove_other_transactions(const char *folder, const struct output_file *files, uint32_t count) {
     struct dirent *entry;
     DIR *all = opendir(folder);
@@ -205,7 +207,10 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
     return status;
 }
 
-/* The same run without --set, for comparison; NULL if it would not be shown, or if it would take long. */
+/*
+ * Repeats the run without --set, for comparison. Returns NULL if the comparison would not be shown, or would take too
+ * long.
+ */
 static struct run *run_unchanged(const struct scenario *scenario, const struct arguments *arguments,
                                  const struct run_options *options, double wall_s, struct scenario **without) {
     if (arguments->set_count == 0 || arguments->json || wall_s > LONGEST_COMPARISON_S) {
@@ -231,7 +236,7 @@ static void tell_stop(const struct run *run) {
     stopped_begin_again("--set", "duration=%s", ended);
 }
 
-/* The schedule is all that stdout gets, so that it can go into a file. */
+/* Prints only the fault schedule on stdout, so that it can be redirected to a file. */
 static void write_faults(const struct staging *staging, const char *format) {
     struct text schedule = {0};
     staging_write(staging, format, &schedule);

@@ -14,11 +14,11 @@ enum { NAME_BYTES = 48, MOST_FACTS = 64, MOST_BESIDE = 6, MOST_NODES = 24, MOST_
 
 /* The facts that a node's `inspect` lists. */
 struct facts {
-    struct inspector inspector; /* first, so that the callbacks find the other members */
+    struct inspector inspector; /* must be first: the callbacks cast it to this struct */
     struct fact {
         char name[NAME_BYTES], value[NAME_BYTES];
         bool is_number;
-        uint64_t members; /* for a fact about several nodes: a set of bits, for programs */
+        uint64_t members; /* for a fact about several nodes: their bit set, for machine-readable output */
         bool has_members;
     } facts[MOST_FACTS];
     uint32_t count;
@@ -141,7 +141,7 @@ struct comings {
     const struct run *run;
     struct coming *items;
     size_t count, deliveries;
-    size_t of_clients; /* not included in the items */
+    size_t of_clients; /* number of clients' timers, which are not in `items` */
 };
 
 static void collect(void *context, sim_time at, uint64_t order, const struct event *event) {
@@ -168,7 +168,10 @@ static int by_time(const void *left, const void *right) {
     return (a->order > b->order) - (a->order < b->order);
 }
 
-/* Messages first. Within each kind, events are in the order in which they will happen if no other event intervenes. */
+/*
+ * Lists the pending events, messages first. Within each kind, they are in the order in which they will happen unless
+ * another event intervenes.
+ */
 static struct comings comings_of(const struct run *run) {
     struct comings comings = {.run = run};
     world_each_pending(run->world, collect, &comings);

@@ -28,7 +28,7 @@ bool traces_have_all_calls(const struct traces_order *order) {
     return order->calls != NULL && strcmp(order->calls, "all") == 0;
 }
 
-/* Some values of --trace are wrong whatever the run, and are rejected before it. */
+/* Rejects values of --trace that cannot be valid for any run, before the run starts. */
 static bool check_wishes(const struct traces_order *order) {
     struct text error = {0};
     bool is_good = true;

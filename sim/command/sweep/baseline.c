@@ -17,7 +17,7 @@ struct arguments {
     double band;
     bool large, json;
     struct sweep_plan *plan;
-    struct baseline *kept; /* NULL: a new one is being saved */
+    struct baseline *kept; /* the saved baseline; NULL while a new one is being saved */
     struct text out;       /* the new baseline, or the findings as JSON */
     uint32_t scenarios;    /* number of scenarios done so far */
     int stopped;           /* the signal that stopped it; 0: none */
@@ -133,8 +133,9 @@ static enum exit_status compare_one(struct arguments *arguments, struct sweeping
     return status;
 }
 
-/* If one of a scenario's runs crashed, it is not saved, because a later check would take the missing values for
- * normal. */
+/*
+ * A scenario is not saved if one of its runs crashed, because a later check would treat the missing values as normal.
+ */
 static enum exit_status save_or_compare(struct arguments *arguments, struct sweeping *sweeping) {
     struct text error = {0};
     enum exit_status status = EXIT_HELD;
@@ -194,7 +195,7 @@ static enum exit_status write_baseline(struct arguments *arguments) {
     return is_written ? EXIT_HELD : EXIT_INPUT;
 }
 
-/* An incomplete baseline is not written, because later checks would take it for a complete one. */
+/* An incomplete baseline is not written, because later checks would treat it as complete. */
 static void tell_stop(const struct arguments *arguments, const struct path_list *list, size_t done) {
     stopped_tell("stopped after %zu of %zu scenarios%s%s", done, list->count,
                  arguments->kept == NULL ? "; not written: " : "", arguments->kept == NULL ? arguments->file : "");
@@ -220,7 +221,7 @@ static enum exit_status take_all(struct arguments *arguments, const struct path_
         last = take_scenario(arguments, list->paths[done]);
         status = exit_worse(status, last);
         done += arguments->stopped == 0;
-        /* Random variation can no longer make it fail, so fewer seeds are enough. */
+        /* The check has already failed, so further scenarios need no extra seeds to rule out random variation. */
         if (arguments->kept != NULL && status == EXIT_BROKE) {
             baseline_choose(arguments->kept, arguments->plan->metrics, arguments->plan->metric_count, 1);
         }

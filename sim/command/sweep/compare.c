@@ -13,8 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Latency, staleness and availability of all kinds of operations; the quality of ids and rate limits; the outcomes
- * of orders. */
+/*
+ * The default objectives: latency, staleness and availability of each kind of operation, the quality of ids and rate
+ * limits, and the outcomes of orders.
+ */
 static const char *const usual_objectives[] = {"load.latency.p99",
                                                "post.latency.p99",
                                                "increment.latency.p99",
@@ -50,7 +52,7 @@ enum { USUAL_OBJECTIVES = sizeof usual_objectives / sizeof usual_objectives[0] }
 
 /* ---- Running ---- */
 
-/* `count`: designs that have runs; all of them, unless the command was told to stop */
+/* `count` is the number of designs that have runs: all of them, unless the command was interrupted. */
 static void add_designs(struct comparison *comparison, struct store *store, const char *path, const struct grid *grid,
                         uint64_t count) {
     for (uint64_t point = 0; point < count; point++) {
@@ -77,7 +79,7 @@ static void add_subjects(struct comparison *comparison, const struct scenario *s
     }
 }
 
-/* Points run in order, so the first ones have runs. */
+/* Counts the points that have runs. Points run in order, so these are the first ones. */
 static uint64_t count_begun(const struct point_summary *summaries, uint64_t count) {
     uint64_t begun = 0;
     while (begun < count && summaries[begun].point == begun) {
@@ -282,7 +284,7 @@ static enum exit_status show(struct comparison *comparison, const struct sweep_p
 
 /* ---- The command ---- */
 
-/* Suggests the number of seeds that would have been done by now. */
+/* Suggests a number of seeds that would have finished in the time spent so far. */
 static void tell_stop(const struct comparison *comparison, const struct sweep_plan *plan, uint64_t scenarios) {
     uint64_t seeds = comparison->runs / (comparison->points * scenarios), first = plan->options.seed_first;
     fflush(stdout);

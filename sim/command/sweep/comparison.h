@@ -8,7 +8,7 @@
 
 enum { COMPARISON_DESIGNS = 26, COMPARISON_SUBJECTS = 6 };
 
-/* A metric for which a scenario has an expectation: it shows what the scenario is about. */
+/* A metric that a scenario has an expectation for, and that is therefore the scenario's subject. */
 struct subject {
     char metric[128], window[128];
 };
@@ -19,7 +19,7 @@ struct comparison {
     uint32_t subject_count;
     struct design designs[COMPARISON_DESIGNS];
     struct text names[COMPARISON_DESIGNS];
-    int32_t beaten_by[COMPARISON_DESIGNS];               /* COMPARE_ON_FRONT, or a design */
+    int32_t beaten_by[COMPARISON_DESIGNS];               /* index of a design that beats this one, or COMPARE_ON_FRONT */
     struct point_summary *summaries[COMPARISON_DESIGNS]; /* one for each point of the design's store */
     uint64_t summary_counts[COMPARISON_DESIGNS];
     uint32_t count;
@@ -33,7 +33,7 @@ struct comparison {
     double started;
     enum exit_status status;
     int stopped;           /* the signal that stopped it, after which partial results are shown; 0: none */
-    uint64_t runs, points; /* completed runs; points of the last scenario's designs */
+    uint64_t runs, points; /* number of completed runs; number of points of the last scenario */
 };
 
 const struct point_summary *comparison_summary(const struct comparison *comparison, uint32_t design);

@@ -1,4 +1,4 @@
-/* spacelike merge: joins the shards of a sweep into one file. */
+/* spacelike merge: combines the result files of a sweep that was split with --shard. */
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
 #include "sim/command/sweep/points_show.h"
@@ -6,7 +6,7 @@
 #include <inttypes.h>
 #include <sys/stat.h>
 
-/* Leaves out the output file, which "*.db" matches too if a merge is repeated. */
+/* Removes the output file from the inputs, because "*.db" also matches it when a merge is repeated. */
 static int leave_out(const char *into, char **paths, int count) {
     struct stat target, status;
     int kept = 0;
@@ -23,7 +23,7 @@ static int leave_out(const char *into, char **paths, int count) {
     return kept;
 }
 
-/* Checked before the output is opened, because that creates the file. */
+/* Checks the inputs before the output is opened, because opening it creates the file. */
 static bool can_read_all(char **paths, int count, struct text *error) {
     bool is_good = true;
     for (int i = 0; i < count && is_good; i++) {

@@ -27,8 +27,10 @@ static void show_availability(const struct point_summary *summary, const char *i
     fprintf(to, "\n");
 }
 
-/* If no run had a stale read, all reads together give an upper limit of the share. Otherwise runs are compared,
- * because reads in the same run are not independent. */
+/*
+ * If no run had a stale read, the total number of reads gives an upper bound on the share. Otherwise the interval is
+ * computed over runs, because reads in the same run are not independent.
+ */
 static void show_staleness(const struct point_summary *summary, const char *indent, FILE *to) {
     const struct point_metric *share = points_metric(summary, "read.stale.share", "connected");
     const struct point_metric *judged = points_metric(summary, "read.judged", "connected");

@@ -60,13 +60,13 @@ static void show_metrics(const struct point_summary *summary, const char *window
     table_print(&table, 2, to);
 }
 
-/* An expectation such as "linearizable holds", which repeats what the check already says. */
+/* Whether an expectation only repeats what a check already says, such as "linearizable holds". */
 static bool is_plain(const struct point_check *check) {
     size_t length = strlen(check->name);
     return check->held == check->judged && length > 6 && strcmp(check->name + length - 6, " holds") == 0;
 }
 
-/* A state that must sometimes be reached, but was not reached with any seed of this point. */
+/* Whether this is a "sometimes" state that no seed of this point reached. */
 static bool is_never_reached(const struct point_check *check) {
     return strcmp(check->kind, "expectation") == 0 && strncmp(check->name, "sometimes ", 10) == 0 && check->held == 0;
 }

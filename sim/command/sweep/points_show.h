@@ -11,8 +11,10 @@ struct points_view {
     const char *window; /* "all" */
 };
 
-/* One paragraph per point or, if metrics are requested, one line per point and metric. Prints a message on stderr and
- * returns false if a requested metric has no values. */
+/*
+ * Prints one paragraph per point or, if metrics are requested, one line per point and metric. Prints a message on
+ * stderr and returns false if a requested metric has no values.
+ */
 bool points_show(struct store *store, const struct grid *grid, const struct point_summary *summaries, uint64_t count,
                  const struct points_view *view, FILE *to);
 
@@ -23,10 +25,10 @@ void points_show_failing(struct store *store, const struct grid *grid, const str
 /* The exit status for all runs together. */
 enum exit_status points_status(const struct point_summary *summaries, uint64_t count);
 
-/* Lists missing runs of the sweep on stderr, and then returns EXIT_INCONCLUSIVE. */
+/* If runs of the sweep are missing, lists them on stderr and returns EXIT_INCONCLUSIVE. */
 enum exit_status points_tell_gaps(struct store *store, struct text *error);
 
-/* The grid of a store's sweep. */
+/* Reads the parameter grid of the sweep in a store. */
 bool points_grid(struct store *store, struct grid *grid, struct text *error);
 
 /* Prints the results in the requested form: `csv` is a file or NULL; `json` prints JSON instead of text. Returns the

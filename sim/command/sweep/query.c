@@ -183,7 +183,7 @@ static enum exit_status run_question(const char *command, struct store *store, c
     }
     struct points_view view = {question->metrics, question->metric_count,
                                question->window != NULL ? question->window : "all"};
-    /* The sweep's own exit status reported how its runs ended; this one only says whether the query worked. */
+    /* The exit status only says whether the query worked. The sweep has already reported how its runs ended. */
     enum exit_status status = points_report(command, store, &view, question->json, NULL);
     return status == EXIT_INPUT ? status : EXIT_HELD;
 }

@@ -22,10 +22,10 @@ struct study {
     const struct scenario *scenario;
     struct rare_plan plan;
     uint64_t first, count; /* seeds */
-    uint64_t left;         /* number of missing seeds, because the command was told to stop */
+    uint64_t left;         /* number of seeds not run, because the command was interrupted */
     struct rare_result *results;
     uint32_t crashed;
-    double seconds;        /* processor time, including the plan's */
+    double seconds;        /* processor time, including the time for planning */
     struct estimate share; /* share of failed operations */
     int stopped;           /* the signal that stopped it after the first `count` seeds; 0: complete */
 };
@@ -69,8 +69,10 @@ static bool record_result(void *context, const struct worker_result *result) {
     return true;
 }
 
-/* The share over all operations of all seeds, as a ratio of two means. Its interval follows from the differences to
- * this ratio. */
+/*
+ * The share of failed operations over all seeds, as a ratio of two means. Its interval is computed from each seed's
+ * deviation from that ratio.
+ */
 static struct estimate share_of(const struct study *study) {
     double failed = 0, all = 0, *off = calloc(study->count, sizeof *off);
     for (uint64_t i = 0; i < study->count; i++) {
@@ -209,7 +211,9 @@ static uint32_t count_priced(const struct study *studies, uint32_t count) {
     return priced;
 }
 
-/* By failures and cost, if all designs have a cost; otherwise only by failures. */
+/*
+ * Whether the design is on the Pareto front of failures and cost. Unless all designs have a cost, only failures count.
+ */
 static bool is_on_front(const struct study *studies, uint32_t count, const struct study *study) {
     bool has_costs = count_priced(studies, count) == count;
     double share = study->share.value, cost = has_costs ? cost_per_hour(study) : 0;
@@ -232,7 +236,7 @@ static void add_metric(const struct study *study, double value, double low, doub
     text_add(out, "]}");
 }
 
-/* In the format of a comparison, so that spacelike view can draw it. */
+/* Writes the results in the format of a comparison, so that spacelike view can draw them. */
 static void write_comparison(const struct study *studies, uint32_t count, FILE *to) {
     struct text out = {0}, nines = {0}, costs = {0};
     text_add(&out, "{\"schema\": 1, \"level\": 0.95, \"window\": \"all\", \"objectives\": [\"nines\", "
@@ -270,7 +274,7 @@ struct arguments {
     const char **sets;
     uint32_t set_count;
     bool json, is_plain;
-    uint64_t first, last, queue, workers; /* parsed from the texts */
+    uint64_t first, last, queue, workers; /* parsed values of the options */
 };
 
 static struct rare_plan plan_for(const struct scenario *scenario, const struct arguments *arguments) {
@@ -322,7 +326,7 @@ static enum exit_status study_scenario(const struct arguments *arguments, struct
     return EXIT_HELD;
 }
 
-/* A trade-off needs both failures and costs. */
+/* Warns of scenarios without prices, because a trade-off chart needs both failures and costs. */
 static void tell_of_prices(const struct study *studies, uint32_t count) {
     uint32_t unpriced = count - count_priced(studies, count);
     if (unpriced > 0) {
@@ -333,8 +337,10 @@ static void tell_of_prices(const struct study *studies, uint32_t count) {
     }
 }
 
-/* Several scenarios are compared on the same seeds, so the suggested command starts again with as many seeds as were
- * done by now. */
+/*
+ * Several scenarios must run on the same seeds, so the suggested command starts again, with a number of seeds that
+ * would have finished by now.
+ */
 static void tell_stop(const struct study *study, bool is_alone) {
     uint64_t next = study->first + study->count;
     stopped_tell("stopped after %" PRIu64 " of %" PRIu64 " seeds of %s", study->count, study->count + study->left,
@@ -369,7 +375,7 @@ static enum exit_status study_all(const struct arguments *arguments, char **path
         status = study_scenario(arguments, &studies[studied]);
         stopped = studies[studied++].stopped;
     }
-    if (stopped != 0 && (status != EXIT_HELD || studies[studied - 1].count < 2)) { /* too few for an interval */
+    if (stopped != 0 && (status != EXIT_HELD || studies[studied - 1].count < 2)) { /* too few seeds for an interval */
         studied--;
         status = studied > 0 ? EXIT_HELD : EXIT_INCONCLUSIVE;
     }

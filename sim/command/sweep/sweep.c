@@ -28,9 +28,12 @@ static bool environment_number(const char *name, uint64_t *value) {
     return *end == '\0';
 }
 
-/* The shard of a Slurm task is its task number modulo the number of shards, so a resubmitted task does the same part
+/*
+ * The shard of a Slurm task is its task number modulo the number of shards, so a resubmitted task does the same part
  * again. Slurm reports how many tasks were submitted this time, which is the number of shards only if the array is
- * complete. So the number of shards stored in the file `db` takes precedence. False after a message. */
+ * complete. So the number of shards stored in the file `db` takes precedence. On failure, prints a message and returns
+ * false.
+ */
 static bool find_slurm_shard(const char *command, const char *db, uint64_t id, uint64_t *shard, uint64_t *shards) {
     uint64_t first = id, last = id, step = 1, count = 0;
     environment_number("SLURM_ARRAY_TASK_MIN", &first);
@@ -63,7 +66,10 @@ static bool find_slurm_shard(const char *command, const char *db, uint64_t id, u
     return true;
 }
 
-/* The index in a Slurm job array or an indexed job of Kubernetes. Kubernetes does not report the number of tasks. */
+/*
+ * Takes the shard from the task index of a Slurm job array or a Kubernetes indexed job. Kubernetes does not report the
+ * number of tasks.
+ */
 static bool find_shard(const char *command, const char *text, const char *db, uint64_t *shard, uint64_t *shards) {
     uint64_t id;
     if (environment_number("SLURM_ARRAY_TASK_ID", &id)) {
@@ -110,7 +116,7 @@ static enum exit_status read_shard(const char *command, const struct arguments *
 
 /* ---- The command ---- */
 
-/* The results of "raft/healthy.json" are in "healthy.db". */
+/* Suggests running again with --db, and names the file after the scenario: "healthy.db" for "raft/healthy.json". */
 static void tell_stop(const char *path) {
     const char *slash = strrchr(path, '/');
     struct text db = {0}, word = {0};

@@ -217,7 +217,7 @@ static void write_sets(struct text *out, const struct sweep_options *options) {
     text_add(out, "]");
 }
 
-/* The list ends with NULL; NULL means that it is empty. */
+/* `items` ends with NULL, and may itself be NULL if there are none. */
 static void write_list(struct text *out, const char *const *items) {
     if (items == NULL) {
         return;

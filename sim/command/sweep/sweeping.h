@@ -1,4 +1,4 @@
-/* Shared by commands that run sweeps: their options, and a sweep from a scenario's path to its stored results. */
+/* Shared by the commands that run sweeps: their options, and the steps from a scenario's path to its stored results. */
 #ifndef SIM_COMMAND_SWEEP_SWEEPING_H
 #define SIM_COMMAND_SWEEP_SWEEPING_H
 
@@ -15,23 +15,27 @@ struct sweep_plan {
     struct sweep_options options; /* seeds, jobs and shard; filled in by sweep_plan_check */
 };
 
-void sweep_plan_init(struct sweep_plan *plan, int argc, const char *command); /* room for argc values of each list */
+/* allocates room for argc values in each list */
+void sweep_plan_init(struct sweep_plan *plan, int argc, const char *command);
 void sweep_plan_free(struct sweep_plan *plan);
 
 /* Reads seeds and jobs, and checks that the metrics exist. On failure, prints a message and returns EXIT_INPUT. */
 enum exit_status sweep_plan_check(struct sweep_plan *plan);
-/* Requests those of the metrics that runs compute only on request. sweep_plan_check does this for plan->metrics. */
+/* Enables any of these metrics that runs compute only on request. sweep_plan_check does this for plan->metrics. */
 void sweep_plan_count(struct sweep_plan *plan, const char *const *metrics, uint32_t count);
-/* For "db/queue.wait.mean": checks that the scenario has a system or workload of that name. */
+/*
+ * For a metric with a prefix, such as "db/queue.wait.mean", checks that the scenario has a system or workload of that
+ * name.
+ */
 enum exit_status sweep_check_owners(const struct sweep_plan *plan, const struct scenario *scenario);
 
 struct sweeping {
     const struct sweep_plan *plan;
     struct sweep_options options;
-    struct scenario *scenario; /* without the settings of any point */
+    struct scenario *scenario; /* the base scenario, without any point's settings */
     struct grid grid;
     struct store *store;
-    const char *label;            /* for the line about the time taken; NULL: the scenario's path */
+    const char *label;            /* name in the line that reports the time taken; NULL: the scenario's path */
     bool replaces;                /* replaces other results in the file, instead of reporting an error */
     bool shows_part;              /* after an interruption, the caller shows partial results and then calls stop_as */
     bool takes_more;              /* sweeping_extend may follow */
@@ -44,7 +48,7 @@ struct sweeping {
 enum exit_status sweeping_open(struct sweeping *sweeping, const struct sweep_plan *plan, const char *path,
                                bool with_vary);
 
-#define SWEEP_UNKEPT ":memory:" /* the path of a store that is not kept */
+#define SWEEP_UNKEPT ":memory:" /* the path for a store that exists only in memory */
 
 /* Runs whatever is missing in the file `db`, shows progress on a terminal, and prints the time taken. */
 enum exit_status sweeping_run(struct sweeping *sweeping, const char *db);

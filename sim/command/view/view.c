@@ -1,4 +1,4 @@
-/* spacelike view: draws a run or many, to a window or to files. */
+/* spacelike view: draws one run or many, in a window or to files. */
 #include "sim/command/view/view.h"
 
 #include "sim/base/units.h"
@@ -289,7 +289,7 @@ static enum exit_status view_operand(struct view_order *order) {
     return result;
 }
 
-/* A window shows a single run; everything else has to go to a file. */
+/* Only a single run can be shown in a window. Anything else must be drawn to a file. */
 static enum exit_status view_window_of(const struct view_order *order) {
     if (is_sqlite(order->operand) || order->metric_count > 0) {
         return usage_error(order->command, "expected an output: --png FILE, --svg FILE or --pdf FILE; or --charts all "

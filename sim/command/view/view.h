@@ -31,7 +31,7 @@ struct view_order {
     uint32_t set_count;
 };
 
-/* Draws a scenario or a saved run; the results of a sweep; the JSON of a comparison. */
+/* Each draws one kind of operand: a scenario, a saved run, the results of a sweep, or the JSON of a comparison. */
 enum exit_status view_scenario(const struct view_order *order);
 enum exit_status view_folder(const struct view_order *order);
 enum exit_status view_sweep(const struct view_order *order);
@@ -42,12 +42,14 @@ enum exit_status view_comparison(const struct view_order *order, const char *jso
  * returns NULL. Free with saved_run_free. */
 struct saved_run *view_saved_run(const struct view_order *order, struct scenario_options *reading);
 
-/* Marks the requested pictures among `names`, or number `usual` by default. Prints a message and returns false if a
- * name does not exist. The names in `others` need another kind of operand, which `hint` explains. */
+/*
+ * Marks the requested pictures among `names`, or the one at index `usual` if none was requested. Prints a message and
+ * returns false if a name does not exist. The names in `others` need another kind of operand, which `hint` explains.
+ */
 bool view_list(const struct view_order *order, const char *const *names, uint32_t count, uint32_t usual,
                const char *const *others, uint32_t other_count, const char *hint, bool *is_listed);
 
-/* Pictures that are written once all are drawn. An all-zero struct is empty. */
+/* Pictures that are held back until all have been drawn, and then written. An all-zero struct is empty. */
 struct view_pictures {
     struct output_file files[VIEW_MOST_PICTURES];
     char names[VIEW_MOST_PICTURES][64];

@@ -55,7 +55,7 @@ static enum exit_status draw(const struct view_order *order, const struct many *
     }
     struct many_choice choice = {order->metrics, order->metric_count, order->window};
     if (order->window == NULL && many->metric_count > 0 && many_metric(many, many->metrics[0].name, "all") == NULL) {
-        choice.window = many->metrics[0].window; /* a comparison may have only one window */
+        choice.window = many->metrics[0].window; /* a comparison may lack the window "all" */
     }
     struct view_pictures drawn = {0};
     enum exit_status status = EXIT_HELD;

@@ -1,4 +1,4 @@
-/* Draws pictures of one run: of a scenario, or saved by spacelike run --out. */
+/* Draws pictures of one run, either from a scenario or from files saved by spacelike run --out. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/command/base/single.h"
@@ -18,7 +18,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A run to draw. For a saved run, `run` is only prepared, unless a picture needs data that the files do not contain. */
+/*
+ * A run to draw. For a saved run, `run` is prepared but not executed, unless a picture needs data that the files do not
+ * contain.
+ */
 struct viewed {
     const struct view_order *order;
     const struct scenario *scenario;
@@ -92,7 +95,7 @@ static enum exit_status draw_pictures(const struct viewed *viewed, const struct 
     return exit_worse(status, view_write(&drawn, viewed->order));
 }
 
-/* Finds the critical path of the requested operation; having none is not an error. */
+/* Finds the critical path of the requested operation. It is not an error if there is none. */
 static bool find_spans(const struct viewed *viewed, struct spans *spans) {
     const struct view_order *order = viewed->order;
     struct text error = {0};
@@ -126,7 +129,7 @@ static bool find_decision(const struct run *run, struct turning_point *turning) 
     return true;
 }
 
-/* The texts that a request for a slice points to. */
+/* Storage for the labels that a scene request points to. */
 struct slice_words {
     char label[96], failure[FINGERPRINT_BYTES + 32];
     struct turning_point turning;
@@ -171,7 +174,7 @@ static struct scene_wish wish_for_slice(const struct viewed *viewed, node_id nod
     return wish;
 }
 
-/* Scenes need a second run, but the facts are already there. */
+/* Scenes need a second run; the facts are already available. */
 static enum exit_status draw(const struct viewed *viewed) {
     const struct view_order *order = viewed->order;
     const struct facts *facts = viewed->facts;

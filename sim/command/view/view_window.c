@@ -36,7 +36,7 @@ static enum exit_status show(const struct view_order *order, struct scenario *sc
     }
     struct run_options options = {.tie_salt = tie_salt, .progress = window_progress, .progress_context = screen};
     struct loaded_run *loaded = loaded_run_new(scenario, &options);
-    if (loaded != NULL) { /* the user waited for it */
+    if (loaded != NULL) { /* NULL if the user closed the window during the run */
         struct player_options playing = {.models = built_in_models(), .running = options};
         struct player *player = player_new(loaded, &playing);
         if (order->has_at) {

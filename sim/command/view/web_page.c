@@ -11,7 +11,7 @@
 
 static const char usual_name[] = "lab.html";
 
-/* The scenario as one text that needs no other file, with its challenge. */
+/* Writes the scenario and its challenge as one text that needs no other file. */
 static void add_whole(const struct scenario *scenario, struct text *out) {
     if (scenario->challenge == NULL) {
         text_add(out, "%s", scenario->resolved);
@@ -56,7 +56,7 @@ static enum exit_status write_page(const char *command, const struct playable *p
 }
 
 static enum exit_status run_page(int argc, char **argv) {
-    commands_are_needed(false); /* the page has a program */
+    commands_are_needed(false); /* the page provides the nodes' program itself */
     const char *out = usual_name;
     const struct option_spec specs[] = {
         {.name = "--out", .takes_value = true, .value = &out, .output = OPTION_WRITES_FILE}, {.name = NULL}};

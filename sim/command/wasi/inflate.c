@@ -18,5 +18,5 @@ bool inflate_text(const struct text *packed, size_t most, struct text *out) {
 int uncompress(unsigned char *out, uLongf *room, const unsigned char *packed, uLong length) {
     int32_t got = length > 6 ? host_inflate(packed + 2, length - 6, out, *room) : -1;
     *room = got > 0 ? (uLongf)got : 0;
-    return got >= 0 ? Z_OK : Z_BUF_ERROR; /* or damaged: the launcher does not say which */
+    return got >= 0 ? Z_OK : Z_BUF_ERROR; /* the data may also be damaged: the launcher does not say */
 }

@@ -1,4 +1,4 @@
-/* A module cannot load shared libraries. */
+/* A WebAssembly module cannot load shared libraries. */
 #include "sim/command/base/plugin.h"
 
 #include "models/registry.h"

@@ -1,4 +1,4 @@
-/* The program is a module, and its launcher has opened the standard streams. */
+/* The program is a WebAssembly module, and its launcher has already opened the standard streams. */
 #include "sim/command/base/program.h"
 
 #include "sim/base/wasi/host.h"
@@ -15,7 +15,7 @@ HOST_CALLS(run_program) void run_program(void) {
     exit(__main_void());
 }
 
-/* The C library begins at "/". */
+/* The C library starts in "/", so this changes to the user's current folder. */
 void program_prepare(void) {
     char folder[PATH_MAX];
     range_expect_one_run();
@@ -29,7 +29,7 @@ bool program_file(char path[PATH_MAX]) {
     return host_program_file(path, PATH_MAX) != 0;
 }
 
-/* npx keeps the package where no shell looks for programs. */
+/* npx installs the package outside PATH, so printed commands must start with "npx ". */
 const char *program_starter(void) {
     const char *command = getenv("npm_command");
     return command != NULL && strcmp(command, "exec") == 0 ? "npx " : "";

@@ -1,4 +1,4 @@
-/* The launcher hands back what the C library writes to a terminal. */
+/* The launcher calls back into the module with everything that the C library writes to a terminal. */
 #include "sim/command/base/terminal_stream.h"
 
 #include "sim/base/wasi/host.h"
@@ -23,5 +23,5 @@ size_t terminal_stream_columns(FILE *stream) {
 }
 
 bool terminal_can_ask(void) {
-    return false; /* the launcher passes on no input */
+    return false; /* the launcher does not forward input */
 }
