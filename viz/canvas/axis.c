@@ -67,7 +67,7 @@ struct scale {
     const char *suffix;
 };
 
-/* One scale for a whole linear axis, by its largest value, so that ticks are easy to compare. */
+/* Chooses one scale for a whole linear axis from its largest value, so that ticks are easy to compare. */
 static struct scale scale_of(const struct chart_axis *axis) {
     static const struct scale seconds[] = {{1e-9, " ns"}, {1e-6, " µs"}, {1e-3, " ms"}, {1, " s"},
                                            {60, " min"},  {3600, " h"},  {86400, " d"}};
@@ -103,7 +103,7 @@ static struct scale scale_of(const struct chart_axis *axis) {
     return scales[chosen];
 }
 
-/* Above ten seconds, steps are those of clocks. */
+/* Above ten seconds, steps are round clock intervals, such as 15 s, 5 min or 1 h. */
 static double next_step(enum unit unit, double least, double scale) {
     static const double clock_steps[] = {15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200, 86400};
     if (unit == UNIT_SECONDS && least > 10 && least <= 86400) {
@@ -123,7 +123,7 @@ static uint32_t linear_ticks(const struct chart_axis *axis, double pixels, doubl
     double width = axis->high - axis->low;
     struct scale scale = scale_of(axis);
     double step = next_step(axis->unit, width * spacing / fmax(pixels, spacing), scale.size);
-    /* Steps of less than a minute are shown in seconds, however late it is. */
+    /* Steps of less than a minute are labelled in seconds, even late in a run. */
     if (axis->unit == UNIT_SECONDS && scale.size > 1 && step < scale.size) {
         scale = step < 60     ? (struct scale){1, " s"}
                 : step < 3600 ? (struct scale){60, " min"}
@@ -150,7 +150,7 @@ static uint32_t linear_ticks(const struct chart_axis *axis, double pixels, doubl
 }
 
 static void label_log(struct tick *tick, enum unit unit) {
-    if (unit == UNIT_SHARE) { /* a share of 0.9999 has many digits, a power of ten has few */
+    if (unit == UNIT_SHARE) { /* print all digits: these ticks need only a few */
         snprintf(tick->label, sizeof tick->label, "%.10g%%", tick->value * 100);
     } else {
         format_value(tick->label, sizeof tick->label, unit, tick->value);

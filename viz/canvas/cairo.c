@@ -16,12 +16,11 @@ struct device {
     cairo_t *cairo;
     PangoLayout *layout;
     PangoFontDescription *fonts[TYPE_COUNT];
-    char laid_out[64]; /* the text that is now in the layout, in this style: kept because a label is measured before it
-                          is drawn */
+    char laid_out[64]; /* the text now in the layout; cached because a label is measured before it is drawn */
     enum type_style laid_out_style;
 };
 
-/* ---- Making and finishing ---- */
+/* ---- Creating and finishing a canvas ---- */
 
 static cairo_status_t keep_bytes(void *context, const unsigned char *bytes, unsigned int length) {
     text_add_bytes(context, (const char *)bytes, length);
@@ -35,7 +34,7 @@ static bool is_strong(enum type_style style) {
 static void make_fonts(struct canvas *canvas) {
     canvas->device->layout = pango_cairo_create_layout(canvas->device->cairo);
     PangoAttrList *attributes = pango_attr_list_new();
-    /* Digits of equal width, and no "x" turned into a multiplication sign. */
+    /* Makes all digits equally wide, and stops the font from turning "x" into a multiplication sign. */
     pango_attr_list_insert(attributes, pango_attr_font_features_new("tnum=1,calt=0"));
     pango_layout_set_attributes(canvas->device->layout, attributes);
     pango_attr_list_unref(attributes);
@@ -50,7 +49,7 @@ static void make_fonts(struct canvas *canvas) {
     }
     pango_layout_set_font_description(canvas->device->layout, canvas->device->fonts[TYPE_BODY]);
     pango_layout_set_text(canvas->device->layout, "A", 1);
-    /* Ends the program as if a library were missing. */
+    /* A missing font ends the program, like a missing library. */
     if (pango_layout_get_unknown_glyphs_count(canvas->device->layout) > 0) {
         fprintf(stderr, "spacelike: no font found; pictures need one such as Inter (Debian's package fonts-inter)\n");
         exit(2);

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- Making and finishing ---- */
+/* ---- Creating and finishing a canvas ---- */
 
 double canvas_type_size(enum type_style style) {
     static const double sizes[TYPE_COUNT] = {
@@ -176,7 +176,7 @@ static size_t character_start(const char *text, size_t at) {
     return at;
 }
 
-/* The longest start of text[0..length) that is no wider than `most` together with `tail`, in bytes. */
+/* The length in bytes of the longest prefix of text[0..length) that, followed by `tail`, is no wider than `most`. */
 static size_t longest_start(struct canvas *canvas, enum type_style style, const char *text, size_t length, double most,
                             const char *tail) {
     char line[512];

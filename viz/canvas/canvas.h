@@ -51,7 +51,7 @@ enum anchor { ANCHOR_START, ANCHOR_MIDDLE, ANCHOR_END };
 struct label {
     char *text;
     struct rect rect; /* the space that its letters take */
-    struct rect clip; /* the visible area at that time */
+    struct rect clip; /* the clip area when the label was drawn */
     enum type_style style;
     bool was_shortened; /* ends in an ellipsis because there was not enough room */
 };
@@ -60,13 +60,15 @@ enum canvas_form { CANVAS_PNG, CANVAS_SVG, CANVAS_PDF, CANVAS_MARKUP };
 
 struct canvas;
 
-/* Why this program cannot draw such pictures, for a message; NULL: it can. */
+/* Returns the reason why this program cannot draw this form, or NULL if it can. */
 const char *canvas_refusal(enum canvas_form form);
 
 /* Creates a canvas and paints its background. With CANVAS_MARKUP, the page's background shows through instead. */
 struct canvas *canvas_new(enum canvas_form form, double width, double height, enum theme theme, const char *title);
-/* `width` and `height` are in pixels of the file, and `scale` of these pixels make one unit of the drawing, so text
- * and lines grow too. Not for markup, which the page scales. */
+/*
+ * `width` and `height` are in pixels of the file. One drawing unit is `scale` pixels, so text and lines grow with it.
+ * Not for markup, which the page scales.
+ */
 struct canvas *canvas_new_scaled(enum canvas_form form, double width, double height, double scale, enum theme theme,
                                  const char *title);
 /* Finishes the drawing and adds the file's bytes (an svg element for markup) to `out`; false with a message if cairo
@@ -97,24 +99,30 @@ double canvas_measure(struct canvas *canvas, enum type_style style, const char *
 /* `y` is the vertical middle of the line. Returns the label's rectangle. */
 struct rect canvas_text(struct canvas *canvas, double x, double y, enum anchor anchor, enum type_style style,
                         enum ink ink, const char *text);
-/* No wider than `most`: if necessary, an ellipsis replaces the end. Draws nothing if there is not even room for two
- * letters. */
+/*
+ * Draws text no wider than `most`; if necessary, an ellipsis replaces its end. Draws nothing if there is not even room
+ * for two letters.
+ */
 struct rect canvas_text_within(struct canvas *canvas, double x, double y, double most, enum anchor anchor,
                                enum type_style style, enum ink ink, const char *text);
-/* Text wrapped at spaces, with lines `leading` apart; `y` is the middle of the first one. There are at most `lines`
- * lines, and the last one is shortened. Returns their number. */
+/*
+ * Draws text wrapped at spaces, with lines `leading` apart; `y` is the middle of the first line. Draws at most `lines`
+ * lines, shortens the last one if necessary, and returns the number drawn.
+ */
 uint32_t canvas_paragraph(struct canvas *canvas, double x, double y, double most, double leading, uint32_t lines,
                           enum type_style style, enum ink ink, const char *text);
 
 uint32_t canvas_label_count(const struct canvas *canvas);
 const struct label *canvas_label(const struct canvas *canvas, uint32_t index);
 
-/* Text shown while the pointer is here. Only for markup. */
+/* Sets the text that is shown while the pointer is over `rect`. Only for markup. */
 void canvas_hover(struct canvas *canvas, struct rect rect, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* What a click in a window refers to: a node, an event at one, a time on a horizontal axis, or an item of the window
- * itself. */
+/*
+ * What a click in a window refers to: a node, an event at a node, a time on a horizontal axis, or a control of the
+ * window.
+ */
 enum target_kind { TARGET_NODE, TARGET_EVENT, TARGET_TIME, TARGET_ITEM };
 struct canvas_target {
     struct rect rect;
@@ -123,7 +131,7 @@ struct canvas_target {
     int64_t at, until; /* for an event, its time; for an axis, its ends from left to right; for an item, its number */
 };
 void canvas_target(struct canvas *canvas, const struct canvas_target *target);
-/* The topmost target there; NULL: none. */
+/* Returns the topmost target at this position, or NULL. */
 const struct canvas_target *canvas_target_at(const struct canvas *canvas, double x, double y);
 const struct canvas_target *canvas_targets(const struct canvas *canvas, uint32_t *count);
 

@@ -18,7 +18,7 @@ struct painter {
 
 extern const struct painter device_painter;
 
-/* Why it cannot draw this form; NULL: it can. */
+/* Returns the reason why the device cannot draw this form, or NULL if it can. */
 const char *device_refusal(enum canvas_form form);
 
 /* Sets canvas->device. A canvas of CANVAS_MARKUP only measures text with it. */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Uses the micro sign instead of "us", as scenarios write it. */
+/* Replaces "us", the spelling in scenarios, with "µs". */
 static void prettify(char *text, size_t size) {
     size_t length = strlen(text);
     if (length > 3 && length + 2 <= size && strcmp(text + length - 3, " us") == 0) {

@@ -10,7 +10,10 @@ enum { AXIS_LABEL_BYTES = 32 };
  * Returns `text`. */
 char *format_measured_value(char *text, size_t size, enum unit unit, double value);
 
-/* The same for values on or beside an axis: times are in minutes up to three hours, and never in days. */
+/*
+ * Like format_measured_value, for values on or beside an axis. Times are in minutes up to three hours, and never in
+ * days.
+ */
 char *format_value(char *text, size_t size, enum unit unit, double value);
 
 /* Parses the value of a scenario's parameter: "3", "150ms", "500/s", "4KiB", with or without quotes. False if it is

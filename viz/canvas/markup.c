@@ -7,8 +7,10 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-/* Writes one byte, or a visible sign for an invisible character; returns the number of bytes it stands for. Line
- * breaks and tabs are white space in a page, or belong to program output. */
+/*
+ * Writes one byte, or a visible symbol for an invisible character, and returns the number of input bytes consumed. Line
+ * breaks and tabs are kept, because they are white space in a page, or part of a program's output.
+ */
 static size_t add_plain(struct text *out, const char *text) {
     char sign[VISIBLE_SIGN_BYTES];
     size_t length = *text == '\n' || *text == '\t' ? 0 : visible_sign(text, sign);
@@ -93,7 +95,7 @@ void markup_end(struct canvas *canvas) {
     text_add(&canvas->bytes, "</svg>\n");
 }
 
-/* Most closed paths are upright rectangles, which are shorter to write by sides than by corners. */
+/* Most closed paths are axis-aligned rectangles, which take fewer bytes as side lengths than as corners. */
 static bool write_upright(struct text *out, const struct point *p, size_t count) {
     if (count != 4 || p[0].y != p[1].y || p[1].x != p[2].x || p[2].y != p[3].y || p[3].x != p[0].x) {
         return false;

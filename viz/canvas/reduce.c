@@ -107,8 +107,10 @@ void place_labels(double *at, uint32_t count, double spacing, double low, double
     }
     qsort(wishes, count, sizeof *wishes, by_wish);
     uint32_t placed = count < room ? count : room;
-    /* Overlapping clusters are centred on the mean of their preferred positions, first from the top down, then from
-     * the bottom up. */
+    /*
+     * Centres each cluster of overlapping labels on the mean of their preferred positions, first from the top down,
+     * then from the bottom up.
+     */
     for (int round = 0; round < 50; round++) {
         double moved = 0;
         for (uint32_t i = 0; i + 1 < placed; i++) {

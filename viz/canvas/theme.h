@@ -21,7 +21,7 @@ enum ink {
     INK_PURPLE,
     INK_SKY,
     INK_YELLOW,
-    INK_INDIGO, /* this and the following are for things without a colour of their own, such as message types */
+    INK_INDIGO, /* from here on: inks for things without a fixed colour, such as message types */
     INK_BROWN,
     INK_TEAL,
     INK_OLIVE,
@@ -34,8 +34,10 @@ struct colour {
 
 struct colour theme_colour(enum theme theme, enum ink ink);
 
-/* The ink for text, moved towards the text colour until its contrast with the background, bands and areas is 4.5 to
- * 1. */
+/*
+ * Returns an ink adjusted for text: it is blended with the text colour until its contrast with the background, bands
+ * and areas is 4.5 to 1.
+ */
 struct colour theme_text_colour(enum theme theme, enum ink ink);
 
 /* Contrast of two colours as defined by WCAG 2, from 1 to 21. */

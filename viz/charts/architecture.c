@@ -23,7 +23,7 @@ static bool is_large(const struct architecture_chart *chart) {
     return chart->layout->detail == DETAIL_LARGE;
 }
 
-/* The first of three styles in which a text is no wider than this, or else the last one. */
+/* The first of three styles in which the text fits the given width, or else the last style. */
 static enum type_style fitting_style(struct canvas *canvas, const enum type_style *styles, const char *text,
                                      double most) {
     int i = 0;
@@ -35,7 +35,7 @@ static enum type_style fitting_style(struct canvas *canvas, const enum type_styl
 
 /* ---- Lines ---- */
 
-/* Calls per second or, if it is more, the number of waiting calls. */
+/* The number of calls per second, or the number of waiting calls if that is larger. */
 static double flow_of(const struct architecture_call *call) {
     return architecture_waits(call) ? call->waiting : call->rate;
 }
@@ -94,7 +94,7 @@ static void draw_line(const struct architecture_chart *chart, uint32_t index) {
     double bad = architecture_waits(call)   ? call->waiting / (call->waiting + call->rate)
                  : architecture_fails(call) ? call->failed
                                             : 0;
-    if (bad > 0) { /* lighter if the trouble begins further on */
+    if (bad > 0) { /* drawn lighter if the cause is a system further downstream */
         struct pen trouble = {.ink = INK_VERMILION, .width = fmax(thick * bad, 1.5)};
         trouble.alpha = architecture_is_cause(chart->architecture, call->to) ? 1 : 0.45;
         canvas_path(chart->canvas, curve, length, false, pen_line(INK_PAPER, trouble.width));
@@ -104,7 +104,7 @@ static void draw_line(const struct architecture_chart *chart, uint32_t index) {
     draw_arrow(chart->canvas, tip, direction, thick, pen_fill(pen.ink, pen.alpha));
 }
 
-/* One or two lines: the number of calls, and the share of them in trouble. */
+/* Describes a call in one or two lines: the number of calls, and the share that fail or wait. */
 static uint32_t describe_call(const struct architecture_call *call, char lines[2][48], enum ink *inks) {
     char value[AXIS_LABEL_BYTES];
     uint32_t count = 0;
@@ -174,7 +174,7 @@ static void label_line(const struct architecture_chart *chart, uint32_t index) {
 
 /* ---- Boxes ---- */
 
-/* At the right of a row. Returns the width of the marks. */
+/* Draws the node marks at the right of a row, and returns their width. */
 static double draw_marks(const struct architecture_chart *chart, const struct architecture_part *part, double right,
                          double y, double most, bool is_wide) {
     double radius = is_wide ? 7 : 5, step = 3 * radius + 2;

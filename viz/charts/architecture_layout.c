@@ -1,6 +1,8 @@
-/* The layer of a cell is its longest distance from a source, and its position there depends on the mean position of
- * its neighbours: Sugiyama, Tagawa and Toda, Methods for Visual Understanding of Hierarchical System Structures,
- * 1981. */
+/*
+ * A cell's layer is its longest distance from a source. Its position in the layer depends on the mean position of its
+ * neighbours. Source: Sugiyama, Tagawa and Toda, Methods for Visual Understanding of Hierarchical System Structures,
+ * 1981.
+ */
 #include "viz/charts/architecture_layout.h"
 
 #include "sim/base/memory.h"
@@ -221,7 +223,7 @@ void architecture_layout_free(struct architecture_layout *layout) {
 
 /* ---- Lines ---- */
 
-/* Lines that end at the same side of a box are spread out there, in their order. */
+/* Lines that end at the same side of a box are spread along that side, keeping their order. */
 static double port(const struct architecture_layout *layout, const struct architecture *architecture, uint32_t call,
                    uint32_t layer, uint32_t beside) {
     const struct architecture_call *calls = architecture->calls;
@@ -249,7 +251,7 @@ bool architecture_layout_line(const struct architecture_layout *layout, const st
     if (from->is_hidden || to->is_hidden || it->from == it->to) {
         return false;
     }
-    /* A call backwards, from the left side of one box to the right side of an earlier one. */
+    /* A backward call runs from the left side of its box to the right side of a box in an earlier layer. */
     if (layout->first_bends[call] == UINT32_MAX) {
         bool is_beside = from->layer == to->layer;
         points[(*count)++] = (struct point){from->rect.x, middle(from) + 12};

@@ -8,11 +8,16 @@
 
 enum { ARCHITECTURE_MOST_POINTS = 64 };
 
-/* How much text a box has: everything in large letters, everything, name and rate, or one line with both. */
+/*
+ * How much text a box shows, from most to least: everything in large letters; everything; name and rate; name and rate
+ * on one line.
+ */
 enum architecture_detail { DETAIL_LARGE, DETAIL_ALL, DETAIL_SOME, DETAIL_LINE, DETAIL_COUNT };
 
-/* The rows of text in a box: the distance between the middle of each and that of the one before; for the first, from
- * the top. */
+/*
+ * The rows of text in a box. Each value is the distance from the middle of the previous row, or from the top for the
+ * first row.
+ */
 struct architecture_rows {
     double name, kind, served, gap, note, bottom; /* gap: additional space before the first note */
 };
@@ -28,7 +33,10 @@ struct architecture_cell { /* a box, or the point at which a line crosses a laye
 struct architecture_layout {
     struct architecture_cell *cells; /* the parts come first, in their order */
     uint32_t cell_count, part_count, layer_count;
-    /* By call: its cells between the two ends are consecutive; UINT32_MAX: it points backwards. */
+    /*
+     * For each call, the index of the first of its consecutive cells between the two ends. UINT32_MAX: the call points
+     * backwards.
+     */
     uint32_t *first_bends;
     enum architecture_detail detail;
     uint32_t notes;  /* rows for notes in each box */
@@ -39,7 +47,10 @@ struct architecture_layout {
 struct architecture_layout *architecture_layout_new(const struct architecture *architecture, struct rect area);
 void architecture_layout_free(struct architecture_layout *layout);
 
-/* The line of a call, with `*count` points, two for each cell that it touches; false: one of its ends is hidden. */
+/*
+ * Computes the line of a call: `*count` points, two for each cell that it touches. Returns false if one of its ends is
+ * hidden.
+ */
 bool architecture_layout_line(const struct architecture_layout *layout, const struct architecture *architecture,
                               uint32_t call, struct point *points, uint32_t *count);
 

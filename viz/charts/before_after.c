@@ -1,4 +1,7 @@
-/* The seconds in which two runs differ most: the service that clients got, and the leaders, one run below the other. */
+/*
+ * Shows the seconds in which two runs differ most, one run below the other: the service that clients got, and the
+ * leaders.
+ */
 #include "viz/charts/charts.h"
 #include "viz/charts/ribbon.h"
 #include "viz/charts/timeline_internal.h"
@@ -16,8 +19,10 @@ static double served(const struct fact_outcomes *outcomes) {
     return all > 0 ? (double)outcomes->ok / all : 1;
 }
 
-/* The period around the slice after the warm-up in which the shares of successes differ most, as long as they differ
- * by at least a quarter of that. False: clients noticed no difference. */
+/*
+ * Finds the slice after the warm-up in which the success rates differ most, and extends it while they differ by at
+ * least a quarter as much. Returns false if clients noticed no difference.
+ */
 static bool find_difference(const struct facts *const runs[2], sim_time *from, sim_time *until) {
     const double least = 0.02, least_s = 1;
     double duration = fact_seconds(runs[0]->duration < runs[1]->duration ? runs[0]->duration : runs[1]->duration);

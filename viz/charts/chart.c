@@ -54,7 +54,7 @@ static void draw_band(const struct chart *chart, const struct fact_fault *fault,
     const struct rect *plot = &chart->plot;
     double left = chart_x(chart, fact_seconds(fault->from)), right = chart_x(chart, fact_seconds(fault->until));
     left = fmax(left, plot->x);
-    right = fmin(fmax(right, left + 1), plot->x + plot->width); /* a moment without a length is drawn as a line */
+    right = fmin(fmax(right, left + 1), plot->x + plot->width); /* an instantaneous fault is drawn as a line */
     if (right > left) {
         struct rect band = {left, plot->y, right - left, plot->height};
         struct rect strip = {left, plot->y - 4, right - left, 3}; /* visible even if the plot is filled to the top */
@@ -75,7 +75,7 @@ static uint32_t band_rows(const struct facts *facts) {
                                                                                        : MOST_BAND_ROWS;
 }
 
-/* Bands along time axis x (in seconds), and their names as far as there is room. */
+/* Draws faults as bands along the x axis (in seconds), with their names where there is room. */
 static void draw_faults(const struct chart *chart, const struct facts *facts) {
     double row_ends[MOST_BAND_ROWS] = {-1e9, -1e9};
     uint32_t rows = band_rows(facts);
@@ -140,7 +140,7 @@ static void draw_y_axis(const struct chart *chart) {
     }
 }
 
-/* If the places are narrower than a word, only every second or third one is labelled, or fewer. */
+/* If the positions are closer together than a name is wide, only every n-th one is labelled. */
 static void draw_names(const struct chart *chart, double base) {
     const double slot = chart->plot.width / chart->name_count;
     double widest = 0;
@@ -154,7 +154,7 @@ static void draw_names(const struct chart *chart, double base) {
     }
 }
 
-/* Each name is at its value. A name that would overlap the previous one is left out, but its line is not. */
+/* Draws each name at its value. A name that would overlap the previous one is left out, but its line is still drawn. */
 static void draw_names_at_places(const struct chart *chart, double base) {
     double free_from = -1e9;
     for (uint32_t i = 0; i < chart->name_count; i++) {

@@ -33,10 +33,10 @@ struct chart_frame {
 /* Draws the title, the grid, the ticks and the axes' titles into `area`. */
 struct chart chart_begin(struct canvas *canvas, struct rect area, const struct chart_frame *frame);
 
-/* Title and note, either of which may be NULL. Returns their height. */
+/* Draws the title and the note, either of which may be NULL. Returns their height. */
 double chart_head(struct canvas *canvas, struct rect area, const char *title, const char *note);
 
-/* Only the title and note, and a sentence in the middle that says why the chart is empty. */
+/* Draws only the title, the note, and a sentence in the middle that says why the chart is empty. */
 void chart_empty(struct canvas *canvas, struct rect area, const char *title, const char *why);
 
 double chart_x(const struct chart *chart, double value); /* in pixels; NAN if a value has no position */
@@ -44,14 +44,18 @@ double chart_y(const struct chart *chart, double value);
 
 /* A curve through points given in the axes' units, clipped to the plot; NAN interrupts it. */
 void chart_curve(const struct chart *chart, const struct fact_point *points, size_t count, struct pen pen);
-/* As steps: each point's value holds until the next point's x. */
+/* Draws a step curve: each point's value holds until the next point's x. */
 void chart_steps(const struct chart *chart, const struct fact_point *points, size_t count, struct pen pen);
-/* One value per slice as steps, with NAN for none; the last slice ends no later than the axis. Returns the position
- * of the last value in pixels; NAN: there is none. */
+/*
+ * Draws one value per slice as a step curve; NAN means no value. The last slice is cut off at the end of the axis.
+ * Returns the position of the last value in pixels, or NAN if there is none.
+ */
 double chart_slices(const struct chart *chart, struct slices slices, const double *values, struct pen pen);
 
-/* The area between two curves with the same x values; infinite and NAN ends leave a gap. Light, and behind the
- * lines. */
+/*
+ * Lightly fills the area between two curves with the same x values, behind the lines. Infinite and NAN values leave a
+ * gap.
+ */
 void chart_band(const struct chart *chart, const struct fact_point *low, const struct fact_point *high, size_t count,
                 enum ink ink);
 

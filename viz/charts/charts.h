@@ -18,7 +18,7 @@ void before_after_draw(struct canvas *canvas, struct rect area, const struct fac
 double before_after_height(const struct facts *const runs[2]);
 
 void latency_draw(struct canvas *canvas, struct rect area, const struct facts *facts); /* distribution (CDF) */
-/* Share of slower operations, log-log. */
+/* The share of operations slower than each latency, on log-log axes. */
 void tail_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
 void latency_over_time_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
 /* Ribbon of outcomes over time. */
@@ -26,7 +26,7 @@ void availability_draw(struct canvas *canvas, struct rect area, const struct fac
 void staleness_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
 /* Distribution of the times without a leader. */
 void elections_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
-/* For data with many readers: how many have received it, over the time since it was published. */
+/* For data with many readers: how many have received it, against the time since it was published. */
 void reach_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
 /* The remaining error budget. */
 void budget_draw(struct canvas *canvas, struct rect area, const struct facts *facts);

@@ -83,7 +83,7 @@ static void draw_walls(const struct cluster_view *view) {
 
 /* ---- Messages ---- */
 
-/* The line of a message: straight, or curved around a node in between. */
+/* The path of a message: straight, or curved around a node that lies in between. */
 struct way {
     struct point from, to;
     double bow_x, bow_y; /* distance of its middle from the straight line */
@@ -118,13 +118,13 @@ static bool find_way(const struct cluster_view *view, const struct message_trans
     if (length <= 2 * margin) {
         return false;
     }
-    /* Lines end at the edges of the nodes, and the two directions of a pair are next to each other. */
+    /* Lines end at the edges of the nodes. The two directions between a pair of nodes are drawn side by side. */
     double ux = (to.x - from.x) / length, uy = (to.y - from.y) / length, aside = 3;
     double start = transit->from < view->facts->node_count ? margin : 4,
            end = transit->to < view->facts->node_count ? margin : 4;
     double bow = is_blocked(view, transit, from, to) ? fmin(length * 0.12, 3 * margin) : 0;
     double above = fmin(from.y, to.y) - view->room.y, below = view->room.y + view->room.height - fmax(from.y, to.y);
-    /* To the left it curves upwards, and stays within the cluster view. */
+    /* Limits the curve so that it stays within the cluster view. A message going left curves upwards. */
     bow = fmin(bow, fmax((ux < 0 ? above : below) - 6, 0));
     *way = (struct way){.from = {from.x + ux * start - uy * aside, from.y + uy * start + ux * aside},
                         .to = {to.x - ux * end - uy * aside, to.y - uy * end + ux * aside},
@@ -159,12 +159,12 @@ static void draw_transit(const struct cluster_view *view, const struct message_t
     if (is_lost && passed >= 0.5) {
         cluster_view_cross(view->canvas, at.x, at.y, 4, pen_line(INK_VERMILION, 1.5));
     } else {
-        /* Dots are smaller among a thousand nodes, or they would hide them. */
+        /* With a thousand nodes, dots are smaller, so that they do not hide the nodes. */
         message_dot(view->canvas, at.x, at.y, fmin(fmax(view->layout->radius * 0.6, 1.2), 3.5), look);
     }
 }
 
-/* Adds entries from the right as long as there is room. Returns the left end. */
+/* Adds legend entries from the right as long as there is room. Returns the x of the left end. */
 static double add_role_key(const struct cluster_view *view, double left, double right, double y) {
     enum { MARKS = 7 };
     char drawn[64];
@@ -244,7 +244,7 @@ void cluster_view_draw(struct canvas *canvas, struct rect area, const struct fac
         add_role_key(&view, area.x + fmin(message_key_fit(canvas, &key, area.width), area.width * 0.5), right, foot);
     message_key_fit(canvas, &key, right - area.x);
     uint32_t drawn = moment->transit_count < MOST_TRANSITS ? moment->transit_count : MOST_TRANSITS;
-    for (uint32_t i = 0; i < drawn; i++) { /* if there are too many, draws an even selection in the order of sending */
+    for (uint32_t i = 0; i < drawn; i++) { /* if there are too many, draws an evenly spaced sample, in sending order */
         const struct message_transit *transit = &moment->transits[(uint64_t)i * moment->transit_count / drawn];
         draw_transit(&view, transit, message_key_look(&key, transit->type));
     }

@@ -9,8 +9,10 @@
 
 enum { FEWEST = 150 };
 
-/* The colour shows suspected nodes; if there are none, the time at which a node first reported a model metric;
- * otherwise the inputs that wait for its cores. */
+/*
+ * The colour shows which nodes are suspected. If none are, it shows when each node first reported a model metric, or
+ * failing that, how many inputs wait for its cores.
+ */
 enum heat_kind { HEAT_NONE, HEAT_DOUBTS, HEAT_REPORTS, HEAT_QUEUES };
 
 struct heat {

@@ -27,8 +27,10 @@ bool cluster_view_has_queue(const struct cluster_view *view, uint32_t id);
 
 void cluster_view_draw_nodes(const struct cluster_view *view);
 
-/* True if there are so many nodes that each is only a coloured cell: the colour shows suspected nodes, or else the time
- * of a node's first report, or else waiting inputs. Drawing fills `meaning` with the text for the key; "": no text. */
+/*
+ * True if there are so many nodes that each is only a coloured cell: see enum heat_kind for what the colour shows.
+ * Drawing fills `meaning` with the text for the legend, or with "".
+ */
 bool cluster_view_is_heat_map(const struct cluster_view_layout *layout, const struct facts *facts);
 void cluster_view_draw_heat_map(const struct cluster_view *view, char *meaning, size_t size);
 

@@ -79,7 +79,7 @@ static void fill_boxes(struct cluster_view_layout *layout, const struct facts *f
 
 /* ---- Positions of the boxes ---- */
 
-/* One load balancer takes less room than its twenty servers, but more than a twentieth. */
+/* A box with one load balancer gets less room than a box with twenty servers, but more than a twentieth of it. */
 static double box_weight(const struct cluster_view_box *box) {
     return sqrt(box->node_count + 1.0);
 }
@@ -133,8 +133,10 @@ static struct point ring_place(struct rect inner, uint32_t index, uint32_t count
         return (struct point){x + (index == 0 ? -1 : 1) * rx * 0.6, y};
     }
     double angle = -M_PI / 2 + 2 * M_PI * index / count;
-    /* A ring with an odd number of nodes reaches less far down than up, so it is stretched and moved to fill its
-     * room. */
+    /*
+     * A ring with an odd number of nodes extends less far below its centre than above it, so it is stretched and moved
+     * to fill its area.
+     */
     double lowest = count % 2 == 1 ? cos(M_PI / count) : 1, scale = 2 / (1 + lowest);
     return (struct point){x + cos(angle) * rx, y + (sin(angle) * scale + scale - 1) * ry};
 }
@@ -175,7 +177,7 @@ static bool is_in_box(const struct cluster_view_box *box, node_id node) {
     return is_in;
 }
 
-/* Puts a chain in a row from its head to its tail, with other nodes above it. False: the box has no chain. */
+/* Places a chain in a row from head to tail, with the other nodes above it. Returns false if the box has no chain. */
 static bool place_pipeline(struct cluster_view_layout *layout, const struct cluster_view_box *box, struct rect inner) {
     const struct moment *moment = layout->moment;
     for (uint32_t k = 0; k < moment->pipeline_count; k++) {

@@ -42,7 +42,7 @@ struct cluster_view_layout *cluster_view_layout_new(struct rect area, const stru
                                                     const struct moment *moment);
 void cluster_view_layout_free(struct cluster_view_layout *layout);
 
-/* Start and end of lines for messages of an endpoint. */
+/* The point at which an endpoint's message lines start and end. */
 struct point cluster_view_layout_place(const struct cluster_view_layout *layout, const struct facts *facts,
                                        node_id endpoint);
 

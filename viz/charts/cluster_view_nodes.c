@@ -101,8 +101,10 @@ static void print_index(char *text, size_t size, uint64_t index) {
     text[used] = '\0';
 }
 
-/* The newest entries as cells. All nodes of a system show the same indices, so that lagging nodes stand out.
- * Committed entries are filled, and terms have different shades. */
+/*
+ * Draws the newest log entries as cells. All nodes of a system show the same indices, so that lagging nodes stand out.
+ * Committed entries are filled, and terms have different shades.
+ */
 static void draw_log(const struct cluster_view *view, struct point at, const struct moment_node *node,
                      uint64_t newest) {
     struct canvas *canvas = view->canvas;

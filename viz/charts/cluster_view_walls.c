@@ -1,5 +1,7 @@
-/* Draws partitions as walls: around whole areas that are cut off, otherwise around nodes, on the side of those that
- * they cannot reach. */
+/*
+ * Draws partitions as walls. A wall surrounds a whole area if that area is cut off. Otherwise walls are drawn at
+ * individual nodes, facing the nodes that they cannot reach.
+ */
 #include "viz/charts/cluster_view_walls.h"
 
 #include <math.h>
@@ -64,7 +66,7 @@ static int ascending(const void *a, const void *b) {
     return one < other ? -1 : one > other;
 }
 
-/* Beyond the node's text, but no further than half the distance to the nearest node on the other side. */
+/* A wall lies beyond the node's text, but at most halfway to the nearest node on the other side. */
 static double wall_radius(const struct walls *walls, uint32_t node) {
     static const double wanted[] = {[DETAIL_DOTS] = 4, [DETAIL_NAMES] = 40, [DETAIL_FULL] = 68};
     struct point here = walls->layout->places[node];
@@ -78,7 +80,7 @@ static double wall_radius(const struct walls *walls, uint32_t node) {
     return radius;
 }
 
-/* Arcs towards `count` directions; arcs close to each other are joined. */
+/* Draws arcs facing `count` directions, and joins arcs that are close together. */
 static void draw_arcs(const struct walls *walls, uint32_t node, double *angles, uint32_t count, struct pen pen) {
     static const double half = 0.30; /* radians on each side of a direction */
     struct point here = walls->layout->places[node];

@@ -5,7 +5,7 @@
 #include "viz/canvas/canvas.h"
 #include "viz/charts/cluster_view_layout.h"
 
-/* `cuts` as in struct moment; NULL: there are none. */
+/* `cuts` is as in struct moment; NULL means that no link is cut. */
 void cluster_view_walls_draw(struct canvas *canvas, const struct facts *facts, const struct cluster_view_layout *layout,
                              const bool *cuts, double alpha);
 

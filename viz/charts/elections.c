@@ -1,4 +1,4 @@
-/* How long a system was without a leader, from losing one to the next. */
+/* How long a system had no leader, from the loss of one leader to the election of the next. */
 #include "sim/base/memory.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
@@ -34,8 +34,10 @@ static bool is_covered(const struct facts *facts, uint32_t index, uint32_t other
            (next->until > leadership->until || (next->until == leadership->until && other > index));
 }
 
-/* Leaderships are ordered by their start, and few overlap. So for each one, the search ends at the first that begins
- * later. */
+/*
+ * Leaderships are ordered by start time, and few overlap. So the search for a successor can stop at the first
+ * leadership that begins later.
+ */
 static uint32_t find_changes(const struct facts *facts, struct change *changes) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < facts->leadership_count; i++) {
@@ -111,7 +113,7 @@ static void draw_many(struct canvas *canvas, struct rect area, const struct chan
     struct fact_point points[MOST_STEPS + 2];
     uint32_t steps = count < MOST_STEPS ? count : MOST_STEPS;
     points[0] = (struct fact_point){0, 0};
-    for (uint32_t i = 1; i <= steps; i++) { /* each step is exact; if there are many changes, an even selection */
+    for (uint32_t i = 1; i <= steps; i++) { /* each step is exact; many changes are sampled evenly */
         uint32_t rank = (uint32_t)((uint64_t)count * i / steps);
         points[i] = (struct fact_point){changes[rank - 1].seconds, (double)rank / count};
     }

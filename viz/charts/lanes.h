@@ -1,4 +1,4 @@
-/* Things that overlap in time are drawn in separate lanes below each other. */
+/* Assigns items that overlap in time to separate lanes, one below the other. */
 #ifndef VIZ_CHARTS_LANES_H
 #define VIZ_CHARTS_LANES_H
 

@@ -34,8 +34,10 @@ static void free_latencies(struct latencies groups[GROUP_COUNT]) {
     }
 }
 
-/* The range of all latencies; false if there is none. Up to one operation in a thousand may be faster than the start
- * of the axis, because a few extremely fast ones would leave the others no room. */
+/*
+ * The range of all latencies; false if there is none. Up to one operation in a thousand may be faster than the start of
+ * the axis, because a few extremely fast ones would squeeze the rest together.
+ */
 static bool range_of(const struct latencies groups[GROUP_COUNT], double *low, double *high) {
     *low = INFINITY;
     *high = 0;
@@ -62,7 +64,7 @@ static void describe(const struct facts *facts, char *note, size_t size) {
 
 /* ---- The distribution ---- */
 
-/* The share of values up to each pixel column. This is exact, however many values there are. */
+/* Draws the share of values up to each pixel column. This is exact, however many values there are. */
 static void draw_cdf(const struct chart *chart, const struct latencies *latencies, enum ink ink, bool is_above) {
     enum { COLUMNS = 800 };
     struct fact_point points[COLUMNS + 1];
@@ -87,7 +89,9 @@ static void mark_quantile(const struct chart *chart, const struct latencies *lat
     }
 }
 
-/* At the right: below a distribution and above a tail, where the curves leave room. */
+/*
+ * The legend goes on the right, where the curves leave room: at the bottom for a distribution, at the top for a tail.
+ */
 static void add_key(const struct chart *chart, const struct latencies groups[GROUP_COUNT], bool is_tail) {
     struct end_label entries[GROUP_COUNT];
     uint32_t count = 0;

@@ -25,8 +25,10 @@ static uint32_t count_cells(const struct chart *chart, const struct sample *samp
     return most;
 }
 
-/* 0: empty; otherwise 1 to LEVELS, on a logarithmic scale: ten times as many operations darken a cell by the same
- * amount everywhere. */
+/*
+ * A cell's shade: 0 if it is empty, otherwise 1 to LEVELS. The scale is logarithmic, so ten times as many operations
+ * always darken a cell by the same amount.
+ */
 static uint32_t level_of(uint32_t count, uint32_t most) {
     if (count == 0) {
         return 0;

@@ -11,7 +11,7 @@ struct heat_look {
     double darkest; /* less than 1, so that the other group's cell remains visible below it */
 };
 
-/* A cell with a single operation is also visible. */
+/* Even a cell with a single operation is visible. */
 void latency_heat_draw(const struct chart *chart, const struct sample *samples, size_t count, struct slices slices,
                        struct heat_look look);
 

@@ -106,7 +106,7 @@ static void hover_slices(const struct chart *chart, const struct latency_panel *
     free(columns);
 }
 
-/* p99 comes first, because it is above. */
+/* p99 comes first, because its label is above that of p50. */
 static uint32_t label_quantiles(const struct latency_panel *panel, struct end_label labels[2]) {
     const double values[] = {panel->p99, panel->p50};
     static const char *const names[] = {"p99", "p50"};
@@ -167,8 +167,10 @@ void latency_over_time_draw(struct canvas *canvas, struct rect area, const struc
         are_points = are_points && panels[i].asked <= MOST_POINTS;
         end_room = fmax(end_room, chart_end_room(canvas, labels, label_quantiles(&panels[i], labels)));
     }
-    /* The axis begins two decades below the median, because a few extremely fast operations would leave the others
-     * no room. */
+    /*
+     * The axis begins two decades below the median, because a few extremely fast operations would squeeze the rest
+     * together.
+     */
     struct chart_axis y = axis_log(UNIT_SECONDS, NULL, fmax(fmax(low, least_p50 / 100), 1e-9), fmax(high, 1e-9));
     double head =
         chart_head(canvas, area, title,

@@ -13,7 +13,7 @@ enum { TOP = 58, LEAST_ROW = 14, MOST_ROW = 40, TEXT_ROOM = 84, GAP = 28 };
 struct load_row {
     const char *name;
     uint32_t index, nodes;
-    double rate;              /* for all its nodes, per second; for the rest row, per node */
+    double rate;              /* operations per second of all its nodes; per node in the row of remaining nodes */
     double busy, least, most; /* share of time that its cores were busy: mean over its nodes, and their range */
     bool has_queue;
     uint64_t dropped;
@@ -53,7 +53,7 @@ static struct load_row *rows_of_nodes(const struct facts *facts) {
     return rows;
 }
 
-/* Combines the rows of nodes into rows of systems; frees the former. */
+/* Combines the rows of nodes into one row per system, and frees `of_nodes`. */
 static struct load_row *rows_of_systems(const struct facts *facts, struct load_row *of_nodes) {
     struct load_row *rows = memory_new(facts->system_count + 1, sizeof *rows);
     for (uint32_t i = 0; i < facts->node_count; i++) {

@@ -25,8 +25,7 @@ static int by_name(const void *a, const void *b) {
     return strcmp(one->name, other->name);
 }
 
-/* Avoids the colours of outcomes, reads and writes, which have a meaning. A type that is not listed looks like the
- * first one. */
+/* Avoids the colours that are reserved for outcomes, reads and writes. An unlisted type looks like the first type. */
 static struct message_look look_of(const struct facts *facts, const char *type) {
     static const enum ink inks[] = {INK_INDIGO, INK_SKY, INK_BROWN, INK_TEAL, INK_OLIVE};
     enum { INKS = sizeof inks / sizeof inks[0], ROUNDS = 3 };
@@ -101,7 +100,7 @@ void message_dot(struct canvas *canvas, double x, double y, double radius, struc
     }
     struct point corners[CORNERS];
     double reach = look.round == 1 ? radius * 1.3 : radius * 1.5;
-    for (int i = 0; i < CORNERS; i++) { /* a square, or one standing on its corner */
+    for (int i = 0; i < CORNERS; i++) { /* a square or a diamond */
         double angle = (i + (look.round == 1 ? 0.5 : 0)) * 1.5707963267948966;
         corners[i] = (struct point){x + reach * cos(angle), y + reach * sin(angle)};
     }

@@ -12,7 +12,7 @@ enum { MESSAGE_KEY_TYPES = 8 };
 
 struct message_look {
     enum ink ink;
-    uint32_t round; /* how many times all colours were used before: 0 to 2 */
+    uint32_t round; /* how many times the colours have wrapped around: 0 to 2 */
     bool is_hollow; /* its dot is hollow */
 };
 

@@ -22,7 +22,7 @@ static int oldest_first(const void *a, const void *b) {
     return one->fate->sent < other->fate->sent ? -1 : 1;
 }
 
-/* Chooses among messages that were acknowledged to their senders. */
+/* Considers only messages that were acknowledged to their senders. */
 static uint32_t choose(const struct facts *facts, const struct messages *messages, struct life lives[MOST_LIVES]) {
     struct life *all = memory_new(messages->count, sizeof *all);
     uint32_t count = 0;

@@ -1,4 +1,4 @@
-/* Where messages wait: one row per partition, darker if more of them wait. */
+/* Where messages wait: one row per partition, darker where more messages wait. */
 #include "sim/base/memory.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"

@@ -11,7 +11,7 @@
 
 enum { MOST_LINES = 6 }; /* number of consumer groups with their own line */
 
-/* Only the system knows which messages it still holds, and the facts do not include that. */
+/* Always reports "unknown": only the system knows which messages it still holds, and the facts do not record that. */
 static bool is_held(const void *context, uint32_t system, uint64_t topic, uint64_t group, int64_t message,
                     bool *is_known) {
     (void)context, (void)system, (void)topic, (void)group, (void)message;
@@ -38,8 +38,10 @@ static void add_change(double *changes, struct slices slices, sim_time at, doubl
     changes[slice < slices.count ? (uint32_t)slice : slices.count - 1] += change;
 }
 
-/* The number at the end of each slice: messages that were acknowledged to their sender, but not yet handled by the
- * group. */
+/*
+ * Counts, at the end of each slice, the messages that were acknowledged to their sender but not yet handled by the
+ * group.
+ */
 static double *count_waiting(const struct facts *facts, const struct messages *messages, uint32_t group,
                              struct slices slices) {
     double *waiting = memory_new(slices.count, sizeof *waiting), sum = 0;
@@ -101,7 +103,10 @@ static void draw_waiting(struct canvas *canvas, struct rect area, const struct f
 
 /* ---- Delivery times ---- */
 
-/* Messages that were never handled count with their age at the end. Otherwise an endless backlog would not show. */
+/*
+ * A message that was never handled counts with its age at the end of the run. Otherwise a backlog that never drains
+ * would be invisible.
+ */
 static struct sample *take_deliveries(const struct facts *facts, const struct messages *messages, size_t *count) {
     struct sample *samples = memory_new(messages->count + 1, sizeof *samples);
     *count = 0;

@@ -53,7 +53,7 @@ static void hover_mark(struct canvas *canvas, double x, double y, const struct p
                  high);
 }
 
-/* The heading of one half: its letter of the acronym, and what it shows. Returns the remaining area. */
+/* Draws the heading of one half of the plot: its letter (P or E), and what it shows. Returns the remaining area. */
 static struct rect draw_head(struct canvas *canvas, struct rect area, const char *letter, const char *words) {
     struct rect head = canvas_text(canvas, area.x, area.y + 8, ANCHOR_START, TYPE_TITLE, INK_TEXT, letter);
     double from = head.x + head.width + 8;
@@ -99,7 +99,7 @@ static void name_served(const struct chart *chart, const struct pacelc_plot *plo
 }
 
 static void draw_served(struct canvas *canvas, struct rect area, const struct pacelc_plot *plot) {
-    enum { SCALE = 74 }; /* with the labels of its ticks */
+    enum { SCALE = 74 }; /* width of the scale, including its tick labels */
     static const char *const no_names[] = {NULL};
     static const double no_places[] = {0};
     struct chart_frame frame = {.note = "on the worst side",
@@ -148,7 +148,7 @@ static bool is_free(const struct chart *chart, const struct pacelc_plot *plot, s
     return is_free;
 }
 
-/* Next to its mark, or above or below it with a connecting line. */
+/* Places a name next to its mark, or above or below it with a connecting line. */
 static bool name_mark(const struct chart *chart, const struct pacelc_plot *plot, const struct pacelc_mark *mark) {
     enum { STEPS = 14, ASIDE = 12 };
     struct canvas *canvas = chart->canvas;
@@ -193,7 +193,7 @@ static uint32_t draw_stale(const struct chart *chart, const struct pacelc_plot *
     return nameless;
 }
 
-/* ---- Systems without stale reads: they would overlap, so each has its own line ---- */
+/* ---- Systems without stale reads: their marks would overlap, so each gets its own row ---- */
 
 struct span { /* a latency and its interval, in pixels, with the free space before and after it */
     double left, x, right, before, after;
@@ -210,7 +210,7 @@ static struct span span_of(const struct chart *chart, const struct fact_range *l
     return span;
 }
 
-/* Lines are further apart if a name does not fit beside its line, because it then goes above the line. */
+/* Rows are further apart if a name does not fit beside its line, because the name then goes above the line. */
 static double row_height(struct canvas *canvas, const struct chart *chart, const struct pacelc_plot *plot) {
     for (uint32_t i = 0; i < plot->without_count; i++) {
         const struct pacelc_mark *mark = &plot->without[i];
@@ -222,7 +222,7 @@ static double row_height(struct canvas *canvas, const struct chart *chart, const
     return ROW;
 }
 
-/* Returns whether there was room. */
+/* Returns whether there was room for the name. */
 static bool name_never_stale(const struct chart *chart, const struct pacelc_mark *mark, const struct span *span,
                              struct rect row) {
     struct canvas *canvas = chart->canvas;

@@ -12,7 +12,7 @@ struct pacelc_mark {
     struct fact_range served;  /* share served during a partition */
     struct fact_range stale;   /* share of stale reads, without a partition */
     struct fact_range latency; /* in seconds, without a partition */
-    bool is_aside;             /* a side that is served better than the worst one: drawn hollow */
+    bool is_aside;             /* a partition side other than the worst-served one; drawn hollow */
 };
 
 struct pacelc_plot {

@@ -1,4 +1,4 @@
-/* How many of its readers have received an item, over the time since it was published. */
+/* How many readers have received an item, against the time since it was published. */
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
 
@@ -34,7 +34,7 @@ static int ascending(const void *a, const void *b) {
     return (one > other) - (one < other);
 }
 
-/* The median of this time over a class. */
+/* The median of time_until over the items of one class. */
 static double median_until(const struct disseminations *disseminations, uint32_t class, double share) {
     double times[DISSEMINATION_KEPT] = {0};
     uint32_t count = 0;

@@ -15,7 +15,7 @@ static bool has_share(const struct reproduced *row) {
     return isfinite(row->given) && row->given != 0 && isfinite(row->ours) && row->ours / row->given > 0;
 }
 
-/* An axis around 100% that includes all intervals; logarithmic if a value is several times what it should be. */
+/* An axis around 100% that includes all intervals. It is logarithmic if a value is several times the published one. */
 static struct chart_axis axis_for(const struct reproduced *rows, uint32_t count) {
     double low = 1, high = 1;
     for (uint32_t i = 0; i < count; i++) {

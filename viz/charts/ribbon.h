@@ -1,4 +1,7 @@
-/* The ribbon of outcomes: each slice of time shows the outcomes of its operations as shares of the height. */
+/*
+ * The ribbon of outcomes: in each time slice, the height is divided among the outcomes in proportion to their
+ * operations.
+ */
 #ifndef VIZ_CHARTS_RIBBON_H
 #define VIZ_CHARTS_RIBBON_H
 
@@ -10,9 +13,9 @@
 void ribbon_draw(struct canvas *canvas, struct rect area, const struct fact_outcomes *outcomes, struct slices slices,
                  double duration_s);
 
-/* "succeeded", "unknown" and "failed" in their colours, right-aligned at `right`. */
+/* Draws the legend: "succeeded", "unknown" and "failed" in their colours, right-aligned at `right`. */
 void ribbon_key(struct canvas *canvas, double right, double y);
-/* Only "failed" and "unknown", in small letters, starting at `left`. */
+/* Draws a short legend with only "failed" and "unknown", in small letters, starting at `left`. */
 void ribbon_short_key(struct canvas *canvas, double left, double y);
 double ribbon_short_key_width(struct canvas *canvas);
 

@@ -18,8 +18,10 @@ static const double faded = 0.22;
 
 /* ---- Messages ---- */
 
-/* About half of the distance, but between two lanes: a cross on a third node's lane would look like an event of that
- * node. */
+/*
+ * A lost message ends about halfway, and always between two lanes. A cross on a third node's lane would look like an
+ * event at that node.
+ */
 static double lost_reach(const struct diagram *diagram, uint32_t from, uint32_t to) {
     uint32_t a = diagram->lane_of[from], b = diagram->lane_of[to], lanes = a < b ? b - a : a - b;
     return lanes % 2 == 1 ? 0.5 : (lanes / 2.0 - 0.5) / lanes;
@@ -95,7 +97,7 @@ static void hover_transits(const struct diagram *diagram) {
 
 /* ---- The whole ---- */
 
-/* Adds the lanes first, then the events on them, which take precedence. */
+/* Adds click targets for the lanes first, then for the events on them, so that events take precedence. */
 static void add_targets(const struct diagram *diagram) {
     const struct trace_slice *slice = diagram->slice;
     for (uint32_t slot = 0; slot < slice->node_count; slot++) {
@@ -155,7 +157,7 @@ static void print_note(const struct diagram *diagram, char *text, size_t size) {
              diagram->are_left_out ? "; some nodes are hidden" : "");
 }
 
-/* On the same line as the legend, or above it if there is not enough room. */
+/* The heading goes on the same line as the legend, or above it if there is not enough room. */
 static void draw_head(struct diagram *diagram, struct rect area, struct message_key *key) {
     char note[160];
     print_note(diagram, note, sizeof note);

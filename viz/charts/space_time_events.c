@@ -34,8 +34,10 @@ static bool mark_text(const struct mark *mark, char *text, size_t size) {
     }
 }
 
-/* Text in the diagram. It is drawn over the lines, which would cross the words, and below the marks. No two texts
- * overlap, and there is no text in the gaps between parts. */
+/*
+ * Text in the diagram. It is drawn on top of the lines, so that they do not cross the words, but beneath the marks. No
+ * two texts overlap, and there is no text in the gaps between parts.
+ */
 struct labels {
     struct rect taken[MOST_TAKEN];
     struct {
@@ -76,7 +78,7 @@ static void draw_labels(const struct diagram *diagram, const struct labels *labe
     }
 }
 
-/* The label of the chosen event already says what happened there. */
+/* A mark is hidden if the label of the chosen event already says what happened there. */
 static bool is_mark_shown(const struct diagram *diagram, const struct mark *mark, char *text, size_t size) {
     const struct trace_slice *slice = diagram->slice;
     bool is_chosen = slice->has_chosen && mark->node == slice->chosen_node && mark->at == slice->chosen_at;
@@ -123,7 +125,7 @@ static void label_mark(const struct diagram *diagram, const struct mark *mark, s
     }
 }
 
-/* At the start of the pause, or at the upper end of the lane. */
+/* The label goes at the start of the pause, or at the top of the lane. */
 static void label_pause(const struct diagram *diagram, const struct pause *pause, struct labels *labels) {
     sim_time from = pause->from > diagram->slice->from ? pause->from : diagram->slice->from;
     if (diagram->lane_of[pause->node] == UINT32_MAX || !is_in_view(diagram, from, from)) {
@@ -179,7 +181,7 @@ static bool has_mark(const struct trace_slice *slice, const struct trace_slice_e
     return false;
 }
 
-/* Events that conflict with the chosen one have a ring. If there is a mark, it already says what happened. */
+/* Events that conflict with the chosen one are ringed. The ring needs no label if a mark says what happened. */
 static bool is_other_shown(const struct diagram *diagram, const struct trace_slice_event *other) {
     bool is_chosen = other->node == diagram->slice->chosen_node && other->at == diagram->slice->chosen_at;
     return diagram->lane_of[slot_of(diagram, other->node)] != UINT32_MAX && is_in_view(diagram, other->at, other->at) &&
@@ -207,7 +209,7 @@ static void label_other(const struct diagram *diagram, const struct trace_slice_
     }
 }
 
-/* A line across all lanes, with its name at the left or right end, above or below. */
+/* Draws a fault as a line across all lanes, with its name above or below the left or right end. */
 static void draw_fault(const struct diagram *diagram, const struct fact_fault *fault, sim_time at, const char *what,
                        struct labels *labels) {
     const struct rect *plot = &diagram->plot;
@@ -246,7 +248,7 @@ static void draw_decision(const struct diagram *diagram, struct labels *labels) 
     canvas_line(diagram->canvas, plot->x, snap(y), plot->x + plot->width, snap(y), pen_line(INK_VERMILION, 1.5));
     for (uint32_t place = 0; place < 2 * diagram->lanes; place++) {
         uint32_t lane = place % diagram->lanes;
-        bool is_narrow = width + 16 > gap; /* then at the left end, over what is there */
+        bool is_narrow = width + 16 > gap; /* if so, the text goes at the left end and covers what is there */
         double left = is_narrow ? plot->x + 2 : lane_x(diagram, lane) + (gap - width) / 2;
         struct rect label = {left, place < diagram->lanes ? y - 15 : y + 2, fmin(width, plot->width - 4), 13};
         bool is_within = label.x + label.width <= plot->x + plot->width && label.y >= plot->y &&

@@ -138,8 +138,10 @@ static uint32_t most_lanes(const struct diagram *diagram) {
     return (uint32_t)fmin(MOST_LANES, fmax(diagram->plot.width / fmax(width, 22), 2));
 }
 
-/* A lane for each node that took part (for all nodes if there are few). Clients come first if they took part, unless
- * their messages would hide the others. */
+/*
+ * Gives a lane to each node that took part, or to every node if there are few. Clients that took part come first,
+ * unless their messages would hide the rest.
+ */
 void choose_lanes(struct diagram *diagram) {
     const struct trace_slice *slice = diagram->slice;
     uint32_t nodes = slice->node_count;
@@ -170,7 +172,7 @@ void choose_lanes(struct diagram *diagram) {
     if (takes_part[nodes] && (is_client_chosen || (!diagram->has_many_clients && !diagram->are_left_out))) {
         diagram->lane_of[nodes] = diagram->lanes++;
     }
-    /* The chosen node, then nodes that had an effect on it, then others while there is room. */
+    /* Takes the chosen node first, then the nodes that affected it, then others while there is room. */
     uint32_t room = most - diagram->lanes, taken = 0;
     bool *has_lane = memory_new(nodes + 1, sizeof *has_lane);
     if (slice->has_chosen && !is_client_chosen) {
@@ -205,7 +207,7 @@ const struct pause *pause_at(const struct diagram *diagram, uint32_t slot, sim_t
     return NULL;
 }
 
-/* Two bars, like the symbol of a paused node in the cluster view. */
+/* Draws a pause as two bars, like the symbol of a paused node in the cluster view. */
 static void draw_pauses(const struct diagram *diagram, uint32_t slot, double x) {
     const struct trace_slice *slice = diagram->slice;
     double top = diagram->plot.y, bottom = diagram->plot.y + diagram->plot.height;
@@ -245,7 +247,7 @@ static void draw_lane(const struct diagram *diagram, uint32_t slot) {
     draw_pauses(diagram, slot, x);
 }
 
-/* "store/" if the names of all nodes with a lane consist of that and a number; otherwise "". */
+/* Finds a prefix such as "store/" if every node with a lane is named by that prefix and a number; otherwise "". */
 static void common_prefix(const struct diagram *diagram, char *prefix, size_t size) {
     const struct trace_slice *slice = diagram->slice;
     prefix[0] = '\0';

@@ -10,9 +10,9 @@ struct diagram {
     const struct trace_slice *slice;
     struct rect plot;
     uint32_t lanes;
-    uint32_t *lane_of;      /* by node; [node_count]: clients; UINT32_MAX: no lane */
+    uint32_t *lane_of;      /* lane of each node; the entry [node_count] is for clients; UINT32_MAX: no lane */
     bool are_left_out;      /* there was no room for some nodes that took part */
-    bool has_many_clients;  /* their messages would hide the others, so only those of chosen clients are drawn */
+    bool has_many_clients;  /* client messages would hide the rest, so only the chosen clients' are drawn */
     bool has_room_for_dots; /* the dots distinguish requests from replies */
     sim_time *horizons;     /* by node */
     bool *has_effect;       /* by transit */
@@ -34,8 +34,10 @@ bool is_drawn(const struct diagram *diagram, const struct message_transit *trans
 void choose_lanes(struct diagram *diagram);
 void draw_lanes(const struct diagram *diagram);
 void draw_times(const struct diagram *diagram);
-/* Draws the gaps between the parts, on top of the lines that cross them. Fills `gaps` (one less than parts) and
- * returns their number. */
+/*
+ * Draws the gaps between the parts, on top of the lines that cross them. Fills `gaps`, which has one entry fewer than
+ * there are parts, and returns their number.
+ */
 uint32_t draw_gaps(const struct diagram *diagram, struct rect *gaps);
 
 /* Draws marks, faults, the chosen event and the turning point (space_time_events.c). */

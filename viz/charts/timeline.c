@@ -63,7 +63,7 @@ static void draw_throughput(const struct timeline *line, struct rect row) {
         rates[c] = outcomes[c].ok / slice_length(slices, c, duration);
         most = fmax(most, rates[c]);
     }
-    /* There are no requests any more, which is not an outage. */
+    /* After the load has ended, a rate of zero is not an outage, so the curve stops. */
     double ends = fact_seconds(line->facts->load_ends - line->facts->begins);
     for (uint32_t c = 0; c < slices.count; c++) {
         rates[c] = c * slices.seconds >= ends && outcomes[c].ok == 0 ? (double)NAN : rates[c];
@@ -82,7 +82,7 @@ static void draw_throughput(const struct timeline *line, struct rect row) {
         chart_slices(&chart, slices, rates, pen_line(INK_TEXT, 1));
         name_end(line, chart_y(&chart, most), INK_FAINT, format_value(text, sizeof text, UNIT_RATE, most));
     }
-    if (row.height >= 26) { /* above its line, because the next row's labels begin below it */
+    if (row.height >= 26) { /* the label goes above its line, to avoid the next row's labels */
         name_end(line, base - 7, INK_FAINT, "0");
     }
     free(rates);
@@ -151,10 +151,10 @@ static void draw_stale(const struct timeline *line, struct rect row) {
     }
     if (most > 0) {
         char text[AXIS_LABEL_BYTES];
-        /* Clear of the row above. */
+        /* The offset keeps the label clear of the row above. */
         name_end(line, row.y + 7, INK_FAINT, format_value(text, sizeof text, UNIT_RATE, most));
     } else {
-        double axis = line->plot.y + line->plot.height; /* clear of the row above, and of the axis's labels */
+        double axis = line->plot.y + line->plot.height; /* keeps the label clear of the row above and the axis labels */
         double y = fmin(row.y + fmax(row.height / 2, 9), axis);
         name_end(line, y, INK_FAINT, "none");
     }
@@ -246,7 +246,7 @@ static double fault_height(const struct facts *facts) {
                                                     : 2 * absences;
 }
 
-/* Crashes of consumers are below the other faults. */
+/* Consumer crashes are drawn below the other faults. */
 static void draw_faults(const struct timeline *line, struct rect row) {
     struct rect below = row;
     if (line->facts->absence_count > 0) {
@@ -319,7 +319,7 @@ static double row_gap(double stretch) {
     return fmin(fmax(ROW_GAP * stretch, 6), 18);
 }
 
-/* Rows of names always have the height of a name; curves share the rest. */
+/* Rows of named bars have a fixed height; rows of curves share the remaining space. */
 static double row_height(const struct facts *facts, enum row_kind kind, double stretch) {
     double wanted = wanted_height(facts, kind), height = wanted * stretch;
     if ((kind == ROW_FAULTS || kind == ROW_LEADERS || kind == ROW_PHASES) && wanted > 0) {

@@ -24,8 +24,10 @@ void timeline_draw_absences(const struct timeline *line, struct rect row);
 double timeline_fault_height(const struct facts *facts);
 double timeline_leader_height(const struct facts *facts);
 
-/* Behind all rows. If there are too many faults, their bands would look like a pattern, so they only appear in their
- * own row. */
+/*
+ * Draws the bands of faults behind all rows. If there are too many faults, their bands would look like a pattern, so
+ * they only appear in their own row.
+ */
 void timeline_draw_bands(const struct timeline *line);
 
 #endif

@@ -80,7 +80,7 @@ void timeline_draw_faults(const struct timeline *line, struct rect row) {
     free(lane_of);
 }
 
-/* Below the faults. Overlapping ones are drawn as one bar. */
+/* Draws consumer downtime below the faults. Overlapping periods become one bar. */
 void timeline_draw_absences(const struct timeline *line, struct rect row) {
     const struct facts *facts = line->facts;
     for (uint32_t i = 0, count; i < facts->absence_count; i += count) {
@@ -174,7 +174,7 @@ static uint8_t *leader_lanes(const struct facts *facts, sim_time least, uint32_t
     return lane_of;
 }
 
-/* High enough for the names of all leaders at the same time. */
+/* The row is high enough to name all simultaneous leaders. */
 double timeline_leader_height(const struct facts *facts) {
     uint32_t lanes;
     free(leader_lanes(facts, facts->duration / 1000, &lanes));
@@ -192,16 +192,16 @@ void timeline_draw_leaders(const struct timeline *line, struct rect row) {
         if (right < drawn_until[lane_of[i]] + 0.5) {
             continue; /* these pixels are already drawn */
         }
-        left = fmax(left, drawn_until[lane_of[i]]); /* more leaders at once than there are lanes */
+        left = fmax(left, drawn_until[lane_of[i]]); /* bars overlap only if there are more leaders than lanes */
         drawn_until[lane_of[i]] = right;
         struct rect bar = {left, row.y + lane_of[i] * height, fmax(right - left - 1, 1), height - (lanes > 1 ? 1 : 0)};
         const char *name = leadership->leader < facts->node_count ? facts->nodes[leadership->leader].name : "?";
-        /* Opaque, because a band of a fault behind it would look like another leader. */
+        /* The bar is opaque, because a fault band showing through would look like another leader. */
         canvas_rect(line->canvas, bar, pen_fill(INK_PAPER, 1));
         canvas_rect(line->canvas, bar, pen_fill(INK_SKY, leadership->leader % 2 == 0 ? 0.55 : 0.3));
         name_leader(line, bar, name, leadership->term);
         if (bar.width < 2) {
-            continue; /* too small for the pointer */
+            continue; /* too small to hover over */
         }
         char from[AXIS_LABEL_BYTES], until[AXIS_LABEL_BYTES];
         canvas_hover(line->canvas, bar, "%s is leader of term %llu\nfrom %s until %s", name,

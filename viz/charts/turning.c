@@ -31,7 +31,7 @@ static double lowest_after(const struct turning_point *turning) {
     return (double)lowest / turning->futures;
 }
 
-/* The name is on the side with more room, and below anything that comes later. */
+/* The label goes on the side with more room, below the later points of the curve. */
 static void draw_decision(const struct chart *chart, const struct turning_point *turning) {
     double at = fact_seconds(turning_decided_at(turning));
     double x = snap(chart_x(chart, at)), middle = chart->plot.x + chart->plot.width / 2;

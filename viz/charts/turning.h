@@ -1,4 +1,4 @@
-/* The share of branches that fail as the run did, by the time at which they start. */
+/* Plots the share of branches that fail in the same way as the run, against their start time. */
 #ifndef VIZ_CHARTS_TURNING_H
 #define VIZ_CHARTS_TURNING_H
 

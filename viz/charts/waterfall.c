@@ -62,7 +62,7 @@ static void find_shares(const struct spans *spans, struct share shares[PART_COUN
     qsort(shares, PART_COUNT, sizeof *shares, largest_first);
 }
 
-/* The largest parts first, as many as there is room for. */
+/* Draws as many parts as there is room for, largest first. */
 static void draw_parts(struct canvas *canvas, struct rect area, const struct share shares[PART_COUNT]) {
     double x = area.x, y = area.y + area.height / 2;
     for (int i = 0; i < PART_COUNT && shares[i].share > 0; i++) {
@@ -138,7 +138,7 @@ static uint32_t count_shown(const struct spans *spans, double least) {
     return shown;
 }
 
-/* "An append of 58 ms, most of it for a disk". */
+/* Writes a title such as "An append of 58 ms, most of it for a disk". */
 static void say_title(const struct span *whole, const struct share *largest, char *title, size_t size) {
     char latency[AXIS_LABEL_BYTES];
     bool has_vowel = strchr("aeiou", whole->name[0]) != NULL;

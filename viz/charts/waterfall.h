@@ -5,8 +5,10 @@
 #include "sim/study/trace/spans.h"
 #include "viz/canvas/canvas.h"
 
-/* One row per span, ordered by start, over the time since the operation was invoked. Colours show what it waited for.
- * With NULL, the picture says that there is no operation. */
+/*
+ * Draws one row per span, ordered by start, against the time since the operation was invoked. Colours show what the
+ * operation waited for. If `spans` is NULL, the picture says that there is no operation.
+ */
 void waterfall_draw(struct canvas *canvas, struct rect area, const struct spans *spans);
 
 #endif

@@ -1,7 +1,9 @@
-/* Shows why a history is not linearizable. Operations are bars, with one row per client, over the instants at which
- * they began and ended. Instants are in order, but only as far apart as the labels need: usually long times pass
- * without any, and a true scale would hide the few nanoseconds that decide. A line through the bars shows the
- * longest valid order, and the impossible operation is marked. */
+/*
+ * Shows why a history is not linearizable. Operations are bars, with one row per client, over the instants at which
+ * they began and ended. Instants are in order but not to scale: they are only as far apart as the labels need. A true
+ * scale would be mostly empty, and would hide the few nanoseconds that matter. A line through the bars shows the
+ * longest valid order, and the impossible operation is marked.
+ */
 #include "viz/charts/witness.h"
 
 #include "sim/base/sort.h"
@@ -36,7 +38,7 @@ struct picture {
     uint32_t row_client[WITNESS_MOST_BARS];
     uint32_t row_count;
     double row_height;
-    /* The point at which each takes effect in the order; NAN: it is not part of it. */
+    /* The point at which each operation takes effect in the order; NAN if the operation is not in the order. */
     struct point points[WITNESS_MOST_BARS];
 };
 
@@ -68,7 +70,7 @@ static uint32_t rank_of(const struct picture *picture, sim_time at) {
     return rank;
 }
 
-/* The position after a `part` of the step from an instant to the next. */
+/* The x position that lies a fraction `part` of the way from one instant to the next. */
 static double step_x(const struct picture *picture, uint32_t rank, double part) {
     double next = rank + 1 < picture->instant_count ? picture->places[rank + 1] : picture->places[rank] + 20;
     return picture->plot.x + picture->places[rank] + part * (next - picture->places[rank]);
@@ -141,8 +143,10 @@ static void choose_rows(struct picture *picture) {
     }
 }
 
-/* Instants are far enough apart for each label to fit before the next one in its row. Remaining width is shared out.
- * If there is not enough, all of them move closer and labels are shortened. */
+/*
+ * Spaces the instants so that each label fits before the next one in its row, and shares out any remaining width. If
+ * the plot is too narrow, the instants move closer together and labels are shortened.
+ */
 static void place_instants(struct picture *picture) {
     enum { LEAST = 8 };
     const struct witness *witness = picture->witness;
@@ -172,7 +176,10 @@ static double bar_y(const struct picture *picture, uint32_t bar) {
     return top + (picture->row_height + LABEL_HEIGHT - BAR_HEIGHT) / 2;
 }
 
-/* Each operation takes effect after the previous one, within its bar. Several in the same step are evenly spaced. */
+/*
+ * Each operation takes effect after the previous one, within its bar. Operations between the same two instants are
+ * evenly spaced.
+ */
 static void place_points(struct picture *picture) {
     const struct witness *witness = picture->witness;
     uint32_t ordered[WITNESS_MOST_BARS], count = 0, steps[WITNESS_MOST_BARS];
@@ -292,7 +299,7 @@ static void draw_bar(const struct picture *picture, uint32_t index) {
     canvas_hover(canvas, shape, "%s: %s\n%s to %s", bar->client, bar->label, from, to);
 }
 
-/* With its own background, because the line of the order can be anywhere. */
+/* A label has its own background, because the line that shows the order can pass anywhere. */
 static void draw_label(const struct picture *picture, uint32_t index) {
     const struct witness_bar *bar = &picture->witness->bars[index];
     enum type_style style = is_marked(bar) ? TYPE_SMALL_STRONG : TYPE_AXIS;
@@ -386,7 +393,7 @@ void witness_draw(struct canvas *canvas, struct rect area, const struct witness 
     memcpy(bars, witness->bars, most * sizeof *bars);
     shown.bars = bars;
     shown.count = most;
-    do { /* if there is not enough room, the least important ones are left out first */
+    do { /* if there is not enough room, drops the least important bars first */
         witness_choose(&shown, most);
         picture.client_count = picture.row_count = 0;
         list_clients(&picture);

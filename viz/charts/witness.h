@@ -5,7 +5,7 @@
 #include "sim/check/witness.h"
 #include "viz/canvas/canvas.h"
 
-/* With NULL, or without bars, the picture says that no operation is impossible. */
+/* If `witness` is NULL or has no bars, the picture says that no operation is impossible. */
 void witness_draw(struct canvas *canvas, struct rect area, const struct witness *witness);
 double witness_height(const struct witness *witness); /* preferred height for its rows */
 

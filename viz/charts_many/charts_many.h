@@ -29,11 +29,13 @@ void over_seeds_draw(struct canvas *canvas, struct rect area, const struct many 
 
 enum { MANY_PANELS = 6 };
 
-/* Splits an area into `count` panels of equal size, next to or below each other, whichever fits best, and none
- * higher than `most`. */
+/*
+ * Splits an area into `count` equal panels, side by side or stacked, whichever fits best. No panel is higher than
+ * `most`.
+ */
 void many_panels(struct rect area, uint32_t count, double most, struct rect *panels);
 
-/* How many of `count` panels have room: if they are below each other, each one needs a useful height. */
+/* How many of `count` panels fit. Stacked panels each need a minimum height to be useful. */
 uint32_t many_panels_most(struct rect area, uint32_t count);
 
 /* An axis for all means and intervals of a metric within `low`..`high`. It starts at 0 if that leaves enough detail,
@@ -41,13 +43,13 @@ uint32_t many_panels_most(struct rect area, uint32_t count);
 struct chart_axis many_axis_for(const struct many_metric *metric, const char *title, double low, double high,
                                 bool *does_not_start_at_0);
 
-/* The smallest and largest finite end of all intervals; false if there is no value. */
+/* Finds the smallest and largest finite interval ends. Returns false if there is no value. */
 bool many_range(const struct many *many, const struct many_metric *metric, double *low, double *high);
 
 /* "write.latency.p99, whole run" */
 void many_title(const struct many_metric *metric, char *text, size_t size);
 
-/* "3.2 ms, 95%: 3.1 ms to 3.4 ms, 20 runs" */
+/* Formats a value as "3.2 ms, 95%: 3.1 ms to 3.4 ms, 20 runs". */
 void many_value_text(const struct many_metric *metric, const struct many_value *value, char *text, size_t size);
 
 /* The reason why there is nothing to show. */

@@ -37,7 +37,7 @@ static double end_room(struct canvas *canvas, uint32_t count, const struct many_
     return fmin(room, most);
 }
 
-/* Hollow: with these seeds, it cannot be distinguished from the first design. */
+/* A hollow mark means that these seeds cannot distinguish the design from the first one. */
 static void draw_row(const struct chart *chart, const struct many *many, const struct many_metric *metric,
                      uint32_t index, struct rect row, const struct names *names, double end) {
     struct canvas *canvas = chart->canvas;

@@ -40,7 +40,7 @@ static bool choose_axes(struct heat_map *map) {
     return second != UINT32_MAX;
 }
 
-/* The point at two positions; all other axes are at their first value. UINT32_MAX: it has no runs. */
+/* The point at these x and y positions, with all other axes at their first value. UINT32_MAX if it has no runs. */
 static uint32_t point_at(const struct heat_map *map, uint32_t x, uint32_t y) {
     uint32_t places[MANY_MOST_AXES] = {0};
     places[map->x_axis] = x;
@@ -138,7 +138,7 @@ void heat_map_draw(struct canvas *canvas, struct rect area, const struct many *m
     char title[160], note[200];
     many_title(map.metric, title, sizeof title);
     describe(&map, note, sizeof note);
-    if (canvas_measure(canvas, TYPE_BODY, note) > area.width - SCALE_ROOM) { /* the scale is beside it */
+    if (canvas_measure(canvas, TYPE_BODY, note) > area.width - SCALE_ROOM) { /* the colour scale is beside the note */
         snprintf(note, sizeof note, "mean");
     }
     const struct many_axis *x = &many->axes[map.x_axis], *y = &many->axes[map.y_axis];

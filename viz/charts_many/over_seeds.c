@@ -16,7 +16,7 @@ static bool has_values(const struct many_value *value) {
     return value->runs > 0 && value->values != NULL;
 }
 
-/* At most MOST_STEPS steps, each of them exact; if there are many runs, an even selection. */
+/* Builds at most MOST_STEPS steps, each of them exact. If there are more runs, they are sampled evenly. */
 static size_t make_steps(const struct many_value *value, double end, double shift, struct fact_point *points) {
     size_t steps = value->runs < MOST_STEPS ? value->runs : MOST_STEPS, used = 0;
     double before = 0;
@@ -138,7 +138,7 @@ void over_seeds_draw(struct canvas *canvas, struct rect area, const struct many 
         key[i].ink = ink_of_series(i);
         fill_key(many, metric, shown[i], &key[i]);
     }
-    /* Beside the curves, which rise from 0 to 100% between the smallest and the largest value. */
+    /* The legend goes beside the curves, which rise from 0 to 100% between the smallest and the largest value. */
     bool is_free_left = axis_place(&chart.x, low) > 1 - axis_place(&chart.x, high);
     chart_key(&chart, key, count, is_free_left ? KEY_TOP_LEFT : KEY_BOTTOM_RIGHT);
     hover_columns(&chart, many, metric, shown, count);

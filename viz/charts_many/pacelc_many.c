@@ -54,7 +54,7 @@ static struct fact_range range_at(const struct many_metric *metric, uint32_t poi
 void pacelc_many_draw(struct canvas *canvas, struct rect area, const struct many *many,
                       const struct many_choice *choice) {
     enum { NAME = 200 };
-    (void)choice; /* the label always uses its own metrics */
+    (void)choice; /* the PACELC chart always uses the same metrics */
     const struct many_metric *served = many_metric(many, "side.availability", "partition"),
                              *stale = many_metric(many, "read.stale.share", "connected"),
                              *latency = many_first(many, latencies, "connected");

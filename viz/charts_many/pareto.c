@@ -46,7 +46,7 @@ static bool differs(const struct many *many, const struct many_metric *metric) {
     return least != NULL && most->mean > least->mean && (!isfinite(most->low) || most->low > least->high);
 }
 
-/* The first of the named metrics that differs, or else the first that exists; never `other`. */
+/* The first named metric that differs between the points, or else the first that exists. Never returns `other`. */
 static const struct many_metric *first_that_differs(const struct many *many, const char *const *names,
                                                     const char *window, const struct many_metric *other) {
     const struct many_metric *first = NULL;
@@ -61,7 +61,7 @@ static const struct many_metric *first_that_differs(const struct many *many, con
     return first;
 }
 
-/* Latency against its price: staleness, availability, or else another metric that differs. */
+/* Chooses latency and what is traded for it: staleness, availability, or else another metric that differs. */
 static void choose(const struct many *many, const struct many_choice *choice, const struct many_metric **x,
                    const struct many_metric **y) {
     const struct many_metric *asked[2] = {NULL, NULL};
@@ -77,7 +77,7 @@ static void choose(const struct many *many, const struct many_choice *choice, co
     *y = *x != NULL ? first_that_differs(many, costs, window, *x) : NULL;
 }
 
-/* Explains why there are no two metrics. */
+/* Explains why two metrics could not be found. */
 static void explain(const struct many *many, const struct many_choice *choice, char *why, size_t size) {
     const char *window = choice->window != NULL ? choice->window : "all";
     for (uint32_t i = 0; i < choice->metric_count && i < 2; i++) {
@@ -125,7 +125,7 @@ static int by_x(const void *a, const void *b) {
 
 /* ---- Drawing ---- */
 
-/* An unknown end extends to the edge of the plot; if both are unknown, there is no interval. */
+/* If one end of an interval is unknown, it extends to the edge of the plot. If both are unknown, nothing is drawn. */
 static void draw_whiskers(const struct chart *chart, const struct spot *spot, double x, double y) {
     const struct rect *plot = &chart->plot;
     struct pen pen = {.ink = INK_BLUE, .width = 1, .alpha = 0.6};
@@ -143,8 +143,10 @@ static void draw_whiskers(const struct chart *chart, const struct spot *spot, do
     canvas_unclip(chart->canvas);
 }
 
-/* To the right of its spot, or to the left, above or below, wherever there is no label or other spot; false if there
- * is no room. */
+/*
+ * Places a name to the right of its spot, or else to the left, above or below, clear of other labels and spots. Returns
+ * false if there is no room.
+ */
 static bool name_spot(const struct chart *chart, const struct spot *spots, uint32_t count, uint32_t index) {
     struct canvas *canvas = chart->canvas;
     const char *name = spots[index].point->name;
@@ -170,8 +172,10 @@ static bool name_spot(const struct chart *chart, const struct spot *spots, uint3
     return false;
 }
 
-/* As steps, because nothing was measured between two designs of the front, and a straight line would suggest a mixture
- * of both. Each step keeps the y value of the design that is better in x. */
+/*
+ * Draws the front as steps, because nothing was measured between two designs of the front, and a straight line would
+ * suggest a mixture of both. Each step keeps the y value of the design that is better in x.
+ */
 static void draw_front(const struct chart *chart, const struct spot *spots, uint32_t count, bool more_x_is_better) {
     struct fact_point *line = memory_new(2 * count + 1, sizeof *line);
     uint32_t length = 0;
@@ -258,7 +262,7 @@ void pareto_draw(struct canvas *canvas, struct rect area, const struct many *man
     static const char title[] = "Trade-off between two metrics";
     const struct many_metric *x, *y;
     choose(many, choice, &x, &y);
-    /* The metrics for which the comparison was made. */
+    /* Defaults to the comparison's own objectives. */
     if (x == NULL && choice->metric_count == 0 && many->objective_count == 2) {
         const char *const paid_first[] = {many->objectives[1], many->objectives[0]};
         const struct many_choice objectives = {paid_first, 2, choice->window};

@@ -12,7 +12,7 @@ enum { MOST_LINES = 6, MOST_DOTS = 400, MOST_NAMED = 12 };
 struct lines {
     const struct many *many;
     uint32_t x_axis;
-    uint32_t order[256]; /* order of the x axis's values, by number */
+    uint32_t order[256]; /* indices of the x axis's values, in numeric order */
     uint32_t place_count;
     uint32_t line_count, lines_in_all;
     uint32_t first_points[MOST_LINES]; /* one point of each line */
@@ -22,7 +22,7 @@ static bool is_quantity(const struct many_axis *axis) {
     return axis->count > 0 && !isnan(axis->numbers[0]);
 }
 
-/* The numeric axis with the most values, or else the first one, as the x axis. */
+/* Chooses the x axis: the numeric axis with the most values, or else the first axis. */
 static uint32_t choose_x(const struct many *many) {
     uint32_t chosen = 0, best = 0;
     for (uint32_t a = 0; a < many->axis_count; a++) {
@@ -98,7 +98,7 @@ static double x_of(const struct lines *lines, uint32_t rank) {
     return is_quantity(axis) ? axis->numbers[lines->order[rank]] : rank;
 }
 
-/* Single runs as faint dots behind the mean, if they are few enough to be distinguished. */
+/* Draws individual runs as faint dots behind the mean, if there are few enough to tell apart. */
 static void draw_runs(const struct chart *chart, const struct many_value *value, double x, enum ink ink) {
     for (size_t i = 0; i < value->runs && value->values != NULL && value->runs <= MOST_DOTS; i++) {
         double y = chart_y(chart, value->values[i]);
@@ -148,7 +148,7 @@ static double draw_line(const struct chart *chart, const struct lines *lines, co
     for (uint32_t i = 0; i < lines->place_count; i++) {
         ys[line * lines->place_count + i] = chart_y(chart, mean[i].y);
     }
-    /* A line on top of an equal one is dashed, and has rings around the other's dots. */
+    /* A line that coincides with an earlier one is dashed, and its dots are rings around the earlier line's dots. */
     uint32_t same = count_same(ys, lines->place_count, line);
     struct pen pen = pen_line(ink, 1.5);
     pen.dash = same > 0 ? 4 + 5.0 * same : 0;
@@ -220,7 +220,7 @@ static void draw_panel(struct canvas *canvas, struct rect area, const struct lin
         frame.x = x_axis_of(axis, lines);
         frame.places = places;
     }
-    if (lines->place_count <= MOST_NAMED || !is_quantity(axis)) { /* if there are few values, labels exactly those */
+    if (lines->place_count <= MOST_NAMED || !is_quantity(axis)) { /* with few values, each gets its own label */
         frame.names = names;
         frame.name_count = lines->place_count;
     }

@@ -5,7 +5,7 @@
 #include <cairo-svg.h>
 #include <pango/pangocairo.h>
 
-#define DYNLOAD_LIBRARY "libpangocairo-1.0.so.0" /* the functions of its dependencies are found through it */
+#define DYNLOAD_LIBRARY "libpangocairo-1.0.so.0" /* its dependencies' functions are found through it too */
 
 DYNLOAD(void, cairo_arc, (cairo_t * cr, double xc, double yc, double radius, double angle1, double angle2),
         (cr, xc, yc, radius, angle1, angle2))

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 void *dynload_find(const char *library, const char *name) {
-    /* If it is already loaded, this only increases its use count. */
+    /* If the library is already loaded, this only increases its use count. */
     void *handle = dlopen(library, RTLD_NOW | RTLD_LOCAL);
     void *function = handle != NULL ? dlsym(handle, name) : NULL;
     if (function == NULL) {

@@ -172,7 +172,7 @@ uint32_t many_choose(const struct many *many, const struct many_choice *choice, 
             }
         }
     }
-    if (ranked_count == 0 && many->objective_count > 0) { /* the metrics for which the comparison was made */
+    if (ranked_count == 0 && many->objective_count > 0) { /* the comparison's own objectives */
         const struct many_choice objectives = {many->objectives, many->objective_count, choice->window};
         return many_choose(many, &objectives, metrics, most);
     }

@@ -58,7 +58,7 @@ struct many_failure {
 
 struct many_point {
     const char *name; /* "w=2, r=1", preceded by its path if there are several scenarios; "" if nothing varies */
-    uint32_t *places; /* by axis: index of its value; NULL for designs */
+    uint32_t *places; /* for each axis, the index of this point's value; NULL for designs */
     uint64_t runs, holds, violated, inconclusive, crashed;
     bool is_dominated; /* another design is better in one metric and no worse in the other */
     const struct many_check *checks;
@@ -71,7 +71,7 @@ struct many_point {
 
 struct many {
     const char *title;             /* the scenario's title; for designs, "N designs" */
-    const char *question, *answer; /* the scenario's answer, or NULL */
+    const char *question, *answer; /* the scenario's question and answer, or NULL */
     const char *source;            /* describes the runs: "20 runs at each of 6 points" */
     struct many_axis *axes;
     uint32_t axis_count;
@@ -104,7 +104,7 @@ const struct many_metric *many_metric(const struct many *many, const char *name,
 /* The point with these indices on all axes; UINT32_MAX: it has no runs. */
 uint32_t many_point_at(const struct many *many, const uint32_t *places);
 
-/* Number of runs over all points that have a value of it. */
+/* The number of runs, over all points, that have a value for the metric. */
 size_t many_metric_runs(const struct many *many, const struct many_metric *metric);
 
 /* ---- Selection ---- */
@@ -116,8 +116,10 @@ struct many_choice {
     const char *window; /* NULL: "all" */
 };
 
-/* The metrics to show: the requested ones, or by default those that most questions are about, starting with the ones
- * that differ most between the points. Returns their number, at most `most`. */
+/*
+ * Chooses the metrics to show: the requested ones, or else the commonly used ones, starting with those that differ most
+ * between the points. Returns their number, at most `most`.
+ */
 uint32_t many_choose(const struct many *many, const struct many_choice *choice, const struct many_metric **metrics,
                      uint32_t most);
 

@@ -18,7 +18,7 @@ static double number(const cJSON *item) {
     return cJSON_IsNumber(item) ? item->valuedouble : (double)NAN;
 }
 
-/* A count from a file that may have been edited. */
+/* Reads a count defensively, because the file may have been edited. */
 static uint64_t count_of(const cJSON *item) {
     double value = number(item);
     return value >= 0 && value < 1e15 ? (uint64_t)value : 0;
@@ -33,7 +33,7 @@ static void take_estimate(const cJSON *array, double *value, double *low, double
     *high = isnan(*high) ? (double)INFINITY : *high;
 }
 
-/* Length of the common start of all designs' names, up to a space. It can be left out. */
+/* The length of the prefix that all designs' names share, up to a space. Labels can omit it. */
 static size_t common_start(const cJSON *designs) {
     const char *first = cJSON_GetStringValue(member(cJSON_GetArrayItem(designs, 0), "name"));
     size_t common = first != NULL ? strlen(first) : 0;
@@ -148,7 +148,7 @@ static struct many_metric *metric_of(struct many *many, const char *name, const 
     return metric;
 }
 
-/* Metrics from other windows that decide the PACELC label. */
+/* Reads the metrics from other windows that decide the PACELC label. */
 static void take_decisive(struct many *many, const cJSON *designs, uint32_t most) {
     uint32_t point = 0;
     const cJSON *design, *entry;

@@ -24,7 +24,7 @@ struct report {
 
 /* ---- Head ---- */
 
-/* The next violation by time; equal times are in the order of the checks. `after` NULL: the first. */
+/* The next violation in time after `after`, or the first if `after` is NULL. Ties follow the order of the checks. */
 static const struct run_check *next_violation(const struct run *run, const struct run_check *after) {
     const struct run_check *next = NULL;
     for (uint32_t i = 0; i < run->check_count; i++) {

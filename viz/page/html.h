@@ -13,7 +13,7 @@ struct html_source {
 
 void html_report(const struct html_source *source, struct text *out);
 
-/* The story of a run, its timeline, and the cause of its first violation, as a part of another page. */
+/* Writes a run's story, its timeline, and the cause of its first violation, for use inside another page. */
 void html_excerpt(struct run *run, struct text *out);
 
 #endif

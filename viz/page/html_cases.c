@@ -44,7 +44,7 @@ static const char *const state_classes[CASE_STATE_COUNT] = {[CASE_PASSED] = "hol
                                                             [CASE_SKIPPED] = "faint",
                                                             [CASE_UNREADABLE] = "violated"};
 
-/* The state of a scenario with several cases: failures take precedence, and skipped cases come last. */
+/* Combines the states of a scenario's cases: a failure ranks highest, and a skipped case lowest. */
 static enum case_state worse(enum case_state a, enum case_state b) {
     static const int rank[CASE_STATE_COUNT] = {
         [CASE_SKIPPED] = 0, [CASE_PASSED] = 1, [CASE_INCONCLUSIVE] = 2, [CASE_FAILED] = 3, [CASE_UNREADABLE] = 4};
@@ -286,7 +286,7 @@ void html_hunt_begin(const struct html_hunt *hunt, struct text *out) {
 
 void html_hunt_prey(const struct html_prey *prey, bool is_first, struct text *out) {
     char heading[160];
-    /* The details for this run are below; the fingerprint covers many runs. */
+    /* The heading uses only the start of the fingerprint, which many runs share. This run's details follow below. */
     snprintf(heading, sizeof heading, "Seed %" PRIu64 ": %.*s", prey->seed, (int)strcspn(prey->fingerprint, ":"),
              prey->fingerprint);
     page_section(out, is_first ? "first-error" : NULL, heading);

@@ -48,11 +48,11 @@ void html_check_report(const char *model, const struct html_history *histories, 
 struct html_prey {
     uint64_t seed, seeds; /* the lowest seed that fails in this way, and the number of such seeds */
     const char *fingerprint, *detail;
-    const char *drawn;   /* one per line: what the seed drew */
+    const char *drawn;   /* the random choices made for this seed, one per line */
     const char *path;    /* path of the scenario that reproduces the failure */
-    const char *folder;  /* folder of the program, as at the start of a command line: "./" */
+    const char *folder;  /* prefix for the program in printed commands: "./" */
     const char *options; /* options that every command with this scenario needs: " --plugin mine.so", or "" */
-    struct run *run;     /* a run of that scenario, for its story and pictures; NULL: leaves them out */
+    struct run *run;     /* a run of that scenario, for its story and pictures; NULL: omit them */
 };
 
 struct html_hunt {

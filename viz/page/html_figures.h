@@ -9,7 +9,7 @@ typedef void (*whole_run_chart)(struct canvas *canvas, struct rect area, const s
 
 void figure_of_run(struct text *out, const struct facts *facts, whole_run_chart draw, double width, double height,
                    const char *title);
-/* A figure whose halves are below each other on a phone; `narrow` is its height there. */
+/* A figure whose two halves are stacked on a phone; `narrow` is its height there. */
 void figure_tall(struct text *out, const struct facts *facts, whole_run_chart draw, double height, double narrow,
                  const char *title);
 void figure_timeline(struct text *out, const struct facts *facts, double height);

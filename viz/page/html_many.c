@@ -74,7 +74,7 @@ static void draw_many(struct canvas *canvas, struct rect area, const void *conte
     drawing->draw(canvas, area, drawing->many, drawing->choice);
 }
 
-/* `narrow`: its height on a phone, where panels are below each other. */
+/* `narrow` is the chart's height on a phone, where panels are stacked. */
 static void add_chart(const struct report *report, many_chart draw, const struct many_choice *choice, double height,
                       double narrow, const char *title) {
     struct many_drawing drawing = {draw, report->many, choice};

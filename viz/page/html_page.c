@@ -58,7 +58,7 @@ static const char styles[] =
     "td:last-child:not([data-v]):not([class]):not(:first-child){min-width:15em}}"
     ".many{columns:2;column-gap:28px}figure,tr,h2,h3{break-inside:avoid}h2,h3{break-after:avoid}";
 
-/* Paper cannot scroll, and its text is dark. */
+/* Styles for printing: nothing scrolls, and text is dark. */
 static const char print_styles[] =
     "body{max-width:none;padding:0;font-size:12px}table{font-size:10px}#tip{display:none!important}"
     ".pair{grid-template-columns:1fr 1fr}"
@@ -78,7 +78,7 @@ static void add_ink_classes(struct text *out) {
 
 /* ---- Script ---- */
 
-/* Shows the value below the pointer, and sorts columns. The page can be read without it. */
+/* Shows a tooltip with the value under the pointer, and sorts columns. The page is readable without this script. */
 static const char script[] =
     "'use strict';"
     "const tip=document.getElementById('tip');"
@@ -89,7 +89,7 @@ static const char script[] =
     "const w=tip.offsetWidth,h=tip.offsetHeight;"
     "tip.style.left=Math.max(4,Math.min(e.clientX+14,innerWidth-w-4))+'px';"
     "tip.style.top=Math.max(4,Math.min(e.clientY+16,innerHeight-h-4))+'px'});"
-    /* Scrolling, leaving the page or switching windows hides the value below the pointer. */
+    /* Scrolling, leaving the page or switching windows hides the tooltip. */
     "const hide=()=>{tip.style.display='none'};"
     "addEventListener('scroll',hide,true);addEventListener('blur',hide);addEventListener('keydown',hide);"
     "document.documentElement.addEventListener('pointerleave',hide);"

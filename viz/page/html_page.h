@@ -13,7 +13,7 @@ enum { PAGE_MOST_BYTES = 3000000 };
 
 enum { PAGE_WIDTH = 1080, PAGE_HALF = 526, PAGE_NARROW = 352 }; /* widths of figures; narrow: on a phone */
 
-/* The policy guarantees that a page makes no network requests. */
+/* This content security policy guarantees that a page makes no network requests. */
 #define PAGE_POLICY "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
 
 void page_begin(struct text *out, const char *title);
@@ -23,13 +23,13 @@ void page_text(struct text *out, const char *text); /* escapes the text */
 void page_paragraph(struct text *out, const char *class, const char *text);
 void page_pre(struct text *out, const char *text, size_t most); /* shows at most `most` bytes of it */
 
-/* The title, and below it the question (or NULL) and the author's answer (or NULL). */
+/* Writes the title, and below it the question and the author's answer, either of which may be NULL. */
 void page_head(struct text *out, const char *title, const char *question, const char *answer);
 
 /* The origin of a page: "trace ..., spacelike 0.1, release gcc 12, 1.2 s on this machine", and the command that
  * repeats it. */
 struct page_origin {
-    const char *folder; /* folder of the program, as at the start of a command line: "./"; NULL: none */
+    const char *folder; /* prefix for the program in printed commands: "./"; NULL: none */
     const char *command;
     const char *version, *build;
     double wall_s;
@@ -42,7 +42,7 @@ struct page_link {
 };
 void page_contents(struct text *out, const struct page_link *links, uint32_t count);
 
-/* A section with a heading; `id` for links, or NULL. */
+/* Begins a section with a heading. `id` is its link target, or NULL. */
 void page_section(struct text *out, const char *id, const char *heading);
 void page_section_end(struct text *out);
 
@@ -55,8 +55,10 @@ void page_cell_verdict(struct text *out, enum verdict verdict);
 void page_row_end(struct text *out);
 void page_table_end(struct text *out);
 
-/* A picture on the page. It is drawn twice, because on a phone the scaled-down picture would be unreadable.
- * `narrow`: its height on a phone; 0: draws it only once, because it is large. */
+/*
+ * A picture on the page. It is drawn twice, for wide screens and for phones, because a scaled-down copy would be
+ * unreadable. `narrow` is its height on a phone; 0 means that the picture is large and is drawn only once.
+ */
 struct page_figure {
     double width, height, narrow;
     const char *title; /* alternative text, for screen readers */

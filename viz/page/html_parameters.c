@@ -8,7 +8,7 @@
 
 enum { MOST_ROWS = 400 };
 
-/* "150ms" without its quotes; lists and objects are unchanged. */
+/* Writes a string value such as "150ms" without its quotes. Lists and objects are unchanged. */
 static void add_value(const cJSON *given, const char *preset, struct text *out) {
     cJSON *parsed = given == NULL ? cJSON_Parse(preset) : NULL;
     const cJSON *value = given != NULL ? given : parsed;

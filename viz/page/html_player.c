@@ -26,7 +26,7 @@ static const char section[] =
     "border:1px solid var(--line);border-radius:6px;background:var(--area);color:inherit;cursor:pointer}"
     "@media print{#play{display:none}}</style>\n";
 
-/* The laboratory opens from an address that exists only on this page, so it needs no other file. */
+/* The laboratory opens from a blob URL, so the page needs no other file. */
 static const char script[] =
     "'use strict';{"
     "const part=id=>JSON.parse(document.getElementById(id).textContent),player=document.getElementById('player');"
@@ -42,7 +42,7 @@ static const char policy[] =
     "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; "
     "worker-src blob:; frame-src blob:; img-src data: blob:";
 
-/* Copies `*from` up to `mark`, and moves it past the mark. */
+/* Copies the text from `*from` up to `mark`, and advances `*from` past the mark. */
 static void copy_until(struct text *out, const char **from, const char *mark) {
     const char *found = strstr(*from, mark);
     size_t length = found != NULL ? (size_t)(found - *from) : strlen(*from);

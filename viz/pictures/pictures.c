@@ -30,7 +30,8 @@ static void draw_bar(struct canvas *canvas, struct rect area, const struct pictu
     }
     char seed[48];
     snprintf(seed, sizeof seed, "seed %llu", (unsigned long long)facts->seed);
-    if (right - canvas_measure(canvas, TYPE_BODY, seed) > area.x + area.width * 0.3) { /* the title comes first */
+    /* show the seed only if it leaves room for the title */
+    if (right - canvas_measure(canvas, TYPE_BODY, seed) > area.x + area.width * 0.3) {
         drawn = canvas_text(canvas, right, middle, ANCHOR_END, TYPE_BODY, INK_FAINT, seed);
     }
     canvas_text_within(canvas, area.x, middle, drawn.x - 20 - area.x, ANCHOR_START, TYPE_TITLE, INK_TEXT, facts->title);

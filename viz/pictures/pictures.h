@@ -6,7 +6,7 @@
 #include "viz/charts/waterfall.h"
 #include "viz/charts/witness.h"
 
-/* Data that a picture needs. If it needs none of it, a stored run's files are enough. */
+/* The data that a picture needs. If it needs none of these, the files of a saved run are enough. */
 enum {
     PICTURE_NEEDS_MOMENT = 1,
     PICTURE_NEEDS_SLICE = 2,

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LEAST_WAITING = 10 }; /* fewer may be in progress by chance */
+enum { LEAST_WAITING = 10 }; /* fewer calls than this may be in progress by chance */
 
 /* ---- Counters at a given time of a run ---- */
 
@@ -73,7 +73,7 @@ static double seconds_of(const struct architecture *architecture) {
     return fact_seconds(architecture->until - architecture->from);
 }
 
-/* If a system depends on another one in several ways, this counts as one call. */
+/* Several dependencies between the same two systems count as one call. */
 static struct architecture_call *call_between(struct architecture *architecture, uint32_t from, uint32_t to) {
     for (uint32_t i = 0; i < architecture->call_count; i++) {
         if (architecture->calls[i].from == from && architecture->calls[i].to == to) {
@@ -130,8 +130,10 @@ static double add_operations(struct architecture_call *call, const struct archit
     return time;
 }
 
-/* Open operations are not part of any share of successes. By Little's law, `usual` operations are in progress at a
- * time. */
+/*
+ * Notes the operations that still wait, because the success rate does not include them. By Little's law, `usual`
+ * operations are normally in progress.
+ */
 static void add_waiting(struct architecture_part *clients, const struct architecture_call *call, double usual) {
     char value[AXIS_LABEL_BYTES];
     if (call->waiting >= LEAST_WAITING) {
@@ -244,7 +246,7 @@ static void add_model_note(struct architecture_part *part, const struct architec
     }
 }
 
-/* For cores with service times: the share of time that they were busy. */
+/* For a system with service times, adds the share of time that its cores were busy. */
 static void add_busy(struct architecture_part *part, const struct architecture *architecture, const struct run *run,
                      const struct architecture_reading *before, const struct architecture_reading *after) {
     double busy = 0, cores = 0;

@@ -19,7 +19,7 @@ struct architecture_part { /* the clients of a workload, or a system */
     const struct moment_look *looks; /* states of its nodes at the end; NULL: clients */
     uint32_t first_node, count;      /* nodes or clients */
     double served;                   /* successful replies per second */
-    double asked;                    /* finished calls to it per second */
+    double asked;                    /* calls to this part that finished, per second */
     bool is_saturated;               /* its cores were busy all the time */
     struct architecture_note notes[ARCHITECTURE_MOST_NOTES];
     uint32_t note_count;
@@ -51,20 +51,25 @@ void architecture_reading_free(struct architecture_reading *reading);
 struct architecture *architecture_between(const struct run *run, const struct architecture_reading *before,
                                           const struct architecture_reading *after);
 
-/* The architecture of a finished run in the second before `moment`; -1: in the whole run. The run is repeated up to the
- * start of that part, because its counters only have totals. */
+/*
+ * The architecture of a finished run in the second before `moment`, or over the whole run if `moment` is -1. The run is
+ * repeated up to the start of that period, because its counters hold only totals.
+ */
 struct architecture *architecture_of_run(const struct run *run, sim_time moment);
 void architecture_free(struct architecture *architecture);
 
-/* True if 1% of the calls fail or (by Little's law) they take longer than a second. */
+/* True if the calls take longer than a second (by Little's law). */
 bool architecture_waits(const struct architecture_call *call);
+/* True if at least 1% of the calls fail. */
 bool architecture_fails(const struct architecture_call *call);
 
-/* True if the trouble begins here: calls to this part fail or wait, but its own calls do not. A saturated system does
- * not read its replies in time, so its waiting calls do not count against a system that replies to them. */
+/*
+ * True if this part causes the trouble: calls to it fail or wait, but its own calls do not. A saturated system is slow
+ * to read its replies, so its waiting calls are not blamed on the system that it calls.
+ */
 bool architecture_is_cause(const struct architecture *architecture, uint32_t part);
 
-/* "12%", but "0.31%", "99.95%" and "< 0.1%"; returns `text`. */
+/* Formats a share with as many digits as it needs: "12%", "0.31%", "99.95%" or "< 0.1%". Returns `text`. */
 const char *architecture_print_share(char *text, size_t size, double share);
 
 #endif

@@ -49,8 +49,10 @@ void trace_slice_causal_past(const struct trace_slice *slice, sim_time *horizons
         sorted[i] = &slice->transits[i];
     }
     qsort(sorted, slice->transit_count, sizeof *sorted, later_arrival_first);
-    /* Goes back from the latest arrival. If an arrival is in the past, so is everything that its sender did before
-     * sending. */
+    /*
+     * Works backwards from the latest arrival. If an arrival is in the causal past, so is everything that its sender
+     * did before sending.
+     */
     for (uint32_t i = 0; i < slice->transit_count; i++) {
         const struct message_transit *transit = sorted[i];
         if (transit->fate == FATE_ARRIVES && transit->ends <= known[transit->to]) {

@@ -55,7 +55,7 @@ static void take_operations(struct facts *excerpt, const struct facts *facts, si
     excerpt->operation_count = count;
 }
 
-/* An instant stays one. A fault that only touches the edge of the part is left out. */
+/* An instantaneous fault stays instantaneous. A fault that only touches the edge of the excerpt is left out. */
 static void take_faults(struct facts *excerpt, const struct facts *facts, sim_time from, sim_time until) {
     excerpt->faults = memory_new(facts->fault_count, sizeof *excerpt->faults);
     excerpt->fault_count = 0;
@@ -83,7 +83,7 @@ static void take_leaderships(struct facts *excerpt, const struct facts *facts, s
     }
 }
 
-/* Stale reads are only known per bucket. A part shorter than a few buckets leaves them out. */
+/* Stale reads are only counted per bucket, so an excerpt shorter than a few buckets leaves them out. */
 static void take_stale_reads(struct facts *excerpt, const struct facts *facts, sim_time from, sim_time until) {
     double width = facts->stale_count > 0 ? (double)facts->duration / facts->stale_count : 0;
     double length = (double)(until - from);

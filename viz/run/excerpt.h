@@ -1,5 +1,7 @@
-/* A part of a run as separate facts, with times that count from its start. So the charts of whole runs can also show
- * a second or a microsecond. */
+/*
+ * An excerpt of a run, as its own facts, with times that count from the excerpt's start. This lets charts for whole
+ * runs show a single second or microsecond.
+ */
 #ifndef VIZ_RUN_EXCERPT_H
 #define VIZ_RUN_EXCERPT_H
 

@@ -24,7 +24,10 @@ static void name_side(const struct run *run, const struct partition_side *side, 
     }
 }
 
-/* Takes the kind of operation that this side served worst; false: it received no operations while it was up. */
+/*
+ * Uses the kind of operation that this side served worst. Returns false if the side received no operations while it was
+ * up.
+ */
 static bool take_side(const struct run *run, const struct partition_side *from, struct fact_side *side) {
     bool is_asked = false;
     side->served.value = 1;
@@ -57,7 +60,10 @@ static void take_sides(struct fact_pacelc *fact, const struct run *run, const st
     }
 }
 
-/* Takes the latency of reads, which may be stale in exchange for speed; without reads, that of other operations. */
+/*
+ * Uses the latency of reads, because reads can trade freshness for speed. If there are no reads, uses the other
+ * operations.
+ */
 static void take_latency(struct fact_pacelc *fact, const struct run *run, const struct window *connected) {
     static const char *const kinds[][2] = {{"read", "reads"}, {"write", "writes"}, {"append", "appends"}};
     fact->latency = unknown;

@@ -21,7 +21,7 @@ struct fact_node {
 struct fact_fault {
     const char *name;
     enum fault_kind kind;
-    sim_time from, until; /* ends with the run if the fault never ended */
+    sim_time from, until; /* `until` is the end of the run if the fault never ended */
     uint64_t touched;
     char what[80]; /* its effect: "4.24 k messages stopped"; "": unknown */
 };
@@ -48,12 +48,12 @@ struct fact_range {
 
 struct fact_side { /* one side of a partition */
     char nodes[64];
-    struct fact_range served; /* share of the kind of operation that it served worst, with its 95% interval */
+    struct fact_range served; /* success rate of its worst-served kind of operation, with a 95% interval */
 };
 
 struct fact_message { /* a message type, of clients or of a system's model */
     const char *name;
-    uint32_t family; /* a type and its replies: "raft.vote" and "raft.vote_reply" */
+    uint32_t family; /* shared by a type and its replies: "raft.vote" and "raft.vote_reply" */
     bool is_answer;
 };
 
@@ -65,8 +65,8 @@ struct fact_pacelc {
     char partition_why[384], else_why[384];
     struct fact_side sides[FACT_MOST_SIDES]; /* the worst-served side comes first */
     uint32_t side_count;
-    struct fact_range stale;   /* share of the reads, without a partition, with its 95% interval */
-    struct fact_range latency; /* seconds, without a partition: p50, and up to p99 */
+    struct fact_range stale;   /* share of stale reads without a partition, with its 95% interval */
+    struct fact_range latency; /* latency without a partition, s: p50, with a range up to p99 */
     const char *latency_of;    /* "reads" */
 };
 
@@ -83,7 +83,7 @@ struct facts {
     const char *question; /* or NULL */
     uint64_t seed;
     sim_time duration, warmup;
-    sim_time begins; /* for an excerpt, its start within the run, from which its times count; else 0 */
+    sim_time begins; /* an excerpt's start within the run, from which its times count; otherwise 0 */
     enum verdict verdict;
     const char *const *regions;
     uint32_t region_count;
@@ -93,7 +93,7 @@ struct facts {
     struct fact_node *nodes;
     uint32_t node_count;
     uint32_t client_count;
-    const uint32_t *client_regions; /* one per client; NULL: none has one */
+    const uint32_t *client_regions; /* region of each client; NULL: no client has a region */
     struct fact_fault *faults;      /* ordered by start */
     uint32_t fault_count;
     struct fact_phase *phases; /* phases of the scenario; these and all times below count from the start of the run */
@@ -111,7 +111,7 @@ struct facts {
     uint32_t consistency_count;
     double stale_share;
     bool has_stale_share; /* there were reads to judge */
-    bool has_staleness;   /* their staleness is known too */
+    bool has_staleness;   /* the age of stale reads is known too */
     double staleness_p99_s, staleness_most_s, versions_most;
     bool has_violation;    /* a check is violated, maybe as expected */
     const char *violation; /* explanation of the first violation, with its evidence; NULL: unknown */
@@ -120,18 +120,20 @@ struct facts {
     struct fact_message *messages; /* all types that can occur, always in the same order */
     uint32_t message_count;
     const struct disseminations *disseminations; /* NULL: unknown */
-    struct fact_budget *budgets; /* for workloads with an objective; none: there are none, or it is unknown */
+    struct fact_budget *budgets; /* one per workload with an objective; empty if there are none, or if unknown */
     uint32_t budget_count;
     struct story story;
 };
 
 /* The run must outlive its facts. Judgements that are only made on request, such as PACELC, are made now. */
 struct facts *facts_of_run(struct run *run);
-/* The facts of a run that was only prepared: title, times, nodes and clients. The caller adds the others from
- * elsewhere. */
+/*
+ * The facts of a run that has been prepared but not started: title, times, nodes and clients. The caller adds the
+ * others from elsewhere.
+ */
 struct facts *facts_of_prepared(const struct run *run);
 
-/* The consistency of a staleness workload at its offsets, by the metrics of the whole run. */
+/* Looks up a metric of the whole run. Used to get the consistency of a staleness workload at each of its offsets. */
 typedef bool (*fact_metric)(const void *context, const char *name, double *value);
 void facts_take_staleness(struct facts *facts, fact_metric metric, const void *context);
 void facts_take_consistency(struct facts *facts, const struct scenario *scenario, fact_metric metric,
@@ -150,11 +152,16 @@ double fact_seconds(sim_time time);
 enum fact_group { GROUP_READS, GROUP_WRITES, GROUP_COUNT };
 enum fact_group fact_group_of(uint8_t kind);
 enum ink fact_group_ink(enum fact_group group);
-/* "reads"; "writes", or "increments", "appends", "requests" if the run has only those. NULL: the run has none. */
+/*
+ * The name of a group: "reads" or "writes", or "increments", "appends" or "requests" if the run has only that kind.
+ * NULL if the run has no operations in the group.
+ */
 const char *fact_group_name(const struct facts *facts, enum fact_group group);
 
-/* Latencies in seconds of the operations that succeeded, by their invocation; those of the warm-up only with
- * `with_warmup`. free() the result. */
+/*
+ * The latencies of successful operations in seconds, by invocation time. The warm-up is included only with
+ * `with_warmup`. free() the result.
+ */
 struct sample *fact_latencies(const struct facts *facts, enum fact_group group, bool with_warmup, size_t *count);
 
 /* Outcomes of the operations invoked in each of `columns` equal parts of from..until. free() the result. */
@@ -170,7 +177,7 @@ double *fact_stale_rates(const struct facts *facts, struct slices slices);
 const char *fact_verdict(const struct facts *facts, enum ink *ink);
 /* A note if the run holds because an expected violation took place. NULL: no note. */
 const char *fact_verdict_note(const struct facts *facts);
-/* The same in each slice of the whole run. */
+/* The outcomes of the operations invoked in each slice of the whole run. */
 struct fact_outcomes *fact_slice_outcomes(const struct facts *facts, struct slices slices);
 
 bool fact_is_moment(const struct fact_fault *fault); /* whether it is instantaneous, such as a clock jump */

@@ -41,7 +41,7 @@ static bool is_same_look(const struct moment_look *a, const struct moment_look *
     return a->is_up == b->is_up && a->is_paused == b->is_paused && a->role == b->role;
 }
 
-/* The matrices are only allocated for the first cut, because they are large for a thousand nodes. */
+/* The matrices are not allocated until the first link is cut, because they are large for a thousand nodes. */
 static void show_cuts(struct fade *fade, const bool *cuts) {
     size_t bytes = (size_t)fade->node_count * fade->node_count * sizeof *cuts;
     if (cuts != NULL && fade->cuts_shown == NULL) {

@@ -10,10 +10,12 @@ struct fade;
 struct fade *fade_new(uint32_t node_count);
 void fade_free(struct fade *fade);
 
-/* Shows `moment`: anything that differs from the one before begins to fade. It can be drawn with the fading states
- * until the next call of either function. */
+/*
+ * Makes `moment` the current moment: anything that differs from the previous one begins to fade. `moment` can be drawn
+ * with its fading states until the next call of fade_show or fade_pass.
+ */
 void fade_show(struct fade *fade, struct moment *moment);
-/* Advances real time; true if something is still fading, or was until now. */
+/* Advances real time. Returns true if something is still fading, or has just finished. */
 bool fade_pass(struct fade *fade, double seconds);
 bool fade_is_on(const struct fade *fade);
 

@@ -8,7 +8,7 @@
 
 enum { MOST_MESSAGES = 1 << 17, MOST_STEPS_BACK = 64 };
 
-/* Also records this long before the part, because causes may be there. */
+/* Recording starts this long before the requested period, because causes may lie there. */
 static const sim_time prelude = 2 * SIM_SECOND;
 
 /* The message that an event delivered. */
@@ -25,7 +25,7 @@ struct search {
     uint32_t count;
     struct arrival *arrivals; /* by step */
     uint32_t arrival_count;
-    uint32_t open; /* all messages before it have arrived */
+    uint32_t open; /* all messages before this index have arrived */
 };
 
 /* ---- Recording ---- */
@@ -118,8 +118,10 @@ static const char *root_of(const struct step *step) {
     }
 }
 
-/* Goes back through waits for a core, a disk or a port, to the arrival or timer at the start. If a sync covers
- * several writes, the one that started it counts. */
+/*
+ * Traces back through waits for a core, a disk or a port, to the arrival or timer that started the work. If a sync
+ * covers several writes, the write that started it counts.
+ */
 static void find_cause(const struct search *search, uint32_t index) {
     struct caused_message *message = &search->messages[index];
     step_name name = search->senders[index];

@@ -1,6 +1,8 @@
-/* The causes of messages in a part of a run. To find them, the run is repeated up to that point with a recorder. The
- * cause of a message is the one whose arrival made its sender act, perhaps after waiting for a core or a disk. Other
- * causes have a name. */
+/*
+ * The causes of messages in a part of a run. To find them, the run is repeated up to that point with a recorder. A
+ * message's cause is the message whose arrival made the sender act, perhaps after a wait for a core or a disk. Any
+ * other cause, such as a timer, is described in words.
+ */
 #ifndef VIZ_RUN_MESSAGE_CAUSES_H
 #define VIZ_RUN_MESSAGE_CAUSES_H
 
@@ -22,14 +24,20 @@ struct message_causes {
     sim_time from, until; /* all messages sent in this part are known */
 };
 
-/* Free with message_causes_free. `options`: those of the displayed run; NULL if its progress function stops the run. */
+/*
+ * `options` are the options of the displayed run. Returns NULL if their progress function stops the run. Free with
+ * message_causes_free.
+ */
 struct message_causes *message_causes_new(const struct scenario *scenario, const struct run_options *options,
                                           sim_time from, sim_time until);
 void message_causes_free(struct message_causes *causes);
 
 /* The message that arrives at this node at this time, or would have if it had not been lost; MESSAGE_NONE: none. */
 uint32_t message_causes_find(const struct message_causes *causes, node_id to, sim_time ends);
-/* The next effect of `cause` after `index`; `index` MESSAGE_NONE: the first. MESSAGE_NONE: there is none. */
+/*
+ * The next effect of `cause` after `index`, or the first if `index` is MESSAGE_NONE. Returns MESSAGE_NONE if there is
+ * none.
+ */
 uint32_t message_causes_effect(const struct message_causes *causes, uint32_t cause, uint32_t index);
 
 #endif

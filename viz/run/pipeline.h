@@ -5,9 +5,11 @@
 
 #include "viz/run/tracer.h"
 
-/* Looks for a pipeline among `count` nodes, starting with `first`, in these messages, newest first. Fills `pipeline`
- * (with room for MOMENT_MOST_PIPELINE) in order; returns its length, or 0 if there is none with at least three
- * nodes. */
+/*
+ * Looks for a pipeline among the `count` nodes from `first` on, using the messages in `newest` (newest first). Fills
+ * `pipeline` (with room for MOMENT_MOST_PIPELINE) in order; returns its length, or 0 if there is none with at least
+ * three nodes.
+ */
 uint32_t pipeline_find(const struct message_transit *const *newest, uint32_t transit_count, node_id first,
                        uint32_t count, node_id *pipeline);
 

@@ -10,7 +10,7 @@ enum { KEPT_TRANSITS = 1 << 14, MOST_CHECKPOINTS = 64, LEAST_CHECKPOINTS = 4 };
 
 #define MOST_CHECKPOINT_BYTES ((size_t)256 << 20) /* for all checkpoints together */
 
-/* The state of the run at some time, to go back to. */
+/* A saved state of the run, used for seeking backwards. */
 struct checkpoint {
     struct snapshot *snapshot;
     struct tracer_notes *notes;
@@ -21,7 +21,7 @@ struct playback {
     const struct scenario *scenario;
     struct run *run;
     struct tracer *tracer;
-    sim_time now; /* the run stays at its last event, but the playback is at the requested time */
+    sim_time now; /* the requested time, which may be after the run's last event */
     /* Ordered by time; the first one is at the start, and is always kept. */
     struct checkpoint checkpoints[MOST_CHECKPOINTS];
     uint32_t checkpoint_count;
@@ -70,7 +70,7 @@ static void save_checkpoint(struct playback *playback) {
                             .events = world_events(playback->run->world)};
 }
 
-/* Removes later checkpoints, because data that the run records only at its end has been rolled back. */
+/* Restores a checkpoint and removes the later ones, because data that the run only appends to has been rolled back. */
 static void return_to(struct playback *playback, uint32_t index) {
     while (playback->checkpoint_count > index + 1) {
         drop_checkpoint(&playback->checkpoints[--playback->checkpoint_count]);
@@ -171,7 +171,7 @@ struct trace_slice *playback_slice(const struct playback *playback, sim_time unt
 /* ---- Inspection ---- */
 
 struct lines {
-    struct inspector base; /* first, because it is passed on as the inspector */
+    struct inspector base; /* must be first: the callbacks cast it to this struct */
     const struct cluster *cluster;
     node_id node;
     struct text *out;

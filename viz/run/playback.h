@@ -27,7 +27,7 @@ struct trace_slice *playback_slice(const struct playback *playback, sim_time unt
 /* The node's state, one "name: value" per line; nothing if the node is down. */
 void playback_inspect(const struct playback *playback, node_id node, struct text *out);
 
-/* The first armed timer of the node, or the one with this name, and when it is due; NULL: there is none. */
+/* Returns the node's first armed timer, or the timer with this name, and sets `due`. Returns NULL if there is none. */
 const char *playback_timer(const struct playback *playback, node_id node, const char *name, sim_time *due);
 bool playback_is_up(const struct playback *playback, node_id node);
 bool playback_is_paused(const struct playback *playback, node_id node);

@@ -18,7 +18,7 @@ static double number(const cJSON *item) {
     return cJSON_IsNumber(item) ? item->valuedouble : (double)NAN;
 }
 
-/* A count from a file that may have been edited. */
+/* Reads a count defensively, because the file may have been edited. */
 static uint64_t count_of(const cJSON *item) {
     double value = number(item);
     return value >= 0 && value < 1e15 ? (uint64_t)value : 0;
@@ -28,7 +28,7 @@ static void path_of(const struct saved_run *saved, const char *name, struct text
     text_add(path, "%s/%s", saved->folder, name);
 }
 
-/* The whole file, followed by a NUL. */
+/* Reads the whole file, and appends a NUL. */
 static bool read_file(const struct saved_run *saved, const char *name, struct text *bytes, struct text *error) {
     struct text path = {0};
     char part[65536];
@@ -74,7 +74,7 @@ static const char *next_word(const char *at, struct text *word) {
 
 static void take_replay(struct saved_run *saved, const char *replay) {
     struct text word = {0};
-    saved->sets = memory_new(strlen(replay) / 6 + 1, sizeof *saved->sets); /* " --set" takes 6 */
+    saved->sets = memory_new(strlen(replay) / 6 + 1, sizeof *saved->sets); /* each " --set" takes 6 bytes */
     for (const char *at = replay; (at = next_word(at, &word)) != NULL;) {
         bool is_set = strcmp(word.bytes, "--set") == 0, is_salt = strcmp(word.bytes, "--tie-salt") == 0;
         if (is_set || is_salt) {

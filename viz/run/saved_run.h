@@ -20,8 +20,10 @@ struct saved_run {
 struct saved_run *saved_run_read(const char *folder, struct text *error);
 void saved_run_free(struct saved_run *saved);
 
-/* `run` is only prepared, and provides the names and places of nodes. Both must outlive the facts; free them with
- * facts_free. On failure, returns NULL with a message that names the file and the line. */
+/*
+ * `run` is prepared but not started; it provides the names and places of nodes. `saved` and `run` must outlive the
+ * facts; free them with facts_free. On failure, returns NULL with a message that names the file and the line.
+ */
 struct facts *saved_run_facts(struct saved_run *saved, const struct run *run, struct text *error);
 
 #endif

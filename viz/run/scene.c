@@ -55,7 +55,7 @@ static void choose_event(struct scene *scene, const struct scene_wish *wish) {
     sim_time published;
     node_id publisher = tracer_last_probe(scene->tracer, &published);
     if (chosen_is_free && publisher != NODE_NONE && published == wish->at) {
-        /* A probe was published at exactly this time: the event caused the violation. */
+        /* A probe was published at exactly this time, so this event caused the violation. */
         slice->has_chosen = true;
         slice->chosen_node = publisher;
         slice->chosen_at = published;
@@ -82,8 +82,10 @@ static void choose_event(struct scene *scene, const struct scene_wish *wish) {
     }
 }
 
-/* With very many nodes, only messages that lead to the chosen event can be followed. So the slice goes back far
- * enough to contain a few dozen of them, however long that takes. */
+/*
+ * With very many nodes, only the messages that lead to the chosen event are readable. So the slice goes back far enough
+ * to contain a few dozen of them, however long it becomes.
+ */
 static void narrow_to_past(struct trace_slice *slice) {
     enum { MOST_MESSAGES = 60, MOST_MEMBERS = 22 };
     sim_time *horizons = memory_new(slice->node_count + 1, sizeof *horizons);
@@ -109,7 +111,7 @@ static void narrow_to_past(struct trace_slice *slice) {
     free(is_member);
 }
 
-/* An event chosen by its node may be well before the requested time. Then the slice ends with it. */
+/* A node's last event may be well before the requested time. In that case the slice ends with that event. */
 static void take_slice(struct scene *scene, const struct scene_wish *wish) {
     bool is_crowd = cluster_node_count(scene->run->cluster) > CROWD, is_free = wish->span == 0;
     sim_time back = is_crowd && is_free ? memory : wish->span;

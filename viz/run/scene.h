@@ -8,7 +8,7 @@
 
 struct scene_wish {
     sim_time at;        /* time of the picture, and end of the slice */
-    bool is_about;      /* a later moment is also fine if it has more messages in flight */
+    bool is_about;      /* allows a slightly later moment that has more messages in flight */
     sim_time span;      /* length of the slice; 0: about as long as a hundred messages take */
     node_id chosen;     /* the node whose last event in the slice is chosen; NODE_NONE: selects one automatically */
     bool chosen_is_now; /* the chosen event is exactly at `at`, not the last arrival before it */
@@ -18,9 +18,12 @@ struct scene_wish {
     sim_time fault;   /* start of the last fault before `at`, which the slice has to include; 0: none */
     sim_time decided; /* turning point of the failure, which the slice has to include too; 0: unknown */
     const char *decided_by;
-    /* The failure that the chosen event decided, if it is only judged at the end of the run; or NULL. */
+    /*
+     * The failure that the chosen event decided, if that failure is only detected at the end of the run; otherwise
+     * NULL.
+     */
     const char *failure;
-    bool wants_slice; /* otherwise only the moment */
+    bool wants_slice; /* false: only the moment is needed */
 };
 
 struct scene {
@@ -33,16 +36,22 @@ struct scene {
 struct scene *scene_new(const struct scenario *scenario, uint64_t tie_salt, const struct scene_wish *wish);
 void scene_free(struct scene *scene);
 
-/* The endpoint of the client whose operation completed at that time, and which a check of histories found
- * impossible. NODE_NONE: none. */
+/*
+ * The endpoint of the client whose operation completed at `at` and was found impossible by a history check, or
+ * NODE_NONE.
+ */
 node_id scene_culprit(const struct facts *facts, sim_time at);
 
-/* Adds the context of a violation to a scene request: the other participants that its check names, with their times,
- * and the last fault before it (causes.c). In `detail`, names of nodes and clients are followed by times. */
+/*
+ * Adds the context of a violation to a scene request: the other participants that its check names, with their times,
+ * and the last fault before it (violation_context.c). In `detail`, names of nodes and clients are followed by times.
+ */
 void scene_add_violation_context(struct scene_wish *wish, const struct facts *facts, const char *detail);
 
-/* The request for a diagram of a turning point, for failures that are only judged at the end of the run. It has the
- * event at `node` (NODE_NONE: unknown) at that time, and the operations that the check names. */
+/*
+ * The request for a diagram of a turning point, for failures that are only judged at the end of the run. It includes
+ * the event at `node` (NODE_NONE: unknown) at time `decided`, and the operations that the check names.
+ */
 struct scene_wish scene_of_decision(const struct facts *facts, sim_time decided, node_id node);
 
 /* Extends the slice back to the first event that conflicts with the chosen one, to the fault, and to the turning
@@ -51,12 +60,16 @@ struct scene_wish scene_of_decision(const struct facts *facts, sim_time decided,
 struct trace_slice *scene_reach_back(const struct tracer *tracer, const struct scene_wish *wish,
                                      struct trace_slice *slice);
 
-/* The default time to look at: the first violation, otherwise the middle of the first fault with a length, or of the
- * run. */
+/*
+ * The default time to show: the first violation, or else the middle of the first fault that has a duration, or else the
+ * middle of the run.
+ */
 sim_time scene_usual_moment(const struct facts *facts);
 
-/* Whether there is a violation with a time of its own. Those judged at the end of the run were caused some time
- * before. */
+/*
+ * Whether a violation happened at a known time. A violation that is judged at the end of the run was caused at some
+ * earlier time.
+ */
 bool scene_has_violation(const struct facts *facts);
 
 /* The default request for a space-time diagram: the cause of the first violation, unless it is only judged at the end

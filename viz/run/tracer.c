@@ -30,7 +30,10 @@ static void log_truncate(struct node_record *node, uint64_t index) {
     node->end = index > 0 ? index - 1 : 0;
 }
 
-/* If a log is shorter than a snapshot, it continues after it. The terms of the entries in the snapshot are unknown. */
+/*
+ * If a node installs a snapshot beyond the end of its log, the log continues after the snapshot. The terms of the
+ * entries in the snapshot are unknown.
+ */
 static void log_install(struct node_record *node, uint64_t index) {
     if (node->end < index) {
         log_truncate(node, 1);
@@ -142,7 +145,10 @@ static void on_sent(void *context, const struct message_notice *notice) {
     tracer->transits[tracer->transit_total++ % tracer->most] = transit;
 }
 
-/* In a picture, two messages that agree in all of this look the same. */
+/*
+ * Finds the lost message by its endpoints, type and arrival time. Any match will do, because such messages look the
+ * same in a picture.
+ */
 static void on_lost(void *context, const struct message_notice *notice) {
     struct tracer *tracer = context;
     if (notice->arrives == SIM_NEVER || world_now(tracer->run->world) < tracer->from) {
@@ -240,7 +246,7 @@ static void take_node(const struct tracer *tracer, node_id id, struct moment_nod
     }
 }
 
-/* Uses the messages that its nodes recently sent to each other. */
+/* Finds a pipeline from the messages that a system's nodes recently sent to each other. */
 static void find_pipeline(const struct tracer *tracer, struct moment *moment) {
     enum { RECENT = 4000 };
     const struct cluster *cluster = tracer->run->cluster;
@@ -303,9 +309,11 @@ void moment_free(struct moment *moment) {
 
 /* ---- A slice ---- */
 
-/* Goes back far enough to include `most` messages between nodes, but no further than a few times the latency of a
- * message, so that their lines are not flat. In any case it includes a handful of messages. A much longer quiet
- * period before them ends the slice too. Messages sent at the very end do not count. */
+/*
+ * Chooses the start of a slice. It goes back far enough to include `most` messages between nodes, but no further than a
+ * few message latencies, so that message lines are not flat. It always includes a handful of messages, and stops at a
+ * much longer quiet period before them. Messages sent at the very end do not count.
+ */
 static sim_time start_of(const struct tracer *tracer, sim_time until, uint32_t most, bool with_clients) {
     enum { LEAST = 12, JOURNEYS = 14, FEW = 4, QUIET = 6 };
     node_id endpoints = with_clients ? NODE_NONE : tracer->node_count;

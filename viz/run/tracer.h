@@ -47,11 +47,11 @@ struct moment_look { /* the state of a node in pictures */
 struct moment_node {
     struct moment_look look;
     uint64_t term;
-    bool has_log;                  /* it has published an entry */
-    uint64_t end, commit, applied; /* index of the last entry; 0: none */
+    bool has_log;                  /* the node has published a log entry */
+    uint64_t end, commit, applied; /* indices of the last, last committed and last applied entries; 0: none */
     const struct log_part *parts;
     uint32_t part_count;
-    uint32_t waiting, busy, cores; /* inputs at its cores; `cores` 0: work takes no time there */
+    uint32_t waiting, busy, cores; /* waiting inputs, busy cores, all cores; `cores` 0: work takes no time */
     uint32_t asked;                /* client operations in progress that wait for this node */
     sim_time reported_at;          /* when it first reported a metric of its model; -1: never */
 
@@ -76,7 +76,7 @@ struct moment {
     struct moment_node *nodes;
     uint32_t node_count;
     bool *cuts;                             /* node_count squared: [from * node_count + to]; NULL: no link is cut */
-    const struct message_transit *transits; /* in flight; lost ones until they would have arrived */
+    const struct message_transit *transits; /* messages in flight; a lost one stays until it would have arrived */
     uint32_t transit_count;
     const struct moment_fade *fade; /* NULL: no fading */
 };
@@ -84,7 +84,7 @@ struct moment {
 struct trace_slice_event {
     node_id node; /* a node or a client */
     sim_time at;
-    char label[48]; /* empty: it conflicts with the chosen event */
+    char label[48]; /* empty for an event that conflicts with the chosen one */
 };
 
 struct trace_slice_part {
@@ -104,13 +104,13 @@ struct trace_slice {
     const struct pause *pauses; /* pauses that overlap with the slice, newest first */
     uint32_t pause_count;
     const char *const *names; /* names of the nodes */
-    uint32_t node_count;      /* endpoints from here on are clients */
+    uint32_t node_count;      /* endpoints with this id or higher are clients */
     bool is_cut_short;        /* the beginning of the slice is no longer available */
     bool has_chosen;          /* an event is chosen; its causal past stays dark */
     node_id chosen_node;
     sim_time chosen_at;
     const char *chosen_label; /* or NULL */
-    /* Events that conflict with the chosen one; their past counts too. */
+    /* Events that conflict with the chosen one. Their causal past is highlighted too. */
     struct trace_slice_event others[TRACE_SLICE_MOST_EVENTS];
     uint32_t other_count;
     bool has_decided; /* the turning point of a failure is known */
@@ -145,16 +145,21 @@ void moment_free(struct moment *moment);
 struct trace_slice *tracer_slice(const struct tracer *tracer, sim_time until, sim_time span, uint32_t most);
 void trace_slice_free(struct trace_slice *slice);
 
-/* The start of a slice without a span that ends at `until`. */
+/* The time at which tracer_slice would start a slice that ends at `until` and has `span` 0. */
 sim_time tracer_start(const struct tracer *tracer, sim_time until, uint32_t most);
 
-/* The node with the latest probe, and its time: the event that caused a violation. NODE_NONE: none. */
+/*
+ * Returns the node that published the latest probe, and sets `at` to its time. After a violation, this is the event
+ * that caused it. Returns NODE_NONE if there is no probe.
+ */
 node_id tracer_last_probe(const struct tracer *tracer, sim_time *at);
 
-/* The causal past of the chosen event and the others: the time until which a node's actions can have affected them
- * (-1: never), and the messages that carried such an effect. `horizons` has an entry for each node, `has_effect` for
- * each transit. Each client is a separate process. A message counts as known from its arrival, although it may wait
- * for a core, so the past is never too small. */
+/*
+ * Computes the causal past of the chosen event and of the events that conflict with it. For each node, `horizons` gets
+ * the latest time at which the node can have affected them (-1: never). For each transit, `has_effect` says whether it
+ * carried such an effect. Each client is a separate process. A message counts as known from its arrival, although it
+ * may wait for a core, so the past is never too small.
+ */
 void trace_slice_causal_past(const struct trace_slice *slice, sim_time *horizons, bool *has_effect);
 
 #endif

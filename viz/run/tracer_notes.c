@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* First the parts of logs, then the transits and marks, oldest first. */
+/* A saved copy of a tracer's data: the log parts, then the transits and marks, oldest first. */
 struct tracer_notes {
     struct node_record *nodes; /* their `parts` point into `parts` below */
     struct log_part *parts;

@@ -13,8 +13,10 @@ static bool ends_here(const char *at) {
     return !isalnum((unsigned char)*at) && *at != '-' && *at != '_';
 }
 
-/* The node or client ("client 3", "client/3") whose name is at this position of the text, and the length of its
- * name; 0: none. */
+/*
+ * Reads the name of a node or client ("client 3", "client/3") at the start of `text`. Returns its length, or 0 if there
+ * is none.
+ */
 static size_t read_name(const struct facts *facts, const char *text, node_id *node) {
     if (strncmp(text, "client", 6) == 0 && (text[6] == ' ' || text[6] == '/') && isdigit((unsigned char)text[7])) {
         char *end;
@@ -115,8 +117,10 @@ static int by_beginning(const void *a, const void *b) {
     return one->from < other->from ? -1 : one->from > other->from;
 }
 
-/* A part around an event, as long as a few messages take, and not much shorter than the last part. Events that are
- * already visible need none. */
+/*
+ * Adds a part around an event, unless the event is already visible. The part spans a few message latencies, and is not
+ * much shorter than the last part.
+ */
 static void add_part(const struct tracer *tracer, struct trace_slice *slice, sim_time at) {
     enum { MESSAGES = 24 };
     for (uint32_t i = 0; i < slice->part_count; i++) {
@@ -133,7 +137,7 @@ static void add_part(const struct tracer *tracer, struct trace_slice *slice, sim
     }
 }
 
-/* Joins parts that touch each other, or almost. */
+/* Joins parts that touch or almost touch. */
 static void join_parts(struct trace_slice *slice) {
     uint32_t kept = 0;
     qsort(slice->parts, slice->part_count, sizeof slice->parts[0], by_beginning);
@@ -148,7 +152,7 @@ static void join_parts(struct trace_slice *slice) {
     slice->part_count = kept + 1;
 }
 
-/* Makes room above the first event of a part, because the nodes' names or another part are there. */
+/* Adds space above the first event of a part, to keep it clear of the node names or the previous part. */
 static void give_room(struct trace_slice *slice, sim_time at) {
     for (uint32_t i = 0; i < slice->part_count; i++) {
         struct trace_slice_part *part = &slice->parts[i];

@@ -5,11 +5,14 @@
 #include "sim/check/witness.h"
 #include "sim/study/run/run.h"
 
-/* Finds the counterexample for one workload; false, and an empty witness, if its operations are linearizable or of
- * another kind. This repeats the check, because a run only keeps the verdict. Call witness_free in either case. */
+/*
+ * Finds the counterexample for one workload. Returns false, with an empty witness, if its operations are linearizable
+ * or the check does not apply to them. This repeats the check, because a run only keeps the verdict. Call witness_free
+ * in either case.
+ */
 bool witness_of_workload(const struct run *run, uint16_t workload, struct witness *witness);
 
-/* The same for the first workload that is not linearizable. */
+/* Like witness_of_workload, for the first workload that is not linearizable. */
 bool witness_of_run(const struct run *run, struct witness *witness);
 
 #endif

@@ -1,10 +1,14 @@
-/* Pictures without Cairo and Pango (viz/canvas/device.h): SVG as pages have it, with its own styles. Text is measured
- * by a table, so labels may be a pixel or two away from where the native program puts them. */
+/*
+ * Draws pictures without Cairo and Pango (viz/canvas/device.h), as the same SVG that pages use, with embedded styles.
+ * Text widths come from a table, so labels may be a pixel or two away from where the native program puts them.
+ */
 #include "viz/canvas/canvas_internal.h"
 
 #include <math.h>
 
-/* Advance of the characters from space to tilde, in thousandths of the font's size: Inter, regular and semibold. */
+/*
+ * Advance widths of the characters from space to tilde, in thousandths of the font's size: Inter, regular and semibold.
+ */
 enum { FIRST = ' ', LAST = '~', OTHERS = 660 /* width of symbols such as ± and × */ };
 static const uint16_t regular[LAST - FIRST + 1] = {
     281, 278, 403, 631, 638, 813, 639, 222, 362, 362, 500, 659, 276, 460, 276, 357, 648, 648, 648,
@@ -25,7 +29,7 @@ double device_measure(struct canvas *canvas, enum type_style style, const char *
     const uint16_t *widths = is_bold ? semibold : regular;
     double width = 0;
     for (; *text != '\0'; text++) {
-        bool goes_on = ((unsigned char)*text & 0xc0) == 0x80; /* a further byte of the same character */
+        bool goes_on = ((unsigned char)*text & 0xc0) == 0x80; /* a UTF-8 continuation byte */
         width += goes_on ? 0 : *text >= FIRST && *text <= LAST ? widths[*text - FIRST] : OTHERS;
     }
     return width / 1000 * canvas_type_size(style);

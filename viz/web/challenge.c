@@ -12,7 +12,7 @@ static struct {
     struct text answer;
 } practice;
 
-/* What practice_describe says; "null" if the scenario is not a challenge, or cannot be read. */
+/* Returns the JSON of practice_describe, or "null" if the scenario is not a challenge or cannot be read. */
 PAGE_CALLS(open_challenge) const char *open_challenge(const char *path, const char *text) {
     struct text errors = {0};
     const struct scenario_options reading = {.models = window_models()};
@@ -33,7 +33,7 @@ static bool on_run(void *context, uint32_t done, uint32_t runs) {
     return page_progress((double)done / (double)runs, done) != 0;
 }
 
-/* `options`: the index of each choice's option, with spaces. Returns what practice_tell says. */
+/* `options` has the index of each choice's option, separated by spaces. Returns the JSON of practice_tell. */
 PAGE_CALLS(try_design) const char *try_design(const char *options) {
     struct challenge_design design = {.why = NULL};
     struct design_order order = design_order_of(practice.scenario, window_models());

@@ -1,10 +1,10 @@
 /**
- * What people can change in a scenario without its text: a field for each control that the engine offers, with a slider where
- * it names the steps.
+ * Controls for changing a scenario without editing its text. Each control that the engine offers gets a field, and also
+ * a slider if the engine gives steps for it.
  */
 
 /**
- * @typedef {object} Control As sim/scenario/controls.h has it.
+ * @typedef {object} Control As defined in sim/scenario/controls.h.
  * @property {string} path
  * @property {string} group
  * @property {string} label
@@ -15,7 +15,7 @@
  * @property {string[]} [choices]
  * @property {any[]} [steps]
  *
- * @typedef {(value: string | undefined) => void} Change takes a setting; undefined: as the scenario has it
+ * @typedef {(value: string | undefined) => void} Change Takes a new value; undefined restores the scenario's value.
  */
 
 const FIRST_CONTROLS = 8;
@@ -28,10 +28,10 @@ export function element(name, text, look) {
     return made;
 }
 
-/** As people type it: 150ms, 5, 150ms to 300ms. @param {any} value */
+/** Formats a value as users type it: 150ms, 5, 150ms to 300ms. @param {any} value */
 const shown = value => Array.isArray(value) ? value.join(' to ') : String(value);
 
-/** What `--set` takes. @param {Control} control @param {string} typed */
+/** Converts typed text to a value for `--set`. @param {Control} control @param {string} typed */
 function setting(control, typed) {
     if (control.kind === 'duration range' && typed.includes(' to ')) {
         return JSON.stringify(typed.split(' to ').map(part => part.trim()));
@@ -39,7 +39,7 @@ function setting(control, typed) {
     return typed.trim();
 }
 
-/* Each makes the elements of a control that has the value `now`, a setting. */
+/* Each function below creates the elements of one kind of control. `now` is its changed value, if any. */
 
 /** @param {Control} control @param {string | undefined} now @param {Change} change */
 function makeSwitch(control, now, change) {
@@ -60,7 +60,7 @@ function makeChoice(control, now, change) {
     return [choice];
 }
 
-/** A field, and below it a slider that writes into it.
+/** A text field, with a slider below it that sets its value.
  * @param {Control} control @param {string | undefined} now @param {Change} change */
 function makeField(control, now, change) {
     const field = document.createElement('input'), steps = (control.steps ?? []).map(shown), own = shown(control.value);
@@ -74,7 +74,7 @@ function makeField(control, now, change) {
     slider.type = 'range';
     slider.max = String(steps.length - 1);
     slider.ariaLabel = control.label;
-    /** Where the field's value is; a typed one between two steps leaves the slider where it is. */
+    /** Moves the slider to the field's value. A typed value between two steps leaves the slider where it is. */
     const follow = () => {
         const at = steps.indexOf(field.value);
         if (at >= 0) slider.value = String(at);
@@ -106,8 +106,8 @@ function makeControl(control, now, change) {
     return row;
 }
 
-/** The first ones and the faults at once, and the others on demand.
- * @param {HTMLElement} form @param {Control[]} controls @param {Map<string, string>} sets what has been changed already, by path
+/** Shows the first few controls and the faults immediately, and the other controls on demand.
+ * @param {HTMLElement} form @param {Control[]} controls @param {Map<string, string>} sets changed values, by path
  * @param {(path: string, value: string | undefined) => void} change */
 export function showControls(form, controls, sets, change) {
     const more = document.createElement('details'), summary = element('summary');

@@ -1,4 +1,4 @@
-/* Draws with commands for the page's script instead of a library (viz/canvas/device.h). */
+/* A device (viz/canvas/device.h) that emits drawing commands for the page's script instead of calling a library. */
 #include "viz/web/drawing.h"
 
 #include "sim/base/memory.h"
@@ -54,7 +54,7 @@ static uint32_t packed(struct colour colour) {
            (uint32_t)lround(colour.blue * 255);
 }
 
-/* Returns the words after the pen. */
+/* Returns a pointer to the command's words that follow the pen. */
 static uint32_t *add_shape(const struct canvas *canvas, enum drawing_command command, struct pen pen, size_t count) {
     uint32_t *words = add_words(1 + PEN_WORDS + count);
     words[0] = command;
@@ -176,7 +176,7 @@ static void add_numbered(enum drawing_command command, uint32_t number) {
     words[1] = number;
 }
 
-/* A patch has the number of the part instead of pixels. */
+/* On a page, a patch stores the number of a kept part instead of its pixels. */
 void device_keep(struct canvas *canvas, struct canvas_patch *patch) {
     (void)canvas;
     patch->pixels = (unsigned char *)(uintptr_t)++drawing.kept;

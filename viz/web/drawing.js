@@ -1,6 +1,6 @@
 /**
- * Carries out what drawing.c wrote: the module's picture on a canvas. What is drawn after a part was kept goes onto a
- * second canvas above the first, so that putting the part back only clears it.
+ * Executes the commands from drawing.c, to paint the module's picture on a canvas. After a part has been saved, drawing
+ * goes to a second canvas above the first, so restoring the part only has to clear the second canvas.
  */
 import { TextDecoder } from './own.js';
 
@@ -13,11 +13,11 @@ const FONTS = ['11px', '13px', '600 13px', '600 18px', '600 11px', '16px', '600 
 
 /** @typedef {OffscreenCanvasRenderingContext2D} Context */
 
-/** Widths of texts, as the canvas will draw them. */
+/** Measures texts as the canvas will draw them. */
 export class Ruler {
     constructor() {
         this.context = /** @type {Context} */ (new OffscreenCanvas(8, 8).getContext('2d'));
-        /** From the middle of a line down to the feet of the letters, by style. */
+        /** The distance from the middle of a line to the baseline, for each style. */
         this.feet = FONTS.map(font => {
             this.context.font = font;
             const size = this.context.measureText('x');
@@ -43,7 +43,7 @@ export class Drawing {
         this.colours = new Map();
     }
 
-    /** @param {number} width @param {number} height in the lengths of drawing @param {number} scale pixels for each */
+    /** @param {number} width @param {number} height in drawing units @param {number} scale pixels per unit */
     resize(width, height, scale) {
         for (const context of [this.below, this.above]) {
             context.canvas.width = Math.round(width * scale);

@@ -1,6 +1,7 @@
 /**
- * Texts that people write on the page, the scenario and a program: their fields, what is wrong with them, and scenarios to begin
- * with. A field is plain until it is first opened; then CodeMirror takes its place if the page was built with it (editor/).
+ * The page's editors for the scenario and the program, their error lists, and the choice of starter scenarios. An
+ * editor is a plain textarea until it is first opened. Then CodeMirror replaces it, if the page was built with it
+ * (editor/).
  */
 import { element } from './controls.js';
 
@@ -8,19 +9,19 @@ import { element } from './controls.js';
  * @typedef {{line: number, column: number, words: string, isWarning: boolean}} Problem
  * @typedef {{title: string, text: string}} Template
  *
- * @typedef {object} Editor As editor/editor.js has it.
+ * @typedef {object} Editor As defined in editor/editor.js.
  * @property {() => string} text
  * @property {(text: string) => void} show
  * @property {(problems: Problem[]) => void} mark
  * @property {(line: number) => void} goTo
- * @property {(language: {schema: object, names: object}) => void} learn what to offer from now on
+ * @property {(language: {schema: object, names: object}) => void} learn sets the data for completions
  */
 
 /** @param {HTMLTextAreaElement} field @returns {Editor} */
 const plainEditor = field => ({
     text: () => field.value,
     show: text => { field.value = text; },
-    mark: () => {}, /* the list below has them */
+    mark: () => {}, /* problems appear only in the list below the field */
     goTo(line) {
         const lines = field.value.split('\n'), start = lines.slice(0, line - 1).reduce((sum, one) => sum + one.length + 1, 0);
         field.focus();
@@ -30,8 +31,8 @@ const plainEditor = field => ({
 });
 
 /**
- * Lines such as "raft.json:3:5: found 5; expected text". Those without a place in the text are about the whole, or about a value
- * that was set beside it: "--set 1:5: ...".
+ * Parses lines such as "raft.json:3:5: found 5; expected text". A line without a position in the text refers to the
+ * whole scenario, or to a value set outside the text: "--set 1:5: ...".
  * @param {string} told @returns {Problem[]}
  */
 export const problemsOf = told => told.split('\n').filter(Boolean).map(line => {
@@ -43,7 +44,7 @@ export const problemsOf = told => told.split('\n').filter(Boolean).map(line => {
 export class Editing {
     /**
      * @param {HTMLTextAreaElement} field
-     * @param {HTMLElement} list of what the engine says
+     * @param {HTMLElement} list shows the engine's errors and warnings
      * @param {() => void} onChange
      * @param {() => void} onRun
      * @param {'scenario' | 'program'} kind of text
@@ -61,7 +62,7 @@ export class Editing {
         field.oninput = onChange;
     }
 
-    /** @param {string} script of editor/editor.js; "": the page has none */
+    /** @param {string} script source of editor/editor.js; "" if the page was built without it */
     async load(script) {
         if (this.isLoaded || script === '') return;
         this.isLoaded = true;
@@ -76,7 +77,7 @@ export class Editing {
         this.editor = editor;
     }
 
-    /** What the engine says of the language and of the run, as JSON. Names outlast a text that does not run.
+    /** Takes the schema and the run's names from the engine, as JSON. If the text does not run, the old names stay.
      * @param {string} schema @param {string} names */
     learn(schema, names) {
         this.language = { schema: JSON.parse(schema), names: names === '' ? this.language?.names ?? {} : JSON.parse(names) };
@@ -99,7 +100,7 @@ export class Editing {
     }
 }
 
-/** A choice of scenarios to begin with. @param {HTMLSelectElement} choice @param {Record<string, Template>} templates
+/** Fills the menu of starter scenarios. @param {HTMLSelectElement} choice @param {Record<string, Template>} templates
  * @param {(name: string, text: string) => void} open */
 export function offerTemplates(choice, templates, open) {
     for (const [name, { title }] of Object.entries(templates)) choice.add(new Option(title, name));

@@ -1,10 +1,10 @@
 /**
- * The functions of WASI that the C library in the module calls: files that lie in memory, a clock, and the end of the
- * program. There is nothing else to reach: no network, and no file of the machine.
+ * The WASI functions that the module's C library calls: in-memory files, a clock, and exit. The module can reach
+ * nothing else: no network, and no files on the user's machine.
  */
 import { performance, TextDecoder } from './own.js';
 
-const DONE = 0, BAD_FILE = 8, NO_ENTRY = 44, FOLDER = 3; /* errno, and the file that stands for "/" */
+const DONE = 0, BAD_FILE = 8, NO_ENTRY = 44, FOLDER = 3; /* errno values, and the descriptor of "/" */
 const KIND_CHARACTERS = 2, KIND_FOLDER = 3, KIND_FILE = 4;
 const OPEN_CREATES = 1, OPEN_EMPTIES = 8;
 
@@ -18,7 +18,7 @@ export class Exit extends Error {
 }
 
 /**
- * "scenarios/raft/../base.json" is "scenarios/base.json".
+ * Normalises a path: "scenarios/raft/../base.json" becomes "scenarios/base.json".
  * @param {string} path
  */
 export function plainPath(path) {
@@ -32,11 +32,11 @@ export function plainPath(path) {
 }
 
 /**
- * @typedef {object} Host What the module's owner does for it.
+ * @typedef {object} Host Services that the module's owner provides.
  * @property {() => WebAssembly.Memory} memory
  * @property {Map<string, Uint8Array>} files by path
  * @property {(file: number, text: string) => void} print file 1 is stdout, 2 stderr
- * @property {(path: string, bytes: Uint8Array) => void} saved a file was written and got its name
+ * @property {(path: string, bytes: Uint8Array) => void} saved called when a written file gets its final name
  */
 
 /**
@@ -65,7 +65,7 @@ export function wasi(host) {
         putLong(at + 32, size);
         return DONE;
     }
-    /** Calls `use` for each of the parts that a read or write consists of.
+    /** Calls `use` for each buffer of a read or write.
      * @param {number} parts @param {number} count @param {(at: number, length: number) => number} use */
     function eachPart(parts, count, use) {
         let all = 0;
@@ -171,7 +171,7 @@ export function wasi(host) {
     };
     return {
         ...unsigned(calls),
-        /* These have words of 64 bits. */
+        /* These functions take 64-bit arguments. */
         fd_seek(/** @type {number} */ number, /** @type {bigint} */ offset, /** @type {number} */ from, /** @type {number} */ out) {
             const file = open.get(number);
             if (!file) return BAD_FILE;

@@ -1,4 +1,4 @@
-/* What the page's editor offers while people type: the scenario language, and the names in the displayed run. */
+/* Data for the completions in the page's editor: the scenario language, and the names in the displayed run. */
 #include "sim/measure/metric.h"
 #include "viz/web/page.h"
 #include "viz/web/window.h"
@@ -50,8 +50,10 @@ static void add_windows(const struct measures *measures) {
     }
 }
 
-/* An object: for each key whose values are names, those that the run has. Metrics come with their values. "": there is
- * no run. */
+/*
+ * Returns a JSON object that lists the run's names for each key that takes names. Metrics include their values. Returns
+ * "" if there is no run.
+ */
 PAGE_CALLS(names) const char *names(void) {
     if (window_player() == NULL) {
         return "";

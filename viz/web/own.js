@@ -1,6 +1,7 @@
 /**
- * What the laboratory goes on using of its worker. When a program comes (programs.js), the worker loses everything but the
- * language itself, so that the program has no network and no storage; what is kept here is out of its reach.
+ * Private references to the worker functions that the laboratory needs. Before a user's program runs (programs.js), all
+ * globals except the JavaScript built-ins are removed, so that the program has no network and no storage. The program
+ * cannot reach the references kept here.
  */
 const scope = globalThis;
 
@@ -20,14 +21,14 @@ export const clearTimeout = keep('clearTimeout');
 
 /** @type {(type: string, handle: (event: any) => void) => void} */
 const listen = keep('addEventListener');
-/** Calls `handle` with the error of each promise that nobody catches. @param {(error: any) => void} handle */
+/** Calls `handle` with the error of each unhandled promise rejection. @param {(error: any) => void} handle */
 export const onRejection = handle => listen('unhandledrejection', event => {
     event.preventDefault();
     handle(event.reason);
 });
 
 const channel = new MessageChannel();
-/** Lets everything go on that waits for a promise which is settled, and then the browser say which ones failed. */
+/** Yields to the event loop, so that callbacks of settled promises run and the browser reports rejections. */
 export async function turn() {
     for (let turns = 0; turns < 2; turns++) {
         await new Promise(resolve => {
@@ -39,7 +40,10 @@ export async function turn() {
 
 const importScripts = keep('importScripts'), { Blob, URL } = scope;
 
-/** The value of a stranger's expression, which browsers call `name` in errors. @param {string} expression @param {string} name */
+/**
+ * Evaluates an untrusted expression. Browsers show `name` as its source in errors.
+ * @param {string} expression @param {string} name
+ */
 export function evaluate(expression, name) {
     lockWorker();
     const script = `take(${expression}\n)\n//# sourceURL=${name}`;
@@ -56,7 +60,7 @@ export function evaluate(expression, name) {
     return value;
 }
 
-/** The globals that ECMAScript defines, without those that reach beyond one thread. */
+/** The globals that ECMAScript defines, except those that can reach other threads. */
 const LANGUAGE = new Set([
     'AggregateError', 'Array', 'ArrayBuffer', 'BigInt', 'BigInt64Array', 'BigUint64Array', 'Boolean', 'DataView', 'Date', 'Error',
     'EvalError', 'Float32Array', 'Float64Array', 'Function', 'Infinity', 'Int16Array', 'Int32Array', 'Int8Array', 'Iterator', 'JSON',
@@ -66,7 +70,7 @@ const LANGUAGE = new Set([
     'isNaN', 'parseFloat', 'parseInt', 'undefined',
 ]);
 
-/** Takes everything else from the worker, for good. Constants may stay. */
+/** Permanently removes all other globals from the worker. Numeric constants may remain. */
 function lockWorker() {
     for (let place = scope; place && place !== Object.prototype; place = Object.getPrototypeOf(place)) {
         for (const name of Reflect.ownKeys(place)) {
@@ -79,6 +83,6 @@ function lockWorker() {
     }
 }
 
-/** What programs may use of the language: names with their values. */
+/** The built-in globals that programs may use, by name. */
 export const language = () => Object.fromEntries([...LANGUAGE].filter(name => name in scope)
     .map(name => [name, /** @type {any} */ (scope)[name]]));

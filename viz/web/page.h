@@ -22,8 +22,10 @@ PAGE_DOES(measure) double page_measure(int style, const char *text, size_t lengt
 /* Reports a run's progress as a share of its duration. Returns 0 if the run must stop. */
 PAGE_DOES(progress) int page_progress(double share, double events);
 
-/* Another worker looks for the moment that decided the failure of a run, and the script forwards its results
- * (why_worker.c). The seed is a string, because a JavaScript number has too few bits. */
+/*
+ * Starts another worker that looks for the moment that decided a run's failure. The script forwards its results
+ * (why_worker.c). The seed is a string, because a JavaScript number has too few bits.
+ */
 PAGE_DOES(ask_why) void page_ask_why(uint32_t number, const char *scenario, size_t length, const char *seed);
 PAGE_DOES(forget_why) void page_forget_why(uint32_t number);
 PAGE_DOES(tell_why) void page_tell_why(const void *news, size_t length);

@@ -1,6 +1,6 @@
 /**
- * The page: passes on what people do to a worker that holds the laboratory, and shows what it says. All that the page
- * knows of scenarios and metrics comes from there.
+ * The page: forwards user input to a worker that runs the laboratory, and shows its replies. Everything that the page
+ * knows about scenarios and metrics comes from that worker.
  */
 
 import { element, showControls } from './controls.js';
@@ -18,21 +18,21 @@ const SPECIAL_KEYS = /** @type {Record<string, string>} */ ({
     ArrowRight: 'FORTH', ArrowLeft: 'BACK', Tab: 'SWITCH', ArrowUp: 'CAUSE', ArrowDown: 'EFFECT', F1: 'HELP',
     Enter: 'ENTER', Backspace: 'ERASE', Delete: 'ERASE', Escape: 'ESCAPE',
 });
-const CHECK_MS = 250, FIRST_MOVED = 6 /* as page.css has it */;
+const CHECK_MS = 250, FIRST_MOVED = 6 /* must match page.css */;
 
 /** @template {HTMLElement} T @param {string} id @returns {T} */
 const $ = id => /** @type {T} */ (document.getElementById(id));
 const darkness = matchMedia('(prefers-color-scheme: dark)');
 
-/** What is shown, and what it was changed to. */
+/** The displayed scenario, and the user's changes to it. */
 const state = {
     path: '', text: '',
     /** @type {Map<string, string>} */
     sets: new Map(),
     seed: '',
-    hasControls: false, /* made for this text; they stay while their values change */
-    program: '', /* for the nodes of systems of model "program" */
-    isStrange: false, /* it came with a link, and nobody has allowed it to run */
+    hasControls: false, /* controls exist for this text; they are kept while their values change */
+    program: '', /* the code that runs on the nodes of model "program" */
+    isStrange: false, /* the program came from a link, and the user has not allowed it yet */
     answered: '', /* the path of the scenario whose answer was shown last */
 };
 
@@ -46,7 +46,7 @@ let workerAddress;
 let editing;
 /** @type {Editing} */
 let programming;
-let firstProgram = ''; /* what people begin with */
+let firstProgram = ''; /* the starter program */
 /** @type {Practice} */
 let practice;
 
@@ -56,7 +56,7 @@ let practice;
 const bytesOf = base64 => Uint8Array.from(atob(base64.replace(/-/g, '+').replace(/_/g, '/')), letter => letter.charCodeAt(0));
 /** @param {BlobPart} bytes @param {'gzip' | 'deflate-raw'} way */
 const unpack = (bytes, way) => new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream(way)));
-/** For an address. @param {string} text */
+/** Compresses and encodes text for a URL. @param {string} text */
 async function pack(text) {
     const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
     const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
@@ -88,7 +88,7 @@ class Laboratory {
         const { program } = state;
         this.worker.postMessage({ do: 'begin', module: wasm, scenarios: files, program, canvas, above: over }, [canvas, over]);
         this.isBusy = false;
-        this.isLate = false; /* something has changed since it began */
+        this.isLate = false; /* the state has changed since the current run began */
         /** @type {Map<number, Worker>} */
         this.searches = new Map();
         this.fit();
@@ -116,7 +116,10 @@ let laboratory;
 
 const setsText = () => [...state.sets].map(([path, value]) => `${path}=${value}`).join('\n');
 
-/** Runs what the state says. While a run goes on, only the last change counts. @param {number} [at] seconds to show first */
+/**
+ * Runs the current state. If a run is in progress, only the latest change runs after it.
+ * @param {number} [at] initial playback time, in seconds
+ */
 function run(at) {
     if (state.isStrange) {
         showStrange();
@@ -132,7 +135,7 @@ function run(at) {
     laboratory.tell('open', { path: state.path, text: state.text, sets: setsText(), seed: state.seed, at, isCompared: $('practice').hidden });
 }
 
-/** @param {string} [what] nothing: it is over @param {number} [share] */
+/** Shows progress, or hides it if `what` is omitted. @param {string} [what] @param {number} [share] */
 function wait(what, share) {
     $('wait').hidden = what === undefined;
     $('doing').textContent = what ?? '';
@@ -185,14 +188,14 @@ function hear(from, news) {
     }
 }
 
-/** Another worker, without a canvas. */
+/** Starts another worker, without a canvas. */
 function begin() {
     const worker = new Worker(workerAddress);
     worker.postMessage({ do: 'begin', module: wasm, scenarios: {}, program: state.program });
     return worker;
 }
 
-/** Another worker looks for the moment that decided a failure. @param {Laboratory} from @param {any} asked */
+/** Starts a worker that looks for the moment that decided a failure. @param {Laboratory} from @param {any} asked */
 function findWhy(from, asked) {
     const search = begin(), watch = new Watch(() => search.terminate());
     from.searches.set(asked.askWhy, search);
@@ -202,13 +205,13 @@ function findWhy(from, asked) {
     search.postMessage({ do: 'findWhy', scenario: asked.scenario, seed: asked.seed });
 }
 
-/* ---- What it says ---- */
+/* ---- Showing results ---- */
 
 /** @param {string} label */
 const capital = label => label[0].toUpperCase() + label.slice(1);
 
 /**
- * @typedef {object} About What question.c says of a scenario.
+ * @typedef {object} About A scenario's description, from question.c.
  * @property {string} title
  * @property {string} question
  * @property {string} answer
@@ -219,7 +222,7 @@ const capital = label => label[0].toUpperCase() + label.slice(1);
  * @property {Control[]} controls
  * @property {boolean} hasProgram
  * @property {{label: string, words: string, verdict: string}[]} checks
- * @property {string} notes on its program
+ * @property {string} notes messages about the scenario's program
  */
 
 /** @param {About} about */
@@ -245,7 +248,7 @@ function describe(about) {
     state.hasControls = true;
 }
 
-/** A program is judged, whatever its author expects. @param {About} about */
+/** Shows the verdict of each check on a program, regardless of the scenario's expectations. @param {About} about */
 function showChecks(about) {
     showGuess(false);
     $('answer').replaceChildren(...about.checks.map(({ label, words, verdict }) => {
@@ -255,7 +258,7 @@ function showChecks(about) {
     }), element('small', about.answer));
 }
 
-/** A question with a measured answer asks for a guess first. @param {About} about */
+/** If the question has a measured answer, asks the user to guess it first. @param {About} about */
 function askGuess(about) {
     const isAsked = state.sets.size === 0 && state.answered !== state.path && Boolean(about.question && about.answer && about.subject);
     showGuess(isAsked);
@@ -268,14 +271,14 @@ function askGuess(about) {
     field.ariaLabel = about.guess_form;
 }
 
-/** Either the guess or the answer. @param {boolean} isAsked */
+/** Shows either the form for a guess or the answer. @param {boolean} isAsked */
 function showGuess(isAsked) {
     if (!isAsked) state.answered = state.path;
     $('guess').hidden = !isAsked;
     $('answer').hidden = isAsked;
 }
 
-/** @param {string} words "": it was no value */
+/** @param {string} words empty if the guess was not a valid value */
 function hearGuess(words) {
     $('guess-note').textContent = words ? '' : `Expected ${$('guessed').ariaLabel}.`;
     if (!words) return;
@@ -284,7 +287,7 @@ function hearGuess(words) {
     showGuess(false);
 }
 
-/** The text has errors: they stand in the editor. */
+/** Called when the text has errors, which the editor shows. */
 function showBroken() {
     $('player').hidden = true;
     $('question').textContent = 'This scenario has errors';
@@ -302,7 +305,7 @@ function showMoved(change) {
     const news = !first ? ['Nothing that is measured moved by 1% or more.']
         : first.before === first.after ? [`${name}: ${first.after}, as before.`]
             : [`${name}: `, element('b', first.after, first.direction), ' instead of ', element('b', first.before), '.'];
-    if ($('program').hidden) answer.replaceChildren(...news); /* else it says what was checked */
+    if ($('program').hidden) answer.replaceChildren(...news); /* otherwise the answer lists the checks */
     const table = $('moved'), head = document.createElement('thead'), body = document.createElement('tbody');
     const titles = document.createElement('tr');
     titles.append(element('th', 'What moved'), element('th', 'before'), element('th', 'now'));
@@ -324,24 +327,24 @@ function showMoved(change) {
     };
 }
 
-/** The seconds in which the two runs differ. @param {string} svg */
+/** Shows the picture of the seconds in which the two runs differ. @param {string} svg */
 function showPicture(svg) {
     const picture = /** @type {HTMLImageElement} */ ($('difference'));
     picture.hidden = svg === '' || state.sets.size === 0;
     if (!picture.hidden) picture.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
 }
 
-/** @param {string} path of a control @param {string | undefined} value undefined: as the scenario has it */
+/** @param {string} path of a control @param {string | undefined} value undefined restores the scenario's value */
 function change(path, value) {
     if (value === undefined) state.sets.delete(path);
     else state.sets.set(path, value);
     run();
 }
 
-/** Without places. @param {string} told */
+/** Returns the messages without their lines and columns. @param {string} told */
 const wordsOf = told => problemsOf(told).map(one => one.words).join('\n');
 
-/** Of the text, or of a changed control. @param {string} errors */
+/** Shows errors in the text or in a changed control. @param {string} errors */
 function tellErrors(errors) {
     editing.tell(problemsOf(errors));
     if (errors && state.sets.size > 0) $('note').textContent = wordsOf(errors);
@@ -354,11 +357,11 @@ function showProgram(isShown) {
     if ($('program').hidden !== isShown) return;
     $('program').hidden = !isShown;
     $('laboratory').classList.toggle('has-program', isShown);
-    laboratory?.fit(); /* the picture has another width now */
+    laboratory?.fit(); /* the picture's width has changed */
     if (isShown) loadEditor(programming);
 }
 
-/** The next look for mistakes in the program that people type. A run looks for them, too, and finds more. */
+/** The timer for the next syntax check of the program being typed. A run also checks it, and finds more errors. */
 let nextCheck = 0;
 
 function checkProgramSoon() {
@@ -369,7 +372,7 @@ function checkProgramSoon() {
     }, CHECK_MS);
 }
 
-/** What people have typed, from the beginning. */
+/** Runs the program in the editor from the beginning. */
 async function runProgram() {
     clearTimeout(nextCheck);
     nextCheck = 0;
@@ -380,21 +383,21 @@ async function runProgram() {
     restart();
 }
 
-/** From now on, this runs on the nodes. @param {string} text */
+/** Allows this program to run on the nodes. @param {string} text */
 function trust(text) {
     Object.assign(state, { program: text, isStrange: false });
     $('allow').hidden = true;
     $('player').hidden = false;
 }
 
-/** Nobody has allowed the program of the last link. */
+/** Discards the program from the last link if the user has not allowed it. */
 function forgetStrange() {
     if (!state.isStrange) return;
     trust(firstProgram);
     programming.editor.show(firstProgram);
 }
 
-/** Instead of running a program that came with a link. */
+/** Shows a program that came with a link, and asks for permission to run it. */
 function showStrange() {
     programming.editor.show(state.program);
     showProgram(true);
@@ -469,7 +472,7 @@ function end() {
     laboratory = undefined;
 }
 
-/** Runs what the state says in a new laboratory. */
+/** Runs the current state in a new laboratory. */
 function restart() {
     end();
     wait('Running');
@@ -479,7 +482,10 @@ function restart() {
 /** @param {string} text */
 const isChallenge = text => /"challenge"\s*:\s*\{/.test(text);
 
-/** Plays the moment that decided a design. @param {string[]} sets @param {import('./practice.js').Decision} found */
+/**
+ * Plays the moment that decided a design's result.
+ * @param {string[]} sets @param {import('./practice.js').Decision} found
+ */
 function watch(sets, found) {
     state.sets = new Map(sets.map(line => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]));
     state.seed = String(found.seed);
@@ -489,14 +495,14 @@ function watch(sets, found) {
     $('player').scrollIntoView({ behavior: 'smooth' });
 }
 
-/** How many of the challenges are solved that this page, or the site around it, has. */
+/** Shows how many of the challenges on this page, or on its site, are solved. */
 function showSolved() {
     const listed = document.querySelector('meta[name=challenges]')?.getAttribute('content')?.split(' ');
     const paths = listed ?? Object.keys(files).filter(path => isChallenge(files[path])), progress = readProgress();
     $('solved').textContent = paths.length === 0 ? '' : `${paths.filter(path => progress[path]?.solved).length} of ${paths.length} solved`;
 }
 
-/** "#PATH,TEXT,SETS,PROGRAM": what the page has itself is left out, and all but the path is packed. */
+/** Builds "#PATH,TEXT,SETS,PROGRAM". Omits what the page already contains, and compresses all but the path. */
 async function address() {
     const own = files[state.path] === state.text ? '' : await pack(state.text);
     const sets = setsText() === '' ? '' : await pack(setsText());
@@ -597,7 +603,10 @@ function connect() {
     darkness.onchange = () => laboratory?.fit();
 }
 
-/** It is in the page, or beside it where many pages share it. From then on, nothing here needs a network. */
+/**
+ * The module is embedded in the page, or is a separate file if many pages share it. Once it has loaded, nothing needs
+ * the network.
+ */
 async function compileModule() {
     const { dataset, textContent } = $('module'), policy = document.createElement('meta');
     const source = dataset.address ? await fetch(dataset.address) : unpack(bytesOf(/** @type {string} */ (textContent)), 'gzip');

@@ -1,7 +1,6 @@
 /**
- * Takes the README's picture of a web page, once what a change moved is there.
- *
- * usage: picture.mjs PLAYWRIGHT-FOLDER CHROMIUM ADDRESS PICTURE.png
+ * Takes the README's screenshot of a web page, once the table of changed metrics has appeared. usage: picture.mjs
+ * PLAYWRIGHT-FOLDER CHROMIUM ADDRESS PICTURE.png
  */
 const [playwright, chromium, address, picture] = process.argv.slice(2);
 const { default: library } = await import(`file://${playwright}/index.js`);
@@ -9,6 +8,6 @@ const browser = await library.chromium.launch({ executablePath: chromium, args: 
 const page = await browser.newPage({ viewport: { width: 1180, height: 700 } });
 await page.goto(address);
 await page.waitForSelector('#moved td', { timeout: 120000 });
-await page.waitForTimeout(1000); /* the run beside it is drawn, too */
+await page.waitForTimeout(1000); /* lets the run beside the table finish drawing */
 await page.screenshot({ path: picture });
 await browser.close();

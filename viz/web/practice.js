@@ -1,6 +1,6 @@
 /**
- * A challenge: its choices and goals, what a design reached, and the moment that decided it. All of this comes from the
- * engine (challenge.c). The page remembers only what was tried, in this browser.
+ * A challenge: its choices and goals, the goals that a design reached, and the moment that decided the result. All of
+ * this comes from the engine (challenge.c). The page only stores the user's attempts, in this browser.
  */
 
 import { element } from './controls.js';
@@ -16,7 +16,7 @@ import { element } from './controls.js';
  * @property {string} price
  * @property {string} why
  *
- * @typedef {object} Challenge As practice_json.h has it.
+ * @typedef {object} Challenge As defined in practice_json.h.
  * @property {string} title
  * @property {string | null} question
  * @property {string | null} hint
@@ -46,7 +46,7 @@ import { element } from './controls.js';
  *
  * @typedef {{tries: number, solved: boolean, design?: number[]}} Progress
  *
- * @typedef {object} Around What the page does for a challenge.
+ * @typedef {object} Around Services that the page provides to a challenge.
  * @property {() => Worker} begin starts a worker that holds the engine
  * @property {(sets: string[], decision: Decision) => void} watch plays the moment
  */
@@ -59,12 +59,12 @@ const part = id => /** @type {T} */ (document.getElementById(id));
 
 /* ---- Progress ---- */
 
-/** By the path of each challenge. @returns {Record<string, Progress>} */
+/** The user's progress, keyed by each challenge's path. @returns {Record<string, Progress>} */
 export function readProgress() {
     try {
         return JSON.parse(localStorage.getItem(STORE) ?? '{}');
     } catch {
-        return {}; /* a browser may forbid it */
+        return {}; /* the browser may block local storage */
     }
 }
 
@@ -73,13 +73,13 @@ function keepProgress(path, progress) {
     try {
         localStorage.setItem(STORE, JSON.stringify({ ...readProgress(), [path]: progress }));
     } catch {
-        /* then it is forgotten with the page */
+        /* without storage, progress is lost when the page closes */
     }
 }
 
 /* ---- The page ---- */
 
-/** Begins with a capital, except for a name such as "read.latency", and keeps a number and its unit on one line.
+/** Capitalises the text, unless it starts with a name such as "read.latency", and keeps a number and its unit on one line.
  * @param {string} words */
 const whole = words => (/^\S+[./]\S/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1)).replace(/(\d) (?=(?:[nuµm]?s|min|h|[KMG]?i?B)\b)/g, '$1\u00a0');
 
@@ -115,7 +115,7 @@ export class Practice {
         part('design').onsubmit = event => event.preventDefault();
     }
 
-    /** The worker's next answer. @param {object} message @returns {Promise<any>} */
+    /** Sends a message, and returns the worker's next reply. @param {object} message @returns {Promise<any>} */
     ask(message) {
         return new Promise((resolve, reject) => {
             const worker = this.worker ??= this.around.begin();
@@ -136,7 +136,7 @@ export class Practice {
         part('practice').hidden = true;
     }
 
-    /** False if the scenario is no challenge. @param {string} path @param {string} text */
+    /** Returns false if the scenario is not a challenge. @param {string} path @param {string} text */
     async open(path, text) {
         this.close();
         const challenge = /** @type {Challenge | null} */ (await this.ask({ do: 'openChallenge', path, text }));
@@ -222,7 +222,7 @@ export class Practice {
         part('try').textContent = share < 1 ? `${Math.round(share * count)} of ${count} done` : 'Looking for the cause';
     }
 
-    /** While the worker is busy, nothing else can be asked. @param {boolean} isBusy */
+    /** While the worker is busy, it accepts no other request. @param {boolean} isBusy */
     setBusy(isBusy) {
         this.isBusy = isBusy;
         for (const id of ['try', 'explain']) /** @type {HTMLButtonElement} */ (part(id)).disabled = isBusy;
@@ -234,7 +234,7 @@ export class Practice {
         return this.ask({ do: 'tryDesign', options: design.join(' ') });
     }
 
-    /** @param {boolean} isCounted the first run shows where the design stands */
+    /** @param {boolean} isCounted false for the first run, which only measures the starting design */
     async try(isCounted) {
         if (this.isBusy) return;
         const design = this.chosen();

@@ -1,7 +1,4 @@
-/**
- * What the page knows of the program that runs on its nodes (programs.js): whether it can be parsed, how it failed, and whether it
- * ever ends.
- */
+/** Monitors the program that runs on the page's nodes (programs.js): syntax errors, failures, and endless loops. */
 
 /** @typedef {import('./editing.js').Problem} Problem */
 
@@ -10,8 +7,8 @@ const LONGEST_WORK_S = 5;
 const FUNCTION = 'throw 0; (function (exports, require, module, __filename, __dirname) {';
 
 /**
- * Only a browser's own parser knows what is wrong where, and it tells that of a script that nobody catches. This one ends before
- * the program's first line.
+ * Only the browser's parser can locate syntax errors, and it reports them only as uncaught errors of a script. So the
+ * text is loaded as a worker script that throws before the program's first line.
  * @param {string} text @returns {Promise<Problem[]>}
  */
 export const syntaxProblems = text => new Promise(resolve => {
@@ -27,8 +24,8 @@ export const syntaxProblems = text => new Promise(resolve => {
 });
 
 /**
- * Of lines such as "the program on mine/1 failed at node.js:3:5: ReferenceError: x is not defined". Nodes that failed alike are
- * one problem.
+ * Parses lines such as "the program on mine/1 failed at node.js:3:5: ReferenceError: x is not defined". Identical
+ * failures on several nodes become one problem.
  * @param {string} notes @returns {Problem[]}
  */
 export function programProblems(notes) {
@@ -47,8 +44,8 @@ export function programProblems(notes) {
 }
 
 /**
- * Ends a worker in which a program works without an end: the worker says which node it turns to, and then nothing more. Seconds
- * are counted one by one, because a machine may sleep in between.
+ * Detects a program in an endless loop: the worker reports which node it is about to run, and then goes silent. Seconds
+ * are counted one by one, because the machine may sleep in between.
  */
 export class Watch {
     /** @param {(node: string) => void} onEndless */
@@ -62,7 +59,7 @@ export class Watch {
             }
         }, 1000);
     }
-    /** Whether that was all that the worker had to say. @param {any} news */
+    /** Returns true if the message only names the running node, and needs no further handling. @param {any} news */
     hear(news) {
         this.node = typeof news === 'string' ? news : '';
         this.seconds = 0;

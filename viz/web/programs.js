@@ -1,14 +1,14 @@
 /**
- * Programs in JavaScript that are nodes of the simulation (sim/process/web/page.h). Each has the part of Node.js that a node
- * needs: lines on standard input and output, timers, files, and a clock. All of it is simulated, and is the same as under
- * `spacelike run --program`, so that a program does the same there.
+ * Runs JavaScript programs as nodes of the simulation (sim/process/web/page.h). Each program gets the part of Node.js
+ * that a node needs: lines on standard input and output, timers, files, and a clock. All of these are simulated as in
+ * `spacelike run --program`, so a program behaves the same in both.
  */
 import { language, TextDecoder, TextEncoder } from './own.js';
 import { plainPath } from './files.js';
 
 const MS = 1e6; /* nanoseconds */
-const WALL_START_MS = 1704067200000, MONOTONIC_START = 1e12; /* as sim/process/internal.h has them */
-const LOOK = 100, MOST_LOOKS = 1e6; /* nanoseconds by which each look at a clock moves it, and all in a row */
+const WALL_START_MS = 1704067200000, MONOTONIC_START = 1e12; /* must match sim/process/internal.h */
+const LOOK = 100, MOST_LOOKS = 1e6; /* ns that each clock read adds; limit on their sum without a wait */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 const FILE = 'node.js';
 
@@ -23,33 +23,36 @@ class Ended {
 /** @param {string} code @param {string} words */
 const fileError = (code, words) => Object.assign(new Error(`${code}: ${words}`), { code });
 
-/** As console.log shows it: text as it is. @param {any[]} values */
+/** Formats values like console.log: strings are not quoted. @param {any[]} values */
 const shown = values => values.map(one => typeof one === 'string' ? one
     : one instanceof Error ? one.stack : typeof one === 'object' ? JSON.stringify(one) : String(one)).join(' ');
 
 /* ---- Where something went wrong ---- */
 
-/* Stands before the text, on its first line. It gives the program a scope of its own. */
+/* Prepended to the program's first line, to give the program its own scope. */
 const BEFORE = '(scope => { with (scope) { return function (exports, require, module, __filename, __dirname) {';
-const FIRST = 'take('.length + BEFORE.length; /* characters before it, with those of evaluate() */
+const FIRST = 'take('.length + BEFORE.length; /* length of the prefix, including what evaluate() adds */
 const AFTER = '\n}; } })';
 
 /** In strict code, only names that exist can be assigned to. @param {string} text */
 const isStrict = text => /^(\s|#!.*|\/\/.*|\/\*[^]*?\*\/)*(["'])use strict\2/.test(text);
 
-/** Where a text uses promises: these go on only when nothing else runs. @param {string} text */
+/** Finds the first use of promises, whose callbacks run only when nothing else is running. @param {string} text */
 const promiseIn = text => text.match(/\b(async|await|Promise)\b|\.then\s*\(/)?.index;
 
 /** Whether the module has to wait for promises of this program. @param {string | undefined} text */
 export const needsWaiting = text => promiseIn(text ?? '') !== undefined && 'Suspending' in WebAssembly;
 
-/** The first place in the program that an error names. @param {any} error @returns {[number, number] | undefined} */
+/**
+ * The first line and column in the program that an error mentions.
+ * @param {any} error @returns {[number, number] | undefined}
+ */
 function placeOf(error) {
     const found = String(error?.stack ?? '').match(/node\.js:(\d+):(\d+)/);
     return found ? [Number(found[1]), Number(found[2])] : undefined;
 }
 
-/** "at node.js:3:5: TypeError: ...". @param {any} error */
+/** Formats an error as "at node.js:3:5: TypeError: ...". @param {any} error */
 function wordsOf(error) {
     const [line, column] = placeOf(error) ?? [0, 0];
     const place = line > 0 ? ` at ${FILE}:${line}:${line === 1 ? column - FIRST : column}` : '';
@@ -70,16 +73,16 @@ function wordsOf(error) {
  */
 
 /**
- * Timers in whole milliseconds, which end in the order that Node.js has: those of one length stand in a list, and of the lists
- * that end together, the one whose end was set first is the first.
+ * Timers in whole milliseconds, which fire in the same order as in Node.js. Timers of equal duration share a list. If
+ * several lists are due at once, the list whose due time was set first fires first.
  */
 class Timers {
     constructor() {
         /** @type {Map<number, TimerList>} by length */
         this.lists = new Map();
-        this.now = 0; /* when the program was given something last */
-        this.next = Infinity; /* the end of the first list, when that was last looked at */
-        this.alarm = Infinity; /* when to look at the lists again */
+        this.now = 0; /* when the program last received input or was woken */
+        this.next = Infinity; /* when the first list is due, as of the last check */
+        this.alarm = Infinity; /* when to check the lists again */
         this.lastOrder = 0;
     }
 
@@ -110,7 +113,10 @@ class Timers {
         return first;
     }
 
-    /** What to run of those that have ended; one that repeats begins again after that. @returns {Generator<() => void>} */
+    /**
+     * Yields the callbacks of expired timers. A repeating timer restarts after its callback.
+     * @returns {Generator<() => void>}
+     */
     *ended() {
         if (this.alarm > this.now) return;
         this.next = this.alarm = Infinity;
@@ -154,7 +160,7 @@ class Program {
         this.files = files;
         this.random = seed | 0;
         this.timers = new Timers();
-        /** @type {(() => void)[]} what runs before anything else happens */
+        /** @type {(() => void)[]} callbacks that run before any other event */
         this.soon = [];
         /** @type {(() => void)[]} */
         this.immediate = [];
@@ -171,21 +177,21 @@ class Program {
         this.written = new Uint8Array();
     }
 
-    /** Moves the clock a little, so that two looks in a row differ. */
+    /** Advances the clock slightly, so that two consecutive reads differ. */
     look() {
         if (this.looks >= MOST_LOOKS) throw new Error('this waits in a loop until time has passed; in a page, a timer has to do it');
         this.looks += LOOK;
         return this.looks;
     }
-    /** Of the monotonic clock, in nanoseconds. */
+    /** The monotonic time, in nanoseconds. */
     clock() {
         return MONOTONIC_START + this.monotonic + this.look();
     }
-    /** Of the wall clock, in milliseconds since 1970. */
+    /** The wall-clock time, in milliseconds since 1970. */
     date() {
         return WALL_START_MS + Math.floor((this.wall + this.look()) / MS);
     }
-    /** From 0 to 1: mulberry32 by Tommy Ettinger. */
+    /** A random number from 0 to 1 (mulberry32 by Tommy Ettinger). */
     draw() {
         this.random = this.random + 0x6D2B79F5 | 0;
         let word = Math.imul(this.random ^ this.random >>> 15, 1 | this.random);
@@ -193,7 +199,7 @@ class Program {
         return ((word ^ word >>> 14) >>> 0) / 2 ** 32;
     }
 
-    /** Calls a function of the program, and then what it wants to run soon. @param {() => void} call */
+    /** Calls a function of the program, and then the callbacks that it queued in `soon`. @param {() => void} call */
     call(call) {
         if (this.reason !== '') return;
         try {
@@ -204,16 +210,19 @@ class Program {
         }
     }
 
-    /** Runs it from its beginning. */
+    /** Runs the program's top-level code. */
     begin() {
         const scope = makeScope(this), module = { exports: {} };
         this.isBegun = true;
         this.code(scope)(module.exports, scope.require, module, `/${FILE}`, '/');
     }
 
-    /* A step ends wherever promises that are settled by then have to go on. */
+    /* The generators below yield wherever the callbacks of settled promises must run. */
 
-    /** What Node.js does after input, until there is nothing left to do. @returns {Generator<void>} */
+    /**
+     * Runs immediates and expired timers until none are left, as Node.js does after input.
+     * @returns {Generator<void>}
+     */
     *settle() {
         do {
             for (const next of this.immediate.splice(0)) yield this.call(next);
@@ -221,12 +230,15 @@ class Program {
         } while (this.immediate.length > 0 && this.reason === '');
     }
 
-    /** Lets it work at this time until it waits. @param {number} monotonic @param {number} wall @returns {Generator<void>} */
+    /**
+     * Runs the program at this time until it has to wait.
+     * @param {number} monotonic @param {number} wall @returns {Generator<void>}
+     */
     *work(monotonic, wall) {
         Object.assign(this, { monotonic, wall, looks: 0 });
         this.timers.now = Math.floor(monotonic / MS);
         if (!this.isBegun) yield this.call(() => this.begin());
-        if (this.woken < 0 || monotonic >= this.woken) yield* this.settle(); /* else input comes first */
+        if (this.woken < 0 || monotonic >= this.woken) yield* this.settle(); /* otherwise input comes first */
         for (const line of this.input.splice(0)) {
             for (const read of this.readers) yield this.call(() => read(line));
             yield* this.settle();
@@ -237,7 +249,7 @@ class Program {
     }
 }
 
-/* ---- What it has of Node.js ---- */
+/* ---- The parts of Node.js that a program gets ---- */
 
 /** @param {Program} program */
 function makeFiles(program) {
@@ -302,10 +314,10 @@ const makeTimer = (program, repeats) => (/** @type {Function} */ run, ms = 1, /*
     return timer;
 };
 
-/** Names that programs ask for to find out where they run. */
+/** Names that programs test to detect their environment. */
 const ELSEWHERE = new Set(['window', 'document', 'self', 'Deno', 'Bun', 'define']);
 
-/** All names that a program finds. Its own globals stay with it: other nodes have others. @param {Program} program */
+/** Builds a program's global scope. Each node has its own globals. @param {Program} program */
 function makeScope(program) {
     const process = makeProcess(program);
     /** @param {any[]} values */
@@ -374,11 +386,11 @@ function makeScope(program) {
 /**
  * @typedef {object} Owner
  * @property {() => WebAssembly.Memory} memory
- * @property {Map<string, Uint8Array>} files of the module; programs' standard errors go there
+ * @property {Map<string, Uint8Array>} files the module's files, which also receive each program's stderr
  * @property {string | undefined} text of the program; undefined: there is none
  * @property {(expression: string, name: string) => any} evaluate
  * @property {(node: string) => void} onRun called before each piece of a program's work, with "mine/3"
- * @property {() => Promise<void>} turn lets promises go on
+ * @property {() => Promise<void>} turn lets promise callbacks run
  * @property {(handle: (error: any) => void) => void} onRejection
  *
  * @typedef {{program: Program, node: string, errors: string}} Running
@@ -404,7 +416,7 @@ export function programs(owner) {
     /** @param {number} number */
     const entry = number => /** @type {Running} */ (running.get(number));
 
-    /** Says why a program that waits for promises cannot do so here. */
+    /** Reports that this browser cannot run a program that waits for promises. */
     function refusePromises() {
         const lines = text.slice(0, promiseIn(text)).split('\n');
         return `failed at ${FILE}:${lines.length}:${(lines.at(-1)?.length ?? 0) + 1}: `
@@ -424,7 +436,7 @@ export function programs(owner) {
         }
     }
 
-    /** Returns the length of what it has written. @param {Running} one */
+    /** Returns the length of the program's output. @param {Running} one */
     function finish({ program, errors }) {
         program.written = encoder.encode(program.output);
         program.output = '';
@@ -437,7 +449,7 @@ export function programs(owner) {
         current = one.program;
         while (!steps.next().done) {
             await owner.turn();
-            one.program.call(() => {}); /* what promises want to run soon */
+            one.program.call(() => {}); /* runs the callbacks that promises have queued */
         }
         return finish(one);
     }

@@ -1,4 +1,4 @@
-/* The question of a scenario: what can be changed, and what a change does. */
+/* The question of a scenario on a page: which values users can change, and what effect a change has. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/check/checks.h"
@@ -48,8 +48,10 @@ static void add_spaced(struct text *out, const char *name, size_t length) {
     }
 }
 
-/* Model metrics have only a name, which begins with the model's name and ends with a statistic:
- * "cache.stampede.max" is the "largest stampede". */
+/*
+ * Model metrics have a name but no label. The name begins with the model and ends with a statistic, so
+ * "cache.stampede.max" becomes "largest stampede".
+ */
 static void add_model_metric(struct text *out, const char *name) {
     static const char *const kinds[][2] = {
         {"max", "largest "}, {"min", "smallest "}, {"count", "number of "}, {"mean", "mean "}, {"sum", "sum of "}};
@@ -64,8 +66,10 @@ static void add_model_metric(struct text *out, const char *name) {
     add_spaced(out, own, strlen(own));
 }
 
-/* "write availability", "database: longest outage", "largest stampede": in reports, labels of operations appear under a
- * heading, but here they stand alone. */
+/*
+ * Writes a label that stands alone, without the heading that it would have in a report: "write availability",
+ * "database: longest outage", "largest stampede".
+ */
 static void add_label(struct text *out, const char *name) {
     uint32_t kind;
     struct text words = {0};
@@ -107,7 +111,7 @@ static bool find_value(const struct run *run, const char *name, double *value) {
     return measures_value(run->measures, name, measures_find_window(run->measures, "all"), value);
 }
 
-/* Null if no metric has an expectation. `before` may be NULL. */
+/* Writes the scenario's main metric as JSON, or null if no metric has an expectation. `before` may be NULL. */
 static void add_subject(struct text *out, const struct run *before, const struct run *after) {
     struct moved_metric subject = {.name = subject_of(before != NULL ? before->scenario : after->scenario)};
     if (subject.name == NULL) {
@@ -119,7 +123,7 @@ static void add_subject(struct text *out, const struct run *before, const struct
     add_moved(out, &subject);
 }
 
-/* What was checked, and what was found: the counterexample, or how much there was to check. */
+/* Writes each check with its result: the counterexample, or how much was checked. */
 static void add_checks(struct text *out, const struct run *run) {
     text_add(out, "[");
     for (uint32_t i = 0; i < run->check_count; i++) {
@@ -235,7 +239,9 @@ PAGE_CALLS(compare) const char *compare(const char *path, const char *text) {
     return original.answer.bytes;
 }
 
-/* After compare(): a picture of the seconds in which the two differ; "" if clients were served alike. */
+/*
+ * Draws the seconds in which the two runs differ. Call it after compare(). Returns "" if clients noticed no difference.
+ */
 PAGE_CALLS(draw_difference) const char *draw_difference(double width) {
     const struct facts *const runs[] = {original.facts, player_loaded_run(window_player())->facts};
     double height = original.facts != NULL ? before_after_height(runs) : 0;

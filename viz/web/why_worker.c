@@ -85,7 +85,7 @@ PAGE_CALLS(find_why) void find_why(const char *text, size_t length, const char *
     struct scenario_options reading = {.models = &models, .has_seed = true, .seed = strtoull(seed, NULL, 10)};
     struct scenario *scenario = scenario_parse(text, length, "page.json", &reading, &errors);
     if (scenario == NULL) {
-        return; /* the page has shown the same scenario already */
+        return; /* not expected: the page has already read this scenario */
     }
     struct why_worker_news *news = memory_new(1, sizeof *news);
     struct turning_options options = {.progress = on_branch, .progress_context = news};

@@ -1,4 +1,4 @@
-/* The player in a page: the script calls these functions as SDL's events call those of viz/window/window.c. */
+/* The player in a page. The script calls these functions where viz/window/window.c handles SDL events. */
 #include "viz/web/window.h"
 
 #include "models/registry.h"
@@ -16,9 +16,9 @@ static struct {
     struct canvas *canvas; /* as drawn last */
     double width, height;
     enum theme theme;
-    bool is_stale, has_changed; /* everything must be redrawn; only what changes with time must be */
+    bool is_stale, has_changed; /* is_stale: redraw everything; has_changed: redraw what changes with time */
     bool is_dragging;
-    struct text words; /* of the last answer */
+    struct text words; /* the text last returned to the script */
 } window = {.width = 1280, .height = 800};
 
 /* ---- Texts between the script and the module ---- */
@@ -78,7 +78,7 @@ static struct scenario *read(const char *path, const char *text, char *sets, con
     return scenario_parse(text, strlen(text), path, &options, &window.words);
 }
 
-/* What is wrong with a scenario, or what its author should know; "": nothing. */
+/* Returns a scenario's errors or warnings, or "" if there are none. */
 PAGE_CALLS(check_scenario) const char *check_scenario(const char *path, const char *text, char *sets) {
     struct scenario *scenario = read(path, text, sets, "");
     if (scenario != NULL) {
@@ -90,7 +90,7 @@ PAGE_CALLS(check_scenario) const char *check_scenario(const char *path, const ch
 
 enum opened { OPENED, OPENED_WITH_ERRORS, OPENED_AND_STOPPED };
 
-/* Runs a scenario and shows it. With errors, last_words says which. */
+/* Runs a scenario and shows it. If it has errors, last_words returns them. */
 PAGE_CALLS(open_scenario) enum opened open_scenario(const char *path, const char *text, char *sets, const char *seed) {
     struct scenario *scenario = read(path, text, sets, seed);
     if (scenario == NULL) {
@@ -113,7 +113,7 @@ PAGE_CALLS(last_words) const char *last_words(void) {
     return window.words.bytes != NULL ? window.words.bytes : "";
 }
 
-/* ---- What people do ---- */
+/* ---- User input ---- */
 
 PAGE_CALLS(set_size) void set_size(double width, double height, enum theme theme) {
     window.width = width;
@@ -175,9 +175,9 @@ PAGE_CALLS(seek) void seek(double seconds) {
 
 /* ---- Frames ---- */
 
-enum frame { FRAME_DRAWN = 1, FRAME_MORE = 2 /* others will follow: something moves */ };
+enum frame { FRAME_DRAWN = 1, FRAME_MORE = 2 /* more frames follow: something is moving */ };
 
-/* `seconds` have passed since the last one. */
+/* `seconds` is the time since the previous frame. */
 PAGE_CALLS(draw_frame) int draw_frame(double seconds) {
     if (window.player == NULL) {
         return 0;

@@ -1,6 +1,6 @@
 /**
- * The laboratory in a worker: holds the module, answers what the page passes on, and draws on the page's canvas. A page
- * starts a worker for each scenario that it opens, so it never waits, and stops one by ending it.
+ * The laboratory in a worker: holds the module, handles the page's messages, and draws on the page's canvas. The page
+ * starts a worker for each scenario that it opens, so it never blocks, and it stops a run by terminating the worker.
  */
 import { Drawing, Ruler } from './drawing.js';
 import { wasi } from './files.js';
@@ -10,7 +10,7 @@ import {
 import { needsWaiting, programs } from './programs.js';
 
 /**
- * @typedef {object} Exports What window.c and why_worker.c give.
+ * @typedef {object} Exports The functions that window.c and why_worker.c export.
  * @property {WebAssembly.Memory} memory
  * @property {() => void} _initialize
  * @property {(bytes: number) => number} take_room
@@ -56,21 +56,21 @@ let ruler;
 let drawing;
 /** @type {Map<string, Uint8Array>} */
 const files = new Map();
-let pictureWidth = 800; /* of what is drawn beside the answer */
-let printed = ''; /* the last words of a run that ended the module */
+let pictureWidth = 800; /* width of the picture beside the answer */
+let printed = ''; /* the last output of a run that made the module exit */
 
 /* ---- Texts in the module's memory ---- */
 
 /** @param {number} at @param {number} length */
 const textAt = (at, length) => decoder.decode(new Uint8Array(wasm.memory.buffer, at >>> 0, length));
 
-/** Up to its NUL. @param {number} at */
+/** Reads a NUL-terminated string. @param {number} at */
 function words(at) {
     const bytes = new Uint8Array(wasm.memory.buffer), start = at >>> 0;
     return decoder.decode(bytes.subarray(start, bytes.indexOf(0, start)));
 }
 
-/** Copies texts there for the length of a call.
+/** Copies strings into the module's memory for the duration of a call.
  * @template T @param {string[]} texts @param {(...places: number[]) => T | Promise<T>} call */
 async function withTexts(texts, call) {
     const places = texts.map(text => {
@@ -85,7 +85,7 @@ async function withTexts(texts, call) {
     }
 }
 
-/* ---- What the module asks for (page.h) ---- */
+/* ---- Functions that the module imports (page.h) ---- */
 
 let toldAt = 0;
 
@@ -97,7 +97,7 @@ const page = {
             toldAt = performance.now();
             postMessage({ progress: share, events });
         }
-        return 1; /* whoever wants to stop ends the worker */
+        return 1; /* the page stops a run by terminating the worker */
     },
     ask_why: (/** @type {number} */ number, /** @type {number} */ at, /** @type {number} */ length, /** @type {number} */ seed) =>
         postMessage({ askWhy: number, scenario: textAt(at, length), seed: words(seed) }),
@@ -107,8 +107,8 @@ const page = {
 };
 
 /**
- * These simulate, and so may have to wait for promises of a program. Then the module is paused, and no other call may come
- * in between: all that the worker does is done in turn.
+ * These exports run the simulation, so they may have to wait for a program's promises. The module is suspended
+ * meanwhile and must not be called, so the worker queues all its work.
  */
 const SIMULATING = new Set(/** @type {(keyof Exports)[]} */ ([
     'open_scenario', 'press_key', 'type_character', 'click_at', 'move_to', 'release', 'turn_wheel', 'seek', 'draw_frame', 'compare',
@@ -123,7 +123,7 @@ function callable(exports, isWaiting) {
 }
 
 let last = Promise.resolve();
-/** Does one thing after the other, also while the module is still being made. @param {() => unknown} work */
+/** Queues work to run in order, even while the module is still being instantiated. @param {() => unknown} work */
 function inTurn(work) {
     last = last.then(async () => {
         try {
@@ -155,7 +155,7 @@ async function frame(time) {
     if (drawn & FRAME_MORE) wantFrame();
     else {
         clearTimeout(idle);
-        idle = setTimeout(wantFrame, IDLE_MS); /* the search for a cause may have news */
+        idle = setTimeout(wantFrame, IDLE_MS); /* the turning-point search may have new results */
     }
 }
 
@@ -166,7 +166,7 @@ function wantFrame() {
     }
 }
 
-/* ---- What the page passes on ---- */
+/* ---- Messages from the page ---- */
 
 /** @type {Record<string, (message: any) => unknown>} */
 const answers = {
@@ -195,7 +195,7 @@ const answers = {
         pictureWidth = picture;
         drawing?.resize(width, height, scale);
         wasm.set_size(width, height, theme);
-        if (drawing) await frame(performance.now()); /* a canvas that has got another size is black */
+        if (drawing) await frame(performance.now()); /* a resized canvas is black until it is redrawn */
     },
     async check({ path, text, sets }) {
         postMessage({ checked: await withTexts([path, text, sets], (...at) => words(wasm.check_scenario(at[0], at[1], at[2]))) });
@@ -212,7 +212,7 @@ const answers = {
             postMessage(told);
             return;
         }
-        /* The picture comes first; what has moved takes a run of the original. */
+        /* The picture is sent first, because finding the changed metrics needs a run of the original scenario. */
         postMessage({ ...told, about: JSON.parse(words(wasm.describe())) });
         if (sets !== '' && isCompared) {
             const moved = await withTexts([path, text], async (...places) => words(await wasm.compare(places[0], places[1])));

@@ -33,7 +33,7 @@ static char *next_line(struct box *box) {
     return box->lines[box->count < 8 ? box->count++ : 7];
 }
 
-/* The state at that time, and the outcomes of operations invoked around it. */
+/* Describes the state at time `at`, and the outcomes of the operations invoked around then. */
 static void describe(const struct facts *facts, sim_time at, sim_time around, struct box *box) {
     char text[48], other[48];
     snprintf(next_line(box), sizeof box->lines[0], "%.9g s", fact_seconds(at));

@@ -27,7 +27,7 @@ static bool crosses(struct point a, struct point b, struct point c, struct point
     return (side_of(a, b, c) > 0) != (side_of(a, b, d) > 0) && (side_of(c, d, a) > 0) != (side_of(c, d, b) > 0);
 }
 
-/* Extends both ends in the direction of the whole line or, if the line is a loop, connects them. */
+/* Extends both ends of the stroke in its overall direction or, if it is a loop, connects them. */
 static void close_line(const struct stroke *stroke, bool is_loop, struct point *first, struct point *last) {
     struct point from = stroke->points[0], to = stroke->points[stroke->count - 1];
     double length = fmax(hypot(to.x - from.x, to.y - from.y), 1e-9);

@@ -3,8 +3,10 @@
 
 #include <stdio.h>
 
-/* Goes to the nearest of `count` moments after the current one, or before it; `at` returns the i-th. Stays if there
- * is none. */
+/*
+ * Goes to the nearest of `count` moments after (or before) the current time; `at` returns the i-th moment. Does nothing
+ * if there is none.
+ */
 static void go_nearest(struct player *player, uint32_t count,
                        sim_time (*at)(const struct loaded_run *loaded, uint32_t index), bool is_back) {
     sim_time now = player_now(player), best = is_back ? -1 : SIM_NEVER;

@@ -50,7 +50,7 @@ bool follow_choose(struct player *player, node_id to, sim_time ends) {
     return true;
 }
 
-/* In the space-time diagram, goes to its arrival; in the cluster view, to half of its way. */
+/* Seeks to the message's arrival in the space-time diagram, or to the middle of its flight in the cluster view. */
 void follow_show(struct player *player, uint32_t index) {
     struct message_transit transit = player->causes->messages[index].transit;
     player_seek(player, player->shows_space_time ? transit.ends : transit.sent + (transit.ends - transit.sent) / 2);
@@ -76,7 +76,7 @@ void follow_cause(struct player *player) {
     }
 }
 
-/* Goes to the first effect; after the last of several, to the next one. */
+/* Goes to the first effect of the selected message. */
 void follow_effect(struct player *player) {
     if (follow_chosen(player) == NULL) {
         follow_cause(player);

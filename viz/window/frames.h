@@ -1,4 +1,4 @@
-/* The times that the newest frames took, for --frame-times. */
+/* The durations of the most recent frames, for --frame-times. */
 #ifndef VIZ_WINDOW_FRAMES_H
 #define VIZ_WINDOW_FRAMES_H
 

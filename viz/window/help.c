@@ -1,4 +1,4 @@
-/* The list of keys, on top of everything else; in two columns if the window is low. */
+/* Draws the list of keys on top of everything else, in two columns if the window is not tall enough. */
 #include "viz/window/player_internal.h"
 
 #include <math.h>
@@ -9,7 +9,7 @@ static double lines_of(uint32_t row) {
     return key_help[row].keys == NULL ? 1.5 : 1; /* a heading needs more space above it */
 }
 
-/* The first row of the second column: the heading after which less than half of the rows are left. */
+/* The second column starts at the first heading after which fewer than half of the rows remain. */
 static uint32_t find_middle(double lines) {
     double above = 0;
     uint32_t row = 0;

@@ -9,11 +9,11 @@ enum player_key {
     PLAYER_PAUSE,  /* pauses or resumes */
     PLAYER_FASTER, /* steps to the next speed: 1, 2, 5, 10, ... */
     PLAYER_SLOWER,
-    PLAYER_FORTH, /* forwards by a fiftieth of the visible timeline */
+    PLAYER_FORTH, /* moves forwards by a fiftieth of the visible timeline */
     PLAYER_BACK,
     PLAYER_STEP, /* one event forwards */
     PLAYER_STEP_BACK,
-    PLAYER_SWITCH, /* to the next view: architecture, cluster view, space-time diagram */
+    PLAYER_SWITCH, /* cycles the view: architecture, cluster view, space-time diagram */
     PLAYER_NEXT,   /* the next node */
     PLAYER_PAGE,   /* the next page beside the cluster view */
     PLAYER_CLOSER, /* zooms the timeline in, around the playhead */
@@ -30,7 +30,7 @@ enum player_key {
     PLAYER_WHY,    /* looks for the moment that decided the failure, and goes there */
     PLAYER_NO_WHY, /* stops that search */
     PLAYER_BREAK,  /* opens the page with the faults that can be injected into the node */
-    PLAYER_CRASH,  /* acts on the node on the page, like all keys below; restarts a node that is down */
+    PLAYER_CRASH,  /* crashes the panel's node, or restarts it; the keys below also act on that node */
     PLAYER_HALT,
     PLAYER_CUT,
     PLAYER_SLOW,
@@ -45,7 +45,7 @@ enum player_key {
     PLAYER_DROP,  /* closes the run with injected faults */
     PLAYER_CAUSE, /* shows the cause of the selected message */
     PLAYER_EFFECT,
-    PLAYER_WAY, /* shows the critical path of its operation */
+    PLAYER_WAY, /* shows the critical path of the selected message's operation */
     PLAYER_SEARCH,
     PLAYER_HELP,
     PLAYER_ENTER,  /* ends or repeats a search */

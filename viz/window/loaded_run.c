@@ -71,7 +71,7 @@ static bool shows_architecture(const struct scenario *scenario) {
     return scenario->system_count >= LEAST_SYSTEMS && scenario->node_count <= MOST_NODES;
 }
 
-/* Runs it to its end, and reads its counters at intervals. */
+/* Runs the scenario to its end, and reads the counters at regular intervals. */
 static void run_with_readings(struct loaded_run *loaded, struct run *run) {
     sim_time duration = loaded->scenario->duration;
     loaded->reading_gap = (duration / MOST_READINGS / SIM_SECOND + 1) * SIM_SECOND;

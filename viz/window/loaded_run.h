@@ -11,7 +11,7 @@
 
 /* A violated check or expectation. */
 struct violation {
-    sim_time at; /* the end of the run if it is judged there */
+    sim_time at; /* the end of the run, if the violation is only judged then */
     bool is_expected;
     bool has_moment; /* false if it is judged at the end */
     char name[96];
@@ -22,19 +22,19 @@ enum { LOADED_RUN_VIOLATIONS = 8 };
 
 struct loaded_run {
     char title[96];  /* the user's action: "crash store/3"; "": none */
-    sim_time parted; /* time of that action; -1: this is the first run */
+    sim_time parted; /* time of that action; -1 for the original run */
     struct scenario *scenario;
     struct run *run; /* a concluded run */
     struct facts *facts;
-    struct playback *playback; /* NULL: not shown yet, or freed for another one */
+    struct playback *playback; /* NULL: not shown yet, or freed to make room for another run */
     struct notes *notes;
     struct violation violations[LOADED_RUN_VIOLATIONS]; /* unexpected ones first, then by time */
     uint32_t violation_count;
     struct why_worker *why_worker;          /* searches for the cause of the failure; NULL: not requested */
-    struct architecture_reading **readings; /* at equal intervals from the start; NULL: there are few systems */
+    struct architecture_reading **readings; /* counter readings at equal intervals; NULL: too few systems */
     uint32_t reading_count;
     sim_time reading_gap;
-    /* The architecture between the last two requested readings, of which this is the later one: */
+    /* The cached architecture between two consecutive readings, and the later of those readings. */
     struct architecture *architecture;
     uint32_t architecture_reading;
 };
@@ -55,8 +55,10 @@ const char *loaded_run_verdict(const struct loaded_run *loaded, enum ink *ink);
  * Valid until the next call with another time; NULL: the run has too few systems or too many nodes for that. */
 const struct architecture *loaded_run_architecture(struct loaded_run *loaded, sim_time at);
 
-/* The initial time: shortly before the first violation with a time of its own, otherwise the middle of the first
- * fault with a length, or of the run. */
+/*
+ * The initial playhead time: shortly before the first violation with a known time, or else the middle of the first
+ * fault that has a duration, or else the middle of the run.
+ */
 sim_time loaded_run_usual_moment(const struct loaded_run *loaded);
 
 #endif

@@ -8,8 +8,10 @@ enum { NOTE_BYTES = 160 };
 
 struct notes;
 
-/* Watches a run that has just been prepared until its end. The notes may outlive the run, but their texts may not be
- * used afterwards. */
+/*
+ * Watches a newly prepared run until it ends. The notes may outlive the run, but their texts must not be used after the
+ * run is freed.
+ */
 struct notes *notes_new(struct run *run);
 void notes_free(struct notes *notes);
 

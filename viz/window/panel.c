@@ -86,7 +86,7 @@ static void draw_line(struct listing *listing, const struct story_line *line, bo
     listing->y += drawn * STORY_LINE + STORY_GAP;
 }
 
-/* The turning point of the failure is one of the lines. */
+/* Draws the story, with the turning point of the failure as one of its lines. */
 static void draw_story(struct canvas *canvas, const struct player *player, struct rect area) {
     const struct story *story = &player->loaded->facts->story;
     const char *event = why_event(player->loaded);

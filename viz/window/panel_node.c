@@ -18,7 +18,7 @@ static int newest_first(const void *a, const void *b) {
     return one->at > other->at ? -1 : one->at < other->at;
 }
 
-/* Arrived messages, roles and crashes. */
+/* Lists message arrivals, role changes and crashes. */
 static uint32_t list_events(const struct player *player, const struct trace_slice *slice, struct happening *events) {
     static const char *const marks[] = {
         [MARK_ROLE] = "changes its role", [MARK_CRASH] = "crashes", [MARK_BOOT] = "starts", [MARK_VOTE] = "votes",

@@ -9,12 +9,12 @@
 enum { MARGIN = 16, BAR = 40, PANEL = 320, GAP = 20, FOOT = 20, SHOWN_TRANSITS = 110, PANEL_FROM = 760 };
 
 struct layout {
-    struct rect bar, headline, main, panel, timeline, foot; /* a panel without width: there is no room for it */
+    struct rect bar, headline, main, panel, timeline, foot; /* the panel has width 0 if there is no room for it */
 };
 
 static struct layout lay_out(const struct player *player, double width, double height) {
     double inner = width - 2 * MARGIN, panel = width >= PANEL_FROM ? PANEL : 0;
-    /* A timeline with few rows needs no more. */
+    /* A timeline with few rows is stretched by at most a factor of 1.6. */
     double wanted = timeline_panel_height(player), least = fmin(height * 0.27, wanted * 1.6);
     double timeline = fmin(fmax(wanted, least), height * 0.4) + timeline_panel_branches_height(player, height) +
                       timeline_panel_runs_height(player);
@@ -124,7 +124,7 @@ void player_draw(struct player *player, struct canvas *canvas) {
     free_scene(&scene);
 }
 
-/* Clears an area, and clips everything drawn until canvas_unclip to it. */
+/* Clears an area, and clips all drawing to it until canvas_unclip. */
 static struct rect renew(struct canvas *canvas, struct rect rect) {
     rect = (struct rect){floor(rect.x), floor(rect.y), ceil(rect.width), ceil(rect.height)};
     canvas_cover(canvas, rect);
@@ -142,12 +142,12 @@ static uint32_t add_cursors(const struct player *player, struct rect *changed, u
 }
 
 uint32_t player_redraw(struct player *player, struct canvas *canvas, struct rect changed[PLAYER_PLACES]) {
-    const double reading = 0.1; /* in seconds: faster updates would be unreadable */
+    const double reading = 0.1; /* seconds between updates; faster ones would be unreadable */
     double width = canvas_width(canvas), height = canvas_height(canvas);
     struct layout layout = lay_out(player, width, height);
     uint32_t count = 0;
     if (player->shows_help) {
-        return 0; /* the picture below does not change */
+        return 0; /* the picture under the cursors does not change */
     }
     struct scene_now scene = look_now(player);
     count = add_cursors(player, changed, count);
@@ -172,7 +172,7 @@ uint32_t player_redraw(struct player *player, struct canvas *canvas, struct rect
         canvas_unclip(canvas);
         player->drawn = player->visible;
     }
-    if (player->drag == DRAG_LINE) { /* the line at the bottom names the nodes that the line cuts off */
+    if (player->drag == DRAG_LINE) { /* the status line names the nodes that the stroke cuts off */
         changed[count++] = renew(canvas, (struct rect){0, layout.foot.y, width, height - layout.foot.y});
         draw_foot(canvas, player, layout.foot);
         canvas_unclip(canvas);

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Steps of the speed: 0 is real time, and three steps are a factor of ten. */
+/* Playback speed in steps: 0 is real time, and three steps make a factor of ten. */
 enum {
     SLOWEST = -18,
     USUAL_SPEED = -9,
@@ -82,7 +82,7 @@ bool player_is_moving(const struct player *player) {
 
 double player_speed(const struct player *player) {
     static const double steps[] = {1, 2, 5};
-    int step = player->speed - SLOWEST; /* from a microsecond per second */
+    int step = player->speed - SLOWEST; /* step 0 is a microsecond per second */
     int power = step / 3 - 6;
     return steps[step % 3] * pow(10, power);
 }
@@ -120,7 +120,7 @@ bool player_tick(struct player *player, double seconds) {
     playback_seek(player->loaded->playback, player_now(player));
     visible_range_follow(player);
     player->is_playing = player->at < end;
-    player->panel_age += player->is_playing ? 0 : 1; /* the last frame is always complete */
+    player->panel_age += player->is_playing ? 0 : 1; /* forces a panel redraw in the last frame */
     return true;
 }
 

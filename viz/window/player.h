@@ -24,9 +24,12 @@ void player_seek(struct player *player, sim_time at);
 bool player_press(struct player *player, enum player_key key);
 /* A typed character: a key, or a letter of the search. */
 bool player_type(struct player *player, char character);
-/* At a position on the canvas that player_draw drew last. */
+/* Handles a click at a position on the canvas that player_draw last drew. */
 void player_click(struct player *player, const struct canvas *canvas, double x, double y);
-/* With the button pressed: drags the playhead, or draws a line over the cluster view; true if the picture changes. */
+/*
+ * Handles movement with the button pressed: drags the playhead, or draws a line over the cluster view. Returns true if
+ * the picture changes.
+ */
 bool player_drag(struct player *player, const struct canvas *canvas, double x, double y);
 /* The button was released. */
 void player_release(struct player *player, const struct canvas *canvas);
@@ -34,7 +37,7 @@ void player_release(struct player *player, const struct canvas *canvas);
 bool player_point(struct player *player, const struct canvas *canvas, double x, double y);
 /* Over the timeline: zooms in by `steps` around the pointer; negative steps zoom out. */
 void player_wheel(struct player *player, const struct canvas *canvas, double x, double y, double steps);
-/* Real time has passed; true if the picture changes. */
+/* Advances by `seconds` of real time. Returns true if the picture changes. */
 bool player_tick(struct player *player, double seconds);
 
 void player_draw(struct player *player, struct canvas *canvas);
@@ -48,7 +51,7 @@ uint32_t player_redraw(struct player *player, struct canvas *canvas, struct rect
 void player_title(const struct player *player, char *text, size_t size);
 const struct loaded_run *player_loaded_run(const struct player *player); /* the displayed run */
 sim_time player_now(const struct player *player);
-/* Whether more than the time has changed, so player_draw is needed instead of player_redraw. */
+/* Whether anything other than the time has changed, so that player_draw is needed instead of player_redraw. */
 bool player_has_news(const struct player *player);
 bool player_is_playing(const struct player *player);
 bool player_is_moving(const struct player *player); /* needs new frames, because it is playing or a state is fading */

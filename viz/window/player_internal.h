@@ -26,27 +26,27 @@ struct player {
     struct loaded_run *loaded; /* the displayed run */
     struct fade *fade;
     double at; /* in nanoseconds, with a fractional part */
-    int speed; /* which of 1, 2, 5, 10, ...: see speed_of */
+    int speed; /* index into the speeds 1, 2, 5, 10, ...; see speed_of */
     bool is_playing, shows_space_time, shows_help;
     bool shows_architecture; /* instead of the cluster view, for a run with several systems */
     struct visible_range visible;
     struct canvas_target axis;    /* the timeline's axis, as drawn last */
-    struct canvas_patch under[2]; /* the areas below the playhead and the mouse cursor */
+    struct canvas_patch under[2]; /* the pixels under the playhead and the mouse cursor */
     uint32_t under_count;
-    struct visible_range drawn; /* the range shown there */
+    struct visible_range drawn; /* the time range of the timeline as last drawn */
     double panel_age;           /* seconds since the page beside the cluster view was drawn */
-    double news_age;            /* seconds since the last update of the search for the cause */
+    double news_age;            /* seconds since the turning-point search was last polled */
     bool has_news;
-    double asked_at;  /* position of the playhead when the search for the cause was requested */
+    double asked_at;  /* playhead position when the turning-point search started */
     bool has_pointer; /* the pointer is over the timeline */
     sim_time pointed; /* the time under the pointer */
     enum page page;
-    node_id node;    /* the node on the page */
+    node_id node;    /* the node that the side panel shows */
     bool has_chosen; /* an event of the space-time diagram is chosen, and its past is shown */
     node_id chosen_node;
     sim_time chosen_at, frozen_at; /* the diagram does not move while an event is chosen */
     struct message_causes *causes; /* causes of the messages around the selected one; or NULL */
-    uint32_t message;              /* the selected one; MESSAGE_NONE: none */
+    uint32_t message;              /* the selected message; MESSAGE_NONE: none */
     struct spans way;              /* critical path of an operation */
     bool shows_way;                /* shows the critical path instead of the cluster view */
     enum drag drag;
@@ -85,16 +85,16 @@ void timeline_panel_draw(struct canvas *canvas, struct player *player, struct re
 double axis_x(const struct canvas_target *axis, sim_time at);
 bool axis_has(const struct canvas_target *axis, sim_time at);
 
-/* Draws the playhead and the mouse cursor on top of everything, and restores the picture below them. */
+/* Draws the playhead and the mouse cursor on top of everything. cursors_erase restores the picture under them. */
 void cursors_draw(struct player *player, struct canvas *canvas);
 void cursors_erase(struct player *player, struct canvas *canvas); /* NULL: the canvas no longer exists */
 
-/* The rows of the runs, below each other, if there are several. */
+/* The height of the rows that show each run, if there are several runs. */
 double timeline_panel_runs_height(const struct player *player);
 void timeline_panel_runs_draw(struct canvas *canvas, const struct player *player, struct rect area,
                               const struct canvas_target *axis);
 
-/* The row with the share of failing branches, once the search for the cause was requested. */
+/* The height of the row with the share of failing branches, which appears once the turning-point search has started. */
 double timeline_panel_branches_height(const struct player *player, double window); /* for a window of this height */
 void timeline_panel_branches_draw(struct canvas *canvas, const struct player *player, struct rect area,
                                   const struct canvas_target *axis);
@@ -103,15 +103,17 @@ void help_draw(struct canvas *canvas, struct rect area);
 
 /* ---- The visible part of the run ---- */
 
-/* Multiplies the length by `factor`; the time at `share` of the range stays in place. */
+/*
+ * Multiplies the length of the visible range by `factor`. The time at the fraction `share` of the range stays in place.
+ */
 void visible_range_zoom(struct player *player, double factor, double share);
-void visible_range_move(struct player *player, double share); /* by this share of its length */
+void visible_range_move(struct player *player, double share); /* moves the range by this share of its length */
 void visible_range_all(struct player *player);
-void visible_range_follow(struct player *player); /* moves it to the playhead, if the playhead has left it */
+void visible_range_follow(struct player *player); /* moves the range if the playhead has left it */
 
 /* ---- Following a message ---- */
 
-/* Selects the message that arrives there at this time; false: there is none. */
+/* Selects the message that arrives at node `to` at time `ends`. Returns false if there is none. */
 bool follow_choose(struct player *player, node_id to, sim_time ends);
 const struct caused_message *follow_chosen(const struct player *player); /* NULL: none is selected */
 void follow_cause(struct player *player);
@@ -134,10 +136,10 @@ enum action_kind action_of_key(enum player_key key);         /* ACTION_COUNT: no
 
 void why_ask(struct player *player); /* searches for the turning point, and goes there */
 void why_abandon(struct player *player);
-void why_look(struct player *player, double seconds); /* gets new results for all runs, after this much time */
+void why_look(struct player *player, double seconds); /* polls the searches of all runs; `seconds` have passed */
 /* The results so far; NULL: the search was not requested. */
 const struct why_worker_news *why_known(const struct loaded_run *loaded);
-sim_time why_decided_at(const struct loaded_run *loaded); /* 1: unknown, or there is none */
+sim_time why_decided_at(const struct loaded_run *loaded); /* -1: unknown, or there is no turning point */
 /* "store/3 crashes"; NULL: unknown, or not a single event. */
 const char *why_event(const struct loaded_run *loaded);
 bool why_print_progress(const struct loaded_run *loaded, char *text, size_t size); /* false: no search is running */

@@ -25,9 +25,9 @@ static void choose_node(struct player *player, node_id node) {
     player->shows_architecture = false; /* a click on a system shows its nodes */
 }
 
-/* Selects an event at an endpoint, past or future, usually the arrival of a message. */
+/* Selects a past or future event at an endpoint, usually the arrival of a message. */
 static void choose_event(struct player *player, const struct canvas_target *target) {
-    struct canvas_target event = *target; /* drawing the progress of a search may change the target */
+    struct canvas_target event = *target; /* a copy, because redrawing during a search may change the target */
     bool is_node = event.node < player->loaded->facts->node_count;
     player->is_playing = false;
     if (!follow_choose(player, event.node, event.at) && is_node) {
@@ -92,7 +92,7 @@ void player_click(struct player *player, const struct canvas *canvas, double x, 
 
 /* ---- Drags ---- */
 
-/* The nodes that the line cuts off so far, as flags; free() it. */
+/* Returns a flag per node that says whether the line drawn so far cuts it off. free() the result. */
 static bool *cut_off(const struct player *player, const struct canvas *canvas, uint32_t *count) {
     uint32_t nodes = player->loaded->facts->node_count;
     bool *is_cut = memory_new(nodes, sizeof *is_cut);

@@ -39,7 +39,7 @@ static void make_room(struct player *player) {
     player->run_count--;
 }
 
-/* Runs a scenario from its text with a seed; NULL, and a notice, if it is invalid or was stopped. */
+/* Runs a scenario from its text with this seed. If it is invalid or was stopped, shows a notice and returns NULL. */
 static struct loaded_run *run_text(struct player *player, const char *text, size_t length, uint64_t seed) {
     struct text errors = {0};
     struct scenario_options reading = {.models = player->options.models, .has_seed = true, .seed = seed};
@@ -79,7 +79,7 @@ void run_branches_seed(struct player *player, bool is_back) {
     uint64_t seed = is_back ? first->seed - 1 : first->seed + 1;
     struct loaded_run *loaded = is_back == (seed < first->seed)
                                     ? run_text(player, first->resolved, strlen(first->resolved), seed)
-                                    : NULL; /* the first seed has no predecessor */
+                                    : NULL; /* the seed would wrap around */
     if (loaded != NULL) {
         sim_time now = player_now(player);
         for (uint32_t i = 0; i < player->run_count; i++) {

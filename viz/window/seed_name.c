@@ -16,7 +16,7 @@ static const char *const words[] = {
 
 enum {
     COUNT = sizeof words / sizeof words[0],
-    /* 97 words, a prime number, so that neighbouring seeds get distant words. */
+    /* The number of words, 97, is prime, so this step gives neighbouring seeds words that are far apart in the list. */
     STEP = 37
 };
 

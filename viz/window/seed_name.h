@@ -4,7 +4,7 @@
 
 #include <stdint.h>
 
-/* "storm": always the same for a seed; consecutive seeds have different names. */
+/* Returns a word such as "storm". A seed always has the same name, and consecutive seeds have different names. */
 const char *seed_name(uint64_t seed);
 
 #endif

@@ -35,8 +35,10 @@ bool axis_has(const struct canvas_target *axis, sim_time at) {
 
 /* ---- Violations ---- */
 
-/* A solid line. Its name is on the left, because violations come later and have theirs on the right. Returns where
- * it ends. */
+/*
+ * Draws the turning point as a solid line. Its label is on the left, because violations come later and have their
+ * labels on the right. Returns where it ends.
+ */
 static double draw_decision(struct canvas *canvas, const struct loaded_run *loaded, const struct canvas_target *axis) {
     static const char name[] = "decided";
     sim_time at = why_decided_at(loaded);
@@ -50,7 +52,7 @@ static double draw_decision(struct canvas *canvas, const struct loaded_run *load
     return left + width + 4;
 }
 
-/* A line down to the axis, with its name at the top if there is room. */
+/* Draws each violation as a line down to the axis, with its name at the top if there is room. */
 static void draw_violations(struct canvas *canvas, const struct loaded_run *loaded, const struct canvas_target *axis) {
     double free_from = draw_decision(canvas, loaded, axis), right = axis->rect.x + axis->rect.width;
     for (sim_time after = -1;;) { /* by time */
@@ -98,7 +100,7 @@ void timeline_panel_draw(struct canvas *canvas, struct player *player, struct re
     if (found == NULL || found->kind != TARGET_TIME) {
         return;
     }
-    struct canvas_target axis = *found; /* drawing may move the axis */
+    struct canvas_target axis = *found; /* a copy, because drawing may reallocate the targets */
     draw_violations(canvas, player->loaded, &axis);
     timeline_panel_branches_draw(canvas, player, (struct rect){area.x, bottom - runs - branches, area.width, branches},
                                  &axis);

@@ -146,7 +146,10 @@ static void add_seed(const struct draft *draft) {
     }
 }
 
-/* Keeps the expectations that checks hold. Those about metrics and expected violations were for the original run. */
+/*
+ * Keeps only the expectations that a check holds. Expectations about metrics and expected violations applied to the
+ * original run only.
+ */
 static void keep_promises(const struct draft *draft) {
     cJSON *expect = cJSON_GetObjectItemCaseSensitive(draft->root, "expect");
     for (int i = cJSON_GetArraySize(expect); i-- > 0;) {
@@ -228,7 +231,7 @@ static bool do_action(struct draft *draft, const struct user_action *action) {
     }
 }
 
-/* "cut off store/1, store/2 and 3 more" */
+/* Writes a title such as "cut off store/1, store/2 and 3 more". */
 static void name_cut(const struct loaded_run *loaded, const struct user_action *action, char *text, size_t size) {
     enum { SHOWN = 2 };
     uint32_t count = 0;

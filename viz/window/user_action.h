@@ -11,7 +11,7 @@ enum action_kind {
     ACTION_SLOW,    /* slows down the link between two nodes, in both directions */
     ACTION_FIRE,    /* fires a timer of a node */
     ACTION_ALIGN,   /* fires the same timer on all nodes of the system that have armed it, at once */
-    ACTION_SPREAD,  /* the same, one after another */
+    ACTION_SPREAD,  /* like ACTION_ALIGN, but on one node after another */
     ACTION_REQUEST, /* a client sends a request */
     ACTION_HEAL,    /* ends all active faults */
     ACTION_COUNT
@@ -19,7 +19,7 @@ enum action_kind {
 
 struct user_action {
     enum action_kind kind;
-    node_id node, other; /* the second end of a link */
+    node_id node, other; /* `other` is the second end of a link */
     const bool *is_cut;  /* by node, for ACTION_CUT; NULL: only `node` */
 };
 

@@ -15,7 +15,7 @@
 enum { POLITENESS = 10 };
 
 struct why_worker {
-    pid_t process; /* leads a process group, to which the processes that run the branches belong */
+    pid_t process; /* leader of the process group that runs the branches */
     int pipe;      /* -1: finished */
     size_t length; /* length of the incomplete message */
     struct why_worker_news coming, news;
@@ -28,7 +28,7 @@ struct progress_pipe {
     struct why_worker_news news;
 };
 
-/* If the window is closed, the signal of the broken pipe ends this process. */
+/* If the window has been closed, SIGPIPE ends this process. */
 static void send_progress(const struct progress_pipe *progress) {
     const char *bytes = (const char *)&progress->news;
     for (size_t done = 0; done < sizeof progress->news;) {
@@ -60,7 +60,7 @@ static void close_others(int pipe) {
 }
 
 static void run_worker(const struct run *run, int pipe) {
-    /* Never read: a crash of the search must not be reported as one of the window. */
+    /* This note is never read. It keeps a crash of the search from being reported as a crash of the window. */
     static char note[CRASH_NOTE_BYTES];
     struct progress_pipe *progress = memory_new(1, sizeof *progress);
     const struct turning_options options = {.progress = on_branch, .progress_context = progress};
@@ -69,7 +69,7 @@ static void run_worker(const struct run *run, int pipe) {
     signal(SIGPIPE, SIG_DFL);
     crash_note_to(note);
     if (nice(POLITENESS) == -1) {
-        errno = 0; /* its priority may already be this low */
+        errno = 0; /* nice may fail if the priority is already this low */
     }
     struct turning_point *turning = memory_new(1, sizeof *turning);
     turning_of_run(run, &options, turning);
@@ -139,7 +139,7 @@ bool why_worker_poll(struct why_worker *worker) {
             worker->length = 0;
             has_come = true;
         }
-        if (length <= 0) { /* it has ended, normally or not */
+        if (length <= 0) { /* the worker has ended, normally or not */
             worker->news.is_over = has_come = true;
             end(worker);
         }

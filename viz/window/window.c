@@ -16,11 +16,11 @@ enum { IDLE_MS = 100, PROGRESS_MS = 100 };
 struct screen {
     const struct window_options *options;
     SDL_Window *window;
-    struct player *player; /* NULL: a run is being read */
+    struct player *player; /* NULL while a run is loading */
     struct canvas *canvas; /* as drawn last */
     uint64_t asked_at, began_at,
-        progress_at;            /* times of progress: last reported, first reported for this run, last shown */
-    bool is_stale, has_changed; /* everything must be redrawn; only what changes with time must be */
+        progress_at;            /* when progress was last reported, first reported for this run, and last drawn */
+    bool is_stale, has_changed; /* is_stale: redraw everything; has_changed: redraw what changes with time */
     bool is_open, is_dragging, has_moved;
     int pointer_x, pointer_y;
 };
@@ -32,7 +32,10 @@ static bool fail(struct text *error, const char *why) {
     return false;
 }
 
-/* No larger than the display. The window manager then knows best how much room there is. */
+/*
+ * Creates a window no larger than the display. If the requested size does not fit, the window is maximised, because the
+ * window manager knows best how much room there is.
+ */
 static SDL_Window *create_window(const struct window_options *options, bool has_display) {
     SDL_Rect room = {0, 0, options->width, options->height};
     bool is_small = has_display && SDL_GetDisplayUsableBounds(0, &room) == 0 &&
@@ -92,7 +95,7 @@ static double now_ms(void) {
     return (double)SDL_GetPerformanceCounter() * 1e3 / (double)SDL_GetPerformanceFrequency();
 }
 
-/* Copies these parts of the canvas to the window; none: all of it. */
+/* Copies these parts of the canvas to the window, or the whole canvas if `count` is 0. */
 static void put_pixels(struct screen *screen, const struct rect *parts, uint32_t count) {
     int stride, width = (int)canvas_width(screen->canvas), height = (int)canvas_height(screen->canvas);
     const unsigned char *pixels = canvas_pixels(screen->canvas, &stride);
@@ -141,7 +144,7 @@ static void draw(struct screen *screen) {
     screen->is_stale = screen->has_changed = false;
 }
 
-/* ---- While a run is read ---- */
+/* ---- While a run is loading ---- */
 
 static bool is_closed(void) {
     SDL_Event event;
@@ -158,8 +161,8 @@ bool window_progress(void *context, const struct run_progress *progress) {
     uint64_t now = SDL_GetTicks64();
     screen->began_at = now - screen->asked_at > 2 * PROGRESS_MS ? now : screen->began_at;
     screen->asked_at = now;
-    bool is_short = now - screen->began_at < 2 * PROGRESS_MS; /* so far the run is short, so the picture can stay */
-    bool is_over = progress->now >= progress->duration;       /* judging the run follows, which is reported only once */
+    bool is_short = now - screen->began_at < 2 * PROGRESS_MS; /* keep the old picture if the run is short */
+    bool is_over = progress->now >= progress->duration;       /* the final checks follow; reported only once */
     if (screen->canvas != NULL && (is_short || (!is_over && now - screen->progress_at < PROGRESS_MS))) {
         return screen->is_open;
     }
@@ -185,7 +188,7 @@ bool window_progress(void *context, const struct run_progress *progress) {
 
 /* ---- Answering ---- */
 
-/* Characters arrive as text, whatever the keyboard's layout. */
+/* Handles special keys. Characters arrive as text events instead, whatever the keyboard layout. */
 static void press(struct screen *screen, SDL_Keycode key) {
     static const struct {
         SDL_Keycode key;

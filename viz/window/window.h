@@ -11,7 +11,7 @@ struct window_options {
     int width, height;
     enum theme theme;
     double seconds;               /* real time until it closes by itself; 0: when the user closes it */
-    struct frames *drawn, *shown; /* gets the time that each frame took to draw, and until it was visible; or NULL */
+    struct frames *drawn, *shown; /* record each frame's time to draw and time until visible; or NULL */
 };
 
 struct screen;
@@ -25,7 +25,7 @@ void window_close(struct screen *screen);
  * window. */
 bool window_progress(void *screen, const struct run_progress *progress);
 
-/* Runs until it is closed. */
+/* Runs the event loop until the window is closed. */
 void window_show(struct screen *screen, struct player *player);
 
 #endif

@@ -1,6 +1,6 @@
 /**
- * Offers what the scenario language allows at the cursor. All that is known of the language is its JSON Schema, and the names
- * that the run on show has: both come from the engine.
+ * Offers completions at the cursor. It knows only the JSON Schema of the scenario language, and the names in the
+ * displayed run. Both come from the engine.
  */
 import { placeAt, textAt } from './place.js';
 
@@ -27,14 +27,17 @@ import { placeAt, textAt } from './place.js';
  * @property {Schema[]} [prefixItems]
  * @property {Record<string, Schema>} [$defs]
  *
- * @typedef {(key: string) => string | undefined} Texts what the object at hand has for a key
+ * @typedef {(key: string) => string | undefined} Texts Looks up a key in the current object.
  * @typedef {{name: string, detail: string, meaning: string}} Name
  * @typedef {{schema: Schema, names: Record<string, Name[]>}} Language
  */
 
 const LET = '#/$defs/let';
 
-/** All that a value may be. @param {Language} language @param {Schema} schema @param {Texts} texts @returns {Schema[]} */
+/**
+ * Lists all schemas that a value may match.
+ * @param {Language} language @param {Schema} schema @param {Texts} texts @returns {Schema[]}
+ */
 function alternatives(language, schema, texts) {
     const { $ref, anyOf = [], allOf = [] } = schema;
     if ($ref === LET) return [];
@@ -53,12 +56,12 @@ function stepInto(schema, key) {
     return typeof others === 'object' ? [others] : [];
 }
 
-/** @param {any} value As people type it. */
+/** Formats a value as users type it. @param {any} value */
 const shown = value => typeof value === 'string' ? value : JSON.stringify(value);
 
 /**
- * Puts a key or value in the place of the word at the cursor, which then stands behind it.
- * @param {string} text @param {number} [back] or so many characters before its end @returns {Completion['apply']}
+ * Replaces the word at the cursor with a key or value, and moves the cursor to its end.
+ * @param {string} text @param {number} [back] moves the cursor back by this many characters @returns {Completion['apply']}
  */
 const put = (text, back = 0) => (/** @type {EditorView} */ view, _completion, _from, at) => {
     const place = placeAt(view.state, at);
@@ -92,17 +95,20 @@ function valuesOf(schema) {
 const completionsOf = names => names.map(({ name, detail, meaning }) =>
     ({ label: name, type: 'variable', detail, info: meaning || undefined, apply: put(JSON.stringify(name)) }));
 
-/** The first of each name: several kinds of an object may have the same key. @param {Completion[]} options */
+/**
+ * Removes duplicate names, because several variants of an object may have the same key.
+ * @param {Completion[]} options
+ */
 const unique = options => [...new Map(options.toReversed().map(one => [one.label, one])).values()].toReversed();
 
-/** For CodeMirror. @param {() => Promise<Language>} language */
+/** The completion source for CodeMirror. @param {() => Promise<Language>} language */
 export const completer = language => async (/** @type {CompletionContext} */ { state, pos, explicit }) => {
     const place = placeAt(state, pos);
     if (!place || (place.from === pos && !explicit)) return null;
     const known = await language();
     let schemas = alternatives(known, known.schema, () => undefined);
     place.path.forEach(({ key }, index) => {
-        /* What fits may depend on the object that the step leads to: parameters depend on the model beside them. */
+        /* Valid keys may depend on the object that this step leads to: parameters depend on its "model". */
         const inner = place.path[index + 1]?.within;
         schemas = schemas.flatMap(one => stepInto(one, key))
             .flatMap(one => alternatives(known, one, wanted => inner ? textAt(state, inner, wanted) : undefined));

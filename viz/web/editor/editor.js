@@ -1,6 +1,6 @@
 /**
- * The editors of web pages, with errors at their places: CodeMirror for scenarios, with what the engine knows of the language,
- * and for programs in JavaScript.
+ * CodeMirror editors for web pages, which mark errors in the text. One is for scenarios, with completions from the
+ * engine, and one is for JavaScript programs.
  */
 import {
     acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, completeAnyWord, completionKeymap,
@@ -25,7 +25,7 @@ import { parser } from './parser.js';
  * @property {(text: string) => void} show
  * @property {(problems: Problem[]) => void} mark
  * @property {(line: number) => void} goTo
- * @property {(language: import('./complete.js').Language) => void} learn what to offer from now on
+ * @property {(language: import('./complete.js').Language) => void} learn sets the data for completions
  */
 
 const scenarios = LRLanguage.define({
@@ -57,14 +57,17 @@ const programs = LRLanguage.define({
     },
 });
 
-/* The colours are the page's, in light and dark. */
+/* Uses the page's colours, in both light and dark themes. */
 const colours = HighlightStyle.define([
     { tag: [tags.string, tags.special(tags.string)], color: 'var(--blue)' },
     { tag: [tags.number, tags.keyword], color: 'var(--better)' },
     { tag: tags.comment, color: 'var(--soft)' },
 ]);
 
-/** The word at a place, or the rest of its line. @param {EditorState} state @param {Problem} problem */
+/**
+ * The range to mark for a problem: the word at its position, or the rest of the line.
+ * @param {EditorState} state @param {Problem} problem
+ */
 function rangeOf(state, { line, column }) {
     const { from, text } = state.doc.line(Math.min(Math.max(line, 1), state.doc.lines));
     const start = Math.min(Math.max(column, 1) - 1, text.length);
@@ -76,7 +79,7 @@ function rangeOf(state, { line, column }) {
  * @param {HTMLElement} parent
  * @param {string} label for screen readers
  * @param {() => void} onChange
- * @param {() => void} onRun Ctrl and Enter
+ * @param {() => void} onRun called on Ctrl+Enter
  * @param {'scenario' | 'program'} kind of text
  * @returns {Editor}
  */
@@ -84,7 +87,7 @@ export function makeEditor(parent, label, onChange, onRun, kind) {
     /** @type {(language: import('./complete.js').Language) => void} */
     let learn = () => {};
     /** @type {Promise<import('./complete.js').Language>} */
-    let known = new Promise(resolve => { learn = resolve; }); /* the engine answers after the run that goes on */
+    let known = new Promise(resolve => { learn = resolve; }); /* the engine replies after the current run */
     const isProgram = kind === 'program';
     const extensions = [
         lintGutter(), lineNumbers(), highlightSpecialChars(), history(), bracketMatching(), closeBrackets(),

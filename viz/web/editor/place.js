@@ -1,23 +1,21 @@
-/**
- * Where the cursor is in a scenario: what is being typed there, and the way from the top to it.
- */
+/** Finds the cursor's position in a scenario: the word being typed, and the path to it from the root. */
 import { syntaxTree } from '@codemirror/language';
 
 /**
  * @typedef {import('@codemirror/state').EditorState} EditorState
  * @typedef {import('@lezer/common').SyntaxNode} SyntaxNode
  *
- * @typedef {object} Step From an object or array to a value in it.
+ * @typedef {object} Step A step from an object or array to one of its values.
  * @property {string | number} key
  * @property {SyntaxNode} within
  *
  * @typedef {object} Place
  * @property {boolean} isKey a key belongs here, not a value
- * @property {number} from of the word that is being typed
+ * @property {number} from start of the word being typed
  * @property {number} to
  * @property {Step[]} path to the object that the key is for, or to the value
- * @property {string[]} siblings keys that the object has already
- * @property {boolean} hasColon after the word
+ * @property {string[]} siblings keys that the object already has
+ * @property {boolean} hasColon a colon follows the word
  */
 
 const WORDS = ['PropertyName', 'String', 'Number', 'Word'];
@@ -25,7 +23,10 @@ const WORDS = ['PropertyName', 'String', 'Number', 'Word'];
 /** @param {EditorState} state @param {SyntaxNode} node */
 const textOf = (state, node) => state.sliceDoc(node.from, node.to).replace(/^"|"$/g, '');
 
-/** The value of a key in an object, if it is a text. @param {EditorState} state @param {SyntaxNode} object @param {string} key */
+/**
+ * The value of a key in an object, if it is a string.
+ * @param {EditorState} state @param {SyntaxNode} object @param {string} key
+ */
 export function textAt(state, object, key) {
     for (const property of object.getChildren('Property')) {
         const name = property.firstChild, value = property.getChild('String');
@@ -46,7 +47,7 @@ function pathTo(state, node) {
     return path;
 }
 
-/** Null: in a comment. @param {EditorState} state @param {number} at @returns {Place | null} */
+/** Returns null inside a comment. @param {EditorState} state @param {number} at @returns {Place | null} */
 export function placeAt(state, at) {
     let node = syntaxTree(state).resolveInner(at, -1);
     if (node.name.endsWith('Comment')) return null;

@@ -1,4 +1,4 @@
-/** A thread that works beside the program: for each job, it goes on from the program's memory (workers.js). */
+/** A worker thread of the command-line program. Each job starts from a copy of the program's memory (workers.js). */
 import { receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { Exit } from './files.js';
 import { Instance } from './instance.js';
@@ -49,5 +49,5 @@ function work({ parts, length, stack, job }) {
 
 for (;;) {
     const message = receive();
-    if (!(message instanceof Uint8Array)) tell(work(message)); /* else it says that there are no more tasks, late */
+    if (!(message instanceof Uint8Array)) tell(work(message)); /* skips a late "no more tasks" message */
 }

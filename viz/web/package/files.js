@@ -1,6 +1,6 @@
 /**
- * The functions of WASI that the C library in the module calls, over the files of this machine. All of them can be
- * reached: the module is the program that somebody started.
+ * The WASI functions that the module's C library calls, backed by this machine's files. All files are accessible,
+ * because the module is a program that the user started.
  */
 import fs from 'node:fs';
 import { machinePath } from './paths.js';
@@ -12,7 +12,7 @@ const ERRORS = {
     EMFILE: 33, ENAMETOOLONG: 37, ENFILE: 41, ENOENT: 44, ENOSPC: 51, ENOSYS: 52, ENOTDIR: 54, ENOTEMPTY: 55, ENOTSUP: 58,
     ENXIO: 60, EPERM: 63, EROFS: 69, ESPIPE: 70, EXDEV: 75,
 };
-const ROOT = 3; /* the file that stands for "/" */
+const ROOT = 3; /* the descriptor of "/" */
 const KIND_UNKNOWN = 0, KIND_CHARACTERS = 2, KIND_FOLDER = 3, KIND_FILE = 4, KIND_LINK = 7;
 const ALL_RIGHTS = 2 ** 30 - 1, RIGHTS_TO_SEEK = 2 ** 2 + 2 ** 5, RIGHT_TO_READ = 2, RIGHT_TO_WRITE = 64;
 const OPEN_CREATES = 1, OPEN_FOLDER = 2, OPEN_NEW = 4, OPEN_EMPTIES = 8, FLAG_APPENDS = 1, FOLLOWS_LINKS = 1;
@@ -29,7 +29,7 @@ export class Exit extends Error {
     }
 }
 
-/** Does what may have to wait: a pipe or terminal that others have set so answers EAGAIN.
+/** Retries on EAGAIN, which a pipe or terminal returns if another process has made it non-blocking.
  * @template T @param {() => T} action */
 function patiently(action) {
     for (;;) {
@@ -69,7 +69,7 @@ const kindOf = status => status.isDirectory() ? KIND_FOLDER : status.isFile() ? 
  */
 export function wasi(host) {
     const encoder = new TextEncoder(), decoder = new TextDecoder();
-    /** `at` is undefined where there is no place to seek to.
+    /** `at` is undefined for files that cannot seek.
      * @type {Map<number, {file: number, at: number | undefined, appends: boolean, path: string, entries?: fs.Dirent[]}>} */
     const open = new Map([0, 1, 2].map(file => [file, { file, at: undefined, appends: false, path: '' }]));
 
@@ -100,7 +100,7 @@ export function wasi(host) {
         [status.atimeMs, status.mtimeMs, status.ctimeMs].forEach((time, i) =>
             putLong(at + 40 + 8 * i, BigInt(Math.max(0, Math.trunc(time))) * 1000000n));
     }
-    /** Calls `use` for each part of a read or write, until one comes back short.
+    /** Calls `use` for each buffer of a read or write, until one is only partly transferred.
      * @param {number} parts @param {number} count @param {number} out @param {(at: number, length: number) => number} use */
     function eachPart(parts, count, out, use) {
         let all = 0;
@@ -170,7 +170,7 @@ export function wasi(host) {
             putLong(out + 16, rights);
         },
         fd_fdstat_set_flags() {},
-        fd_pread: () => ERRORS.ENOSYS, /* only for files in memory, which nobody has */
+        fd_pread: () => ERRORS.ENOSYS, /* only needed for in-memory files, which are not used here */
         fd_read(number, parts, count, out) {
             const file = fileOf(number);
             eachPart(parts, count, out, (at, length) => {
@@ -216,7 +216,8 @@ export function wasi(host) {
                 view.setUint8(20, kindOf(folder.entries[i]));
                 entry.set(name, ENTRY_BYTES);
                 bytes(at + used, Math.min(entry.length, room - used)).set(entry.subarray(0, room - used));
-                used += Math.min(entry.length, room - used); /* a name that is cut asks for more room */
+                /* a full buffer makes the caller retry with a larger one */
+                used += Math.min(entry.length, room - used);
             }
             putWord(out, used);
         },
@@ -228,7 +229,7 @@ export function wasi(host) {
             const isStream = process.platform === 'win32' && name === '/dev/stdin';
             const isFolder = !isWritten && !isStream && !!fs.statSync(name, { throwIfNoEntry: false })?.isDirectory();
             if ((flags & OPEN_FOLDER) && !isFolder) return fs.existsSync(name) ? ERRORS.ENOTDIR : ERRORS.ENOENT;
-            /* Windows opens no folders: the module's own program is as good a file as any. */
+            /* Windows cannot open folders, so this opens Node's own executable as a placeholder. */
             const file = isStream ? 0 : fs.openSync(isFolder && process.platform === 'win32' ? process.execPath : name,
                 (isWritten && isRead ? O_RDWR : isWritten ? O_WRONLY : O_RDONLY) | (flags & OPEN_CREATES ? O_CREAT : 0) |
                 (flags & OPEN_NEW ? O_EXCL : 0) | (flags & OPEN_EMPTIES ? O_TRUNC : 0) | (appends ? O_APPEND : 0), 0o666);
@@ -250,7 +251,7 @@ export function wasi(host) {
 }
 
 /**
- * Numbers of 64 bits arrive as BigInt, addresses from 2 GiB on as negative numbers; errors become WASI's.
+ * Wraps a call: converts 64-bit numbers (BigInt) and addresses from 2 GiB on (negative), and maps errors to WASI codes.
  * @param {(...words: number[]) => number | void} call
  */
 function answering(call) {
@@ -259,7 +260,8 @@ function answering(call) {
             return call(...words.map(word => typeof word === 'bigint' ? Number(word) : word >>> 0)) ?? DONE;
         } catch (error) {
             const code = /** @type {NodeJS.ErrnoException} */ (error).code;
-            if (code === undefined || code === 'EPIPE' || !/^E[A-Z]+$/.test(code)) throw error; /* nobody reads any more */
+            /* EPIPE: the reader is gone */
+            if (code === undefined || code === 'EPIPE' || !/^E[A-Z]+$/.test(code)) throw error;
             return ERRORS[code] ?? INPUT_OUTPUT;
         }
     };

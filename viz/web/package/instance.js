@@ -1,10 +1,10 @@
-/** The module with its own memory: the program, or a copy of it that works beside it. */
+/** An instance of the module with its own memory: either the main program or a worker's copy. */
 import fs from 'node:fs';
 import { wasi, writeAll } from './files.js';
 import { argumentFor, machinePath } from './paths.js';
 
 /**
- * @typedef {object} Exports What C code marks with HOST_CALLS (sim/base/wasi/host.h).
+ * @typedef {object} Exports The C functions marked with HOST_CALLS (sim/base/wasi/host.h).
  * @property {WebAssembly.Memory} memory
  * @property {() => void} _initialize
  * @property {() => void} run_program
@@ -15,7 +15,7 @@ import { argumentFor, machinePath } from './paths.js';
 
 const encoder = new TextEncoder(), decoder = new TextDecoder();
 
-/** Windows sets no TERM, but its terminals know the same sequences. */
+/** Windows does not set TERM, but its terminals understand the same escape sequences. */
 const environment = Object.entries({ ...(process.platform === 'win32' ? { TERM: 'xterm' } : {}), ...process.env })
     .map(([name, value]) => `${name}=${value}`);
 
@@ -23,7 +23,7 @@ export class Instance {
     /**
      * @param {WebAssembly.Module} module
      * @param {string[]} args
-     * @param {number[]} columns of the terminal behind each standard stream; 0: it is none
+     * @param {number[]} columns terminal width for each standard stream; 0: not a terminal
      */
     constructor(module, args, columns) {
         this.module = module;
@@ -38,7 +38,10 @@ export class Instance {
         return new Uint8Array(this.exports.memory.buffer, at >>> 0, length);
     }
 
-    /** Writes a path and its NUL there; 0: it does not fit. @param {string} path @param {number} at @param {number} room */
+    /**
+     * Writes a NUL-terminated path at `at`. Returns 0 if it does not fit.
+     * @param {string} path @param {number} at @param {number} room
+     */
     putPath(path, at, room) {
         const bytes = encoder.encode(`${argumentFor(path, process.platform)}\0`);
         if (bytes.length > room) return 0;
@@ -56,7 +59,7 @@ export class Instance {
         }
     }
 
-    /** @param {WebAssembly.ModuleImports} calls what this thread has of sim/base/wasi/host.h; the rest answers 0 */
+    /** @param {WebAssembly.ModuleImports} calls this thread's functions of sim/base/wasi/host.h; the others return 0 */
     start(calls) {
         const files = wasi({
             memory: () => this.exports.memory,

@@ -1,14 +1,14 @@
 /**
- * The module knows paths as POSIX has them. On Windows, "C:\work\shop.json" is "C:/work/shop.json" there, which Windows
- * takes, too. The C library then puts the working directory before it, as it does with all that has no leading slash.
+ * The module uses POSIX paths. On Windows, it sees "C:\work\shop.json" as "C:/work/shop.json", which Windows also
+ * accepts. The C library then prepends the working directory, as it does for any path without a leading slash.
  */
 
-/** What begins a path on Windows, wherever it stands: a drive, or the two backslashes of a network folder. */
+/** Matches the root of a Windows path anywhere in a string: a drive, or the two backslashes of a network folder. */
 const ROOT = /(^|\/)([A-Za-z]:(?=\/|$)|\\\\)/g;
 const NEVER_IN_A_PATH = /[<>"|?*\n]/;
 
 /**
- * An argument as the module gets it: with slashes, if it is a path on Windows ("shops\a.json", "--out=C:\a.html").
+ * Converts backslashes to slashes if an argument is a Windows path ("shops\a.json", "--out=C:\a.html").
  * @param {string} argument
  * @param {string} platform
  */
@@ -21,7 +21,7 @@ export function argumentFor(argument, platform) {
 }
 
 /**
- * The machine's path of a path in the module, which has lost its first slash: "C:/work/D:/shop.json" is "D:/shop.json".
+ * Converts a module path (without its leading slash) to a host path: "C:/work/D:/shop.json" becomes "D:/shop.json".
  * @param {string} path
  * @param {string} platform
  */

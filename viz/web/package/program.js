@@ -1,4 +1,4 @@
-/** The thread of the command line: runs the module as a program, with this process's arguments and files. */
+/** The main thread of the command line: runs the module as a program, with this process's arguments and files. */
 import fs from 'node:fs';
 import os from 'node:os';
 import { fileURLToPath } from 'node:url';

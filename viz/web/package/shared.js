@@ -1,5 +1,5 @@
-/** Numbers that all threads see: where they are in their array. */
-export const NEWS = 0; /* counts what came: a signal, or something from a worker */
-export const WATCHES = 1; /* whether the program wants to know of signals; else they end it */
-export const CAME = 2; /* the signal that came; 0: none */
+/** Indices into the array of numbers that all threads share. */
+export const NEWS = 0; /* counts signals and messages from workers */
+export const WATCHES = 1; /* whether the program handles signals; otherwise they end it */
+export const CAME = 2; /* the signal received; 0: none */
 export const SHARED_WORDS = 3;

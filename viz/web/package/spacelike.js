@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /**
- * Starts the command line in a thread of its own, so that this one can hear signals: the module never pauses for them.
+ * Starts the command line in its own thread, so that this thread can receive signals. The module never yields to the
+ * event loop.
  */
 import tty from 'node:tty';
 import { Worker } from 'node:worker_threads';
@@ -14,7 +15,7 @@ const signals = /** @type {const} */ ({ SIGINT: 2, SIGTERM: 15 });
 function endBy(name, number) {
     process.removeAllListeners(name);
     process.kill(process.pid, name);
-    setTimeout(() => process.exit(128 + number), 100); /* the first process of a container does not die of its own signals */
+    setTimeout(() => process.exit(128 + number), 100); /* a container's PID 1 ignores its own signals */
 }
 
 for (const [name, number] of Object.entries(signals)) {
@@ -29,7 +30,7 @@ for (const [name, number] of Object.entries(signals)) {
     });
 }
 
-/** The width of the terminal behind a standard stream; 0: there is none. Asking for process.stdout changes a pipe.
+/** The terminal width of a standard stream, or 0. Checks isatty first, because accessing process.stdout changes a pipe's mode.
  * @param {number} file */
 const columnsOf = file => tty.isatty(file) ? (file === 1 ? process.stdout : process.stderr).columns || UNKNOWN : 0;
 

@@ -1,12 +1,12 @@
-/** Threads that work beside the program, each with a copy of the module and its memory: what fork is to a process. */
+/** Worker threads, each with a copy of the module and its memory. They take the place of fork. */
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { CAME, NEWS } from './shared.js';
 
 const PAGE = 1 << 16;
-const ENDED = 2 ** 30, CRASHED = 255; /* as sim/base/wasi/host.h has them */
+const ENDED = 2 ** 30, CRASHED = 255; /* as defined in sim/base/wasi/host.h */
 
 /**
- * @typedef {object} Job What a copy begins with.
+ * @typedef {object} Job The initial state of a worker's copy.
  * @property {{at: number, bytes: Uint8Array}[]} parts of the memory; the rest was never used
  * @property {number} length of the memory
  * @property {number} stack
@@ -17,9 +17,9 @@ const ENDED = 2 ** 30, CRASHED = 255; /* as sim/base/wasi/host.h has them */
  * @typedef {object} Thread
  * @property {Worker} worker
  * @property {import('node:worker_threads').MessagePort} port
- * @property {Int32Array} sent how many messages it was sent
- * @property {Uint8Array[]} written what the program has not read yet
- * @property {number | undefined} status at the end of its job
+ * @property {Int32Array} sent number of messages sent to the thread
+ * @property {Uint8Array[]} written output that the program has not read yet
+ * @property {number | undefined} status set when its job ends
  */
 
 export class Workers {
@@ -30,7 +30,7 @@ export class Workers {
         /** @type {Map<number, Thread>} */
         this.running = new Map();
         /** @type {Thread[]} */
-        this.idle = []; /* starting a thread takes longer than copying a memory */
+        this.idle = []; /* threads are reused: starting one is slower than copying memory */
         this.calls = {
             start_worker: this.start.bind(this),
             end_worker: this.end.bind(this),
@@ -58,9 +58,9 @@ export class Workers {
     }
 
     /**
-     * All but what is zero, and what lies below the top of the stack.
+     * The memory to copy: everything except zero pages and pages below the top of the stack.
      * @param {number} stack
-     * @param {number} untouched where the module says which pages are zero
+     * @param {number} untouched address of the module's table of zero pages
      */
     usedParts(stack, untouched) {
         const memory = this.program.exports.memory.buffer, pages = memory.byteLength / PAGE;
@@ -89,7 +89,7 @@ export class Workers {
         this.running.delete(number);
     }
 
-    /** Takes what has arrived; whether there is anything to read. */
+    /** Collects messages from the workers. Returns whether there is anything to read. */
     receive() {
         let hasNews = Atomics.load(this.shared, CAME) !== 0;
         for (const thread of this.running.values()) {
