@@ -108,7 +108,7 @@ static void draw_few(struct canvas *canvas, struct rect area, const struct facts
 static void draw_many(struct canvas *canvas, struct rect area, const struct change *changes, uint32_t count,
                       struct chart_frame *frame) {
     frame->x = axis_from_zero(UNIT_SECONDS, frame->x.title, changes[count - 1].seconds);
-    frame->y = axis_exact(UNIT_SHARE, "share of changes that took at most this time", 0, 1);
+    frame->y = axis_exact(UNIT_SHARE, "share of leader changes that took at most this time", 0, 1);
     struct chart chart = chart_begin(canvas, area, frame);
     struct fact_point points[MOST_STEPS + 2];
     uint32_t steps = count < MOST_STEPS ? count : MOST_STEPS;

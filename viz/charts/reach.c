@@ -88,7 +88,7 @@ void reach_draw(struct canvas *canvas, struct rect area, const struct facts *fac
         return;
     }
     struct chart_frame frame = {.title = title,
-                                .note = "share of its readers that a post has reached; bold: median of the posts",
+                                .note = "share of a post's readers who have received it; bold: median of the posts",
                                 .x =
                                     axis_log(UNIT_SECONDS, "time since the post", fmin(shortest, longest / 2), longest),
                                 .y = axis_exact(UNIT_SHARE, "readers reached", 0, 1)};

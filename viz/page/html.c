@@ -119,7 +119,7 @@ static void add_plots(const struct report *report) {
                   report->facts->stale_share > 0 || report->facts->consistency_count > 0 ? 300 : 90, "staleness");
     if (messages_are_there(report->facts)) {
         figure_of_run(report->out, report->facts, messages_draw, PAGE_WIDTH, 520,
-                      "waiting messages, and how long they took");
+                      "message backlog, and how long messages took");
         figure_of_run(report->out, report->facts, message_places_draw, PAGE_WIDTH, 300, "where messages wait");
         figure_of_run(report->out, report->facts, message_lives_draw, PAGE_WIDTH, 360,
                       "history of the slowest messages");

@@ -174,7 +174,7 @@ const struct picture pictures[] = {
     {"load", "operations per node, and how busy its cores were", 0, draw_load_page},
     {"budget", "error budgets left, with faults and alarms", PICTURE_NEEDS_RUN, draw_budget_page},
     {"reach", "how fast posts reach their readers", PICTURE_NEEDS_RUN, draw_reach_page},
-    {"messages", "waiting messages, and how long they took", 0, draw_messages_page},
+    {"messages", "message backlog, and how long messages took", 0, draw_messages_page},
     {"message-lives", "which consumers had the slowest messages, and when", 0, draw_message_lives_page},
     {"message-places", "waiting messages per partition over time", 0, draw_message_places_page},
     {"pacelc", "PACELC: operations served under partition; latency and staleness without one", PICTURE_NEEDS_RUN,

@@ -77,7 +77,7 @@ function lockWorker() {
             const isKept = typeof name === 'symbol' || (place === scope && LANGUAGE.has(name));
             if (isKept || Reflect.deleteProperty(place, name)) continue;
             if (typeof Object.getOwnPropertyDescriptor(place, name)?.value !== 'number') {
-                throw new Error(`this browser keeps ${name} in reach of programs`);
+                throw new Error(`this browser cannot hide ${name} from programs`);
             }
         }
     }

@@ -157,7 +157,7 @@ function fail(why) {
 function hear(from, news) {
     if (from !== laboratory) return;
     if (news.progress !== undefined) {
-        wait(news.progress < 1 ? `${Math.round(news.progress * 100)}% simulated` : 'Judging what happened', news.progress);
+        wait(news.progress < 1 ? `${Math.round(news.progress * 100)}% simulated` : 'Checking', news.progress);
     }
     if (news.opened !== undefined) {
         from.isBusy = false;
@@ -302,7 +302,7 @@ function showMoved(change) {
     if (!change || state.sets.size === 0) return;
     const { subject, moved, total } = change, answer = $('answer');
     const first = subject ?? moved[0], name = first ? capital(first.label) : '';
-    const news = !first ? ['Nothing that is measured moved by 1% or more.']
+    const news = !first ? ['No metric changed by 1% or more.']
         : first.before === first.after ? [`${name}: ${first.after}, as before.`]
             : [`${name}: `, element('b', first.after, first.direction), ' instead of ', element('b', first.before), '.'];
     if ($('program').hidden) answer.replaceChildren(...news); /* otherwise the answer lists the checks */
@@ -402,7 +402,7 @@ function showStrange() {
     programming.editor.show(state.program);
     showProgram(true);
     $('question').textContent = 'This link brings a program';
-    $('title').textContent = 'Somebody else wrote it. It runs only if you allow it: in this page, without network and storage.';
+    $('title').textContent = 'Someone else wrote it. If you allow it, it runs here, with no network or storage.';
     $('answer').textContent = '';
     wait();
     $('allow').hidden = false;
@@ -587,7 +587,7 @@ function connect() {
     $('stop').onclick = () => {
         laboratory?.end();
         laboratory = undefined;
-        fail('Stopped. Change something, or choose a scenario, to go on.');
+        fail('Stopped. To continue, change something or choose a scenario.');
     };
     $('link').onclick = async () => {
         history.replaceState(null, '', await address());
@@ -595,7 +595,7 @@ function connect() {
             await navigator.clipboard.writeText(location.href);
             $('link').textContent = 'Copied';
         } catch {
-            $('link').textContent = 'It is in the address bar';
+            $('link').textContent = 'The link is in the address bar';
         }
     };
     onresize = () => laboratory?.fit();

@@ -79,7 +79,7 @@ function keepProgress(path, progress) {
 
 /* ---- The page ---- */
 
-/** Capitalises the text, unless it starts with a name such as "read.latency", and keeps a number and its unit on one line.
+/** Capitalises the text, except names such as "read.latency". Keeps a number and its unit on one line.
  * @param {string} words */
 const whole = words => (/^\S+[./]\S/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1)).replace(/(\d) (?=(?:[nuµm]?s|min|h|[KMG]?i?B)\b)/g, '$1\u00a0');
 

@@ -179,7 +179,7 @@ class Program {
 
     /** Advances the clock slightly, so that two consecutive reads differ. */
     look() {
-        if (this.looks >= MOST_LOOKS) throw new Error('this waits in a loop until time has passed; in a page, a timer has to do it');
+        if (this.looks >= MOST_LOOKS) throw new Error('this loop busy-waits; in a page, use a timer instead');
         this.looks += LOOK;
         return this.looks;
     }

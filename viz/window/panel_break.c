@@ -21,7 +21,7 @@ void break_page_draw(struct canvas *canvas, const struct player *player, struct 
     char text[96];
     double y = area.y;
     y += LINE * canvas_paragraph(canvas, area.x, y, area.width, LINE, 3, TYPE_BODY, INK_FAINT,
-                                 "Each action starts another run, which is the same up to this moment.");
+                                 "Each action starts a new run that is identical up to this moment.");
     y += 8;
     for (size_t i = 0; i < sizeof keys / sizeof keys[0] && y < area.y + area.height; i++) {
         if (user_action_offer(player->loaded, action_of_key(keys[i]), player->node, text, sizeof text) != NULL) {

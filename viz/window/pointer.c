@@ -126,7 +126,7 @@ void player_release(struct player *player, const struct canvas *canvas) {
         if (count > 0) {
             run_branches_do(player, &action);
         } else {
-            snprintf(player->notice, sizeof player->notice, "the line has all nodes on one side");
+            snprintf(player->notice, sizeof player->notice, "all nodes are on the same side of the line");
         }
         free(is_cut);
     }

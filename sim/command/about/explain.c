@@ -356,7 +356,7 @@ static enum exit_status run_explain(int argc, char **argv) {
 const struct command command_explain = {
     .name = "explain",
     .arguments = "[NAME [--json]] | --template NAME [options]",
-    .summary = "describe a model or a scenario setting, or create a new model",
+    .summary = "describe a model, a scenario setting, a fault or a metric",
     .help = "Describes a model or a part of a scenario. Without a name, it lists the names.\n"
             "\n"
             "  a model            its parameters with type, default, range and meaning; its\n"

@@ -75,7 +75,7 @@ struct option_spec {
     const char **values; /* instead of `value`, for options that may be repeated; needs room for argc entries */
     uint32_t *value_count;
     enum option_output output; /* for an output path: checked for writability before the work starts */
-    bool is_metric; /* the value is a metric name, which metric_released_name replaces */
+    bool is_metric;            /* the value is a metric name, which metric_released_name replaces */
 };
 
 /* Whether the output of this option can be written to `path`; if not, says why on stderr. */

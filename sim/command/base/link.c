@@ -72,7 +72,7 @@ struct scenario *link_read(const char *link, const struct scenario_options *read
     }
     decode_path(parts[PATH]);
     if (!unpack(parts[TEXT], &text) || !unpack(parts[CHANGES], &changes)) {
-        text_add(errors, "the link is damaged: its end may be missing; expected one that a page has copied\n");
+        text_add(errors, "the link is damaged: its end may be missing; expected a link copied from a Spacelike page\n");
     } else {
         const char *sets[MOST_CHANGES];
         struct scenario_options options = with_changes(reading, changes.bytes, sets);

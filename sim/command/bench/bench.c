@@ -142,7 +142,7 @@ const struct command command_bench = {
             "  --growth            instead, run each model at one and at ten times its size,\n"
             "                      and print how much more time and memory that takes.\n"
             "                      Further cases have restarts, phases, overload, cancelled\n"
-            "                      calls and traces. Each CASE chooses those whose names\n"
-            "                      begin with it, such as raft or restarts\n",
+            "                      calls and traces. Each CASE selects the cases whose names\n"
+            "                      start with it, such as raft or restarts\n",
     .run = run_bench,
 };

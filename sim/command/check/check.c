@@ -331,7 +331,7 @@ static enum exit_status run_check(int argc, char **argv) {
 const struct command command_check = {
     .name = "check",
     .arguments = "HISTORY... --model NAME [options]",
-    .summary = "check histories from Jepsen and others for consistency",
+    .summary = "find consistency bugs in recorded operations, such as Jepsen logs",
     .help = "Checks each history against one model, and prints a verdict per file: holds,\n"
             "violated (with the error and the operations that show it), or inconclusive. It\n"
             "reads Jepsen's EDN, JSON and logs (history.txt; lines such as `3 :ok :read 1`),\n"

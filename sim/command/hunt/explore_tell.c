@@ -168,7 +168,7 @@ static void print_verdict(const struct scenario *scenario, const struct explore_
         char states[32];
         units_print_count(states, sizeof states, (double)options->most_states);
         printf("No invariant broke, but %s: %s, and there are more states than --states (%s)%s.\n",
-               explored->is_idle ? "not enough was tried" : "there was too much to try",
+               explored->is_idle ? "not enough was tried" : "there were too many states to try",
                explored->is_idle ? "only events without clients were fully explored" : "nothing was fully explored",
                states, explored->was_cut ? ", or executions longer than --steps" : "");
         print_advice(scenario, &(struct explore_bounds){.operations = 1}, explored->has_elections, false);

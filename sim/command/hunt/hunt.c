@@ -193,7 +193,7 @@ static enum exit_status check_arguments(const char *command, const struct argume
         return usage_error(command, "--jobs %s: expected at most 256", arguments->jobs);
     }
     if (arguments->fixed != NULL && arguments->seeds != NULL) {
-        return usage_error(command, "--fixed chooses the seeds itself; expected no --seeds");
+        return usage_error(command, "--fixed chooses the seeds itself; remove --seeds");
     }
     const double otherwise_s = 300;
     options->seconds = arguments->duration != NULL                                    ? (double)duration / 1e9

@@ -272,7 +272,7 @@ static enum exit_status run_why(int argc, char **argv) {
         usage_error(argv[0], jobs > 256 ? "--jobs %s: expected at most 256" : "--futures %s: expected 4 to 10000",
                     jobs > 256 ? arguments.jobs : arguments.futures);
     } else if (arguments.settings && (arguments.futures != NULL || arguments.png != NULL || arguments.svg != NULL)) {
-        usage_error(argv[0], "--settings starts no branches and draws nothing; expected no --futures, --png or --svg");
+        usage_error(argv[0], "--settings starts no branches and draws nothing; remove --futures, --png and --svg");
     } else if (is_read) {
         struct scenario *scenario = failing_read(operands, argv, &arguments.failing, !arguments.json);
         struct turning_options options = {.futures = (uint32_t)futures,

@@ -33,7 +33,7 @@ static enum exit_status write_scenario(const char *command, const struct text *s
         fwrite(scenario->bytes, 1, scenario->length, stdout);
         return EXIT_HELD;
     }
-    bool is_written = output_check_unchanged(to, scenario, "use --out FILE for another one", &error) &&
+    bool is_written = output_check_unchanged(to, scenario, "use --out FILE to choose another file", &error) &&
                       output_write_file(to, scenario, &error);
     if (is_written) {
         struct text word = {0};

@@ -93,7 +93,7 @@ static void handle(const cJSON *message) {
     } else if (strcmp(method, "tools/call") == 0) {
         call_tool(id, params);
     } else {
-        fail(id, ERROR_METHOD, "this server has tools only: initialize, ping, tools/list and tools/call");
+        fail(id, ERROR_METHOD, "this server supports only these methods: initialize, ping, tools/list and tools/call");
     }
 }
 

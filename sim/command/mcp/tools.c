@@ -81,10 +81,10 @@ static const struct tool {
      120,
      true},
     {"compare",
-     "Compare two designs on the same seeds: which metrics differ, with intervals.",
+     "Compare two designs on the same seeds, and list the metrics that differ, with confidence intervals.",
      "compare",
      {SCENARIO,
-      {"other", "the second scenario, like the first", ARGUMENT_SCENARIO, NULL, NULL, true},
+      {"other", "the second scenario, in the same form as the first", ARGUMENT_SCENARIO, NULL, NULL, true},
       {"seeds", "such as \"1-10\"", ARGUMENT_TEXT, "--seeds", "1-5", false}},
      240,
      false},
@@ -92,7 +92,7 @@ static const struct tool {
      "Search for failures of a design under random faults: crashes, partitions, slow disks, clock skew.",
      "hunt",
      {SCENARIO,
-      {"expect", "what has to hold in addition, such as \"write.availability at least 99%\"", ARGUMENT_TEXT, "--expect",
+      {"expect", "an additional expectation, such as \"write.availability at least 99%\"", ARGUMENT_TEXT, "--expect",
        NULL, false},
       {"time", "how long to search", ARGUMENT_TEXT, "--for", "30s", false}},
      240,
@@ -234,7 +234,7 @@ static bool add_argument(struct words *words, const struct argument *argument, c
     char *path;
     if (argument->option == NULL && argument->kind != ARGUMENT_HISTORY && cJSON_IsString(value) &&
         value->valuestring[0] == '-') {
-        text_add(out, "%s: found \"%s\", which would be an option; expected %s\n", argument->name, value->valuestring,
+        text_add(out, "%s: found \"%s\", which looks like an option; expected %s\n", argument->name, value->valuestring,
                  argument->meaning);
         return false;
     }

@@ -314,7 +314,7 @@ static enum exit_status run_course(int argc, char **argv) {
 const struct command command_course = {
     .name = "course",
     .arguments = "[NUMBER | WORD ... | --json]",
-    .summary = "answer the questions of a system-design course with measurements",
+    .summary = "show answers to system-design questions, backed by simulations",
     .help = "Lists the questions with short answers. With a number, or with words from one\n"
             "question, runs the scenarios behind its answer and shows their measurements side\n"
             "by side. The exit status says whether all expectations of these scenarios hold.\n"

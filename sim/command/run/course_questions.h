@@ -22,7 +22,7 @@ struct course_column {
 /* Another table that supports an answer. */
 struct course_table {
     const char *title; /* NULL ends the tables */
-    uint32_t seeds; /* number of runs averaged in each row, with intervals; 0: one run with the scenario's seed */
+    uint32_t seeds;    /* number of runs averaged in each row, with intervals; 0: one run with the scenario's seed */
     struct course_row rows[COURSE_ROWS];
     struct course_column columns[COURSE_COLUMNS];
 };

@@ -62,7 +62,7 @@ static enum exit_status copy_to(const char *command, const char *from, const cha
     if (content.bytes == NULL) {
         return EXIT_INPUT;
     }
-    bool is_written = output_check_unchanged(to, &content, "use --out FILE for another one", &error) &&
+    bool is_written = output_check_unchanged(to, &content, "use --out FILE to choose another file", &error) &&
                       output_write_file(to, &content, &error);
     if (is_written) {
         struct text word = {0};
@@ -108,7 +108,7 @@ static enum exit_status write_ci(const char *command, const char *kind, const ch
     }
     content.bytes = read_file(command, from.bytes, &content.length);
     bool is_written = content.bytes != NULL &&
-                      output_check_unchanged(to, &content, "use --out FILE for another one", &error) &&
+                      output_check_unchanged(to, &content, "use --out FILE to choose another file", &error) &&
                       output_write_file(to, &content, &error);
     if (is_written) {
         printf("Wrote %s. Edit it to name the repository that has Spacelike.\n", to);

@@ -19,7 +19,7 @@ struct comparison {
     uint32_t subject_count;
     struct design designs[COMPARISON_DESIGNS];
     struct text names[COMPARISON_DESIGNS];
-    int32_t beaten_by[COMPARISON_DESIGNS];               /* index of a design that beats this one, or COMPARE_ON_FRONT */
+    int32_t beaten_by[COMPARISON_DESIGNS]; /* index of a design that beats this one, or COMPARE_ON_FRONT */
     struct point_summary *summaries[COMPARISON_DESIGNS]; /* one for each point of the design's store */
     uint64_t summary_counts[COMPARISON_DESIGNS];
     uint32_t count;

@@ -80,7 +80,7 @@ static enum exit_status run_merge(int argc, char **argv) {
         return EXIT_INPUT;
     }
     if (operands == 0 || into == NULL) {
-        return usage_error(argv[0], "expected the files of the shards, and --into FILE");
+        return usage_error(argv[0], "expected the files written by sweep --shard, and --into FILE");
     }
     operands = leave_out(into, argv + 1, operands);
     if (operands == 0) {
@@ -92,8 +92,11 @@ static enum exit_status run_merge(int argc, char **argv) {
 const struct command command_merge = {
     .name = "merge",
     .arguments = "DB... --into FILE",
-    .summary = "join the shards of a sweep",
-    .help = "Copies the runs of all DB files into FILE, and creates it if necessary. The\n"
+    .summary = "combine the results of a sweep that was split across machines",
+    .help = "spacelike sweep --shard splits a sweep into parts (shards), each with its own\n"
+            "DB file. merge combines these files.\n"
+            "\n"
+            "Copies the runs of all DB files into FILE, and creates it if necessary. The\n"
             "result has the same rows as a sweep that was not split. It is an error if the\n"
             "files differ in scenario, version, grid or settings, or if equal runs have\n"
             "different results. Lists the runs that the sweep should have and no file\n"

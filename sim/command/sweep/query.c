@@ -231,7 +231,7 @@ static enum exit_status run_query(int argc, char **argv) {
 const struct command command_query = {
     .name = "query",
     .arguments = "DB [options]",
-    .summary = "query the results of a sweep",
+    .summary = "list a saved sweep's metrics and failures, or query it in SQL",
     .help = "Without options, prints the results point by point, like sweep.\n"
             "\n"
             "  --metric NAME    print one line per point for this metric, with quantiles over\n"

@@ -6,7 +6,7 @@ static enum exit_status refuse(int argc, char **argv) {
     return usage_error(argv[0], "the npm package does not have this command; the program built from source does");
 }
 
-static const char absent_help[] = "Not in the npm package, but in the program built from source.\n";
+static const char absent_help[] = "The npm package lacks this command. To use it, build Spacelike from source.\n";
 
 const struct command command_bench = {.name = "bench",
                                       .arguments = "",

@@ -61,7 +61,8 @@ const shown = value => typeof value === 'string' ? value : JSON.stringify(value)
 
 /**
  * Replaces the word at the cursor with a key or value, and moves the cursor to its end.
- * @param {string} text @param {number} [back] moves the cursor back by this many characters @returns {Completion['apply']}
+ * @param {string} text @param {number} [back] moves the cursor back by this many characters
+ * @returns {Completion['apply']}
  */
 const put = (text, back = 0) => (/** @type {EditorView} */ view, _completion, _from, at) => {
     const place = placeAt(view.state, at);

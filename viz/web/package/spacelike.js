@@ -30,7 +30,7 @@ for (const [name, number] of Object.entries(signals)) {
     });
 }
 
-/** The terminal width of a standard stream, or 0. Checks isatty first, because accessing process.stdout changes a pipe's mode.
+/** A standard stream's terminal width, or 0. Checks isatty first, because accessing process.stdout changes a pipe.
  * @param {number} file */
 const columnsOf = file => tty.isatty(file) ? (file === 1 ? process.stdout : process.stderr).columns || UNKNOWN : 0;
 
