@@ -58,7 +58,8 @@ static const struct course_guess guesses[] = {
      "orders, how many lack their message?",
      0, 0},
     {18,
-     "A limit of 100 requests a minute is counted per calendar minute. How many times the limit can a user send within "
+     "A limit of 100 requests a minute is counted per calendar minute. What multiple of the limit can a user send "
+     "within "
      "one minute?",
      0, 0},
     {19,
