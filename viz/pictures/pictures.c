@@ -30,7 +30,8 @@ static void draw_bar(struct canvas *canvas, struct rect area, const struct pictu
     }
     char seed[48];
     snprintf(seed, sizeof seed, "seed %llu", (unsigned long long)facts->seed);
-    if (right - canvas_measure(canvas, TYPE_BODY, seed) > area.x + area.width * 0.3) { /* the title comes first */
+    /* show the seed only if it leaves room for the title */
+    if (right - canvas_measure(canvas, TYPE_BODY, seed) > area.x + area.width * 0.3) {
         drawn = canvas_text(canvas, right, middle, ANCHOR_END, TYPE_BODY, INK_FAINT, seed);
     }
     canvas_text_within(canvas, area.x, middle, drawn.x - 20 - area.x, ANCHOR_START, TYPE_TITLE, INK_TEXT, facts->title);
@@ -173,7 +174,7 @@ const struct picture pictures[] = {
     {"load", "operations per node, and how busy its cores were", 0, draw_load_page},
     {"budget", "error budgets left, with faults and alarms", PICTURE_NEEDS_RUN, draw_budget_page},
     {"reach", "how fast posts reach their readers", PICTURE_NEEDS_RUN, draw_reach_page},
-    {"messages", "waiting messages, and how long they took", 0, draw_messages_page},
+    {"messages", "message backlog, and how long messages took", 0, draw_messages_page},
     {"message-lives", "which consumers had the slowest messages, and when", 0, draw_message_lives_page},
     {"message-places", "waiting messages per partition over time", 0, draw_message_places_page},
     {"pacelc", "PACELC: operations served under partition; latency and staleness without one", PICTURE_NEEDS_RUN,

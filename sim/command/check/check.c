@@ -256,7 +256,7 @@ static bool read_total(const char *command, const char *text, struct judge_optio
     return true;
 }
 
-/* `again`: the command as it was given */
+/* `again` is the command line as it was typed. */
 static enum exit_status check_files(int argc, char **argv, const char *again) {
     const char *model = NULL, *level = NULL, *total = NULL, *group = "0", *steps = "0";
     const char *report = NULL;
@@ -331,7 +331,7 @@ static enum exit_status run_check(int argc, char **argv) {
 const struct command command_check = {
     .name = "check",
     .arguments = "HISTORY... --model NAME [options]",
-    .summary = "check histories from Jepsen and others for consistency",
+    .summary = "find consistency bugs in recorded operations, such as Jepsen logs",
     .help = "Checks each history against one model, and prints a verdict per file: holds,\n"
             "violated (with the error and the operations that show it), or inconclusive. It\n"
             "reads Jepsen's EDN, JSON and logs (history.txt; lines such as `3 :ok :read 1`),\n"

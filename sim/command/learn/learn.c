@@ -1,4 +1,4 @@
-/* spacelike learn: a scenario from the traces and manifests of a real system. */
+/* spacelike learn: builds a scenario from the traces and manifests of a real system. */
 #include "sim/study/learn/learn.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
@@ -33,7 +33,7 @@ static enum exit_status write_scenario(const char *command, const struct text *s
         fwrite(scenario->bytes, 1, scenario->length, stdout);
         return EXIT_HELD;
     }
-    bool is_written = output_check_unchanged(to, scenario, "use --out FILE for another one", &error) &&
+    bool is_written = output_check_unchanged(to, scenario, "use --out FILE to choose another file", &error) &&
                       output_write_file(to, scenario, &error);
     if (is_written) {
         struct text word = {0};
@@ -95,7 +95,7 @@ static bool add_manifests(const struct learn_files *files, struct text *scenario
 }
 
 struct learn_order {
-    const char *command, *names, *to; /* names: of the files and folders, for the title */
+    const char *command, *names, *to; /* `names` lists the input files and folders, for the title */
     double share;
     sim_time skip;
 };

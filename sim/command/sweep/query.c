@@ -183,7 +183,7 @@ static enum exit_status run_question(const char *command, struct store *store, c
     }
     struct points_view view = {question->metrics, question->metric_count,
                                question->window != NULL ? question->window : "all"};
-    /* The sweep's own exit status reported how its runs ended; this one only says whether the query worked. */
+    /* The exit status only says whether the query worked. The sweep has already reported how its runs ended. */
     enum exit_status status = points_report(command, store, &view, question->json, NULL);
     return status == EXIT_INPUT ? status : EXIT_HELD;
 }
@@ -231,7 +231,7 @@ static enum exit_status run_query(int argc, char **argv) {
 const struct command command_query = {
     .name = "query",
     .arguments = "DB [options]",
-    .summary = "query the results of a sweep",
+    .summary = "list a saved sweep's metrics and failures, or query it in SQL",
     .help = "Without options, prints the results point by point, like sweep.\n"
             "\n"
             "  --metric NAME    print one line per point for this metric, with quantiles over\n"
