@@ -7,8 +7,8 @@
 extern const struct model *const model_registry[]; /* ends with NULL */
 extern const uint32_t model_registry_count;        /* without the NULL */
 
-/* If the build lacks the library that a model wraps, the model is still listed, but rejects every scenario with this
- * message. NULL: it lacks nothing. */
+/* Returns the error for a model whose library is missing from this build, or NULL. Such a model is still listed, but
+ * rejects every scenario with this message. */
 const char *model_lacks(const struct model *model);
 
 #endif

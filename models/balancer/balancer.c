@@ -9,13 +9,13 @@
 struct fork {
     uint64_t number;
     uint32_t unanswered;
-    bool is_answered; /* the client already has its reply, because of the first failure */
+    bool is_answered; /* the client already has its reply, because a server failed */
 };
 
 /* ---- Calling servers ---- */
 
-/* The tag that node_rpc returns with the reply: 24 bits for the server, 8 for the use, and the number of the fork,
- * if any. */
+/* Builds the tag that node_rpc returns with the reply: 24 bits for the server, 8 for the dependency, and the rest for
+ * the number of the fork, if any. */
 static uint64_t tag_of(const struct pool *pool, uint32_t server, uint64_t fork) {
     return fork << 32 | (uint64_t)pool->use << 24 | server;
 }
@@ -112,7 +112,7 @@ static void on_message(struct node *node, void *state, const struct message *mes
     }
 }
 
-/* The reply is that of the last server, or of the first that failed. */
+/* Returns true if the client should get this reply: it is the first failure, or else the last reply of the fork. */
 static bool join(struct node *node, struct balancer *balancer, uint64_t number, const struct reply *reply) {
     struct fork *fork = node_table_find(&balancer->forks, number);
     bool was_answered = fork->is_answered;
@@ -190,23 +190,24 @@ static const char *check_params(const void *given, size_t nodes) {
     const struct balancer_params *params = given;
     (void)nodes;
     if (params->layer == BALANCER_L4 && params->tls != BALANCER_PLAIN) {
-        return "TLS ends at a balancer of layer 7; layer 4 passes it through";
+        return "only a layer 7 balancer terminates TLS; layer 4 passes it through";
     }
     if (params->layer == BALANCER_DNS &&
         (params->tls != BALANCER_PLAIN || params->eject_after > 0 || params->load > 0)) {
-        return "a name service sees no requests: no tls, eject_after or load; expected check_every";
+        return "a name service sees no requests, so it cannot use tls, eject_after or load; use check_every instead";
     }
     if (params->layer == BALANCER_DNS && (params->policy == BALANCER_ALL || params->policy == BALANCER_ROUTE)) {
-        return "a name service names one server to each client: expected another policy";
+        return "a name service gives each client one server; expected another policy";
     }
     if (params->check_timeout > params->check_every) {
-        return "check_timeout is longer than check_every: a check ends before the next one begins";
+        return "check_timeout is longer than check_every: a check must end before the next one begins";
     }
     if (params->liveness_every > 0 && params->liveness_timeout > params->liveness_every) {
-        return "liveness_timeout is longer than liveness_every: a probe ends before the next one begins";
+        return "liveness_timeout is longer than liveness_every: a probe must end before the next one begins";
     }
     if (params->bound > 0 && params->bound < 1) {
-        return "bound is between 0 and 1; expected 0, or at least 1, since some server has the mean";
+        return "bound is between 0 and 1; expected 0, or at least 1, because some server always has at least the mean "
+               "load";
     }
     return NULL;
 }
@@ -219,17 +220,17 @@ static bool acts_at_client(const void *given) {
 
 static const char *const no_names[] = {NULL};
 static const struct message_type messages[] = {
-    {"balancer.handshake", "with tls: the keys of a new connection, as work for a core of the balancer's own"},
-    {"balancer.record", "with tls: up to 16 KiB to decrypt or encrypt, likewise"},
+    {"balancer.handshake",
+     "with tls: the key exchange of a new connection, which occupies one of the balancer's cores"},
+    {"balancer.record", "with tls: up to 16 KiB to decrypt or encrypt, which occupies one of the balancer's cores"},
     {NULL, NULL}};
 static const char *const timers[] = {"second", "check", "due", "scale", "handshake", "upgrade", "liveness", NULL};
-static const struct claim claims[] = {{"progress", "*",
-                                       "bug is not none; or the servers do not go on by themselves; or layer is dns; "
-                                       "or it takes seconds until a server is "
-                                       "in service again: check_rise times check_every, eject_for, or autoscaling; "
-                                       "or check_every is below 50ms; or panic is 0, and servers have less than 250ms "
-                                       "to reply to a check"},
-                                      {NULL, NULL, NULL}};
+static const struct claim claims[] = {
+    {"progress", "*",
+     "bug is not none; or the servers do not recover by themselves; or layer is dns; or it takes seconds until a "
+     "server is in service again: check_rise times check_every, eject_for, or autoscaling; or check_every is below "
+     "50ms; or panic is 0, and servers have less than 250ms to reply to a check"},
+    {NULL, NULL, NULL}};
 
 /* Checks in quick succession overload the servers. Then even healthy servers reply too late, and all are taken out of
  * service. */
@@ -249,10 +250,10 @@ static bool claim_stands(const struct claim *claim, const void *given, size_t no
 
 static const struct metric_story stories[] = {
     {METRIC_VERSION_NOTICE, "the new version fails too often, which was noticed after {}"},
-    {METRIC_VERSION_REPAIR, "it gets no requests any more, after {}"},
+    {METRIC_VERSION_REPAIR, "it stops getting requests after {}"},
     {METRIC_NOTICE, "{node} takes a server out of service"},
     {METRIC_REPAIR, "{node} returns a server to service"},
-    {METRIC_RESTARTS, "{node} restarts {sum} server{s} without a reply to liveness probes"},
+    {METRIC_RESTARTS, "{node} restarts {sum} server{s} that missed liveness probes"},
     {0, NULL},
 };
 static const struct model_metric metrics[] = {
@@ -260,16 +261,19 @@ static const struct model_metric metrics[] = {
     [METRIC_SERVERS] = {"servers", "Servers in service, each second and at every change."},
     [METRIC_EJECTIONS] = {"ejections", "Ejections of servers that failed too many requests (count)."},
     [METRIC_CONNECTIONS] = {"connections", "Connections that clients opened, with layer l4 or tls (count)."},
-    [METRIC_FULLEST] = {"table.fullest.share", "With policy hash: places of the server with the most, over the mean."},
+    [METRIC_FULLEST] = {"table.fullest.share",
+                        "With policy hash: the largest number of places that a server has, divided by the mean."},
     [METRIC_MOVED] = {"table.moved.share",
-                      "With policy hash: share of the places that had to move when servers came or went."},
+                      "With policy hash: share of the places that had to move when servers were added or removed."},
     [METRIC_NEEDLESS] = {"table.needless.share",
                          "With policy hash: share of the places that moved from one remaining server to another."},
-    [METRIC_NOTICE] = {"notice.time", "Time from a server's first failure in a row until it is out of service."},
+    [METRIC_NOTICE] = {"notice.time",
+                       "Time from the first of a server's consecutive failures until it is taken out of service."},
     [METRIC_REPAIR] = {"repair.time", "Time for which a server is out of service."},
     [METRIC_VERSION_NOTICE] = {"upgrade.notice.time",
                                "Time from the first request to a bad new version until the balancer notices."},
-    [METRIC_VERSION_REPAIR] = {"upgrade.repair.time", "Time from then until the new version gets no more requests."},
+    [METRIC_VERSION_REPAIR] = {"upgrade.repair.time",
+                               "Time from noticing a bad new version until it gets no more requests."},
     [METRIC_VERSION_FAILURES] = {"upgrade.failures",
                                  "Failed requests to either version since the upgrade began (count)."},
     [METRIC_FLEET] = {"upgrade.servers", "Running servers of both versions, at every change."},
@@ -278,9 +282,10 @@ static const struct model_metric metrics[] = {
 static const struct model_use uses[] = {
     [USE_SERVERS] = {"servers", "the system among whose nodes requests are spread", .is_optional = true,
                      .is_passed_on = true},
-    [USE_READS] = {"reads", "where reads go instead", .is_optional = true, .is_passed_on = true},
-    [USE_HIGH_KEYS] = {"high_keys", "where operations on keys from `high_keys` on go instead", .is_optional = true,
-                       .is_passed_on = true},
+    [USE_READS] = {"reads", "the system that gets reads instead of `servers`", .is_optional = true,
+                   .is_passed_on = true},
+    [USE_HIGH_KEYS] = {"high_keys", "the system that gets operations on keys at or above `high_keys`",
+                       .is_optional = true, .is_passed_on = true},
     [USE_NEXT] = {"next", "the servers of a new version, which take over from `servers` at `upgrade_at`",
                   .is_optional = true, .is_passed_on = true},
     {.name = NULL}};

@@ -1,4 +1,4 @@
-/* A dispatcher in front of servers. */
+/* A load balancer in front of servers. */
 #ifndef MODELS_BALANCER_H
 #define MODELS_BALANCER_H
 

@@ -25,7 +25,7 @@ uint32_t weight_at_last(const struct balancer_params *params, uint32_t server) {
     return server < params->weighted ? (uint32_t)(params->weight * WEIGHT_ONE + 0.5) : WEIGHT_ONE;
 }
 
-/* A server that returns begins with a tenth of its weight: its caches are cold. */
+/* A server that returns to service starts with a tenth of its weight, because its caches are cold. */
 uint32_t weight_now(const struct node *node, const struct pool *pool, uint32_t server) {
     const struct balancer_params *params = node_params(node);
     uint32_t weight = weight_at_last(params, server);
@@ -46,7 +46,8 @@ uint32_t weight_most(const struct balancer_params *params) {
 
 /* ---- Policies ---- */
 
-/* Draws a random server, and draws again if its weight rejects it, up to a limit that is practically never reached. */
+/* Draws a random server and accepts it with a probability proportional to its weight. The limit on the number of draws
+ * is practically never reached. */
 static uint32_t any_server(struct node *node, const struct pool *pool) {
     uint32_t most = weight_most(node_params(node)), server = 0;
     for (uint32_t tries = 0; tries < 1000; tries++) {
@@ -59,7 +60,8 @@ static uint32_t any_server(struct node *node, const struct pool *pool) {
     return server;
 }
 
-/* A server gets its turn when it has accumulated enough weight: with a weight of 0.5, every other round. */
+/* Weighted round-robin: a server is chosen once it has accumulated enough credit. With a weight of 0.5, that is every
+ * other round. */
 static uint32_t next_server(const struct node *node, struct pool *pool) {
     uint32_t most = weight_most(node_params(node));
     for (;;) {
@@ -73,14 +75,14 @@ static uint32_t next_server(const struct node *node, struct pool *pool) {
     }
 }
 
-/* Layer 4 counts open connections, whatever passes through them; a name service counts the clients that it has sent
- * there. */
+/* Layer 4 counts open connections, however busy they are. A name service counts the clients that it has sent to the
+ * server. */
 static uint32_t load_of(const struct node *node, const struct server *server) {
     const struct balancer_params *params = node_params(node);
     return params->layer != BALANCER_L7 ? server->connections : server->open;
 }
 
-/* Below 0: the first server would have less load for its weight after one more call. */
+/* Returns a negative value if, after one more call, the first server would have less load per unit of weight. */
 static int compare_load(const struct node *node, const struct pool *pool, uint32_t first, uint32_t second) {
     uint64_t a = (load_of(node, &pool->servers[first]) + UINT64_C(1)) * weight_now(node, pool, second);
     uint64_t b = (load_of(node, &pool->servers[second]) + UINT64_C(1)) * weight_now(node, pool, first);

@@ -17,7 +17,7 @@ bool connection_is_old(const struct node *node, sim_time opened, sim_time used) 
            (params->connection_idle > 0 && now - used >= params->connection_idle);
 }
 
-/* A connection stays whatever the health checks say; a session may move when its server is unhealthy. */
+/* A connection stays with its server regardless of health checks. A session may move when its server is unhealthy. */
 static bool is_kept(const struct node *node, const struct pool *pool, const struct tie *tie) {
     const struct balancer_params *params = node_params(node);
     if (tie->server == 0) {

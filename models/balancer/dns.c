@@ -1,9 +1,9 @@
 /* A name service with health checks (layer "dns"). A client's resolver caches a reply until its time to live expires,
- * whatever happens to the server meanwhile. Then it renews the reply at once, because other clients use the same
+ * even if the server fails meanwhile. Then it renews the reply immediately, because other clients use the same
  * resolver. So the age of the reply does not depend on how often a client looks it up.
  *
- * These renewals are not events: all of them return the same reply until the named servers change. So a resolver is
- * updated when its client asks, and before such a change. */
+ * Renewals are not simulated as events, because they all return the same reply until the set of servers changes.
+ * Instead, a resolver is updated when its client looks up the name, and before each such change. */
 #include "models/balancer/internal.h"
 
 struct resolver {
@@ -22,7 +22,7 @@ static void begin(struct node *node, struct resolver *resolver) {
     resolver->renewed = -1;
 }
 
-/* Takes the current reply if the cached one is older than its time to live. */
+/* Resolves the name again if the cached reply is older than its time to live. */
 static void renew(struct node *node, struct pool *pool, struct resolver *resolver) {
     sim_time now = node_monotonic(node), last = now - (now + resolver->phase) % resolver->ttl;
     if (resolver->renewed >= 0 && last <= resolver->renewed) {

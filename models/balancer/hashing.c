@@ -16,7 +16,7 @@ static bool is_prime(uint32_t number) {
     return number > 1;
 }
 
-/* If the number of places is prime, steps of any width reach every place. */
+/* The table size is prime, so that a step of any size visits every place. */
 static uint32_t count_places(const struct balancer_params *params) {
     uint32_t count = (uint32_t)params->table;
     while (!is_prime(count)) {
@@ -80,7 +80,8 @@ static uint32_t *count_shares(struct node *node, const struct pool *pool, const 
     return counts;
 }
 
-/* A place has to move if its server is gone, or if it goes to a new server. */
+/* Measures how many places moved. A move is necessary if the place's server is gone, or if a new server gets the
+ * place. */
 static void measure_moves(struct node *node, const struct pool *pool, const uint32_t *places) {
     uint32_t *before = count_shares(node, pool, pool->places);
     uint64_t moved = 0, needless = 0;
@@ -123,7 +124,7 @@ uint32_t hashing_choose(struct node *node, struct pool *pool, uint64_t key) {
         build(node, pool);
     }
     uint32_t place = (uint32_t)(probe_hash(0, key) % pool->place_count);
-    /* Some server has room, since not all can be above the mean; but it may have no place in the table. */
+    /* Some server has room, because not all can be above the mean. But that server may own no place in the table. */
     double most = params->bound * (pool->open + 1.0) / pool->serving_count;
     for (uint32_t i = 0; params->bound > 0 && i < pool->place_count; i++) {
         if (pool->servers[pool->places[place]].open < most) {

@@ -1,5 +1,5 @@
-/* Server health: by periodic checks of each server (active), and by the outcome of requests (passive: outlier
- * ejection, as in Envoy). */
+/* Tracks the health of servers in two ways: with periodic checks (active), and from the outcomes of requests (passive
+ * outlier ejection, as in Envoy). */
 #include "models/balancer/internal.h"
 
 /* ---- Detecting failures and recoveries ---- */
@@ -15,7 +15,7 @@ static void note_outcome(const struct node *node, struct server *server, bool ha
     server->is_failing = has_failed;
 }
 
-/* The server is about to be taken out of service. */
+/* Called just before the server is taken out of service. */
 static void leave(struct node *node, struct server *server) {
     if (!is_out(server)) {
         server->out_since = node_monotonic(node);
@@ -87,7 +87,7 @@ static void check_all(struct node *node, struct balancer *balancer, sim_time tim
     }
 }
 
-/* All servers are checked together, and judged together after the check timeout. */
+/* Sends checks to all servers at once, and evaluates all results after the check timeout. */
 void health_check(struct node *node, struct balancer *balancer) {
     const struct balancer_params *params = node_params(node);
     sim_time timeout = params->check_timeout > 0 ? params->check_timeout : params->check_every;
@@ -105,7 +105,7 @@ void health_check(struct node *node, struct balancer *balancer) {
     node_arm(node, TIMER_CHECK, timeout);
 }
 
-/* A server that redirects is healthy. Layer 4 only tries to connect, and any living process accepts that. */
+/* A server that redirects is healthy. A layer 4 check only opens a connection, which any running process accepts. */
 void health_on_check(const struct node *node, struct balancer *balancer, const struct reply *reply) {
     const struct balancer_params *params = node_params(node);
     bool is_well = reply->status == REPLY_OK || reply->status == REPLY_REDIRECT ||

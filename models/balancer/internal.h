@@ -1,4 +1,4 @@
-/* What the files of the balancer share: its servers, and the functions of each file. */
+/* Declarations shared by the balancer's files: the state of its servers, and each file's functions. */
 #ifndef MODELS_BALANCER_INTERNAL_H
 #define MODELS_BALANCER_INTERNAL_H
 
@@ -35,15 +35,16 @@ struct server {
     sim_time ejected_until;                /* 0: not ejected */
     sim_time ramp_ends;                    /* end of its slow start */
     uint32_t open;                         /* open calls from this balancer to the server */
-    uint32_t connections;                  /* connections and sessions that go there */
+    uint32_t connections;                  /* connections and sessions tied to this server */
     uint32_t asked;                        /* requests in this second */
     uint32_t failures;                     /* consecutive failures */
     uint32_t ejections;                    /* ejections in quick succession */
     uint32_t checks;                       /* consecutive checks that contradict is_down */
-    bool is_down, was_asked, has_answered; /* according to checks; the last two are for this round */
+    bool is_down, was_asked, has_answered; /* health check state; the last two apply to the current round */
     bool is_chosen;                        /* requests may go to it */
     bool is_failing;                       /* the last request or check failed */
-    sim_time failing_since, out_since;     /* the first failure in a row; when it was taken out of service */
+    /* When the current series of failures began; when the server was taken out of service. */
+    sim_time failing_since, out_since;
     uint32_t credit;
     uint32_t missed_probes; /* liveness probes in a row without a reply */
     bool is_probed;         /* this round's liveness probe has no reply yet */
@@ -59,7 +60,7 @@ struct pool {
     uint32_t open;                    /* open calls to all servers */
     int64_t open_time;                /* total time that calls were open since the autoscaler's last check */
     sim_time open_changed;
-    uint32_t calm; /* autoscaler checks in a row at which fewer servers would have sufficed */
+    uint32_t calm; /* consecutive autoscaler checks at which fewer servers would have been enough */
     uint32_t *places, place_count;
     bool is_table_old;
     struct node_table ties; /* clients' connections, sessions or resolvers, and their servers */
@@ -74,7 +75,7 @@ enum { USE_SERVERS, USE_READS, USE_HIGH_KEYS, USE_NEXT, USE_COUNT };
 struct upgrade {
     bool has_begun, is_back,
         is_over;           /* is_back: rolled back; is_over: no server of the abandoned version is in service */
-    sim_time met, noticed; /* the first request to the new version; when it was found to be bad */
+    sim_time met, noticed; /* when the new version got its first request; when it was found to be bad */
     sim_time held_until; /* end of the canary phase, or of blue-green's standby after the switch; 0: that phase has not
                             begun */
     uint32_t answered, failed; /* replies and failures of the new version since the last check */
@@ -84,16 +85,16 @@ struct balancer {
     struct upgrade upgrade;
     struct pool pools[USE_COUNT];
     struct node_table forks;
-    uint64_t forks_begun, round; /* round: number of the health checks */
-    bool awaits_checks;          /* this round's checks have not been judged */
+    uint64_t forks_begun, round; /* round: number of the current round of health checks */
+    bool awaits_checks;          /* the results of this round's checks are not evaluated yet */
     uint64_t probes;             /* rounds of liveness probes */
-    bool awaits_probes;          /* this round's probes have not been judged */
-    struct node_table clients;   /* their connections, if TLS ends here */
+    bool awaits_probes;          /* the results of this round's probes are not evaluated yet */
+    struct node_table clients;   /* client connections, if the balancer terminates TLS */
     struct node_table handshakes;
     uint64_t handshakes_begun, handshakes_done;
-    bool awaits_handshake; /* its timer is armed, or has expired and waits for a core */
+    bool awaits_handshake; /* the handshake timer is armed, or has expired and waits for a core */
     sim_time started;
-    bool is_counting; /* counts the requests of this second */
+    bool is_counting; /* the requests of the current second are being counted */
 };
 
 /* ---- pool.c: which servers are in service ---- */
@@ -101,22 +102,22 @@ struct balancer {
 void pool_start(struct node *node, struct pool *pool, uint32_t use);
 bool pool_is_well(const struct server *server);             /* in service, and neither down nor ejected */
 void pool_refresh(struct node *node, struct pool *pool);    /* call it after its servers have changed */
-void pool_return(struct node *node, struct server *server); /* it gets requests again, few at first */
+void pool_return(struct node *node, struct server *server); /* returns a server to service, with slow start */
 void pool_open(struct node *node, struct pool *pool, uint32_t server);
 void pool_close(struct node *node, struct pool *pool, uint32_t server);
 void pool_count_open(struct node *node, struct pool *pool); /* brings open_time up to date */
 void pools_on_due(struct node *node, struct balancer *balancer);
 void pools_wait(struct node *node, const struct balancer *balancer);   /* arms the timer for the next event */
-void pools_begin_second(struct node *node, struct balancer *balancer); /* only when a request arrives */
+void pools_begin_second(struct node *node, struct balancer *balancer); /* called only when a request arrives */
 void pools_on_second(struct node *node, struct balancer *balancer);
 
 /* ---- choose.c ---- */
 
 struct pool *choose_pool(struct node *node, struct balancer *balancer, const struct request *request);
-/* NO_SERVER: none is in service. */
+/* Returns NO_SERVER if no server is in service. */
 uint32_t choose_server(struct node *node, struct pool *pool, const struct request *request);
-/* In units of WEIGHT_ONE. */
-uint32_t weight_at_last(const struct balancer_params *params, uint32_t server); /* after its slow start */
+/* Weights are in units of WEIGHT_ONE. */
+uint32_t weight_at_last(const struct balancer_params *params, uint32_t server); /* the weight after slow start */
 uint32_t weight_now(const struct node *node, const struct pool *pool, uint32_t server);
 uint32_t weight_most(const struct balancer_params *params);
 
@@ -126,7 +127,7 @@ uint32_t hashing_choose(struct node *node, struct pool *pool, uint64_t key);
 
 /* ---- connections.c ---- */
 
-/* The server of the client's connection or session, or a newly chosen one. */
+/* Returns the server that the client's connection or session is tied to, or chooses a new one. */
 uint32_t connection_server(struct node *node, struct pool *pool, const struct request *request);
 /* Whether the client has a connection or session to this pool that is still valid. */
 bool connection_stays(const struct node *node, const struct pool *pool, const struct request *request);
@@ -137,7 +138,7 @@ bool connection_is_old(const struct node *node, sim_time opened, sim_time used);
 /* ---- dns.c ---- */
 
 uint32_t names_server(struct node *node, struct pool *pool, node_id client); /* the server that the client resolved */
-void names_settle(struct node *node, struct pool *pool); /* call it before the named servers change */
+void names_settle(struct node *node, struct pool *pool); /* call it before the set of servers in service changes */
 
 /* ---- tls.c: the cost of terminating TLS ---- */
 
@@ -145,7 +146,7 @@ void names_settle(struct node *node, struct pool *pool); /* call it before the n
 struct sealed {
     struct request request;
     struct reply reply;
-    bool is_answer, is_last; /* is_last: the last of its records */
+    bool is_answer, is_last; /* is_last: this is the final TLS record of the request or reply */
 };
 
 void tls_receive(struct node *node, struct balancer *balancer, const struct request *request);
@@ -160,8 +161,8 @@ void health_check(struct node *node, struct balancer *balancer);
 void health_on_check(const struct node *node, struct balancer *balancer, const struct reply *reply);
 /* Records the outcome of a request. */
 void health_note(struct node *node, struct balancer *balancer, struct pool *pool, const struct reply *reply);
-/* Called when a health check or an ejection no longer excludes the server: it returns to service, unless the other
- * one still excludes it. */
+/* Called when a server passes its health checks again, or its ejection ends. The server returns to service once it is
+ * neither down nor ejected. */
 void health_return(struct node *node, struct server *server);
 
 /* ---- scale.c ---- */
@@ -172,14 +173,15 @@ void scale_stop(struct node *node, struct pool *pool);                  /* stops
 
 /* ---- liveness.c ---- */
 
-void liveness_probe(struct node *node, struct balancer *balancer); /* sends probes, or judges those that it sent */
+void liveness_probe(struct node *node, struct balancer *balancer); /* sends probes, or evaluates the previous ones */
 bool liveness_on_reply(struct balancer *balancer, const struct reply *reply); /* false: it is not a reply to a probe */
 
 /* ---- upgrade.c ---- */
 
 void upgrade_start(struct node *node, struct balancer *balancer);
 void upgrade_look(struct node *node, struct balancer *balancer);
-void upgrade_go_on(struct node *node, struct balancer *balancer); /* after servers have started or stopped */
+/* Continues the upgrade after servers have started or stopped. */
+void upgrade_go_on(struct node *node, struct balancer *balancer);
 /* The pool of the version that gets the request. */
 struct pool *upgrade_choose(struct node *node, struct balancer *balancer, const struct request *request);
 void upgrade_note(struct node *node, struct balancer *balancer, const struct pool *pool, const struct reply *reply);

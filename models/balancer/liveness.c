@@ -1,11 +1,11 @@
-/* Liveness probes: a server that does not reply to several probes in a row is killed, and starts again. Kubernetes does
- * this with an agent on each machine; here the first balancer does it for all servers.
+/* Liveness probes: a server that misses several probes in a row is killed and restarted. Kubernetes does this with an
+ * agent on each machine; here the first balancer does it for all servers.
  *
- * A probe waits for a core behind the requests. So an overloaded server fails it like one that hangs, and its load goes
- * to the others. */
+ * A probe queues for a core behind ordinary requests. So an overloaded server fails its probes just as a hung server
+ * does, and its load moves to the others. */
 #include "models/balancer/internal.h"
 
-static const uint64_t probe_mark = UINT64_C(1) << 63; /* in `call`: not a health check */
+static const uint64_t probe_mark = UINT64_C(1) << 63; /* set in `call` to distinguish a probe from a health check */
 
 static void restart(struct node *node, struct balancer *balancer, struct pool *pool, uint32_t index) {
     const struct balancer_params *params = node_params(node);

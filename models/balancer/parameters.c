@@ -5,16 +5,17 @@ static const char *const policies[] = {
 static const char *const policy_meanings[] = {
     "any server",
     "one after the other",
-    "where the fewest own calls are open; with l4, connections",
+    "the server with the fewest open calls from this balancer; with l4, the fewest connections",
     "the least loaded of `choices` picked at random",
     "all servers; the reply comes when all have replied",
-    "by the key in Maglev's table; without a key by the session, with l4 by the client",
-    "as \"route\" of the use says: the leader, if there is one",
+    "looks up the key in Maglev's table; uses the session if there is no key, and the client with l4",
+    "follows the dependency's \"route\": the leader, if there is one",
     "the first that is in service; the others stand by",
     NULL};
 static const char *const layers[] = {"l7", "l4", "dns", NULL};
 static const char *const layer_meanings[] = {
-    "reads requests, and picks a server for each", "passes connections on: a client's requests go where the first went",
+    "reads requests, and picks a server for each",
+    "forwards connections: all requests of a client go to the same server",
     "a name service: tells clients a server's address, which they cache for `ttl`", NULL};
 static const char *const tls[] = {"none", "tls13", "tls12", NULL};
 static const char *const tls_meanings[] = {"connections cost nothing", "a new connection takes two round trips",
@@ -23,8 +24,8 @@ static const char *const tls_meanings[] = {"connections cost nothing", "a new co
 static const char *const upgrades[] = {"rolling", "canary", "blue_green", NULL};
 static const char *const upgrade_meanings[] = {
     "one new server at a time; each replaces an old one",
-    "the same, after the first new server got the share `canary` for `upgrade_watch`",
-    "all at once when all new servers run; the old ones stand by for `upgrade_watch`", NULL};
+    "like rolling, but only after the first new server has served the share `canary` for `upgrade_watch`",
+    "switches at once when all new servers are running; the old ones stand by for `upgrade_watch`", NULL};
 
 static const char *const checks[] = {"deep", "shallow", NULL};
 static const char *const check_meanings[] = {
@@ -56,10 +57,10 @@ const struct parameter balancer_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct balancer_params, connection_idle, "0s", 0, 86400,
                              "Time without a request after which a connection is closed; 0s: never."),
     SPACELIKE_PARAM_COUNT(struct balancer_params, high_keys, "0", 0, 1e15,
-                          "With l7 and a use of this name: first key whose operations go there."),
+                          "With l7 and the dependency `high_keys`: lowest key whose operations go to that dependency."),
     SPACELIKE_PARAM_CHOICE(
         struct balancer_params, tls, "none", tls, tls_meanings,
-        "Encryption that ends at the balancer. Its work is the \"service\" of balancer.handshake and balancer.record."),
+        "TLS termination at the balancer. Its cost is the \"service\" time of balancer.handshake and balancer.record."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, round_trip, "1ms", 0, 60,
                              "With tls: round trip between a client and the balancer while they connect."),
     /* Names */
@@ -68,15 +69,16 @@ const struct parameter balancer_parameters[] = {
     SPACELIKE_PARAM_SHARE(struct balancer_params, late, "0", 0, 0,
                           "With dns: share of the clients that cache an address for `late_ttl` instead."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, late_ttl, "1h", 0.001, 604800,
-                             "Time for which those clients cache an address."),
+                             "Time for which the share `late` of the clients caches an address."),
     /* Weights */
-    SPACELIKE_PARAM_COUNT(struct balancer_params, weighted, "0", 0, 1000000,
-                          "Number of servers, from the first on, that have `weight`; the others have 1."),
+    SPACELIKE_PARAM_COUNT(
+        struct balancer_params, weighted, "0", 0, 1000000,
+        "Number of servers, counted from the first, whose weight is `weight`; the others have weight 1."),
     SPACELIKE_PARAM_REAL(struct balancer_params, weight, "1", 0.001, 1000,
-                         "Load of each of those servers, relative to the others."),
+                         "Weight of the first `weighted` servers, relative to the others."),
     SPACELIKE_PARAM_DURATION(
         struct balancer_params, slow_start, "0s", 0, 86400,
-        "Time in which the weight of a server that comes into service grows from a tenth to all of it."),
+        "Time over which a server that enters service ramps up from a tenth of its weight to its full weight."),
     /* Health */
     SPACELIKE_PARAM_DURATION(struct balancer_params, check_every, "0s", 0, 3600,
                              "Time between two health checks of a server; 0s: no checks."),
@@ -91,10 +93,11 @@ const struct parameter balancer_parameters[] = {
         struct balancer_params, eject_after, "0", 0, 1000000,
         "Requests in a row that a server fails before it is ejected; 0: never. Envoy: 5, with outlier detection."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, eject_for, "30s", 0.001, 86400,
-                             "Length of an ejection; twice as long the second time in a row, and so on."),
-    SPACELIKE_PARAM_SHARE(struct balancer_params, eject_most, "0.1", 0, 0,
-                          "Largest share of the servers that may be ejected at the same time; one always may. "
-                          "Envoy: 10%, and so none of fewer than ten, unless always_eject_one_host is on."),
+                             "Length of an ejection; the second consecutive ejection lasts twice as long, and so on."),
+    SPACELIKE_PARAM_SHARE(
+        struct balancer_params, eject_most, "0.1", 0, 0,
+        "Largest share of the servers that may be ejected at the same time; one server can always be ejected. Envoy: "
+        "10%, so it ejects none if there are fewer than ten servers, unless always_eject_one_host is on."),
     SPACELIKE_PARAM_CHOICE(struct balancer_params, check, "deep", checks, check_meanings,
                            "What a health check asks for."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, check_timeout, "0s", 0, 3600,
@@ -108,33 +111,31 @@ const struct parameter balancer_parameters[] = {
                           "Liveness probes in a row that a server misses before it is restarted (Kubernetes: "
                           "`failureThreshold`)."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, liveness_start_up, "10s", 0, 86400,
-                             "Time that a restarted server takes until it serves again; it is not probed meanwhile."),
+                             "Start-up time of a restarted server; it is not probed meanwhile."),
     /* Consistent hashing */
-    SPACELIKE_PARAM_COUNT(
-        struct balancer_params, table, "65537", 3, 10000000,
-        "With hash: number of places in the table, rounded up to a prime. With few, some servers get none."),
-    SPACELIKE_PARAM_REAL(
-        struct balancer_params, bound, "0", 0, 1000,
-        "With hash: most open calls of a server, relative to the mean; further keys go to the next one. "
-        "0: no limit."),
+    SPACELIKE_PARAM_COUNT(struct balancer_params, table, "65537", 3, 10000000,
+                          "With hash: number of places in the table, rounded up to a prime. If the table is too small, "
+                          "some servers get no place."),
+    SPACELIKE_PARAM_REAL(struct balancer_params, bound, "0", 0, 1000,
+                         "With hash: limit on a server's open calls, relative to the mean; further keys go to the next "
+                         "server. 0: no limit."),
     /* Scaling */
-    SPACELIKE_PARAM_COUNT(struct balancer_params, least, "0", 0, 1000000,
-                          "Servers in service at first, and with autoscaling always; 0: all at first."),
+    SPACELIKE_PARAM_COUNT(
+        struct balancer_params, least, "0", 0, 1000000,
+        "Servers in service at the start, and the minimum for autoscaling; 0: start with all servers."),
     SPACELIKE_PARAM_REAL(struct balancer_params, load, "0", 0, 1000000,
-                         "Open calls for each server that the autoscaler aims at; 0: no autoscaling."),
+                         "The autoscaler's target for open calls per server; 0: no autoscaling."),
     SPACELIKE_PARAM_DURATION(
         struct balancer_params, scale_every, "10s", 0.001, 86400,
         "Time between two decisions of the autoscaler, which at most doubles the servers each time."),
-    SPACELIKE_PARAM_DURATION(struct balancer_params, warm_up, "30s", 0, 86400,
-                             "Time that a new server takes until it serves."),
+    SPACELIKE_PARAM_DURATION(struct balancer_params, warm_up, "30s", 0, 86400, "Start-up time of a new server."),
     SPACELIKE_PARAM_DURATION(
         struct balancer_params, drain, "30s", 0, 86400,
-        "Time for which a server that is to stop keeps its connections and sessions; it gets no new ones."),
+        "Time for which a stopping server keeps its connections and sessions; it gets no new ones."),
     /* Upgrades */
-    SPACELIKE_PARAM_CHOICE(
-        struct balancer_params, upgrade, "rolling", upgrades, upgrade_meanings,
-        "With the use `next`: how its servers take over. They start within `warm_up` and stop within "
-        "`drain`, without autoscaling."),
+    SPACELIKE_PARAM_CHOICE(struct balancer_params, upgrade, "rolling", upgrades, upgrade_meanings,
+                           "With the dependency `next`: how its servers take over. They start within `warm_up` and "
+                           "stop within `drain`, without autoscaling."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, upgrade_at, "10s", 0, 1e9, "Time at which the upgrade begins."),
     SPACELIKE_PARAM_SHARE(struct balancer_params, canary, "0.01", 0, 0,
                           "With canary: the share of the requests that the first new server gets while it is watched."),
@@ -142,11 +143,11 @@ const struct parameter balancer_parameters[] = {
                              "Time for which the canary is watched, or the old servers stand by."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, upgrade_look, "10s", 0.001, 86400,
                              "Time between two checks of the new version's failures."),
-    SPACELIKE_PARAM_SHARE(struct balancer_params, upgrade_failures, "0.05", 0, 0,
-                          "Largest share of failed requests between two checks; with more, the old version comes back. "
-                          "0: no checks."),
+    SPACELIKE_PARAM_SHARE(
+        struct balancer_params, upgrade_failures, "0.05", 0, 0,
+        "Largest share of failed requests between two checks; above it, the upgrade is rolled back. 0: no checks."),
     SPACELIKE_PARAM_CHOICE(struct balancer_params, bug, "none", bugs, bug_meanings,
-                           "A rule to break on purpose, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

@@ -6,8 +6,7 @@ bool pool_is_well(const struct server *server) {
     return server->stage == STAGE_SERVING && !server->is_down && server->ejected_until == 0;
 }
 
-/* When too few servers pass the checks, the checks are more likely to be wrong than all those servers: then all get
- * requests. */
+/* If too few servers pass the checks, the checks are probably at fault, so all servers get requests. */
 void pool_refresh(struct node *node, struct pool *pool) {
     const struct balancer_params *params = node_params(node);
     uint32_t members = 0, well = 0;
@@ -139,7 +138,7 @@ void pool_close(struct node *node, struct pool *pool, uint32_t server) {
 
 /* ---- Metrics for users ---- */
 
-/* Seconds without requests cost nothing: a long run has many. */
+/* Only a request arms the timer, so that the many idle seconds of a long run cost nothing. */
 void pools_begin_second(struct node *node, struct balancer *balancer) {
     if (!balancer->is_counting) {
         balancer->is_counting = true;

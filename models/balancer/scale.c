@@ -3,10 +3,9 @@
  * stopped keeps its connections for a while. */
 #include "models/balancer/internal.h"
 
-enum {
-    CALM_LOOKS = 10
-}; /* checks in a row at which fewer servers must suffice before one is stopped: otherwise a fluctuating load would
-      restart it at once */
+/* A server is stopped only after this many consecutive checks show that fewer would be enough. Otherwise a
+ * fluctuating load would restart it immediately. */
+enum { CALM_LOOKS = 10 };
 
 static uint32_t count_wanted(const struct balancer_params *params, const struct pool *pool, uint32_t present) {
     double open = (double)pool->open_time / (double)params->scale_every;
@@ -17,7 +16,7 @@ static uint32_t count_wanted(const struct balancer_params *params, const struct 
     return wanted < least ? least : wanted > most ? most : wanted;
 }
 
-/* Servers that are still running return at once; others have to boot. */
+/* Servers that are still draining return to service immediately; others have to boot. */
 void scale_start(struct node *node, struct pool *pool, uint32_t count) {
     const struct balancer_params *params = node_params(node);
     for (uint32_t i = 0; i < pool->count && count > 0; i++) {

@@ -14,7 +14,7 @@ struct client {
     sim_time opened, used;
 };
 
-struct handshake { /* all take equally long, so they end in the order of their numbers */
+struct handshake { /* all handshakes take equally long, so they finish in order of number */
     uint64_t number;
     sim_time ends;
     struct request request;
@@ -46,7 +46,7 @@ void tls_answer(struct node *node, const struct request *request, struct reply r
 
 const struct sealed *tls_on_message(struct node *node, const struct message *message) {
     const struct sealed *content = message->body;
-    if (message->type == MESSAGE_HANDSHAKE) { /* now its first request can be read */
+    if (message->type == MESSAGE_HANDSHAKE) { /* the connection is ready, so its first request can be read */
         pass_records(node, MESSAGE_RECORD, content, content->request.value_bytes);
         return NULL;
     }

@@ -33,7 +33,7 @@ static void note_fleet(struct node *node, const struct balancer *balancer) {
 
 /* ---- Starting and stopping servers ---- */
 
-/* The first server of a canary, and both fleets of blue-green, stay unchanged for a while. */
+/* Whether the upgrade is on hold: the canary is being watched, or both blue-green fleets are kept running. */
 static bool is_held(struct node *node, struct upgrade *upgrade, uint32_t there, uint32_t all) {
     const struct balancer_params *params = node_params(node);
     uint32_t enough = params->upgrade == BALANCER_CANARY ? 1 : params->upgrade == BALANCER_BLUE_GREEN ? all : 0;
@@ -46,7 +46,7 @@ static bool is_held(struct node *node, struct upgrade *upgrade, uint32_t there, 
     return upgrade->held_until == 0 || node_monotonic(node) < upgrade->held_until;
 }
 
-/* One by one, as long as all servers that have started are healthy. */
+/* New servers start one at a time, as long as all that have started are healthy. */
 static uint32_t count_to_start(const struct balancer_params *params, const struct upgrade *upgrade,
                                const struct pool *to, bool is_waiting) {
     uint32_t there = count_in(to, STAGE_SERVING), coming = count_in(to, STAGE_WARMING);
@@ -82,7 +82,7 @@ void upgrade_go_on(struct node *node, struct balancer *balancer) {
 
 /* ---- Distributing requests ---- */
 
-/* The result is in millionths. */
+/* Returns the share of requests that go to the new version, in millionths. */
 static uint32_t share_of_next(const struct node *node, const struct balancer *balancer) {
     const struct balancer_params *params = node_params(node);
     const struct upgrade *upgrade = &balancer->upgrade;
@@ -155,7 +155,7 @@ static void give_up(struct node *node, struct balancer *balancer) {
     node_probe(node, PROBE_MEASURE, METRIC_VERSION_NOTICE, (uint64_t)(upgrade->noticed - upgrade->met), 0);
 }
 
-/* Works like an alarm: looks at the failures since the last check. */
+/* Acts like an alert: evaluates the new version's failures since the last check. */
 void upgrade_look(struct node *node, struct balancer *balancer) {
     const struct balancer_params *params = node_params(node);
     struct upgrade *upgrade = &balancer->upgrade;

@@ -1,11 +1,10 @@
-/* A cache between clients (or applications) and a store, from which it loads missing values.
+/* A cache between clients (or applications) and a store, from which it loads missing values. A hash assigns each key to
+ * a node, which redirects requests for other keys, as Redis Cluster does. A node represents both the memory and the
+ * code that fills it: with cache-aside that code is the client's library, and with read-through it is part of the
+ * cache. All reads and writes of a key pass through its owner. A write that goes directly to the store becomes visible
+ * when the cached value expires.
  *
- * A hash assigns each key to a node, which redirects requests for other keys, as Redis Cluster does. The node
- * represents the memory and for the code that fills it: with cache-aside that code is the client's library, and with
- * read-through it is the cache's own. All reads and writes of a key pass through its owner. A write that goes directly
- * to the store becomes visible when the cached value expires.
- *
- * Left out: replacements for failed nodes, keys that move when nodes join or leave, several copies of hot keys,
+ * Not modelled: replacements for failed nodes, keys that move when nodes join or leave, several copies of hot keys, and
  * operations other than reads and writes. */
 #include "models/cache/cache.h"
 
@@ -148,7 +147,7 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "unsaved values", cache->dirty.count);
 }
 
-/* Only values written here that have not reached the store; the store reports all others. */
+/* Reports only values that were written here and have not reached the store. The store reports all others. */
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct request *dirty = cache_find_dirty(state, key);
     if (dirty != NULL) {
@@ -162,7 +161,7 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
 static const struct message_type messages[] = {
     {"cache.copy", "a copy of a write that the store does not have yet"},
     {"cache.copied", "the copy is stored"},
-    {"cache.written", "the store has the write, so the copy can go"},
+    {"cache.written", "the store has the write, so the copy can be dropped"},
     {"cache.lost", "a node has restarted with empty memory, and asks for the copies of its writes"},
     {"cache.kept", "the copies that this node has"},
     {NULL, NULL}};
@@ -172,11 +171,11 @@ static const char *const promises[] = {"writes", "stale_for", NULL};
 static const struct model_metric metrics[] = {
     {"hits", "A read that the cache answered from memory."},
     {"misses", "A read of a key that the cache did not hold."},
-    {"hit.share", "The mean is the share of reads that hit."},
+    {"hit.share", "Share of reads that were hits (the mean)."},
     {"loads", "A read of the store."},
-    {"stampede", "Loads of the same key in progress when one begins, itself included."},
+    {"stampede", "Concurrent loads of a key when a new load begins, including the new one."},
     {"stale", "A reader got a value that had expired or been overwritten."},
-    {"evictions", "A value that made room for another one."},
+    {"evictions", "A value that was evicted to make room for another."},
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {

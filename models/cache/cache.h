@@ -1,4 +1,4 @@
-/* A cache in front of a store, and what its parts share. */
+/* A cache in front of a store: the declarations that its files share. */
 #ifndef MODELS_CACHE_CACHE_H
 #define MODELS_CACHE_CACHE_H
 
@@ -34,9 +34,9 @@ enum { CACHE_HITS, CACHE_MISSES, CACHE_HIT_SHARE, CACHE_LOADS, CACHE_STAMPEDE, C
 struct cache_entry {
     uint64_t key;
     int64_t value;
-    sim_time expires, life; /* life: the full lifetime at the start */
+    sim_time expires, life; /* life: the entry's total lifetime */
     sim_time load_time;     /* how long the store took to reply */
-    uint64_t uses, used;    /* uses: for LFU; used: number of the last use */
+    uint64_t uses, used;    /* uses: use count, for LFU; used: sequence number of the last use */
     uint32_t value_bytes;
     uint32_t version;  /* the value's version at the store; 0: unknown */
     uint32_t place;    /* position in `order` */
@@ -74,7 +74,7 @@ struct cache_key {
     bool has_found; /* during a write: all reads since the last change returned `found` */
     int64_t found;
     uint64_t open;        /* the request whose reply all waiting readers will get; 0: none */
-    sim_time lease_until; /* until then no other reader may load it */
+    sim_time lease_until; /* no other reader may load the key before this time */
     struct request *waiting;
     uint32_t waiting_count, waiting_capacity;
 };
@@ -88,8 +88,8 @@ struct cache_ask {
     struct request request;
     uint32_t changes; /* `changes` of its key when it began */
     sim_time began;
-    bool is_answered; /* no client waits for it */
-    bool is_new;      /* a write that this node has not seen completed before */
+    bool is_answered; /* no client is waiting for the reply */
+    bool is_new;      /* a write whose completion this node has not seen before */
 };
 
 struct cache {
@@ -104,8 +104,8 @@ struct cache {
     struct node_table copying;     /* writes that wait for their copies (write_back_replicas.c) */
     struct node_table copies;      /* copies of other nodes' writes */
     uint64_t newest_copy;
-    uint32_t unheard; /* bits: nodes that have not reported yet which copies they have for this node, which lost its
-                         memory */
+    /* After a restart: bit set of the nodes that have not yet returned their copies of this node's writes. */
+    uint32_t unheard;
     sim_time booted;
 };
 
@@ -116,7 +116,8 @@ void cache_answer(struct node *node, const struct request *request, int64_t valu
 void cache_ask_store(struct node *node, struct cache *cache, struct cache_ask ask);
 struct cache_key *cache_key_of(struct node *node, struct cache *cache, uint64_t key); /* created if there is none */
 void cache_hold(struct node *node, struct cache *cache, uint64_t key, const struct reply *found, sim_time load_time);
-void cache_drop(struct node *node, struct cache *cache, uint64_t key); /* its value may have changed */
+/* Called when the key's value may have changed. */
+void cache_drop(struct node *node, struct cache *cache, uint64_t key);
 
 /* ---- Reading (stampede.c) ---- */
 
@@ -125,7 +126,7 @@ void cache_end_load(struct node *node, struct cache *cache, const struct cache_a
 /* The value may have changed: a load in progress may not be cached, and new readers do not wait for it. */
 void cache_outdate(struct cache_key *key);
 void cache_answer_waiting(struct node *node, struct cache_key *key, int64_t value, uint32_t value_bytes);
-/* `key` is freed if it is no longer needed. */
+/* Continues with the readers that wait for `key`. Frees `key` if it is no longer needed. */
 void cache_go_on(struct node *node, struct cache *cache, struct cache_key *key);
 void cache_lease_over(struct node *node, struct cache *cache);
 void cache_watch(struct node *node, struct cache *cache, uint64_t key, uint32_t version);
@@ -139,8 +140,9 @@ void cache_end_write(struct node *node, struct cache *cache, struct cache_ask *a
 /* ---- Writes with an unknown outcome (unresolved.c) ---- */
 
 void cache_resolve_later(struct node *node, struct cache *cache, struct cache_ask *ask);
-void cache_resolve(struct node *node, struct cache *cache);  /* repeats the next writes at the store */
-void cache_resolved(struct node *node, struct cache *cache); /* the store has reported the outcome of one */
+void cache_resolve(struct node *node, struct cache *cache); /* repeats the next writes at the store */
+/* The store has reported the outcome of a repeated write. */
+void cache_resolved(struct node *node, struct cache *cache);
 
 const struct request *cache_find_dirty(const struct cache *cache, uint64_t key); /* NULL: none */
 void cache_write_back(struct node *node, struct cache *cache, const struct request *request);
@@ -156,7 +158,7 @@ struct cache_copy {
 };
 
 bool cache_copies(const struct node *node); /* whether writes are copied to other nodes */
-/* The client gets its reply when all copies exist. */
+/* Copies a write to other nodes. The client gets its reply when all copies exist. */
 void cache_copy(struct node *node, struct cache *cache, const struct request *write);
 void cache_copy_again(struct node *node, struct cache *cache);
 void cache_forget_copies(struct node *node, struct cache *cache, const struct request *written);

@@ -1,8 +1,7 @@
-/* Stored entries, and which one to evict when there is no room: the least recently used (LRU), the least frequently
- * used since it was cached (LFU), or LRU with admission by frequency (Einziger, Friedman and Manes, TinyLFU, ACM
- * Transactions on Storage 13(4), 2017): a new entry must have been read more often than the one that it would
- * replace. These frequencies are kept in a sketch of a few small counters, which are halved after ten reads for each
- * entry. */
+/* Stored entries and eviction. The policies are least recently used (LRU), least frequently used since the entry was
+ * cached (LFU), and LRU with admission by frequency (Einziger, Friedman and Manes, TinyLFU, ACM Transactions on Storage
+ * 13(4), 2017). With TinyLFU, a new entry must have been read more often than the one that it would replace. Read
+ * frequencies are kept in a sketch of small counters, which are halved after ten reads per entry. */
 #include "models/cache/cache.h"
 
 /* ---- The order of eviction: a binary heap ---- */
@@ -67,7 +66,7 @@ static void halve(const struct cache_params *params, struct cache_held *held) {
     held->noted /= 2;
 }
 
-/* Only the lowest of a key's counters grow: the others include reads of other keys. */
+/* Increments only the lowest of a key's counters, because the higher ones also count reads of other keys. */
 void held_note(struct node *node, struct cache_held *held, uint64_t key) {
     const struct cache_params *params = node_params(node);
     if (params->eviction != CACHE_TINY_LFU) {

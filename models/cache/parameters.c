@@ -9,11 +9,9 @@ static const char *const write_meanings[] = {"update the store, then drop the ke
                                              "update the cache and reply; the store gets the write later (write-back)",
                                              NULL};
 static const char *const eviction_choices[] = {"lru", "lfu", "tinylfu", NULL};
-static const char *const eviction_meanings[] = {"the value that was not read for longest",
-                                                "the value that was read least often since it was cached",
-                                                "the value that was not read for longest, unless the new one has been "
-                                                "read less often: then the new one is not cached",
-                                                NULL};
+static const char *const eviction_meanings[] = {
+    "the least recently read value", "the value that was read least often since it was cached",
+    "the least recently read value; but a new value that has been read less often is not cached", NULL};
 static const char *const stampede_choices[] = {"nothing", "lock", "lease", "early", "refresh", "revalidate", NULL};
 static const char *const stampede_meanings[] = {
     "every miss queries the store",
@@ -36,7 +34,7 @@ const struct parameter cache_parameters[] = {
         "Protection against a stampede: many readers that query the store for the same missing value at once."),
     SPACELIKE_PARAM_BYTES(struct cache_params, capacity, "64MiB", 1, 0, "Memory for values on each node."),
     SPACELIKE_PARAM_CHOICE(struct cache_params, eviction, "lru", eviction_choices, eviction_meanings,
-                           "Which value goes when the memory is full."),
+                           "Which value is evicted when the memory is full."),
     SPACELIKE_PARAM_COUNT(
         struct cache_params, counters, "16384", 16, 1e8,
         "With tinylfu: counters in each of the four rows from which the cache estimates how often a key is read."),
@@ -68,7 +66,7 @@ const struct parameter cache_parameters[] = {
         "The store reports when a value in the cache has changed, whichever client wrote it. Needs a store "
         "with versions, such as raft or leader."),
     SPACELIKE_PARAM_CHOICE(struct cache_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -91,7 +89,7 @@ const char *cache_check_params(const void *given, size_t nodes) {
 const struct claim cache_claims[] = {
     {"linearizable", MEMORY_KEPT,
      "bug is not none; or stale_for is not 0s; or the store is not linearizable, or executes a write twice; or clients "
-     "write to the store without the cache"},
+     "bypass the cache when they write"},
     {"no-lost-writes", "*", "writes is back; or the store loses writes"},
     {"progress", "*", "stampede is lease: readers may have to wait until a lease ends"},
     {NULL, NULL, NULL},

@@ -100,8 +100,8 @@ static void forget_late(struct cache_key *key, sim_time now) {
     key->waiting_count = kept;
 }
 
-/* If readers wait but none is loading, or the loader's lease is over, the last reader to arrive loads as soon as it
- * may: its client will wait longest. */
+/* If readers are waiting but no load is in progress, or the loader's lease has expired, the newest reader loads the
+ * value as soon as it is allowed to. It is chosen because its client has the most time left. */
 void cache_go_on(struct node *node, struct cache *cache, struct cache_key *key) {
     const struct cache_params *params = node_params(node);
     sim_time now = node_monotonic(node);
@@ -147,7 +147,7 @@ void cache_end_load(struct node *node, struct cache *cache, const struct cache_a
     bool is_open = key->open == ask->number, is_current = key->changes == ask->changes;
     sim_time now = node_monotonic(node);
     if (!is_current && key->open == 0) {
-        key->lease_until = 0; /* its value may not be cached, and other readers wait for one */
+        key->lease_until = 0; /* the loaded value cannot be cached, and other readers are waiting */
     }
     key->loads--;
     key->open = is_open ? 0 : key->open;
@@ -175,9 +175,9 @@ void cache_watch(struct node *node, struct cache *cache, uint64_t key, uint32_t 
     cache_ask_store(node, cache, (struct cache_ask){.job = CACHE_JOB_WATCH, .request = watch, .is_answered = true});
 }
 
-/* The store reports that the key has changed, by any writer. If there was no reply, and the value is still cached,
- * the cache sends the watch again; a value that was replaced has a watch of its own. A failure may take no time, for
- * example while a circuit breaker is open: then the cache waits until the value is read. */
+/* Handles the reply to a watch: the store reports that some writer has changed the key. If the watch got no reply and
+ * the value is still cached, the cache sends the watch again; a newer value has its own watch. A watch can fail
+ * instantly, for example while a circuit breaker is open, so after a failure the cache waits for the next read. */
 void cache_end_watch(struct node *node, struct cache *cache, const struct cache_ask *ask, const struct reply *reply) {
     struct cache_entry *entry = held_find(&cache->held, ask->request.key);
     if (entry == NULL || entry->version != ask->request.version || entry->expires <= node_monotonic(node)) {

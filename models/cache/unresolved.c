@@ -1,4 +1,4 @@
-/* Writes with an unknown outcome at the store: the cache repeats each one until the store reports it. */
+/* Writes whose outcome at the store is unknown: the cache repeats each one until the store reports the outcome. */
 #include "models/cache/cache.h"
 
 #define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */

@@ -1,8 +1,8 @@
-/* Writing to the store first: then the cached value is dropped (cache-aside), or replaced (write-through).
+/* Writes that go to the store first. Afterwards, the cached value is dropped (cache-aside) or replaced (write-through).
  *
- * A write counts as in progress until the store has reported that it is done, or certainly never will be: a write
- * that timed out may still take effect, and would leave a stale value here. So the cache repeats it, on behalf of
- * the client, until the outcome is known. */
+ * A write counts as in progress until the store reports that it has taken effect or never will. A write that timed out
+ * may still take effect and leave a stale value here, so the cache repeats it on behalf of the client until the outcome
+ * is known. */
 #include "models/cache/cache.h"
 
 static struct client_session *session_of(struct node *node, struct cache *cache, const struct request *request) {
@@ -11,7 +11,8 @@ static struct client_session *session_of(struct node *node, struct cache *cache,
     return session;
 }
 
-/* A late duplicate of a completed write: the store will report success, but its value may be stale by now. */
+/* Returns false for a late duplicate of a completed write. The store reports success for such a duplicate, but its
+ * value may be stale by now. */
 static bool is_new(struct node *node, struct cache *cache, const struct request *request) {
     int64_t value;
     return session_find(session_of(node, cache, request), request->sequence, &value) == SESSION_NEW;

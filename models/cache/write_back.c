@@ -19,7 +19,7 @@ const struct request *cache_find_dirty(const struct cache *cache, uint64_t key) 
     return dirty != NULL ? &dirty->newest : NULL;
 }
 
-/* A value that was read from the store earlier is older than this one. */
+/* A write supersedes the loads in progress, because they return an older value. */
 static void overtake_loads(struct node *node, struct cache *cache, const struct request *write) {
     struct cache_key *key = node_table_find(&cache->keys, write->key);
     cache_drop(node, cache, write->key);

@@ -1,6 +1,6 @@
-/* Copies of writes that a write-back cache has acknowledged and the store does not have yet, on the next nodes in
- * numerical order. A node that boots asks the others for its former writes, and serves no requests until all have
- * replied, or a second has passed: a node that is down then has nothing to return. */
+/* Replicates writes that a write-back cache has acknowledged but not yet sent to the store. The copies go to the next
+ * nodes in numerical order. A node that boots asks those nodes for its earlier writes. It serves no requests until all
+ * have replied or a second has passed; a node that is down for that long has nothing to return. */
 #include "models/cache/cache.h"
 
 enum { HEADER_BYTES = 48 };
@@ -9,7 +9,7 @@ enum { HEADER_BYTES = 48 };
 struct copying {
     uint64_t number;
     struct request request;
-    uint32_t missing; /* bits: nodes that have not confirmed their copy */
+    uint32_t missing; /* bit set of the nodes that have not confirmed their copy */
 };
 
 struct kept {
@@ -68,8 +68,8 @@ static void on_copied(struct node *node, struct cache *cache, const struct messa
     }
 }
 
-/* The store has the newest value of its key: older ones are no longer needed, and requests that wait for a copy of
- * one can complete. */
+/* Called when the store has a key's newest value. Copies of older values are no longer needed, and requests that wait
+ * for such a copy can complete. */
 void cache_forget_copies(struct node *node, struct cache *cache, const struct request *written) {
     const struct cache_params *params = node_params(node);
     struct cache_copy copy = {.key = written->key, .number = cache->newest_copy};
@@ -130,7 +130,7 @@ void cache_ask_for_copies(struct node *node, struct cache *cache) {
     }
 }
 
-/* If there are several copies of a key, the newest counts. */
+/* If there are several copies of a key, keeps the newest. */
 static void gather(struct node *node, struct cache *cache, const struct cache_copy *copy) {
     struct cache_copy *newest = node_table_add(node, &cache->copies, copy->key, sizeof *newest);
     if (copy->number > newest->number) {

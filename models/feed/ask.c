@@ -47,8 +47,8 @@ void feed_task_end(struct node *node, struct feed *feed, struct feed_task *task,
 
 /* ---- Requests ---- */
 
-/* Returns the parts in the form that the system needs: one that spreads its keys uses each batch at once, and one with
- * a log reads it again later, so it needs a permanent copy. */
+/* Stores the parts in the form that the target system needs. A system that spreads its keys uses each batch
+ * immediately. A system with a log reads the batch again later, so it needs a permanent copy. */
 static int64_t write_down(struct node *node, const struct feed *feed, enum feed_use use,
                           const struct operation_part *parts, uint32_t count) {
     return feed->used[use].places > 1 ? node_parts_lend(node, parts, count) : node_parts_add(node, parts, count);

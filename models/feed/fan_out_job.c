@@ -32,8 +32,8 @@ void feed_receive(struct node *node, struct feed *feed) {
     node_rpc(node, FEED_JOBS, &request, feed_tag(feed->receiving));
 }
 
-/* No task waits for the reply, but a node may be allowed to ask for more jobs only after it (`together`). If the
- * queue does not hear that a job is done, it delivers the job again. */
+/* No task waits for the reply, but with `together` the node requests more jobs only after it arrives. If the
+ * acknowledgement is lost, the queue delivers the job again. */
 static void acknowledge(struct node *node, struct feed *feed, int64_t received) {
     struct request request = {.kind = OP_ACKNOWLEDGE, .key = FEED_QUEUE, .value = received};
     feed->acknowledging = ++feed->last_id;

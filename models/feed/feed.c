@@ -1,8 +1,8 @@
-/* The news feed of a social network: posts are pushed to the timelines of followers when they are written, or
- * gathered when a page is loaded, or either, depending on the author's number of followers.
+/* The news feed of a social network. Posts are either pushed to the followers' timelines when they are written, or
+ * gathered when a page is loaded. The hybrid design chooses by the author's number of followers.
  *
- * Left out: ranking, advertisements, media, blocked users; followers who return after a long time do not get
- * timelines of their own again. */
+ * Not modelled: ranking, advertisements, media and blocked users. Followers who return after a long absence do not get
+ * their timelines back. */
 #include "models/feed/feed.h"
 
 const struct feed_params *feed_params(const struct node *node) {
@@ -84,7 +84,7 @@ void feed_go_on(struct node *node, struct feed *feed, struct feed_task *task) {
     }
 }
 
-/* Whether these users exist, and the post is by that author. */
+/* Whether the users in the request exist, and a retracted post belongs to the user who retracts it. */
 static bool is_sound(const struct feed *feed, const struct request *request) {
     bool is_about_two = request->kind == OP_FOLLOW || request->kind == OP_UNFOLLOW;
     return feed_is_user(feed, request->key) && (!is_about_two || feed_is_user(feed, (uint64_t)request->value)) &&
@@ -136,9 +136,9 @@ static const char *const timers[] = {"again", NULL};
 static const char *const no_names[] = {NULL};
 static const char *const promises[] = {"cap", "backfill", "acknowledge", NULL};
 static const struct model_metric metrics[] = {
-    {"delivery.time", "Time from the writing of a post until a batch of followers has it."},
-    {"last.time", "Time from the writing of a post until its last follower has it."},
-    {"wait.time", "Time from the writing of a post until a node begins to push it."},
+    {"delivery.time", "Time from posting until a batch of followers has the post."},
+    {"last.time", "Time from posting until the last follower has the post."},
+    {"wait.time", "Time from posting until a node begins to push the post."},
     {"writes", "Timelines that a post is pushed to; 0 if readers fetch it."},
     {"reads", "Lists and posts that are read for a page."},
     {"hit.share", "Pages that came from the cache."},

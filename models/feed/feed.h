@@ -38,9 +38,9 @@ enum { FEED_DELIVERY, FEED_LAST, FEED_WAIT, FEED_WRITES, FEED_READS, FEED_HITS, 
 
 /* ---- Numbers and keys (post_id.c) ---- */
 
-/* Numbers of posts, and of changes to the follower graph: the time, a user, and a few bits that distinguish that
- * user's actions at the same time. The time is the client's, so that a retry through another node has the same
- * number. */
+/* Posts and changes to the follower graph are numbered. A number consists of the time, the user, and a few low bits
+ * that distinguish simultaneous actions of that user. The time comes from the client, so that a retry through another
+ * node gets the same number. */
 struct feed_numbers {
     uint32_t user_bits;
 };
@@ -48,8 +48,8 @@ struct feed_numbers {
 void feed_numbers_init(struct feed_numbers *numbers, uint32_t users);
 int64_t feed_number(const struct feed_numbers *numbers, sim_time at, uint64_t user, uint64_t low);
 uint64_t feed_number_user(const struct feed_numbers *numbers, int64_t number);
-bool feed_number_is_odd(int64_t number); /* the lowest of those bits */
-/* Unbiased: returns the middle of the possible range. */
+bool feed_number_is_odd(int64_t number); /* tests the lowest of the low bits */
+/* Returns the time that a number encodes. To avoid bias, it returns the middle of the possible range. */
 sim_time feed_number_time(const struct feed_numbers *numbers, int64_t number);
 uint64_t feed_key(enum feed_list list, uint64_t user);
 
@@ -66,8 +66,8 @@ struct feed_change {
     int64_t number; /* number of the last change; odd: a follow, even: an unfollow */
 };
 
-/* A client's request, or a post that is pushed to its author's followers. It continues when all replies have
- * arrived. */
+/* A task is a client's request, or a post that is being pushed to its author's followers. It continues when all replies
+ * have arrived. */
 struct feed_task {
     uint64_t id;
     struct request request;
@@ -81,29 +81,29 @@ struct feed_task {
     struct feed_change *changes;               /* ordered by `other` */
     uint32_t change_count;
     uint32_t lists;       /* in a page load: the first `lists` reads are lists, the rest are posts */
-    int64_t below;        /* in a page load: posts from this number on have been examined */
+    int64_t below;        /* in a page load: posts with this number or higher have been examined */
     struct feed_job *job; /* NULL: a client's request */
-    bool is_waiting;      /* for feed_work_again */
+    bool is_waiting;      /* the task waits for feed_work_again */
 };
 
 struct feed_used {
-    uint32_t use;    /* the first use that has the same system */
+    uint32_t use;    /* the first dependency that is served by the same system */
     uint32_t places; /* number of nodes that its keys are spread over; 1: not spread */
 };
 
 struct feed {
     struct feed_numbers numbers;
     const struct graph *graph;
-    uint64_t pulled; /* users up to this number do not push: their posts are read from their own lists */
+    uint64_t pulled; /* users up to this number are celebrities: their posts are fetched, not pushed */
     struct feed_used used[FEED_USES];
     uint64_t last_id;
     struct node_table tasks;   /* struct feed_task */
     struct node_table batches; /* struct feed_batch: in flight to timelines */
-    uint64_t receiving;        /* the request for jobs that waits at the queue; 0: none */
+    uint64_t receiving;        /* the pending request to the queue for jobs; 0: none */
     uint64_t acknowledging;    /* the last acknowledgement, if unanswered; 0: none */
     int64_t received;          /* the queue's last reply */
     uint32_t jobs;             /* jobs in progress at this node */
-    int64_t *found;            /* room for feed_newest */
+    int64_t *found;            /* scratch buffer for feed_newest */
     size_t found_capacity;
 };
 
@@ -117,10 +117,10 @@ void feed_go_on(struct node *node, struct feed *feed, struct feed_task *task);
 /* ---- Requests to other systems (ask.c) ---- */
 
 struct feed_task *feed_task_add(struct node *node, struct feed *feed, const struct request *request);
-/* Ends the task; `status` and `value` are the reply to the client, if there is one. */
+/* Ends the task, and sends `reply` to its client if it has one. */
 void feed_task_end(struct node *node, struct feed *feed, struct feed_task *task, struct reply reply);
 void feed_read_add(struct node *node, struct feed *feed, struct feed_task *task, enum feed_use use, uint64_t key);
-/* Sends the reads that were added since the last time: one request to each node that has some of the keys. */
+/* Sends the reads that were added since the last call, in one request per node that holds some of the keys. */
 void feed_ask_reads(struct node *node, struct feed *feed, struct feed_task *task);
 /* Sends a write that `task` waits for. */
 void feed_ask_write(struct node *node, struct feed *feed, struct feed_task *task, enum feed_use use,
@@ -129,14 +129,14 @@ void feed_ask_write(struct node *node, struct feed *feed, struct feed_task *task
 void feed_ask_appends(struct node *node, struct feed *feed, const struct operation_part *appends, uint32_t count,
                       sim_time deadline, uint64_t tag);
 uint32_t feed_place(const struct feed *feed, enum feed_use use, uint64_t key);
-uint64_t feed_tag(uint64_t id); /* for the requests of a task, or of a batch */
+uint64_t feed_tag(uint64_t id); /* builds the tag for the requests of a task or batch */
 uint64_t feed_id_of(uint64_t tag);
 /* Records the reply; true if it was the last one that the task waits for. */
 bool feed_take_answer(struct node *node, struct feed_task *task, const struct reply *reply);
 
 /* ---- The follower graph (graph.c) ---- */
 
-/* The followers at the start of the run. */
+/* Returns the user's followers at the start of the run. */
 const uint32_t *feed_followers(const struct feed *feed, uint64_t user, size_t *count);
 const uint32_t *feed_followees(const struct feed *feed, uint64_t user, size_t *count);
 bool feed_followed_at_first(const struct feed *feed, uint64_t user, uint64_t other);
@@ -152,10 +152,11 @@ bool feed_follows(const struct feed *feed, const struct feed_task *load, uint64_
 
 void feed_post_go_on(struct node *node, struct feed *feed, struct feed_task *task);    /* post.c */
 void feed_retract_go_on(struct node *node, struct feed *feed, struct feed_task *task); /* post.c */
-void feed_follow_go_on(struct node *node, struct feed *feed, struct feed_task *task);  /* follow.c; and unfollow */
-void feed_load_go_on(struct node *node, struct feed *feed, struct feed_task *task);    /* load.c */
-/* The newest posts in the lists of a page load, below `load->below`, by current followees: at most `most`, the
- * newest first (merge.c). */
+/* Follow.c; also handles unfollow. */
+void feed_follow_go_on(struct node *node, struct feed *feed, struct feed_task *task);
+void feed_load_go_on(struct node *node, struct feed *feed, struct feed_task *task); /* load.c */
+/* Finds up to `most` posts in the lists of a page load, newest first. It considers only posts by current followees with
+ * numbers below `load->below` (merge.c). */
 uint32_t feed_newest(struct node *node, struct feed *feed, const struct feed_task *load, int64_t *numbers,
                      uint32_t most);
 
@@ -163,7 +164,7 @@ uint32_t feed_newest(struct node *node, struct feed *feed, const struct feed_tas
 
 bool feed_page_ask(struct node *node, struct feed *feed, struct feed_task *load);    /* false: there is no cache */
 bool feed_page_answer(struct node *node, struct feed *feed, struct feed_task *load); /* false: the page is not cached */
-/* `parts` has room for one more. */
+/* Stores a page in the cache. `parts` must have room for one more part. */
 void feed_page_keep(struct node *node, struct feed *feed, const struct feed_task *load, struct operation_part *parts,
                     uint32_t count);
 void feed_page_drop(struct node *node, struct feed *feed, uint64_t user);
@@ -174,11 +175,12 @@ void feed_receive(struct node *node, struct feed *feed); /* asks the queue for j
 void feed_received(struct node *node, struct feed *feed, const struct reply *reply);
 void feed_acknowledged(struct node *node, struct feed *feed);
 void feed_job_go_on(struct node *node, struct feed *feed, struct feed_task *task);
-void feed_job_pushed(struct node *node, struct feed *feed, struct feed_task *task); /* to all followers */
+/* Called when all followers have the post. */
+void feed_job_pushed(struct node *node, struct feed *feed, struct feed_task *task);
 
 struct feed_job {
     struct operation_part received; /* as the queue delivered it */
-    bool is_through;                /* all followers are in batches */
+    bool is_through;                /* every follower has been added to a batch */
     const uint32_t *followers;      /* as of the beginning of the run */
     size_t follower_count, next;    /* next: position in the followers, and then in the changes */
     uint32_t *rooms, *filled;       /* one batch per place */

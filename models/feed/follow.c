@@ -1,8 +1,8 @@
 /* Following and unfollowing.
  *
- * A new follower is given the author's latest posts, after the change is recorded. A post is in its author's list
- * before it is pushed (post.c), so the node that pushes it either sees the new follower, or the follower finds the
- * post in the list. A post that arrives both ways is shown once (merge.c). */
+ * A new follower gets the author's latest posts after the follow is recorded. A post is added to its author's list
+ * before it is pushed (post.c). So either the pushing node sees the new follower, or the follower finds the post in the
+ * list. A post that arrives by both routes is shown once (merge.c). */
 #include "models/feed/feed.h"
 
 enum step { BEGIN, CHANGED, READ, FILLED, WAITED };
@@ -31,7 +31,7 @@ static void read_posts(struct node *node, struct feed *feed, struct feed_task *t
     task->step = READ;
 }
 
-/* Returns false if there are no posts to give. */
+/* Copies the author's latest posts to the new follower's timeline. Returns false if there are none. */
 static bool fill(struct node *node, struct feed *feed, struct feed_task *task) {
     int64_t numbers[PARTS_MOST];
     struct operation_part appends[PARTS_MOST];

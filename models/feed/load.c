@@ -1,6 +1,6 @@
-/* Loading a page: reads the user's timeline, and the lists of followees whose posts are not pushed, all at the same
- * time; then the posts themselves. The slowest node determines the time. If posts were retracted, the page looks
- * further down. */
+/* Loading a page. The node reads the user's timeline and the lists of followees whose posts are not pushed, all in
+ * parallel. Then it reads the posts themselves. The slowest node determines the latency. If posts were retracted, older
+ * posts fill the page. */
 #include "models/feed/feed.h"
 
 #include <stdlib.h>

@@ -21,7 +21,7 @@ static void make_room(struct node *node, struct feed *feed, size_t count) {
     }
 }
 
-/* The smallest number down to which no post is missing, if only the last `count` numbers of a longer list were read. */
+/* Given only the last `count` numbers of a longer list, returns the lowest number above which no post is missing. */
 static int64_t sure_down_to(const int64_t *numbers, size_t count) {
     int64_t newest = 0;
     for (size_t i = count - DISORDER; i < count; i++) {

@@ -1,8 +1,8 @@
-/* Pages in a cache, for a short time: a user who soon returns gets the same page. A user's own actions drop the
+/* Pages are cached for a short time, so a user who returns soon gets the same page. A user's own actions drop the
  * cached page.
  *
- * A cached page consists of its parts, and one more that says how many posts were requested, and when. It has a
- * lifetime (PARTS_LIFETIME), so that clock skew cannot keep it alive for long. */
+ * A cached page consists of its parts, plus one part that records how many posts were requested, and when. Parts expire
+ * after PARTS_LIFETIME, so clock skew cannot keep a page alive for long. */
 #include "models/feed/feed.h"
 
 #include <string.h>
@@ -19,7 +19,7 @@ bool feed_page_ask(struct node *node, struct feed *feed, struct feed_task *load)
     return has_cache(feed);
 }
 
-/* If the cache does not reply, that costs only time. */
+/* If the cache does not reply, the page load is slower but still succeeds. */
 bool feed_page_answer(struct node *node, struct feed *feed, struct feed_task *load) {
     uint32_t count;
     const struct operation_part *parts = node_parts(node, load->reads[0].value, &count);

@@ -11,8 +11,8 @@ static const char *const fanout_meanings[] = {
 
 static const char *const acknowledge_choices[] = {"together", "each", NULL};
 static const char *const acknowledge_meanings[] = {
-    "all posts that a node has received, before it receives more: for logs",
-    "each post as soon as it is pushed, so that none waits for a celebrity's: for queues", NULL};
+    "acknowledges all received posts together, before receiving more; suits logs",
+    "acknowledges each post once it is pushed, so that none waits behind a celebrity's post; suits queues", NULL};
 
 static const char *const bug_choices[] = {"none",       "F01",        "F02", "early-acknowledgement",
                                           "two-counts", "unsure-job", NULL};
@@ -21,7 +21,7 @@ static const char *const bug_meanings[] = {
     "a new follower first gets older posts, and counts as a follower a little later: a post in between is missing",
     "pages do not leave out duplicates, and a push that is started again delivers the post to the same followers twice",
     "a node acknowledges a post before it is pushed: if the node crashes, the other followers never get it",
-    "only the push counts authors as their own followers: at the threshold, push and page leave posts to each other",
+    "only the push counts authors as their own followers: at the threshold, a post is neither pushed nor fetched",
     "the author gets a reply before the queue has the post, which may then never be pushed",
     NULL};
 
@@ -32,7 +32,7 @@ const struct parameter feed_parameters[] = {
                           "With hybrid: users with at least this many followers at the start of the run are "
                           "celebrities, whose posts are not pushed."),
     SPACELIKE_PARAM_COUNT(struct feed_params, cap, "800", 64, 100000,
-                          "Newest entries of a timeline, and of an author's list, that a page can show."),
+                          "Number of newest entries in a timeline or an author's list that a page can show."),
     SPACELIKE_PARAM_COUNT(struct feed_params, batch, "64", 1, PARTS_MOST,
                           "Timelines on the same node that get a post in one batch."),
     SPACELIKE_PARAM_COUNT(struct feed_params, window, "16", 1, 10000, "Batches of a post in flight at the same time."),
@@ -40,11 +40,12 @@ const struct parameter feed_parameters[] = {
                           "Posts that a node pushes at the same time."),
     SPACELIKE_PARAM_CHOICE(struct feed_params, acknowledge, "together", acknowledge_choices, acknowledge_meanings,
                            "When a node acknowledges posts to the queue."),
-    SPACELIKE_PARAM_COUNT(struct feed_params, backfill, "64", 0, PARTS_MOST, "Older posts that a new follower gets."),
+    SPACELIKE_PARAM_COUNT(struct feed_params, backfill, "64", 0, PARTS_MOST,
+                          "Number of older posts that a new follower gets."),
     SPACELIKE_PARAM_DURATION(struct feed_params, fresh, "2s", 0.001, 9,
                              "With a cache: how long a page is served from it."),
     SPACELIKE_PARAM_CHOICE(struct feed_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -56,8 +57,8 @@ const char *feed_check_params(const void *given, size_t nodes) {
 
 const struct claim feed_claims[] = {
     {"timelines", "*",
-     "backfill is below 64, or cap below 800; or a store loses writes, or the queue messages; or the queue is a log, "
-     "and acknowledge is each; or a page needs older posts than backfill or cap allow"},
+     "backfill is below 64, or cap below 800; or a store loses writes, or the queue loses messages; or the queue is a "
+     "log, and acknowledge is each; or a page needs older posts than backfill or cap allow"},
     {NULL, NULL, NULL},
 };
 

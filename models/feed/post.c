@@ -1,9 +1,9 @@
-/* Posting, and retracting posts.
+/* Posting and retracting.
  *
  * The post is written first, then the author's list and timeline, and then the job that pushes it. So any node that
- * reads a post's number finds the post, and any node that pushes it knows that it is in the list that new followers
- * are given (follow.c). The author gets a reply when the queue has the job; otherwise a crash could leave a post
- * that no follower ever sees. A retry takes the same steps with the same number. */
+ * reads a post's number finds the post, and a post that is being pushed is already in the list that new followers get
+ * (follow.c). The author gets a reply when the queue has the job; otherwise a crash could leave a post that no follower
+ * ever sees. A retry takes the same steps with the same number. */
 #include "models/feed/feed.h"
 
 enum step { BEGIN, CLAIMED, LOOKED, LISTED, SENT };
@@ -56,7 +56,8 @@ static void finish_post(struct node *node, struct feed *feed, struct feed_task *
     feed_task_end(node, feed, task, (struct reply){.status = status, .value = number_of(feed, &task->request)});
 }
 
-/* The number was taken: by this same post, in an earlier attempt, or by another post with the same author and time. */
+/* Called when the number is already taken. Returns true if an earlier attempt of this post took it, and false if
+ * another post with the same author and time did. */
 static bool is_mine(const struct feed_task *task) {
     int64_t there = task->reads[0].value;
     return there == task->request.value || there == FEED_RETRACTED;
@@ -67,7 +68,7 @@ static bool is_pushed(const struct node *node, const struct feed *feed, uint64_t
     const struct feed_params *params = feed_params(node);
     size_t count;
     feed_followers(feed, author, &count);
-    /* The author is included in the follower count. */
+    /* The bug: the author is included in the follower count. */
     if (params->bug == FEED_BUG_COUNTS && params->fanout == FEED_HYBRID) {
         return count + 1 < (size_t)params->threshold;
     }

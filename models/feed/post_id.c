@@ -1,7 +1,7 @@
-/* Post numbers in the style of Snowflake (Twitter, 2010), with the author in them as in Instagram's (Instagram
- * Engineering, Sharding & IDs, 2012): 33 bits of time in units of 65,536 ns, which last for six days, and 30 bits
- * for the user, the time within the unit as exactly as there is room, and a few bits that distinguish the user's
- * actions at the same time. */
+/* Post numbers in the style of Snowflake (Twitter, 2010). Like Instagram's ids, they contain the author (Instagram
+ * Engineering, Sharding & IDs, 2012). 33 bits hold the time in units of 65,536 ns, which is enough for six days. The
+ * other 30 bits hold the user, as much of the time within the unit as fits, and a few bits that distinguish
+ * simultaneous actions of the user. */
 #include "models/feed/feed.h"
 
 enum { UNIT_BITS = 16, OWN_BITS = 30, LIST_BITS = 27, LEAST_LOW_BITS = 2 };
@@ -13,7 +13,7 @@ void feed_numbers_init(struct feed_numbers *numbers, uint32_t users) {
     }
 }
 
-/* The number of high bits of the time within a unit that a post number contains. */
+/* Returns how many bits of a post number hold the time within a unit. */
 static uint32_t fraction_bits(const struct feed_numbers *numbers) {
     uint32_t room = OWN_BITS - numbers->user_bits - LEAST_LOW_BITS;
     return room < UNIT_BITS ? room : UNIT_BITS;

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { PROBES = 50 }; /* maximum per post */
+enum { PROBES = 50 }; /* maximum number of progress probes per post */
 
 struct feed_batch {
     uint64_t id, task;
@@ -132,7 +132,7 @@ bool feed_push_answered(struct node *node, struct feed *feed, uint64_t id, const
     return true;
 }
 
-/* Some timelines may have the post already: pages show a post once. */
+/* Some timelines may already have the post. That is harmless, because pages remove duplicates. */
 void feed_push_again(struct node *node, struct feed *feed) {
     for (uint32_t i = 0; i < feed->batches.count; i++) {
         struct feed_batch *batch = (struct feed_batch *)feed->batches.entries + i;

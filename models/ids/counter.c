@@ -16,7 +16,7 @@ void ids_begin_counter(struct node *node, struct ids *ids) {
     }
 }
 
-/* At least one number for each waiting request. */
+/* Requests a range with at least one number for each waiting request. */
 static void ask_for_range(struct node *node, struct ids *ids) {
     const struct ids_params *params = node_params(node);
     struct ids_counter *counter = &ids->counter;
@@ -54,7 +54,7 @@ void ids_end_counter_write(struct node *node, struct ids *ids, disk_ticket ticke
     }
 }
 
-/* If it is unknown whether the numbers were taken, they are never used. */
+/* If it is unknown whether the store reserved the range, its numbers are never used. */
 void ids_end_counter_ask(struct node *node, struct ids *ids, const struct reply *reply) {
     end_range(node, ids, (uint64_t)reply->value, reply->status != REPLY_OK);
 }

@@ -1,8 +1,8 @@
-/* An id generator. It replies to requests in the order of their arrival, at once or when the clock, the disk or the
- * store allows it.
+/* An id generator. It replies to requests in order of arrival, either immediately or as soon as the clock, the disk or
+ * the store allows.
  *
- * Left out: ids made by clients themselves, table keys and their effect on an index (`ids.far.share` reports that),
- * leap seconds. */
+ * Not modelled: ids that clients generate themselves, table keys and their effect on an index (`ids.far.share` reports
+ * that), and leap seconds. */
 #include "models/ids/ids.h"
 
 #include <string.h>

@@ -31,14 +31,14 @@ enum { IDS_TAG_COUNTER, IDS_TAG_WORKER };
 #define IDS_KEY_COUNTER (UINT64_C(1) << 40) /* key of the tickets; the keys of single nodes follow */
 #define IDS_KEY_WORKER (UINT64_C(1) << 41)  /* key of worker 0; the others follow */
 
-/* A worker number belongs to a node up to a certain id timestamp, whatever any clock shows. */
+/* A node owns a worker number up to a certain id timestamp, regardless of what any clock shows. */
 struct ids_worker {
     uint64_t number;
-    uint64_t until; /* ids of this worker with times up to this tick are this node's */
-    uint64_t next;  /* next `until`, while the disk or the store records it; 0: none */
+    uint64_t until; /* this node owns the worker's ids with timestamps up to this tick */
+    uint64_t next;  /* the next `until`, while it is being written to the disk or the store; 0: none */
     disk_ticket ticket;
-    uint64_t tried; /* taken numbers that this node has found since it began to look for a free one */
-    bool is_known;  /* it has a number */
+    uint64_t tried; /* how many numbers this node has found taken while looking for a free one */
+    bool is_known;  /* the node has a worker number */
     bool is_read;   /* with a lease: the next reply is to a read, not to a change */
 };
 
@@ -46,16 +46,16 @@ struct ids_worker {
 struct ids_counter {
     uint64_t next, end;
     uint64_t wanted; /* end of the range that has been requested; 0: none */
-    uint64_t count;  /* how many numbers it has */
+    uint64_t count;  /* size of the requested range */
     disk_ticket ticket;
 };
 
 struct ids {
-    struct request *waiting; /* a ring; the first is served first */
+    struct request *waiting; /* a ring buffer, served first in, first out */
     uint32_t first, waiting_count, capacity;
     struct ids_worker worker;
     struct ids_counter counter;
-    uint64_t last;                /* tick of the last id; with hlc, the tick and the number within it as one number */
+    uint64_t last;                /* tick of the last id; with hlc, tick and sequence number combined */
     uint64_t sequence;            /* sequence number within that tick */
     struct operation_part newest; /* the newest ulid */
 };
@@ -68,19 +68,20 @@ enum ids_answer {
 
 enum ids_answer ids_make_random(struct node *node, struct ids *ids, struct operation_part *id);    /* random.c */
 enum ids_answer ids_make_snowflake(struct node *node, struct ids *ids, struct operation_part *id); /* snowflake.c */
-/* `seen` is the greatest time that the client has seen in an id, and becomes this one's. */
+/* `seen` is the greatest timestamp that the client has seen in an id; it is set to the new id's timestamp. */
 enum ids_answer ids_make_hybrid(struct node *node, struct ids *ids, uint64_t *seen, struct operation_part *id);
 enum ids_answer ids_make_counted(struct node *node, struct ids *ids, struct operation_part *id); /* counter.c */
 
-/* What the node's wall clock shows, in ticks since the epoch. */
+/* Returns the node's wall-clock time, in ticks since the epoch. */
 uint64_t ids_clock(const struct node *node);
-/* Ids with times up to this tick have already been issued. */
+/* Records that ids with timestamps up to this tick have already been issued. */
 void ids_begin_after(const struct node *node, struct ids *ids, uint64_t tick);
 
 /* ---- Worker numbers (worker.c) ---- */
 
 void ids_begin_worker(struct node *node, struct ids *ids); /* at boot */
-/* Whether this node may make an id with this time. If its reserved time has run out, or soon will, it reserves more. */
+/* Whether this node may issue an id with this timestamp. Reserves more time if the reserved time has run out, or soon
+ * will. */
 bool ids_may_use(struct node *node, struct ids *ids, uint64_t time);
 void ids_end_worker_write(struct node *node, struct ids *ids, disk_ticket ticket, bool failed);
 void ids_end_worker_ask(struct node *node, struct ids *ids, const struct reply *reply);

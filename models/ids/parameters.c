@@ -8,35 +8,37 @@ static const char *const scheme_meanings[] = {
     "63 bits: time, worker, number within the tick (Twitter)",
     "63 bits: a hybrid logical clock, then the worker; a client's ids increase, whichever node makes them",
     "128 bits, of which 122 are random",
-    "128 bits: milliseconds, then 74 random ones",
-    "128 bits: milliseconds, then 80 random ones; within a millisecond the last id plus one",
+    "128 bits: milliseconds, then 74 random bits",
+    "128 bits: milliseconds, then 80 random bits; within a millisecond, the last id plus one",
     "each node counts by `step` from an offset of its own (MySQL with several masters)",
     "nodes take ranges of numbers from one counter in the store (Flickr's ticket server)",
     NULL};
 static const char *const workers[] = {"assigned", "random", "leased", NULL};
-static const char *const worker_meanings[] = {"the node's place in the system", "drawn again at each start",
-                                              "the first free one in the store, held for `lease`", NULL};
+static const char *const worker_meanings[] = {"the node's place in the system", "drawn at random at each start",
+                                              "the first free number in the store, held for `lease`", NULL};
 static const char *const backs[] = {"wait", "refuse", "borrow", "ignore", NULL};
-static const char *const back_meanings[] = {
-    "requests wait until the clock reaches the last id's time again", "requests are rejected until then (Twitter)",
-    "ids continue from the last one's time, ahead of the clock", "ids have the time that the clock shows", NULL};
+static const char *const back_meanings[] = {"requests wait until the clock reaches the last id's time again",
+                                            "requests are rejected until the clock has caught up (Twitter)",
+                                            "ids continue from the last id's timestamp, ahead of the clock",
+                                            "ids have the time that the clock shows", NULL};
 static const char *const places[] = {"disk", "store", NULL};
 static const char *const place_meanings[] = {"on the node's own disk", "in the system `store`", NULL};
 static const char *const bugs[] = {"none", "I01", "I02", "I03", NULL};
 static const char *const bug_meanings[] = {
     "no bug",
-    "an id that is rejected because the clock went back restarts the tick's numbers (twitter-archive/snowflake#6)",
-    "only memory has the last time, and a restart forgets it (hazelcast/hazelcast#17975)",
-    "a node makes ids without checking that the lease of its worker number still lasts", NULL};
+    "rejecting a request because the clock went back resets the sequence number (twitter-archive/snowflake#6)",
+    "the last timestamp is kept only in memory, so a restart loses it (hazelcast/hazelcast#17975)",
+    "a node makes ids without checking that the lease on its worker number is still valid", NULL};
 
 const struct parameter ids_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct ids_params, scheme, "snowflake", schemes, scheme_meanings, "Content of an id."),
     SPACELIKE_PARAM_CHOICE(struct ids_params, worker, "assigned", workers, worker_meanings,
                            "With snowflake and hlc: source of a node's worker number."),
     SPACELIKE_PARAM_CHOICE(struct ids_params, clock_back, "wait", backs, back_meanings,
-                           "With snowflake: what happens while the clock shows less than the last id's time."),
-    SPACELIKE_PARAM_COUNT(struct ids_params, worker_bits, "10", 0, 22,
-                          "Bits for the worker number; 0: there is one worker. The time has the rest of the 63 bits."),
+                           "With snowflake: what happens while the clock is behind the last id's timestamp."),
+    SPACELIKE_PARAM_COUNT(
+        struct ids_params, worker_bits, "10", 0, 22,
+        "Bits for the worker number; 0: there is one worker. The timestamp gets the rest of the 63 bits."),
     SPACELIKE_PARAM_COUNT(struct ids_params, sequence_bits, "12", 0, 22,
                           "Bits for the number within a tick; 0: one id per tick. When they are used up, requests wait "
                           "for the next tick, or borrow it."),
@@ -44,23 +46,24 @@ const struct parameter ids_parameters[] = {
                              "Unit of the time in an id (Sonyflake: 10 ms, with 16 worker and 8 sequence bits; Baidu's "
                              "UidGenerator: 1 s, with 22 and 13)."),
     SPACELIKE_PARAM_DURATION(struct ids_params, epoch, "365d", 0, 3e9,
-                             "Time in ids when the run begins: how long ago their epoch was."),
-    SPACELIKE_PARAM_DURATION(struct ids_params, ahead, "100ms", 0.001, 3600,
-                             "Time for which a node reserves ids on its disk in advance. After a restart it continues "
-                             "after that time."),
+                             "Timestamp of ids at the start of the run: the time since their epoch."),
+    SPACELIKE_PARAM_DURATION(
+        struct ids_params, ahead, "100ms", 0.001, 3600,
+        "How far ahead a node reserves timestamps on its disk. After a restart, it continues past the reserved time."),
     SPACELIKE_PARAM_DURATION(struct ids_params, lease, "3s", 0.01, 1e6,
                              "With leased: time without a renewal after which other nodes may take the number."),
     SPACELIKE_PARAM_CHOICE(struct ids_params, counter, "disk", places, place_meanings,
-                           "With auto_increment: place of a node's counter."),
+                           "With auto_increment: where a node keeps its counter."),
     SPACELIKE_PARAM_COUNT(struct ids_params, range, "100", 1, 1e9,
-                          "With auto_increment and tickets: fewest numbers that a node takes at a time. A crash loses "
-                          "those that are left."),
+                          "With auto_increment and tickets: smallest range of numbers that a node reserves at a time. "
+                          "A crash loses the unused ones."),
     SPACELIKE_PARAM_COUNT(struct ids_params, step, "0", 0, 65535,
                           "With auto_increment: difference between two ids of a node; 0: the number of nodes."),
-    SPACELIKE_PARAM_COUNT(struct ids_params, random_bits, "122", 1, 122,
-                          "With uuid4: random bits. Fewer stand for truncated ids, or a poor random source."),
+    SPACELIKE_PARAM_COUNT(
+        struct ids_params, random_bits, "122", 1, 122,
+        "With uuid4: number of random bits. Use fewer to model truncated ids or a poor random source."),
     SPACELIKE_PARAM_CHOICE(struct ids_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -133,7 +136,7 @@ const struct boundary ids_boundaries[] = {
     {"unique-ids", NULL, "worker=random worker_bits=5", "Two nodes draw the same number."},
     {"unique-ids", "clock-jump", "clock_back=ignore", "The clock shows earlier times again."},
     {"unique-ids", "lose-disk clock-jump", "scheme=snowflake",
-     "The last time is lost with the disk, and the clock shows an earlier one."},
+     "The last timestamp is lost with the disk, and the clock is behind it."},
     {"unique-ids", "lose-disk", "scheme=auto_increment", "The counter is lost, and starts again."},
     {"unique-ids", NULL, "scheme=auto_increment step=1", "A node was added, but the step is still the old one."},
     {"unique-ids", NULL, "scheme=uuid4 random_bits=16", "n ids with b random bits have n^2 / 2^(b+1) equal pairs."},
@@ -141,7 +144,7 @@ const struct boundary ids_boundaries[] = {
     {NULL, NULL, NULL, NULL},
 };
 
-/* The faults of the claim that tolerates the most, among the claims for one check. */
+/* Returns the faults of the most tolerant claim for one check. */
 static const char *faults_borne(const struct ids_params *params, bool is_of_ids) {
     if (params->scheme == IDS_UUID4 || params->scheme == IDS_UUID7 || params->scheme == IDS_ULID) {
         return "*";

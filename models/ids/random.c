@@ -28,7 +28,7 @@ static void make_uuid4(struct node *node, struct operation_part *id) {
     id->value = (int64_t)(UINT64_C(2) << 62 | lower);
 }
 
-/* Both begin with milliseconds, whatever `tick` is. */
+/* uuid7 and ulid both begin with milliseconds, regardless of `tick`. */
 static uint64_t milliseconds(const struct node *node) {
     const struct ids_params *params = node_params(node);
     sim_time shown = params->epoch + node_wall(node);

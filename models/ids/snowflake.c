@@ -1,7 +1,8 @@
-/* Ids of 63 bits: a time, a worker, and a number within the tick (Twitter's Snowflake, 2010), and the same with a
- * hybrid logical clock (Kulkarni and others, 2014).
+/* 63-bit ids that consist of a timestamp, a worker number and a sequence number (Twitter's Snowflake, 2010), and a
+ * variant with a hybrid logical clock (Kulkarni and others, 2014).
  *
- * The time has the bits that the other two leave: 41 with Twitter's 10 and 12, which last for 69 years. */
+ * The timestamp gets the bits that the other two fields leave. With Twitter's 10 and 12, that is 41 bits, enough for 69
+ * years. */
 #include "models/ids/ids.h"
 
 uint64_t ids_clock(const struct node *node) {
@@ -25,7 +26,8 @@ static void wait_for(struct node *node, uint64_t tick) {
     node_arm(node, IDS_TIMER_CLOCK, (sim_time)tick * params->tick - params->epoch - node_wall(node));
 }
 
-/* Whether the node makes an id although its clock is behind the last id; `*now` is then the id's time. */
+/* Decides what happens when the clock is behind the last id. If an id is issued anyway, `*now` becomes its
+ * timestamp. */
 static enum ids_answer meet_clock_back(struct node *node, const struct ids *ids, uint64_t *now) {
     const struct ids_params *params = node_params(node);
     switch (params->clock_back) {
@@ -42,7 +44,7 @@ static enum ids_answer meet_clock_back(struct node *node, const struct ids *ids,
     }
 }
 
-/* The number within the tick; past the last one, the next tick is borrowed, or waited for. */
+/* Chooses the sequence number. When a tick has none left, the node borrows the next tick or waits for it. */
 static enum ids_answer choose_sequence(struct node *node, const struct ids *ids, uint64_t *now, uint64_t *sequence) {
     const struct ids_params *params = node_params(node);
     *sequence = *now == ids->last ? ids->sequence + 1 : 0;
@@ -58,7 +60,7 @@ static enum ids_answer choose_sequence(struct node *node, const struct ids *ids,
     return IDS_MADE;
 }
 
-/* A time that has run out of bits starts again from 0. */
+/* A timestamp that overflows its bits wraps around to 0. */
 static int64_t cut(uint64_t time_and_rest) {
     return (int64_t)(time_and_rest & ((UINT64_C(1) << IDS_BITS) - 1));
 }
@@ -68,7 +70,8 @@ enum ids_answer ids_make_snowflake(struct node *node, struct ids *ids, struct op
     uint64_t now = ids_clock(node), sequence;
     enum ids_answer answer = now < ids->last ? meet_clock_back(node, ids, &now) : IDS_MADE;
     if (answer != IDS_MADE) {
-        /* I01: the number restarts although the id is rejected, and the last tick comes again. */
+        /* I01: the sequence number is reset although the request is rejected, and the clock later reaches the last tick
+         * again. */
         ids->sequence = params->bug == IDS_BUG_I01 ? 0 : ids->sequence;
         return answer;
     }
@@ -85,7 +88,8 @@ enum ids_answer ids_make_snowflake(struct node *node, struct ids *ids, struct op
     return IDS_MADE;
 }
 
-/* The clock's tick, or one more than the greatest that this node has issued or this client has received. */
+/* Uses the clock's tick if it is newer than every id that this node has issued or this client has received; otherwise,
+ * the greatest of those plus one. */
 enum ids_answer ids_make_hybrid(struct node *node, struct ids *ids, uint64_t *seen, struct operation_part *id) {
     const struct ids_params *params = node_params(node);
     uint64_t now = ids_clock(node) << params->sequence_bits, before = ids->last > *seen ? ids->last : *seen;

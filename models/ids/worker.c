@@ -1,10 +1,10 @@
-/* Worker numbers, and the time up to which a node may make ids with its number.
+/* Worker numbers, and the timestamp up to which a node may issue ids with its number.
  *
- * A clock can go back while a node is down, and a node that keeps the last time only in memory does not notice. So a
- * node records in advance up to which time it makes ids: on its disk or, with leased numbers, in the store. There, the
- * key of the number holds that time, and the number is free once the time has passed. To take or renew it, a node
- * replaces that time with a later one, by an OP_CAS. So ids of two holders differ in their times, whatever the clocks
- * show and however late a node notices that it has lost the number. */
+ * A clock can go back while a node is down, and a node that keeps its last timestamp only in memory does not notice. So
+ * a node records a limit for its timestamps in advance: on its disk or, with leased numbers, in the store. In the
+ * store, the worker number's key holds the limit, and the number is free once that time has passed. To take or renew a
+ * number, a node raises the limit with an OP_CAS. So two holders never use the same timestamp, regardless of their
+ * clocks and of how late a node notices that it has lost the number. */
 #include "models/ids/ids.h"
 
 static uint64_t ticks(const struct ids_params *params, sim_time time) {
@@ -136,7 +136,7 @@ void ids_begin_worker(struct node *node, struct ids *ids) {
     }
 }
 
-/* Reserves more time when half of it is left, so that requests rarely wait. */
+/* Reserves more time when half of the reserved time is left, so that requests rarely wait. */
 bool ids_may_use(struct node *node, struct ids *ids, uint64_t time) {
     const struct ids_params *params = node_params(node);
     struct ids_worker *worker = &ids->worker;
