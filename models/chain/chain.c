@@ -1,4 +1,4 @@
-/* A replicated chain as a model: its table, and which file handles which event. */
+/* The model definition of chain replication, and the dispatch of events to the other files. */
 #include "models/chain/chain.h"
 
 /* ---- Boot ---- */
@@ -122,7 +122,7 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "committed index", (int64_t)chain->committed);
 }
 
-/* The newest version, which would travel down the chain if nothing else happened. */
+/* Returns the newest version, which will travel down the chain unless something interferes. */
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct chain *chain = state;
     const struct chain_slot *slot = node_table_find(&chain->newest, key);
@@ -136,8 +136,8 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
 static const struct message_type messages[] = {
     [CHAIN_BEAT] = {"chain.beat", "a node tells the master that it is alive, and asks for a lease"},
     [CHAIN_CONFIG] = {"chain.config", "the master sends the list of members, in order, and grants a lease"},
-    [CHAIN_UPDATE] = {"chain.update", "updates for the successor; if there are none, a question how far it is"},
-    [CHAIN_ACK] = {"chain.ack", "how far the successor is, and what is committed"},
+    [CHAIN_UPDATE] = {"chain.update", "updates for the successor; an empty batch asks for its position in the log"},
+    [CHAIN_ACK] = {"chain.ack", "the successor's position in the log, and what is committed"},
     [CHAIN_FORWARD] = {"chain.forward", "a client's request, forwarded to the head or the tail"},
     [CHAIN_QUERY] = {"chain.query", "which version of a key is committed?"},
     [CHAIN_VERSION] = {"chain.version", "the tail's reply: the committed version"},

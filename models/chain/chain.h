@@ -12,10 +12,10 @@ enum { CHAIN_TIMER_TICK };
 enum { CHAIN_RECORD_EPOCH, CHAIN_RECORD_MASTER };
 enum { CHAIN_BEAT, CHAIN_CONFIG, CHAIN_UPDATE, CHAIN_ACK, CHAIN_FORWARD, CHAIN_QUERY, CHAIN_VERSION };
 enum { CHAIN_NOBODY = UINT8_MAX };
-enum { CHAIN_MOST_PENDING = 1 << 16 }; /* uncommitted updates and waiting retries; more are rejected */
+enum { CHAIN_MOST_PENDING = 1 << 16 }; /* limit on uncommitted updates and waiting retries; more are rejected */
 enum { CHAIN_MOST_STASHED = 32, CHAIN_MOST_BATCHES = 16 }; /* batches that arrived early, and batches in flight */
 enum { CHAIN_ACK_BYTES = 72 };
-enum { CHAIN_MOST_HOPS = 4 }; /* hops of a request between nodes that disagree about the chain */
+enum { CHAIN_MOST_HOPS = 4 }; /* limit on forwarding a request between nodes that disagree about the chain */
 
 /* ---- Messages and records ---------------------------------------------------------------------------------------- */
 
@@ -26,7 +26,7 @@ struct chain_members {
     uint8_t nodes[CHAIN_MOST_NODES];
     uint8_t count;
     uint8_t joiner;  /* a member that may still lack updates, as far as the master knows; CHAIN_NOBODY: none */
-    uint8_t learner; /* a future member, to which the tail sends what it lacks; CHAIN_NOBODY: none */
+    uint8_t learner; /* a future member that is catching up from the tail; CHAIN_NOBODY: none */
 };
 
 struct chain_epoch { /* as stored on disk */
@@ -42,7 +42,7 @@ struct chain_beat { /* heartbeat from a node to the master */
 
 struct chain_config { /* from the master to a node */
     struct chain_members members;
-    sim_time sent_at; /* `sent_at` of the beat that this answers; -1: it answers none, and grants no lease */
+    sim_time sent_at; /* `sent_at` of the heartbeat that this replies to; -1: not a reply, and grants no lease */
 };
 
 /* An update, as in the log, on disk and in messages. */
@@ -56,7 +56,7 @@ struct chain_update {
     uint32_t value_bytes;
     uint32_t kind;     /* enum operation_kind */
     uint16_t changes;  /* 1: the key is set to `after`; 0: it keeps its value (a failed cas) */
-    uint16_t is_asked; /* 0 or 1, as in the request, for replies that need it */
+    uint16_t is_asked; /* 0 or 1; copied from the request, because the reply needs it */
 };
 
 struct chain_batch { /* sent down the chain */
@@ -71,16 +71,16 @@ struct chain_batch { /* sent down the chain */
 
 struct chain_ack { /* sent back up the chain */
     uint64_t epoch;
-    uint64_t have; /* the sender has all updates up to this index on disk; after a mismatch: at most these */
+    uint64_t have; /* the sender has all updates up to this index on disk; after a mismatch, an upper bound */
     uint64_t committed;
-    uint64_t received; /* the same, but not necessarily on disk */
-    sim_time sent_at;  /* `sent_at` of the batch that this answers; -1: it answers none */
+    uint64_t received; /* the sender has received all updates up to this index, not necessarily durably */
+    sim_time sent_at;  /* `sent_at` of the acknowledged batch; -1: none */
     uint64_t count;    /* number of updates in that batch */
     sim_time asked_at; /* on the sender's clock */
     bool is_refusal;
 };
 
-struct chain_forward { /* a client's request: forward, query, and version with its reply */
+struct chain_forward { /* carries a client's request in the messages forward, query and version */
     uint64_t epoch;
     uint64_t committed; /* in a version message: the newest index that the tail has committed */
     uint32_t hops;
@@ -100,17 +100,18 @@ struct chain_waiter { /* a retry of an update that is not committed yet */
     struct request request;
 };
 
-struct chain_link {         /* the link to the successor */
-    uint8_t to;             /* the successor; CHAIN_NOBODY: none */
-    bool is_known;          /* whether its position in the log is known */
-    bool is_heard;          /* whether it has replied since the last tick */
-    uint64_t have;          /* the successor has everything up to this index on disk */
-    uint64_t received;      /* the successor has received everything up to this index */
-    uint64_t sent;          /* sent up to this index; if the successor's position is unknown: where to look for it */
-    uint32_t tries;         /* repeated sends since the successor last received more */
-    sim_time resent_at;     /* when the newest of these was sent, on this node's clock */
-    uint64_t sent_before;   /* the last index that had been sent by then */
-    sim_time quiet_since;   /* when the successor last got more updates, or a repeated one, on this node's clock */
+struct chain_link {       /* the link to the successor */
+    uint8_t to;           /* the successor; CHAIN_NOBODY: none */
+    bool is_known;        /* whether the successor's position in the log is known */
+    bool is_heard;        /* whether the successor has replied since the last tick */
+    uint64_t have;        /* the successor has everything up to this index on disk */
+    uint64_t received;    /* the successor has received everything up to this index */
+    uint64_t sent;        /* last index sent; while the successor's position is unknown, the index to probe next */
+    uint32_t tries;       /* retransmissions since the successor last made progress */
+    sim_time resent_at;   /* time of the last retransmission, on this node's clock */
+    uint64_t sent_before; /* the last index that had been sent before that retransmission */
+    /* Time of the successor's last progress, or of the last retransmission, on this node's clock. */
+    sim_time quiet_since;
     sim_time round_trip;    /* recent round trip of batches, including their time in ports and links; 0: unknown */
     sim_time acked_sent_at; /* when the newest acknowledged batch with updates was sent, on this node's clock */
     sim_time asked_at;      /* when the successor sent its newest acknowledgement, on its clock */
@@ -124,7 +125,7 @@ struct chain_master {
 
 struct chain {
     uint8_t self;
-    bool is_halted; /* a disk write failed: silent until the restart */
+    bool is_halted; /* a disk write failed, so the node is silent until it restarts */
     /* The chain, as far as this node knows it. */
     struct chain_members members;
     bool has_members;
@@ -132,11 +133,11 @@ struct chain {
     bool is_synced;       /* this node has everything that its predecessor had at the start of the epoch */
     sim_time lease_until; /* on this node's clock */
     disk_ticket epoch_ticket;
-    struct durable_log log; /* struct chain_update; never trimmed, so the count is also the last index */
-    bool is_matched;        /* the predecessor has replied in this epoch: the next two fields are valid */
-    uint64_t matched;       /* the two logs are equal up to this index */
-    uint64_t to_sync;       /* the predecessor's last index when it entered the epoch */
-    uint64_t synced_epoch;  /* the newest epoch in which this node had everything on disk; known after a crash, too */
+    struct durable_log log;     /* struct chain_update; never trimmed, so the count is also the last index */
+    bool is_matched;            /* the predecessor has replied in this epoch: the next two fields are valid */
+    uint64_t matched;           /* the two logs are equal up to this index */
+    uint64_t to_sync;           /* the predecessor's last index when it entered the epoch */
+    uint64_t synced_epoch;      /* the newest epoch in which this node had everything on disk; survives a crash */
     disk_ticket synced_ticket;  /* ticket of the record with `synced_epoch` */
     uint64_t silent_to;         /* updates up to this index are from before a crash: their clients no longer wait */
     struct chain_batch **stash; /* batches that arrived too early */
@@ -148,7 +149,7 @@ struct chain {
     struct node_table newest, clean; /* struct chain_slot: after all updates, and after the committed ones */
     struct node_table sessions;      /* struct client_session; results are indices of updates */
     struct chain_link link;
-    struct chain_waiter *waiters; /* at the head, by index */
+    struct chain_waiter *waiters; /* retries that wait at the head, ordered by index */
     uint32_t waiter_count, waiter_capacity;
     struct chain_batch *outbox;  /* room for a full batch */
     struct chain_master *master; /* only on node 0 */
@@ -182,17 +183,18 @@ void chain_push(struct node *node, struct chain *chain);
 void chain_ask(struct node *node, struct chain *chain);
 void chain_on_ack(struct node *node, struct chain *chain, const struct message *message);
 void chain_begin_link(struct chain *chain, uint8_t to);
-void chain_greet(struct node *node, struct chain *chain); /* asks the successor for its position */
+void chain_greet(struct node *node, struct chain *chain); /* asks the successor for its position in the log */
 
 /* ---- update.c: along the chain and back ---- */
-void chain_take(struct node *node, struct chain *chain, const struct request *request); /* at the head */
+/* Accepts a request at the head. */
+void chain_take(struct node *node, struct chain *chain, const struct request *request);
 void chain_commit_to(struct node *node, struct chain *chain, uint64_t index);
 void chain_on_update(struct node *node, struct chain *chain, const struct message *message);
 void chain_acknowledge(struct node *node, struct chain *chain);
 void chain_forget_stash(struct node *node, struct chain *chain);
 void chain_on_durable(struct node *node, struct chain *chain);
 void chain_commit_as_tail(struct node *node, struct chain *chain);
-void chain_release_waiters(struct node *node, struct chain *chain); /* at a node that is no longer head */
+void chain_release_waiters(struct node *node, struct chain *chain); /* called when this node is no longer the head */
 
 /* ---- request.c: clients ---- */
 void chain_on_request(struct node *node, struct chain *chain, const struct request *request, uint32_t hops);

@@ -36,8 +36,8 @@ void chain_begin_link(struct chain *chain, uint8_t to) {
     chain->link = (struct chain_link){.to = to, .sent = chain->log.durable};
 }
 
-/* While the end of the log may still be dropped, it is not reported: a learner whose log ends in the same way would
- * believe that it has the chain's log. */
+/* A node does not report the end of its log while that end may still be dropped. Otherwise a learner whose log has the
+ * same end would believe that it has the chain's log. */
 static bool may_lead_on(const struct chain *chain) {
     return chain->link.to != CHAIN_NOBODY && chain->is_synced;
 }
@@ -71,7 +71,7 @@ static void measure(struct chain_link *link, sim_time took) {
     link->round_trip = took > link->round_trip ? took : link->round_trip - (link->round_trip - took) / 8;
 }
 
-/* The successor has not received everything that was sent. */
+/* Called when the successor has not received everything that was sent. */
 static void send_again(struct node *node, struct chain *chain, const struct chain_ack *ack) {
     struct chain_link *link = &chain->link;
     sim_time now = node_monotonic(node);
@@ -92,8 +92,8 @@ static void send_again(struct node *node, struct chain *chain, const struct chai
     send_batch(node, chain, link->received, left < most ? left : most);
 }
 
-/* The successor can only have more than this node if this node's disk lost something. Then the rest of its log
- * belongs to another history. */
+/* The successor can be ahead of this node only if this node's disk has lost data. The successor's extra updates then
+ * belong to another history. */
 static void follow_ack(struct node *node, struct chain *chain, const struct chain_ack *ack) {
     struct chain_link *link = &chain->link;
     uint64_t have = ack->have < chain->log.durable ? ack->have : chain->log.durable;
@@ -153,7 +153,7 @@ void chain_on_ack(struct node *node, struct chain *chain, const struct message *
     chain_push(node, chain);
 }
 
-/* Asks a silent successor for its position; the reply shows what to send. */
+/* Asks a silent successor for its position in the log. The reply shows which updates to send. */
 void chain_ask(struct node *node, struct chain *chain) {
     if (!chain->link.is_known || !chain->link.is_heard) {
         chain_greet(node, chain);

@@ -52,7 +52,7 @@ void chain_log_append(struct node *node, struct chain *chain, const struct chain
 
 /* Only uncommitted updates may be dropped. The tables are rebuilt from the rest. */
 void chain_log_truncate(struct node *node, struct chain *chain, uint64_t from) {
-    assert(chain_predecessor(chain) != CHAIN_NOBODY); /* CR 3: the history of a head is not part of any other history */
+    assert(chain_predecessor(chain) != CHAIN_NOBODY); /* CR 3: a head never drops updates from its history */
     uint64_t kept = from - 1;
     bool was_published = chain->log.durable > kept;
     durable_log_truncate(node, &chain->log, from);

@@ -1,15 +1,15 @@
-/* The master (CR 3): it detects silent nodes, removes them from the chain, and adds returning nodes at the end.
+/* The master (CR 3) detects silent nodes, removes them from the chain, and adds returning nodes at the end.
  *
  * As in the paper, it is assumed never to fail permanently. It is a single node, and its decisions are durable before
- * any other node hears of them. While it is down or cut off, the chain works until a lease expires. */
+ * it announces them. While it is down or cut off, the chain keeps working until a lease expires. */
 #include "models/chain/chain.h"
 
 #include <assert.h>
 
 static sim_time patience(const struct node *node) {
     const struct chain_params *params = chain_params(node);
-    /* The node's clock may be slow and this one fast: the factor (1 + d) / (1 - d) is below 1 + 3 d if d is at most
-     * a tenth. */
+    /* The lease holder's clock may be slow and the master's fast. For a drift d of at most 0.1, the factor (1 + d) / (1
+     * - d) is below 1 + 3 d. */
     return params->lease + params->lease / 1000000 * 3 * params->max_clock_drift_ppm +
            params->lease % 1000000 * 3 * params->max_clock_drift_ppm / 1000000 + 1;
 }
@@ -100,7 +100,7 @@ static bool remove_silent(struct node *node, struct chain_master *master) {
     return true;
 }
 
-/* Starts a new epoch; `head` was the head of the last one. */
+/* Starts a new epoch. `head` is the head of the previous epoch. */
 static void change(struct node *node, struct chain_master *master, uint8_t head) {
     assert(master->members.count > 0);
     master->members.epoch++;
@@ -122,7 +122,7 @@ void chain_master_tick(struct node *node, struct chain *chain) {
     }
 }
 
-/* CR 3.3: a node joins as the tail. It first receives what it lacks, so that the chain does not have to wait. */
+/* CR 3.3: a node joins as the tail. It catches up first, so that the chain does not have to wait for it. */
 static void consider(struct node *node, struct chain_master *master, uint8_t from, const struct chain_beat *beat) {
     struct chain_members *members = &master->members;
     bool is_current = beat->epoch == members->epoch;

@@ -92,7 +92,7 @@ static void enter(struct node *node, struct chain *chain, const struct chain_mem
         chain_release_waiters(node, chain);
     }
     if (chain->link.to == successor(chain) && chain->link.is_known) {
-        /* Batches in flight belong to the old epoch, and are void. */
+        /* Batches in flight belong to the old epoch, so the successor will ignore them. */
         chain->link.sent = chain->link.received = chain->link.have;
         chain->link.tries = 0;
         chain_push(node, chain);

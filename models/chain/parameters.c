@@ -18,7 +18,7 @@ const struct parameter chain_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct chain_params, reads, "tail", read_choices, read_meanings, "Which nodes serve reads."),
     SPACELIKE_PARAM_DURATION(
         struct chain_params, heartbeat, "50ms", 1e-6, 3600,
-        "Time between two messages of a node to the master, and between two calls to a successor that does not reply."),
+        "Time between a node's heartbeats to the master, and between probes of a successor that does not reply."),
     SPACELIKE_PARAM_DURATION(struct chain_params, lease, "300ms", 1e-6, 3600,
                              "How long a node may serve after it last asked the master for a lease. The master removes "
                              "a node that is silent for longer."),
@@ -28,7 +28,7 @@ const struct parameter chain_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct chain_params, batch, "64", 1, 4096,
                           "Maximum number of updates in one message along the chain."),
     SPACELIKE_PARAM_CHOICE(struct chain_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule of the protocol, to see a checker find it."),
+                           "Breaks one rule of the protocol on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -51,12 +51,13 @@ const struct claim chain_claims[] = {
 
 const struct boundary chain_boundaries[] = {
     {"linearizable", "clock-drift partition", NULL,
-     "A tail with a slow clock believes that its expired lease is still valid, and serves reads beside the new tail."},
+     "A tail with a slow clock believes that its expired lease is still valid, and serves reads at the same time as "
+     "the new tail."},
     {"log-matching", "lying-sync crash", NULL,
      "A head forgets updates that it has already passed on, and reuses their numbers in the same epoch."},
     {"leader-completeness", "lose-disk", NULL, "A node that lost its log keeps its place, and becomes the head."},
     {"leader-completeness", "corrupt-disk crash", NULL,
-     "A node cuts its log at an unreadable update, and loses the committed ones after it."},
+     "A node truncates its log at an unreadable update, and loses the committed ones after it."},
     {"progress", "lose-disk", NULL, "A master that lost its disk starts again with epoch 1, and the nodes ignore it."},
     {"progress", NULL, "heartbeat=\"1ms\" lease=\"2ms\"", "Leases expire before the master's reply arrives."},
     {NULL, NULL, NULL, NULL},
@@ -78,6 +79,7 @@ const char *chain_check_params(const void *given, size_t nodes) {
 
 const char *chain_advise(const void *params, size_t nodes) {
     (void)params;
-    return nodes == 2 ? "the first node is the master, so only one node stores data: while it is down, nobody is served"
-                      : NULL;
+    return nodes == 2
+               ? "the first node is the master, so only one node stores data: while it is down, no request is served"
+               : NULL;
 }

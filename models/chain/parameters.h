@@ -21,7 +21,7 @@ enum chain_bug {
 
 struct chain_params {
     int32_t reads;      /* enum chain_reads */
-    sim_time heartbeat; /* interval between messages to the master, and between calls to a silent successor */
+    sim_time heartbeat; /* interval between heartbeats to the master, and between probes of a silent successor */
     sim_time lease;     /* how long a node may serve after it last contacted the master */
     int64_t max_clock_drift_ppm;
     int64_t batch; /* maximum number of updates in a message */

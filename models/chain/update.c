@@ -59,7 +59,7 @@ void chain_commit_as_tail(struct node *node, struct chain *chain) {
     if (!chain_is_tail(chain) || !chain->is_synced || !chain_has_lease(node, chain)) {
         return;
     }
-    /* CR 3.3: a new tail serves only when it has everything. */
+    /* CR 3.3: a new tail serves only after it has caught up. */
     assert(chain->members.joiner != chain->self || chain->synced_epoch == chain->members.epoch ||
            chain_has_bug(node, CHAIN_BUG_C04));
     uint64_t before = chain->committed > chain->silent_to ? chain->committed : chain->silent_to;
@@ -166,7 +166,8 @@ static void stash(struct node *node, struct chain *chain, const struct chain_bat
     }
 }
 
-/* Where the log may agree with the predecessor's: before the updates of the head term that differs. */
+/* Returns an index at which this log may match the predecessor's: just before the updates of the conflicting head
+ * term. */
 static uint64_t earlier(const struct chain *chain, uint64_t index) {
     if (index > chain->log.count) {
         return chain->log.count;
@@ -259,7 +260,7 @@ void chain_acknowledge(struct node *node, struct chain *chain) {
         return;
     }
     uint64_t have = chain->matched < chain->log.durable ? chain->matched : chain->log.durable;
-    assert(have <= chain->log.durable); /* CR 3: a node keeps what its predecessor may lose */
+    assert(have <= chain->log.durable); /* CR 3: acknowledge only durable updates */
     struct chain_ack ack = {.epoch = chain->members.epoch,
                             .have = have,
                             .committed = chain->committed,
@@ -273,9 +274,9 @@ void chain_acknowledge(struct node *node, struct chain *chain) {
 
 /* ---- The disk ---- */
 
-/* A new member has all of the chain's log, and has dropped everything else. It serves once that is on disk, so that
- * this is still true after a crash. Otherwise, the node could restart, follow an old message, and drop updates that it
- * had committed. */
+/* A new member has caught up when it has the chain's whole log and has dropped everything else. It starts serving only
+ * once this fact is on disk. Otherwise it could restart, act on an old message, and drop updates that it had
+ * committed. */
 static void join_when_caught_up(struct node *node, struct chain *chain) {
     if (!chain->is_matched || chain->matched < chain->to_sync || chain->log.durable < chain->to_sync) {
         return;

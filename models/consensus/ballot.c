@@ -20,7 +20,8 @@ void ballot_enter(struct node *node, struct ballot *ballot, uint64_t term, node_
     ballot->ticket = node_record_put(node, ballot->record, &record, sizeof record);
 }
 
-/* A crash may have saved an entry, but not the term that was written before it. The node sent nothing in that term. */
+/* A log entry may survive a crash although the term that was written before it does not. In that case the node has sent
+ * nothing in that term. */
 void ballot_recover(struct node *node, struct ballot *ballot, uint64_t last_term) {
     size_t bytes = 0;
     const struct ballot_record *record = node_record_get(node, ballot->record, &bytes);

@@ -1,7 +1,7 @@
-/* Shared by models with Raft-style elections: a node's term and vote, which survive a crash, the votes of a candidate,
- * and what counts as a majority. Sets of nodes are bits of a word, in the order of node_peer.
+/* Shared by models with Raft-style elections: a node's durable term and vote, a candidate's votes, and majorities. A
+ * set of nodes is a bit mask, in the order of node_peer.
  *
- * Sections are those of Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014). */
+ * Section numbers refer to Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014). */
 #ifndef MODELS_CONSENSUS_BALLOT_H
 #define MODELS_CONSENSUS_BALLOT_H
 
@@ -21,7 +21,7 @@ void ballot_recover(struct node *node, struct ballot *ballot, uint64_t last_term
 /* Enters a term, with a vote for `voted_for` or none. */
 void ballot_enter(struct node *node, struct ballot *ballot, uint64_t term, node_id voted_for);
 void ballot_stand(struct node *node, struct ballot *ballot); /* begins the next term, with a vote for the node itself */
-/* Whether the candidate gets the vote of this term, provided its log qualifies. */
+/* Grants this term's vote to the candidate if possible. The caller checks that the candidate's log is up to date. */
 bool ballot_grant(struct node *node, struct ballot *ballot, node_id candidate, uint64_t term);
 
 /* Raft 5.4.1: whether a log that ends with this term and index has everything that the other one may have committed. */
@@ -38,7 +38,7 @@ sim_time ballot_lease(sim_time timeout, int64_t drift_ppm);
 
 uint64_t ballot_first_nodes(uint64_t count); /* the first `count` nodes, as a set */
 bool ballot_has_majority(uint64_t nodes, uint64_t voters);
-/* The highest value that a majority of `count` has reached. Sorts them. */
+/* Returns the highest value that a majority of the `count` values has reached. Sorts `values`. */
 uint64_t ballot_majority_value(uint64_t *values, uint32_t count);
 
 #endif

@@ -1,5 +1,5 @@
-/* A set of nodes of one system, by their indices in the order of node_peer: for systems with more nodes than a word
- * has bits. */
+/* A set of nodes of one system, indexed in the order of node_peer. It is for systems with too many nodes for a one-word
+ * bit mask. */
 #ifndef MODELS_CONSENSUS_NODE_SET_H
 #define MODELS_CONSENSUS_NODE_SET_H
 
@@ -26,7 +26,7 @@ static inline bool node_set_has(const struct node_set *set, uint32_t index) {
 
 bool node_set_equal(const struct node_set *a, const struct node_set *b);
 uint32_t node_set_count(const struct node_set *set);
-/* The lowest member that is at least `from`; NODE_SET_MOST: there is none. */
+/* Returns the lowest member that is at least `from`, or NODE_SET_MOST if there is none. */
 uint32_t node_set_next(const struct node_set *set, uint32_t from);
 struct node_set node_set_union(const struct node_set *a, const struct node_set *b);
 struct node_set node_set_without(const struct node_set *set, const struct node_set *others);

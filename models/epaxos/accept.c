@@ -8,14 +8,15 @@ static void vote(struct node *node, const struct epaxos *ep, const struct messag
                     (struct outgoing){.type = type, .encoded_bytes = bytes, .body = vote, .body_bytes = sizeof *vote});
 }
 
-/* Moraru 2013, figure 2. Messages may overtake each other, but a command's leader knows its own instances best. */
+/* Moraru 2013, figure 2. Messages may be reordered, so dependencies on the leader's own instances are taken from the
+ * leader. */
 void ep_on_pre_accept(struct node *node, struct epaxos *ep, const struct message *message) {
     const struct ep_proposal *asked = message->body;
     struct ep_instance *instance = ep_hear_of(node, ep, asked->slot);
     if (instance->promised != 0 || instance->status > EP_PRE_ACCEPTED) {
         return;
     }
-    if (instance->status == EP_PRE_ACCEPTED) { /* the reply may be lost */
+    if (instance->status == EP_PRE_ACCEPTED) { /* the first reply may have been lost */
         vote(node, ep, message, EP_PRE_ACCEPT_OK, node_disk_last(node),
              &(struct ep_vote){.slot = asked->slot, .attributes = instance->attributes});
         return;

@@ -4,7 +4,7 @@
 
 enum { COMMITS_A_MESSAGE = 128 };
 
-/* Nodes get the status in turn. */
+/* A node sends its status to one peer per heartbeat, so each peer hears from it once in `nodes` heartbeats. */
 bool ep_is_live(const struct node *node, const struct epaxos *ep, uint32_t place) {
     sim_time silence = (sim_time)ep->nodes * ep_params(node)->heartbeat;
     return place == ep->self || node_monotonic(node) - ep->heard[place] <= silence;
@@ -38,7 +38,7 @@ static void fetch(struct node *node, struct epaxos *ep, node_id from) {
     send_progress(node, ep, EP_FETCH, from);
 }
 
-/* The commit may only be late: wait for one heartbeat before fetching it. */
+/* A missing commit may just be delayed, so wait one heartbeat before fetching it. */
 void ep_on_status(struct node *node, struct epaxos *ep, const struct message *message) {
     const struct ep_progress *other = message->body;
     sim_time latest = node_monotonic(node) - ep_params(node)->heartbeat;

@@ -8,7 +8,7 @@ void ep_advance_committed(struct epaxos *ep, uint32_t place) {
     }
 }
 
-/* A recovery found the client's command uncommitted and put a no-op in its place. So its leader proposes it again. */
+/* A recovery has replaced the client's uncommitted command with a no-op, so the command's leader proposes it again. */
 static void lead_again(struct node *node, struct epaxos *ep, uint64_t slot) {
     struct ep_waiter *waiter = node_table_find(&ep->waiters, slot);
     if (waiter == NULL) {

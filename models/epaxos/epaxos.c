@@ -1,4 +1,4 @@
-/* Egalitarian Paxos as a model: its table, and which file handles which event. */
+/* The model definition of Egalitarian Paxos, and the dispatch of events to the other files. */
 #include "models/epaxos/epaxos.h"
 
 /* ---- Messages ---- */
@@ -134,7 +134,7 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
     return true;
 }
 
-/* ---- The table ---- */
+/* ---- Model definition ---- */
 
 static const struct message_type messages[] = {
     [EP_PRE_ACCEPT] = {"epaxos.pre-accept", "a command, and its dependencies as its leader knows them"},
@@ -148,8 +148,8 @@ static const struct message_type messages[] = {
     [EP_TRY_PRE_ACCEPT_OK] = {"epaxos.try-pre-accept-ok",
                               "the commands that interfere with it while neither depends on the other"},
     [EP_WAITING] = {"epaxos.waiting", "a recovery has to wait until other commands are committed"},
-    [EP_STATUS] = {"epaxos.status", "how far the sender is"},
-    [EP_FETCH] = {"epaxos.fetch", "how far the sender is, and a request for what it lacks"},
+    [EP_STATUS] = {"epaxos.status", "the sender's progress"},
+    [EP_FETCH] = {"epaxos.fetch", "the sender's progress, and a request for the commits that it lacks"},
     [EP_LEARN] = {"epaxos.learn", "committed instances"},
     {NULL, NULL},
 };

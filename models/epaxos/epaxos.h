@@ -14,27 +14,28 @@ enum { EP_STREAM_RECOVERY };
 enum { EP_METRIC_COMMIT, EP_METRIC_FAST, EP_METRIC_RECOVERY };
 
 enum { EP_MOST_WAITING = 1 << 16 }; /* operations waiting at one node; more are rejected */
-enum { EP_MOST_OBJECTIONS = 64 };   /* objections of one node to one command */
+enum { EP_MOST_OBJECTIONS = 64 };   /* limit on one node's objections to one command */
 
 struct ep_instance {
     /* The fields that are stored on disk. */
     uint64_t slot;
-    uint64_t promised;    /* ballot; 0: that of the command's leader */
-    uint64_t accepted_in; /* ballot; Sutra 2020: a promise does not change it */
+    uint64_t promised;    /* the promised ballot; 0: the ballot of the command's leader */
+    uint64_t accepted_in; /* the ballot in which the value was accepted; a promise does not change it (Sutra 2020) */
     struct ep_command command;
     struct ep_attributes attributes; /* pre-accepted, accepted or committed, as `status` says */
     struct ep_attributes initial;    /* as first sent by the command's leader */
     uint8_t status;                  /* enum ep_status */
     bool has_command;
-    bool is_noop;             /* the no-op is accepted or committed; `command` is still the leader's */
-    bool has_written_command; /* whether its value is already on disk, so that it is not counted twice */
-    uint32_t checksum;        /* checksum of all fields above */
+    bool is_noop; /* the no-op is accepted or committed; `command` is still the leader's */
+    /* Whether the command's value is already on disk, so that its size is not counted twice. */
+    bool has_written_command;
+    uint32_t checksum; /* checksum of all fields above */
 
-    bool is_being_committed; /* this node commits it on the fast path, which is not durable yet */
+    bool is_being_committed; /* this node has committed it on the fast path, but the commit is not durable yet */
     bool is_executed;
     uint32_t recoveries; /* number of recoveries that this node began */
     sim_time since;      /* when this node first heard of it, or began to recover it */
-    uint64_t unchanged;  /* highest count that an ep_waiting message has reported for it */
+    uint64_t unchanged;  /* highest `unchanged` count that an ep_waiting message has reported for this instance */
     uint64_t visit, low; /* used by execute.c */
     uint64_t blocked;    /* the first slot that cannot be executed before this one is committed; 0: none */
     uint64_t next_blocked;
@@ -42,7 +43,7 @@ struct ep_instance {
 };
 
 struct ep_space {                  /* the instances of one node */
-    struct ep_instance *instances; /* number i is at i - 1 */
+    struct ep_instance *instances; /* instance i is at index i - 1 */
     uint32_t count, capacity;
     uint32_t committed, executed; /* all instances up to these numbers are committed, or executed */
 };
@@ -63,27 +64,27 @@ struct ep_attempt {
     struct ep_value value; /* the value that is proposed, or may be */
     /* Only used by recoveries: */
     uint64_t quorum; /* nodes that answered the prepare */
-    bool has_leader; /* the command's leader is one of them */
+    bool has_leader; /* the command's leader is in `quorum` */
     bool has_accepted;
     uint64_t accepted_in; /* highest ballot in which `value` was accepted */
     uint32_t objection_count, objection_capacity;
-    uint64_t *objections; /* slots */
+    uint64_t *objections; /* slots of the commands that replicas reported as objections */
 };
 
-struct ep_waiter { /* a client, by the slot of its command */
+struct ep_waiter { /* a waiting client, keyed by the slot of its command */
     uint64_t slot;
     sim_time since;
     struct request request;
 };
 
-struct ep_frame { /* a command in the search for those that must be executed first */
+struct ep_frame { /* a stack frame of the search for commands that must be executed first */
     uint64_t slot;
-    uint32_t place, number; /* the dependency that was examined last: from the newest one on, for each node */
+    uint32_t place, number; /* the last dependency examined; each node's instances are examined newest first */
 };
 
 struct epaxos {
     uint32_t self, nodes;
-    bool is_halted; /* a disk write failed: silent until the restart */
+    bool is_halted; /* a disk write failed, so the node is silent until it restarts */
     struct ep_space spaces[EP_MOST_NODES];
     struct node_table keys;     /* struct ep_key */
     struct node_table attempts; /* struct ep_attempt */
@@ -97,14 +98,14 @@ struct epaxos {
 
     sim_time recovery_timeout; /* the last random timeout */
     sim_time heard[EP_MOST_NODES];
-    uint32_t told; /* the node that got the last status */
+    uint32_t told; /* the node that was last sent a status message */
     sim_time fetched_at;
     uint32_t holding; /* number of attempts in phase EP_HOLDING */
 };
 
 /* ---- epaxos.c ---- */
 void ep_send_others(struct node *node, const struct epaxos *ep, disk_ticket ticket, struct outgoing message);
-/* A message about one value; `proposal` is its body. */
+/* Builds a message whose body is `proposal`. */
 struct outgoing ep_proposal_message(const struct epaxos *ep, uint32_t type, const struct ep_proposal *proposal);
 uint32_t ep_attributes_bytes(const struct epaxos *ep);
 
@@ -132,12 +133,12 @@ bool ep_is_same(const struct epaxos *ep, const struct ep_attributes *a, const st
 bool ep_depends_on(const struct epaxos *ep, const struct ep_attributes *attributes, uint64_t slot);
 void ep_index(struct node *node, struct epaxos *ep, const struct ep_instance *instance);
 
-/* ---- lead.c: the command's leader, and phase 2 of a recovery too ---- */
+/* ---- lead.c: the command's leader, and phase 2 of a recovery ---- */
 void ep_lead(struct node *node, struct epaxos *ep, const struct request *request);
 void ep_on_pre_accept_ok(struct node *node, struct epaxos *ep, const struct message *message);
 /* Repeats messages that may be lost. Returns false if this node does not lead the instance. */
 bool ep_send_again(struct node *node, struct epaxos *ep, const struct ep_instance *instance);
-/* For all attempts in progress, when nodes may have failed. */
+/* Chooses between the fast and the slow path for all attempts in progress. Called when nodes may have failed. */
 void ep_choose_paths(struct node *node, struct epaxos *ep);
 /* `attempt` enters phase 2 with this value; NULL proposes the no-op. */
 void ep_propose(struct node *node, struct epaxos *ep, struct ep_attempt *attempt, const struct ep_value *value);
@@ -152,18 +153,20 @@ void ep_on_accept(struct node *node, struct epaxos *ep, const struct message *me
 
 /* ---- commit.c ---- */
 void ep_commit(struct node *node, struct epaxos *ep, uint64_t slot, const struct ep_value *value);
-/* This node is the first to commit the instance, and notifies the others. */
+/* Commits an instance that no other node has committed yet, and notifies the others. */
 void ep_decide(struct node *node, struct epaxos *ep, uint64_t slot, const struct ep_value *value);
 void ep_on_commit(struct node *node, struct epaxos *ep, const struct message *message);
 void ep_tell_commit(struct node *node, const struct epaxos *ep, node_id to, const struct ep_instance *instance);
 void ep_advance_committed(struct epaxos *ep, uint32_t place);
 
 /* ---- execute.c ---- */
-void ep_execute(struct node *node, struct epaxos *ep, uint64_t slot); /* this one, and those that waited for it */
-uint64_t ep_session(uint64_t session, uint64_t key);                  /* sessions are stored separately for each key */
+/* Executes this instance, and those that were waiting for it. */
+void ep_execute(struct node *node, struct epaxos *ep, uint64_t slot);
+uint64_t ep_session(uint64_t session, uint64_t key); /* sessions are stored separately for each key */
 
 /* ---- recover.c: explicit prepare ---- */
-void ep_recover_late(struct node *node, struct epaxos *ep); /* instances that are uncommitted for too long */
+/* Recovers instances that have stayed uncommitted for too long. */
+void ep_recover_late(struct node *node, struct epaxos *ep);
 void ep_on_prepare(struct node *node, struct epaxos *ep, const struct message *message);
 void ep_on_prepare_ok(struct node *node, struct epaxos *ep, const struct message *message);
 
@@ -175,7 +178,7 @@ void ep_on_waiting(struct node *node, struct epaxos *ep, const struct message *m
 void ep_resolve_holding(struct node *node, struct epaxos *ep); /* called after a commit */
 
 /* ---- catch_up.c ---- */
-/* Whether this node has heard from that node recently. */
+/* Whether this node has recently heard from the node with index `place`. */
 bool ep_is_live(const struct node *node, const struct epaxos *ep, uint32_t place);
 void ep_send_status(struct node *node, struct epaxos *ep);
 void ep_on_status(struct node *node, struct epaxos *ep, const struct message *message);

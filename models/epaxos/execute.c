@@ -97,8 +97,8 @@ static void visit(struct node *node, struct epaxos *ep, uint64_t slot) {
     ep->component[ep->component_count++] = slot;
 }
 
-/* The next instance that has to be executed before that of `frame`, or together with it; NULL: none. It may be
- * uncommitted. A write depends on all earlier interfering commands of its leader, so these need no check. */
+/* Returns the next instance that must be executed before or together with the instance of `frame`, or NULL. The result
+ * may be uncommitted. A write depends on all earlier interfering commands of its leader, so those need no check. */
 static struct ep_instance *next_dependency(const struct epaxos *ep, struct ep_frame *frame) {
     const struct ep_instance *of = ep_find(ep, frame->slot);
     while (frame->place < ep->nodes) {

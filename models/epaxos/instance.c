@@ -1,6 +1,6 @@
-/* Instances: each node has its own sequence of them, in memory and on disk. The disk's log contains every change of an
- * instance as a whole, so its last record counts. A crash damages only records that were never acknowledged, and the
- * log ends before them. */
+/* Instances: each node has its own sequence of them, in memory and on disk. Every change writes the whole instance to
+ * the log on disk, so an instance's last record is its current state. A crash damages only records that were never
+ * acknowledged, and recovery ends the log before them. */
 #include "models/epaxos/epaxos.h"
 
 #include <assert.h>
@@ -113,8 +113,8 @@ static void read_log(struct node *node, struct epaxos *ep) {
     }
 }
 
-/* Goes through the instances of all nodes at the same pace, roughly in the order in which they were proposed. The
- * search for dependencies goes back to the first unexecuted instance of each node, and so stays short. */
+/* Executes the instances of all nodes at the same pace, roughly in the order in which they were proposed. This keeps
+ * the dependency search short, because it goes back only to each node's first unexecuted instance. */
 static void execute_restored(struct node *node, struct epaxos *ep) {
     uint32_t done[EP_MOST_NODES] = {0};
     uint64_t rounds = 0;

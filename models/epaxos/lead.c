@@ -57,8 +57,8 @@ void ep_lead(struct node *node, struct epaxos *ep, const struct request *request
                     (struct outgoing){.type = EP_PRE_ACCEPT_OK, .body = &own, .body_bytes = sizeof own});
 }
 
-/* With seven or more nodes, a fast quorum is larger than a majority. If too few nodes are up for it, waiting is
- * useless. */
+/* With seven or more nodes, a fast quorum is larger than a majority. If too few nodes are up to form one, the leader
+ * waits only for a majority. */
 static uint32_t replies_to_wait_for(const struct node *node, const struct epaxos *ep) {
     uint32_t live = 0, fast = ep_fast_quorum(ep->nodes);
     for (uint32_t i = 0; i < ep->nodes; i++) {
@@ -98,7 +98,7 @@ void ep_on_pre_accept_ok(struct node *node, struct epaxos *ep, const struct mess
     }
     const struct ep_instance *instance = ep_find(ep, vote->slot);
     if (instance->promised != 0) {
-        return; /* Ryabinin 2025: after promising another ballot, a leader commits nothing in its own */
+        return; /* Ryabinin 2025: a leader that has promised another ballot commits nothing in its own ballot */
     }
     attempt->replied |= from;
     attempt->unchanged += ep_is_same(ep, &vote->attributes, &instance->initial);

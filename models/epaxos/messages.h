@@ -20,8 +20,9 @@ enum {
     EP_LEARN
 };
 
-/* Sizes on the wire: a header (length, type, both ends, instance), 8 bytes for each further number, 4 for each
- * dependency and the sequence number, and for a command its kind, session numbers and key before its value. */
+/* Sizes on the wire. The header holds length, type, sender, receiver and instance. Each further number takes 8 bytes;
+ * each dependency and the sequence number take 4. A command has its kind, session numbers and key, followed by its
+ * value. */
 enum { EP_HEADER_BYTES = 24, EP_NUMBER_BYTES = 8, EP_DEPENDENCY_BYTES = 4, EP_COMMAND_BYTES = 40 };
 
 enum { EP_NOOP = 255 }; /* an addition to enum operation_kind: do nothing */
@@ -34,8 +35,8 @@ struct ep_command {                      /* a client's operation */
     uint32_t kind;
 };
 
-/* What determines the order. An instance depends on those of instances 1 to `newest[i]` of each node i whose
- * commands interfere with its own. */
+/* The attributes that determine the execution order. For each node i, an instance depends on every interfering command
+ * among that node's instances 1 to `newest[i]`. */
 struct ep_attributes {
     uint32_t sequence; /* greater than those of all known interfering commands; decides the order within a cycle */
     uint32_t newest[EP_MOST_NODES];
@@ -55,7 +56,7 @@ struct ep_proposal { /* pre-accept, accept, commit and try-pre-accept */
 
 struct ep_vote { /* pre-accept-ok and accept-ok */
     uint64_t slot, ballot;
-    struct ep_attributes attributes; /* in a pre-accept-ok: the leader's, with the additions of this node */
+    struct ep_attributes attributes; /* in a pre-accept-ok: the leader's attributes, plus this node's additions */
 };
 
 struct ep_prepare {
@@ -76,14 +77,14 @@ struct ep_objections { /* try-pre-accept-ok */
     uint64_t slot, ballot;
     uint64_t is_refuted; /* 0 or 1: an interfering command is committed, and neither depends on the other */
     uint64_t count;
-    uint64_t slots[]; /* commands for which that may still become true */
+    uint64_t slots[]; /* interfering commands that may still be committed without such a dependency */
 };
 
-struct ep_waiting { /* a recovery of `slot` has to wait; how many nodes have its original attributes */
+struct ep_waiting { /* the recovery of `slot` has to wait; `unchanged` nodes have its original attributes */
     uint64_t slot, unchanged;
 };
 
-struct ep_progress { /* status and fetch: for each node, its newest instance, and up to where all are committed */
+struct ep_progress { /* status and fetch: for each node, its newest instance and the end of its committed prefix */
     uint32_t seen[EP_MOST_NODES], committed[EP_MOST_NODES];
 };
 

@@ -13,14 +13,14 @@ uint32_t ep_majority(uint32_t nodes) {
     return nodes / 2 + 1;
 }
 
-/* Moraru 2013, 4.4: f + floor((f + 1) / 2) of 2f + 1 nodes. Ryabinin 2025 gives the bound for any number of nodes:
- * all but e, if nodes >= 2e + f - 1 and e <= f. */
+/* Moraru 2013, 4.4: a fast quorum is f + floor((f + 1) / 2) of 2f + 1 nodes. Ryabinin 2025 generalises this to any
+ * number of nodes: all but e nodes, where nodes >= 2e + f - 1 and e <= f. */
 uint32_t ep_fast_quorum(uint32_t nodes) {
     uint32_t f = nodes - ep_majority(nodes), e = (nodes - f + 1) / 2;
     return nodes - (e < f ? e : f);
 }
 
-/* ---- The table ---- */
+/* ---- Parameters ---- */
 
 static const char *const bug_choices[] = {"none", "lost-dependency", "any-accepted", "one-ballot", NULL};
 static const char *const bug_meanings[] = {
@@ -38,9 +38,9 @@ const struct parameter ep_parameters[] = {
         "its own."),
     SPACELIKE_PARAM_DURATION(
         struct ep_params, heartbeat, "50ms", 1e-6, 3600,
-        "Time between two messages in which a node tells the others, one at a time, what it has seen and committed."),
+        "Time between a node's status messages. Each one tells the next peer what the node has seen and committed."),
     SPACELIKE_PARAM_CHOICE(struct ep_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule of the protocol, to see a checker find it."),
+                           "Breaks one rule of the protocol on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

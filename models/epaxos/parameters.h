@@ -20,7 +20,7 @@ bool ep_has_bug(const struct node *node, enum ep_bug bug);
 uint32_t ep_majority(uint32_t nodes);
 uint32_t ep_fast_quorum(uint32_t nodes);
 
-/* Parts of the model's table. */
+/* Parts of the model definition. */
 extern const struct parameter ep_parameters[];
 extern const struct claim ep_claims[];
 extern const struct boundary ep_boundaries[];

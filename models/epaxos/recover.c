@@ -22,7 +22,8 @@ static void recover(struct node *node, struct epaxos *ep, struct ep_instance *in
     node_send(node, node_self(node), message);
 }
 
-/* Number of nodes that recover this instance earlier: the command's leader if it is up, and those that follow it. */
+/* Returns how many live nodes try to recover an instance before this node does. The command's leader is first, then the
+ * nodes that follow it. */
 static uint32_t rank(const struct node *node, const struct epaxos *ep, uint32_t leader) {
     uint32_t before = 0;
     for (uint32_t i = leader; i != ep->self; i = (i + 1) % ep->nodes) {
@@ -31,8 +32,8 @@ static uint32_t rank(const struct node *node, const struct epaxos *ep, uint32_t 
     return before;
 }
 
-/* Each node waits for a different time, which doubles after each attempt: so one of them succeeds, and slow recoveries
- * do not pile up. */
+/* Each node waits for a different time, which doubles after each attempt. So one node succeeds, and slow recoveries do
+ * not pile up. */
 void ep_recover_late(struct node *node, struct epaxos *ep) {
     sim_time now = node_monotonic(node);
     uint32_t begun = 0;
@@ -89,8 +90,8 @@ void ep_on_prepare(struct node *node, struct epaxos *ep, const struct message *m
 
 /* ---- Choosing the proposal ---- */
 
-/* The value accepted in the highest ballot counts. If none was accepted, the leader's original value counts: nothing
- * else can have been committed on the fast path. */
+/* Chooses the value that was accepted in the highest ballot. If none was accepted, chooses the leader's original value,
+ * because no other value can have been committed on the fast path. */
 static void take_report(const struct node *node, const struct epaxos *ep, struct ep_attempt *attempt,
                         const struct ep_report *report) {
     bool is_newer = report->accepted_in > attempt->accepted_in && !ep_has_bug(node, EP_BUG_ANY_ACCEPTED);

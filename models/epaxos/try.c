@@ -1,6 +1,6 @@
-/* Try-pre-accept: a recovery has found the leader's original attributes on so many nodes that the command may have
- * been committed on the fast path. It may propose them if no interfering command can be committed such that neither
- * of the two depends on the other (Ryabinin 2025, figure 5, lines 61 to 87; Moraru 2013, 4.4, has another form of
+/* Try-pre-accept: a recovery has found the leader's original attributes on so many nodes that the command may have been
+ * committed on the fast path. The recovery may propose these attributes only if no interfering command can be committed
+ * without a dependency between the two (Ryabinin 2025, figure 5, lines 61 to 87; Moraru 2013, 4.4, has another form of
  * this rule). */
 #include "models/epaxos/epaxos.h"
 
@@ -64,7 +64,7 @@ void ep_on_try_pre_accept(struct node *node, struct epaxos *ep, const struct mes
     struct ep_objections *found = (struct ep_objections *)room;
     found->slot = asked->slot;
     found->ballot = asked->ballot;
-    /* If there are too many, the node does not reply. There will be fewer when the recovery is repeated. */
+    /* If there are too many objections, the node does not reply. There will be fewer when the recovery is repeated. */
     if (find_objections(ep, instance, found)) {
         uint32_t numbers = 2 + (uint32_t)found->count;
         node_send_after(node, ticket, message->from,

@@ -1,4 +1,4 @@
-/* Gossip as a model: a replicated map in which every node accepts writes, and updates spread from node to node. The
+/* The gossip model: a replicated map in which every node accepts writes, and updates spread from node to node. The
  * newest timestamp wins. */
 #include "models/gossip/gossip.h"
 
@@ -53,15 +53,15 @@ static void on_request(struct node *node, void *state, const struct request *req
                                    .origin = node_self(node),
                                    .value_bytes = request->value_bytes};
     if (entry != NULL && !gossip_is_newer(&update, &entry->update)) {
-        /* A write replaces the value that its node had, even if clocks differ. */
+        /* A write always replaces this node's current value, even if clock skew gave that value a later timestamp. */
         update.stamp = entry->update.stamp + 1;
     }
     gossip_take(node, gossip, &update);
     node_reply_after(node, gossip->ticket, request, (struct reply){.status = REPLY_OK, .value = request->value});
 }
 
-/* After a crash, a node would not know what is missing on its disk. So it sends nothing to other nodes until it has
- * read its disk again. */
+/* After a failed write, a node does not know what is missing from its disk. So it sends nothing until it has restarted
+ * and read its disk again. */
 static void on_disk_done(struct node *node, void *state, disk_ticket ticket, bool failed) {
     struct gossip *gossip = state;
     (void)ticket;
@@ -88,21 +88,21 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
     return true;
 }
 
-/* ---- The table ---- */
+/* ---- Model definition ---- */
 
 static const char *const modes[] = {"push", "pull", "push_pull", NULL};
 static const char *const mode_meanings[] = {"a node tells its partner what it knows",
                                             "a node asks its partner for news", "both", NULL};
 static const char *const spreadings[] = {"forever", "rumor", NULL};
 static const char *const spreading_meanings[] = {
-    "a node keeps telling everything that it knows (simple epidemics, anti-entropy)",
+    "a node keeps spreading everything that it knows (simple epidemics, anti-entropy)",
     "a node loses interest in an update after a while (complex epidemics, rumor mongering)", NULL};
 static const char *const feedbacks[] = {"feedback", "blind", NULL};
 static const char *const feedback_meanings[] = {"each call to a partner that already knew the update",
                                                 "each call, whether or not the partner knew the update", NULL};
 static const char *const losses[] = {"counter", "coin", NULL};
-static const char *const loss_meanings[] = {"a node stops at the k-th reason",
-                                            "a node stops at each reason with probability 1/k", NULL};
+static const char *const loss_meanings[] = {"a node stops after k counted calls",
+                                            "after each counted call, a node stops with probability 1/k", NULL};
 static const char *const bugs[] = {"none", "G01", NULL};
 static const char *const bug_meanings[] = {"no bug", "the update that arrives last wins, whatever its timestamp", NULL};
 
@@ -110,20 +110,20 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct gossip_params, mode, "push_pull", modes, mode_meanings,
                            "In which direction news travels when a node calls a partner."),
     SPACELIKE_PARAM_CHOICE(struct gossip_params, spreading, "forever", spreadings, spreading_meanings,
-                           "How long a node keeps telling an update."),
+                           "How long a node keeps spreading an update."),
     SPACELIKE_PARAM_CHOICE(struct gossip_params, feedback, "feedback", feedbacks, feedback_meanings,
-                           "With rumor: what is a reason to stop telling an update."),
+                           "With rumor: which calls count towards losing interest in an update."),
     SPACELIKE_PARAM_CHOICE(struct gossip_params, loss, "counter", losses, loss_meanings,
-                           "With rumor: after how many of these reasons a node stops."),
+                           "With rumor: how counted calls make a node stop spreading an update."),
     SPACELIKE_PARAM_COUNT(struct gossip_params, k, "3", 1, 1000,
-                          "With rumor: the number of reasons, exactly or on average."),
+                          "With rumor: number of counted calls after which a node stops, exactly or on average."),
     SPACELIKE_PARAM_COUNT(struct gossip_params, fanout, "1", 1, 1000, "Partners that a node calls in each round."),
     SPACELIKE_PARAM_DURATION(struct gossip_params, period, "100ms", 1e-6, 3600, "Time between two rounds."),
-    SPACELIKE_PARAM_FLAG(
-        struct gossip_params, aligned, "false",
-        "All nodes begin their rounds at the same time, as in analyses; otherwise, each at a random time."),
+    SPACELIKE_PARAM_FLAG(struct gossip_params, aligned, "false",
+                         "All nodes begin their rounds at the same time, as theoretical analyses assume; otherwise, "
+                         "each starts at a random time."),
     SPACELIKE_PARAM_CHOICE(struct gossip_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule of the protocol, to see a checker find it."),
+                           "Breaks one rule of the protocol on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -136,8 +136,8 @@ static const struct message_type messages[] = {
 };
 static const struct model_metric metrics[] = {
     [GOSSIP_METRIC_ROUNDS] = {"rounds", "rounds until an update reaches a node, for each update and node"},
-    [GOSSIP_METRIC_DELAY] = {"delay.time",
-                             "the same as a time, by the wall clocks of the two nodes that write and receive it"},
+    [GOSSIP_METRIC_DELAY] =
+        {"delay.time", "time until an update reaches a node, by the wall clocks of the writing and the receiving node"},
     [GOSSIP_METRIC_SENT] = {"sent", "updates in each message that contains any"},
     [GOSSIP_METRIC_REDUNDANT] = {"redundant", "updates sent to nodes that already knew them (the count)"},
     {NULL, NULL},
@@ -146,7 +146,7 @@ static const char *const timers[] = {"round", NULL};
 static const char *const no_names[] = {NULL};
 #define NO_BUG "bug is not none"
 
-/* A write that arrives a second time is a new one. */
+/* A duplicated write counts as a new write. */
 #define NOTHING_REPEATED                                                                                               \
     "partition pause slow-disk stall-disk full-disk clock-jump clock-drift slow-node drop-messages refuse crash "      \
     "restart torn-write"
@@ -161,7 +161,7 @@ static const struct claim claims[] = {
 
 static const struct boundary boundaries[] = {
     {"convergence", NULL, "spreading=rumor feedback=blind k=1",
-     "An update that a node tells only once, or never, may not reach everybody (Demers 1.4)."},
+     "An update that each node passes on at most once may not reach every node (Demers 1.4)."},
     {"convergence", NULL, "period=\"10s\"", "No rounds are left to spread the last writes."},
     {NULL, NULL, NULL, NULL},
 };

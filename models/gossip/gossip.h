@@ -1,7 +1,7 @@
-/* Gossip: what the files of this model share.
+/* Declarations shared by the files of the gossip model.
  *
- * Demers and others, "Epidemic Algorithms for Replicated Database Maintenance" (PODC 1987; "Demers 1.4" is a section
- * of it). README.md has the details. */
+ * It follows Demers and others, "Epidemic Algorithms for Replicated Database Maintenance" (PODC 1987; "Demers 1.4" is a
+ * section of it). README.md has the details. */
 #ifndef MODELS_GOSSIP_GOSSIP_H
 #define MODELS_GOSSIP_GOSSIP_H
 
@@ -18,7 +18,7 @@ enum gossip_bug { GOSSIP_BUG_NONE, GOSSIP_BUG_G01 }; /* the update that arrives 
 
 struct gossip_params {
     int32_t mode, spreading, feedback, loss; /* the enums above */
-    int64_t k;                               /* number of reasons needed to stop */
+    int64_t k;                               /* number of counted calls after which a node stops spreading an update */
     int64_t fanout;                          /* partners per round */
     sim_time period;                         /* length of a round */
     bool aligned;                            /* all nodes begin their rounds at the same time */
@@ -30,13 +30,13 @@ enum { GOSSIP_MESSAGE_PUSH, GOSSIP_MESSAGE_PULL, GOSSIP_MESSAGE_ANSWER, GOSSIP_M
 enum { GOSSIP_STREAM_PARTNER, GOSSIP_STREAM_COIN, GOSSIP_STREAM_PHASE };
 enum { GOSSIP_METRIC_ROUNDS, GOSSIP_METRIC_DELAY, GOSSIP_METRIC_SENT, GOSSIP_METRIC_REDUNDANT };
 
-/* An update, as on disk and in messages. The one with the later timestamp is newer; if they are equal, the one with
- * the higher origin. */
+/* An update, as stored on disk and sent in messages. Of two updates, the one with the later timestamp is newer; the
+ * higher origin breaks a tie. */
 struct gossip_update {
     uint64_t key;
     int64_t value;
     sim_time stamp;       /* wall-clock time at its origin */
-    uint64_t birth_round; /* round of its origin in which it was written */
+    uint64_t birth_round; /* the round in which its origin wrote it */
     node_id origin;
     uint32_t value_bytes;
 };
@@ -44,9 +44,10 @@ struct gossip_update {
 struct gossip_entry {
     struct gossip_update update;
     bool is_used, is_hot;
-    bool was_needed, was_known; /* whether the nodes that pulled it in this round needed it, or knew it */
-    uint32_t counter;           /* partners in a row that already knew it */
-    uint64_t heard_round;       /* round of this node */
+    /* Whether any node that pulled the update in this round needed it, or already knew it. */
+    bool was_needed, was_known;
+    uint32_t counter;     /* partners in a row that already knew it */
+    uint64_t heard_round; /* the round in which this node first heard the update */
 };
 
 struct gossip_batch {
@@ -69,7 +70,7 @@ struct gossip_verdicts {
 };
 
 struct gossip {
-    bool is_halted;               /* a disk write failed: silent until the restart */
+    bool is_halted;               /* a disk write failed, so the node is silent until it restarts */
     struct gossip_entry *entries; /* open addressing by key */
     uint64_t count, capacity;
     disk_ticket ticket; /* ticket of the newest write */
@@ -80,7 +81,7 @@ static inline const struct gossip_params *gossip_params(const struct node *node)
 }
 
 /* spread.c */
-uint64_t gossip_round(const struct node *node); /* by this node's clock */
+uint64_t gossip_round(const struct node *node); /* the current round, by this node's clock */
 void gossip_begin_rounds(struct node *node);
 void gossip_on_round(struct node *node, struct gossip *gossip);
 void gossip_on_batch(struct node *node, struct gossip *gossip, const struct message *message);

@@ -36,7 +36,7 @@ static bool is_blind(const struct node *node) {
     return gossip_params(node)->spreading == GOSSIP_RUMOR && gossip_params(node)->feedback == GOSSIP_BLIND;
 }
 
-/* Counts one more reason to stop. */
+/* Counts one more call towards losing interest in the update. */
 static void tire(struct node *node, struct gossip_entry *entry) {
     const struct gossip_params *params = gossip_params(node);
     if (params->loss == GOSSIP_COUNTER) {
@@ -46,7 +46,8 @@ static void tire(struct node *node, struct gossip_entry *entry) {
     }
 }
 
-/* With pull, a node counts once per round, for all partners that have asked in it (Demers, table 3). */
+/* With pull, a node updates its counter once per round, for all partners that pulled in that round (Demers, table
+ * 3). */
 static void judge_pulls(struct node *node, struct gossip *gossip) {
     for (uint64_t i = 0; i < gossip->capacity; i++) {
         struct gossip_entry *entry = &gossip->entries[i];

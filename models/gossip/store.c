@@ -65,7 +65,7 @@ bool gossip_take(struct node *node, struct gossip *gossip, const struct gossip_u
     return true;
 }
 
-/* A restarted node has its durable updates again. It does not spread them, unless it always sends everything. */
+/* A restarted node recovers its durable updates. It spreads them again only if `spreading` is forever. */
 void gossip_recover(struct node *node, struct gossip *gossip) {
     bool is_hot = gossip_params(node)->spreading == GOSSIP_FOREVER;
     for (uint64_t number = 0; number < node_log_end(node); number++) {

@@ -1,4 +1,4 @@
-/* SWIM as a model: boot, dispatch, and the table. */
+/* The SWIM model: boot, event dispatch, and the model definition. */
 #include "models/gossip/swim.h"
 
 /* ---- Boot ---- */
@@ -79,7 +79,8 @@ static void on_request(struct node *node, void *state, const struct request *req
     }
 }
 
-/* A node that cannot store its incarnation stays silent after a restart, and would declare all others failed. */
+/* A node that cannot store its incarnation stops probing. Its messages wait for the disk, so it would get no replies
+ * and declare all others failed. */
 static void on_disk_done(struct node *node, void *state, disk_ticket ticket, bool failed) {
     struct swim *swim = state;
     (void)ticket;
@@ -106,16 +107,16 @@ static void inspect(const void *state, struct inspector *to) {
     to->text(to, "state", swim->is_halted ? "halted" : swim_is_member(swim) ? "member" : "outside");
 }
 
-/* ---- The table ---- */
+/* ---- Model definition ---- */
 
 static const struct message_type messages[] = {
     [SWIM_PING] = {"swim.ping", "are you alive?"},
     [SWIM_ACK] = {"swim.ack", "yes"},
     [SWIM_PING_REQUEST] = {"swim.ping_request", "please ping this member: it does not reply to me"},
     [SWIM_JOIN] = {"swim.join", "I have restarted: who is in the group?"},
-    [SWIM_WELCOME] = {"swim.welcome", "all members, as the sender believes"},
+    [SWIM_WELCOME] = {"swim.welcome", "the sender's view of all members"},
     [SWIM_NACK] = {"swim.nack", "it does not reply to me either"},
-    [SWIM_EXCHANGE] = {"swim.exchange", "all members, as the sender believes, and a request for the same"},
+    [SWIM_EXCHANGE] = {"swim.exchange", "the sender's view of all members, and a request for the receiver's"},
     [SWIM_INVITE] = {"swim.invite", "an operator wants you to join the group"},
     [SWIM_DISMISS] = {"swim.dismiss", "an operator wants you to leave the group"},
     {NULL, NULL},

@@ -19,15 +19,16 @@ struct swim_params {
     sim_time period, timeout;
     int64_t indirect;
     int32_t target;    /* enum swim_target */
-    int64_t suspicion; /* periods times log2(n + 1); 0: none */
+    int64_t suspicion; /* length of a suspicion, in periods per log2(n + 1); 0: no suspicion phase */
     int64_t piggyback, spread;
     int32_t bug;
     bool buddy;
-    int64_t awareness;                  /* largest factor for its times; 0 or 1: they stay the same */
-    int64_t confirmations, first_doubt; /* of shared suspicions; 0 confirmations: all suspicions last equally long */
-    int64_t reconnect;                  /* periods; 0: never */
-    int64_t members;                    /* members at the start; 0: all nodes */
-    bool aligned;                       /* members that start together also probe together */
+    int64_t awareness; /* largest factor by which period and timeout are stretched; 0 or 1: never stretched */
+    /* How confirmations shorten a suspicion; 0 confirmations: all suspicions last equally long. */
+    int64_t confirmations, first_doubt;
+    int64_t reconnect; /* periods between calls to failed members; 0: never */
+    int64_t members;   /* members at the start; 0: all nodes */
+    bool aligned;      /* members that start together also probe together */
 };
 
 enum { SWIM_TIMER_PERIOD, SWIM_TIMER_PING, SWIM_TIMER_SUSPECTS, SWIM_TIMER_ERRANDS };
@@ -55,8 +56,8 @@ enum {
     SWIM_MOST_CONFIRMATIONS = 16
 };
 
-/* The first three are those of enum suspicion. If two statements are about the same incarnation, the one later in
- * this list counts. */
+/* The first three values match enum suspicion. If two statements are about the same incarnation, the later status in
+ * this list wins. */
 enum swim_status {
     SWIM_ALIVE = SUSPECT_ALIVE,
     SWIM_SUSPECTED = SUSPECT_SUSPECTED,
@@ -72,7 +73,7 @@ struct swim_news {
 };
 
 struct swim_message { /* ping, ack and ping request */
-    uint64_t period;  /* the prober's, which identifies the probe */
+    uint64_t period;  /* the prober's period number, which identifies the probe */
     uint32_t prober;  /* the member that began the probe; helpers pass it on */
     uint32_t target;
     uint32_t count;
@@ -88,18 +89,18 @@ struct swim_member {
     uint32_t incarnation;
     uint32_t status; /* enum swim_status */
     uint32_t sent;   /* how often the newest statement about it was sent */
-    bool is_news;    /* it still has to be spread */
+    bool is_news;    /* that statement still has to be spread */
     sim_time suspect_until;
 };
 
-/* Which members are known to suspect a member; only if suspicions can be confirmed. */
+/* The members that are known to suspect a given member. Used only if confirmations are enabled. */
 struct swim_doubt {
     sim_time since;
     uint32_t count;
     uint32_t accusers[SWIM_MOST_CONFIRMATIONS + 1];
 };
 
-/* A ping on behalf of another member, without a reply so far; in a table by prober. */
+/* An unanswered ping on behalf of another member. The table is keyed by prober. */
 struct swim_errand {
     uint64_t prober, period;
     uint32_t target;
@@ -107,7 +108,7 @@ struct swim_errand {
 };
 
 struct swim {
-    bool is_halted;       /* a disk write failed: silent until the restart */
+    bool is_halted;       /* a disk write failed, so the node is silent until it restarts */
     uint32_t self, count; /* self: index among all nodes */
     uint32_t size;        /* size of the group, including failed members */
     struct swim_member *members;
@@ -121,10 +122,10 @@ struct swim {
     bool is_answered;
     disk_ticket ticket; /* ticket of the write of this member's incarnation */
     bool is_joining;
-    uint32_t health;         /* 0: healthy; times are multiplied by this plus 1 */
+    uint32_t health;         /* local health score; 0: healthy; period and timeout are multiplied by health + 1 */
     uint32_t helpers, nacks; /* helpers asked in this period, and those that reported no reply */
     struct node_table errands;
-    sim_time admin_until; /* until then, an operator's change may still take effect */
+    sim_time admin_until; /* an operator's change may still take effect until this time */
 };
 
 static inline const struct swim_params *swim_params(const struct node *node) {
@@ -141,13 +142,14 @@ void swim_on_period(struct node *node, struct swim *swim);
 void swim_on_ping_timeout(struct node *node, struct swim *swim);
 void swim_on_probe(struct node *node, struct swim *swim, const struct message *message);
 void swim_shuffle(struct node *node, struct swim *swim);
-/* Any other member, including failed ones. */
+/* Returns a random other member, which may be a failed one. */
 uint32_t swim_random_member(struct node *node, const struct swim *swim, uint32_t stream);
 
 /* swim_members.c */
-/* Handles the news in a message. Returns true if some of it was wrong about this member, which has then refuted it. */
+/* Handles the news in a message. Returns true if this member had to refute a statement about itself. */
 bool swim_hear(struct node *node, struct swim *swim, const struct swim_news *news, uint32_t count);
-void swim_believe(struct node *node, struct swim *swim, const struct swim_news *news); /* about another member */
+/* Accepts a statement about another member. */
+void swim_believe(struct node *node, struct swim *swim, const struct swim_news *news);
 struct swim_news swim_news_of(const struct swim *swim, uint32_t member);
 /* Adds the most urgent news for member `to` to a message. */
 void swim_say(struct node *node, struct swim *swim, uint32_t to, struct swim_message *message);
@@ -161,14 +163,15 @@ uint32_t swim_alive(const struct swim *swim);
 
 /* swim_health.c */
 sim_time swim_stretched(const struct swim *swim, sim_time time);
-void swim_feel(const struct node *node, struct swim *swim, int32_t change); /* above 0: it got worse */
-void swim_judge_probe(const struct node *node, struct swim *swim);          /* at the end of the period */
+/* Change above 0: this member's health got worse. */
+void swim_feel(const struct node *node, struct swim *swim, int32_t change);
+void swim_judge_probe(const struct node *node, struct swim *swim); /* at the end of the period */
 void swim_begin_errand(struct node *node, struct swim *swim, const struct swim_message *probe);
 void swim_end_errand(struct node *node, struct swim *swim, const struct swim_message *probe);
 void swim_on_errands(struct node *node, struct swim *swim);
 void swim_on_nack(struct node *node, struct swim *swim, const struct message *message);
 uint32_t swim_log(const struct swim *swim); /* log2 of the group's size, rounded up */
-/* How long a suspicion lasts once this many members have confirmed it. */
+/* Returns the length of a suspicion that this many members have confirmed. */
 sim_time swim_patience(const struct node *node, const struct swim *swim, uint32_t confirmations);
 
 /* swim_join.c */

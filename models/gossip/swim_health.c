@@ -1,7 +1,7 @@
-/* What Lifeguard adds to SWIM (Dadgar and others, DSN 2018, section IV). A slow member mistakes healthy members for
- * failed ones. So each member judges by its own probes how far it can trust itself, and takes more time if they fail.
- * And a suspicion that only one member has lasts longer than one that many confirm. The third part, notifying suspected
- * members, is in swim_say. All of it is off unless `awareness` and `confirmations` turn it on. */
+/* Lifeguard's additions to SWIM (Dadgar and others, DSN 2018, section IV). A slow member mistakes healthy members for
+ * failed ones. So each member estimates its own health from its probes, and lengthens its timeouts if they fail. Also,
+ * an unconfirmed suspicion lasts longer than one that many members confirm. The third addition, notifying suspected
+ * members, is in swim_say. The features in this file are off unless `awareness` and `confirmations` turn them on. */
 #include "models/gossip/swim.h"
 
 /* ---- Local health (IV.A) ---- */
@@ -16,8 +16,8 @@ void swim_feel(const struct node *node, struct swim *swim, int32_t change) {
     swim->health = (uint32_t)(health > 0 ? health : 0);
 }
 
-/* A helper that also cannot reach the target reports that. If even the helpers are silent, the problem is this member's
- * own connection. */
+/* A helper that cannot reach the target either sends a nack. If even the nacks are missing, the problem is this
+ * member's own connection. */
 void swim_judge_probe(const struct node *node, struct swim *swim) {
     if (swim->target == SWIM_NOBODY) {
         return;
@@ -41,7 +41,7 @@ static void arm_errands(struct node *node, const struct swim *swim) {
     }
 }
 
-/* Four fifths of the timeout, so that the prober hears of it within its period. */
+/* A helper waits four fifths of the timeout, so that its nack reaches the prober within the period. */
 void swim_begin_errand(struct node *node, struct swim *swim, const struct swim_message *probe) {
     if (swim_params(node)->awareness <= 1) {
         return;
@@ -116,8 +116,9 @@ static int64_t fine_log2(uint64_t n) {
     return log;
 }
 
-/* From `first_doubt` times the usual length down to the usual one, by the logarithm of the number of confirmations:
- * the first ones count most. If too few members are left to confirm anything, it is the length in SWIM. */
+/* A suspicion shrinks from `first_doubt` times the usual length to the usual length. It shrinks with the logarithm of
+ * the number of confirmations, so the first ones count most. If too few members are left to confirm it, it has the
+ * usual SWIM length. */
 sim_time swim_patience(const struct node *node, const struct swim *swim, uint32_t confirmations) {
     const struct swim_params *params = swim_params(node);
     sim_time least = params->suspicion * swim_log(swim) * params->period;

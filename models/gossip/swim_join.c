@@ -1,9 +1,9 @@
-/* Members that join, leave and return: two members exchange everything that they believe about the group, as in
- * memberlist's push/pull. SWIM 3.2 does not say how members join, and has no way back for members that were declared
- * failed; here both work as in Serf. */
+/* Joining, leaving and rejoining: two members exchange their complete views of the group, as in memberlist's push/pull.
+ * SWIM 3.2 does not say how members join, and does not let members rejoin after they are declared failed; here both
+ * work as in Serf. */
 #include "models/gossip/swim.h"
 
-/* ---- Everything that a member believes ---- */
+/* ---- Exchanging complete views ---- */
 
 static void tell_all(struct node *node, struct swim *swim, node_id to, uint32_t type) {
     size_t bytes = sizeof(struct swim_welcome) + swim->count * sizeof(struct swim_news);
@@ -17,9 +17,9 @@ static void tell_all(struct node *node, struct swim *swim, node_id to, uint32_t 
     node_free(node, all);
 }
 
-/* The other member may believe that a third one has failed. If this member considers the third one alive, it only
- * suspects it, so that the suspect can refute the claim (memberlist, mergeState). Without a suspicion period, such
- * statements are ignored. A new member believes everything, because it has no information of its own. */
+/* The sender may report a third member as failed. If this member considers that member alive, it only suspects it, so
+ * that the suspect can refute the report (memberlist, mergeState). Without a suspicion period, such reports are
+ * ignored. A new member accepts everything, because it has no information of its own. */
 static void merge(struct node *node, struct swim *swim, const struct message *message) {
     const struct swim_welcome *all = message->body;
     for (uint32_t i = 0; i < all->count; i++) {
@@ -95,8 +95,8 @@ void swim_on_invite(struct node *node, struct swim *swim, const struct message *
     tell_all(node, swim, message->from, SWIM_EXCHANGE);
 }
 
-/* The member continues its probes until the news has spread, and then tells every member that still calls that it
- * has left. What it believed about others no longer matters. */
+/* A leaving member keeps probing until the news has spread. After that, it tells any member that still calls it that it
+ * has left. Its view of the others no longer matters. */
 static void leave(struct node *node, struct swim *swim) {
     for (uint32_t i = 0; i < swim->count; i++) {
         if (swim->members[i].status == SWIM_SUSPECTED || swim->members[i].status == SWIM_FAILED) {

@@ -27,8 +27,8 @@ static void spread(struct swim *swim, uint32_t member) {
     swim->members[member].sent = 0;
 }
 
-/* If other members also get no reply from the suspect, it has less time left to refute the suspicion, and the news is
- * worth spreading again. */
+/* Each further member that gets no reply from the suspect shortens the time left to refute the suspicion. The suspicion
+ * is then spread again. */
 static void confirm(struct node *node, struct swim *swim, const struct swim_news *news) {
     struct swim_doubt *doubt = swim->doubts != NULL ? &swim->doubts[news->member] : NULL;
     if (doubt == NULL || doubt->count > (uint32_t)swim_params(node)->confirmations) {
@@ -81,8 +81,8 @@ void swim_believe(struct node *node, struct swim *swim, const struct swim_news *
     spread(swim, news->member);
 }
 
-/* SWIM 4.2: which of two statements about a member counts. A failed member with a later incarnation has returned, or
- * was alive all the time. */
+/* SWIM 4.2: whether new information overrides what is known about a member. A failed member with a later incarnation
+ * has either returned or never failed. */
 static bool overrides(const struct swim_news *news, const struct swim_member *member) {
     if (news->incarnation != member->incarnation) {
         return news->incarnation > member->incarnation;
@@ -100,8 +100,8 @@ void swim_announce_self(struct node *node, struct swim *swim, uint32_t incarnati
     spread(swim, swim->self);
 }
 
-/* This member is alive. A member that says otherwise about an earlier incarnation has missed the news of this one,
- * which may no longer be spreading. */
+/* Refutes a statement that this member is not alive. If the statement is about an earlier incarnation, its sender has
+ * missed the current one, so this member spreads it again. */
 static bool deny(struct node *node, struct swim *swim, const struct swim_news *news) {
     if (swim_params(node)->bug == SWIM_BUG_W01) {
         return false;
@@ -139,7 +139,7 @@ void swim_notice_silence(struct node *node, struct swim *swim, uint32_t member) 
         confirm(node, swim, &news);
     }
     if (swim->members[member].status != SWIM_ALIVE || !swim_is_member(swim)) {
-        return; /* already known, or about to be */
+        return; /* the member is already suspected or failed, or this node has left */
     }
     node_probe(node, PROBE_MEASURE, SWIM_METRIC_PERIODS, swim->period, 0);
     news.status = swim_params(node)->suspicion > 0 ? SWIM_SUSPECTED : SWIM_FAILED;
@@ -168,8 +168,7 @@ uint32_t swim_alive(const struct swim *swim) {
 
 /* ---- Spreading ---- */
 
-/* The news that was sent least often; among equals, that of the member with the lowest number. Returns its place in
- * `news`. */
+/* Returns the index in `news` of the item that was sent least often. The lowest member number breaks a tie. */
 static uint32_t most_urgent(const struct swim *swim, const struct swim_message *message) {
     uint32_t best = SWIM_NOBODY;
     for (uint32_t i = 0; i < swim->news_count; i++) {
@@ -195,15 +194,15 @@ struct swim_news swim_news_of(const struct swim *swim, uint32_t member) {
                               .accuser = doubt != NULL && doubt->count > 0 ? doubt->accusers[doubt->count - 1] : 0};
 }
 
-/* Member, incarnation and status; and the accuser, if it matters. */
+/* An item holds member, incarnation and status, plus the accuser if confirmations are enabled. */
 uint32_t swim_news_bytes(const struct node *node, uint32_t count) {
     return count * (swim_params(node)->confirmations > 0 ? 13 : 9);
 }
 
-/* Every member that calls a suspect tells it so, whatever other news there is. Otherwise, the news could stop spreading
- * before the suspect hears of it, and the suspicion would never be refuted (Lifeguard IV.C, the buddy system). This
- * takes no room from other news: two members that suspect each other would have none left to refute it. A member that
- * has left says so to all members that do not know yet. */
+/* A member that calls a suspect always tells it about the suspicion. Otherwise the news could stop spreading before the
+ * suspect hears it, and the suspicion would never be refuted (Lifeguard IV.C, the buddy system). This item does not
+ * count towards the limit on news; if it did, two members that suspect each other could have no room left for their
+ * refutations. A member that has left says so to all members that do not know yet. */
 void swim_say(struct node *node, struct swim *swim, uint32_t to, struct swim_message *message) {
     uint32_t most = (uint32_t)swim_params(node)->spread * swim_log(swim);
     if (swim_params(node)->buddy && swim->members[to].status != SWIM_ALIVE) {

@@ -121,8 +121,8 @@ void swim_on_ping_timeout(struct node *node, struct swim *swim) {
     swim->helpers = count;
 }
 
-/* If a member considers this one failed, this one tells it at once that it is alive, before any other news. News
- * spreads at random, and a member that it misses never pings one that it considers failed. */
+/* If another member considers this one failed, this one immediately tells it that it is alive, ahead of any other news.
+ * Random spreading may miss that member, and it never pings a member that it considers failed. */
 static void object(struct node *node, struct swim *swim, uint32_t to) {
     struct swim_message objection = {
         .prober = to, .target = swim->self, .count = 1}; /* an ack that belongs to no probe */

@@ -19,7 +19,7 @@ const struct parameter swim_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct swim_params, timeout, "300ms", 1e-6, 3600,
                              "How long a member waits for a reply before it asks others to ping for it."),
     SPACELIKE_PARAM_COUNT(struct swim_params, indirect, "3", 0, SWIM_MOST_HELPERS,
-                          "Members that are asked to ping for another one."),
+                          "Number of members that are asked for an indirect ping."),
     SPACELIKE_PARAM_CHOICE(struct swim_params, target, "round_robin", targets, target_meanings,
                            "Which member is probed next."),
     SPACELIKE_PARAM_COUNT(struct swim_params, suspicion, "3", 0, 100,
@@ -30,26 +30,27 @@ const struct parameter swim_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct swim_params, spread, "3", 1, 100,
                           "Each member sends each news item this many times log2(n)."),
     SPACELIKE_PARAM_COUNT(struct swim_params, reconnect, "30", 0, 1000000,
-                          "Periods between two calls of the group to a member that was declared failed; a member that "
-                          "is alone calls any other (Serf). 0: never (SWIM)."),
-    SPACELIKE_PARAM_COUNT(struct swim_params, members, "0", 0, 1000000,
-                          "Members at the start: the first nodes; the others wait to be added. 0: all nodes."),
+                          "Periods between the group's attempts to reconnect to a member that was declared failed; a "
+                          "member that is alone tries any other (Serf). 0: never (SWIM)."),
+    SPACELIKE_PARAM_COUNT(
+        struct swim_params, members, "0", 0, 1000000,
+        "Number of members at the start. They are the first nodes; the others wait to be added. 0: all nodes."),
     SPACELIKE_PARAM_FLAG(struct swim_params, aligned, "false",
-                         "Members that start at the same time also probe at the same time, as in analyses; otherwise, "
-                         "each at a random time."),
+                         "Members that start at the same time also probe at the same time, as theoretical analyses "
+                         "assume; otherwise, each starts at a random time."),
     SPACELIKE_PARAM_FLAG(struct swim_params, buddy, "true",
-                         "A member that calls one it suspects tells it so (Lifeguard's buddy system)."),
+                         "A member that calls a suspect tells it about the suspicion (Lifeguard's buddy system)."),
     SPACELIKE_PARAM_COUNT(struct swim_params, awareness, "0", 0, 100,
                           "A member whose own probes fail makes its period and timeout longer, up to this many times "
                           "(Lifeguard's local health: 8); 0 or 1: never."),
     SPACELIKE_PARAM_COUNT(struct swim_params, confirmations, "0", 0, SWIM_MOST_CONFIRMATIONS,
-                          "Other members that have to share a suspicion until its time is down to the usual value "
-                          "(Lifeguard: 3); 0: the time is always the usual one."),
-    SPACELIKE_PARAM_COUNT(struct swim_params, first_doubt, "6", 1, 100,
-                          "With confirmations: the time of a suspicion that nobody shares, as a multiple of the usual "
-                          "time (Lifeguard: 6)."),
+                          "Number of other members that must confirm a suspicion to shorten it to the usual length "
+                          "(Lifeguard: 3); 0: it always has the usual length."),
+    SPACELIKE_PARAM_COUNT(
+        struct swim_params, first_doubt, "6", 1, 100,
+        "With confirmations: length of an unconfirmed suspicion, as a multiple of the usual length (Lifeguard: 6)."),
     SPACELIKE_PARAM_CHOICE(struct swim_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule of the protocol, to see what it is good for."),
+                           "Breaks one rule of the protocol, to show why the rule is needed."),
     {.name = NULL},
 };
 
@@ -87,8 +88,8 @@ const struct boundary swim_boundaries[] = {
 
 const char *const swim_promises[] = {"suspicion", "buddy", NULL};
 
-/* A live member is likely to be heard in time, but that is not certain: the shorter the suspicion, the less likely
- * (SWIM 4.2). */
+/* A live member will probably refute a suspicion in time, but not certainly: the shorter the suspicion, the lower the
+ * chance (SWIM 4.2). */
 bool swim_claim_stands(const struct claim *claim, const void *given, size_t nodes) {
     const struct swim_params *params = given;
     (void)nodes;

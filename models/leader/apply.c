@@ -69,10 +69,10 @@ void leader_begin_expiry(struct node *node, struct leader_node *ld) {
                                               leader_params(node)->max_clock_drift_ppm));
 }
 
-/* A key expires by an entry in the log, like any other change: followers do not decide this themselves. */
+/* Expiry is a log entry like any other change, so followers never expire keys on their own. */
 void leader_expire(struct node *node, struct leader_node *ld) {
     struct request operation;
-    sim_time wait = leader_params(node)->heartbeat; /* during a switch, when the log must stop growing */
+    sim_time wait = leader_params(node)->heartbeat; /* retry interval during a switch, when the log must stop growing */
     bool has_expired = false;
     while (!ld->is_switching && stored_expire(node, &ld->expiries, &ld->state.values, &operation, &wait)) {
         struct leader_entry entry = {.epoch = ld->epoch,

@@ -41,7 +41,7 @@ static uint32_t copies_wanted(const struct node *node, struct leader_node *ld) {
 
 void leader_advance_commit(struct node *node, struct leader_node *ld) {
     uint64_t index = copied_to(ld, copies_wanted(node, ld));
-    assert(index <= ld->log.durable); /* a leader never commits what it may lose itself */
+    assert(index <= ld->log.durable); /* a leader never commits entries that it could lose itself */
     if (index > ld->commit_index && index >= ld->epoch_start) {
         ld->commit_index = index;
         if (leader_is_safe(leader_params(node), node_count(node))) {

@@ -1,8 +1,8 @@
-/* The failure detector: a follower that hears no leader for a random time suspects that it has failed.
+/* The failure detector: a follower that hears nothing from the leader for a random time suspects that it has failed.
  *
- * With a quorum, it asks the others whether they have also lost the leader, and then for their votes. A majority must
- * agree that the leader is gone. Each node votes once per epoch, and only for a node whose log is not behind its own.
- * Without a quorum, the follower makes itself the leader, as a script or a simple monitor does. */
+ * With a quorum, the follower asks the others whether they have also lost the leader, and then asks for their votes. A
+ * majority must agree that the leader is gone. Each node votes once per epoch, and only for a node whose log is not
+ * behind its own. Without a quorum, the follower promotes itself, as a script or a simple monitor does. */
 #include "models/consensus/ballot.h"
 #include "models/leader/leader.h"
 
@@ -68,8 +68,8 @@ void leader_stand(struct node *node, struct leader_node *ld, bool is_handed_over
     leader_count_own_vote(node, ld);
 }
 
-/* A failover fails for all followers of the lost leader alike, so they draw the same number, derived from the system
- * and the leader's epoch. A leader that comes back meanwhile continues to lead. */
+/* A failover either fails for all followers of the lost leader or for none, so they all draw the same number, derived
+ * from the system and the leader's epoch. A leader that comes back meanwhile continues to lead. */
 static bool awaits_repair(struct node *node, struct leader_node *ld) {
     enum { BILLION = 1000000000 };
     const struct leader_params *params = leader_params(node);

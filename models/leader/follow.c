@@ -30,7 +30,7 @@ static void keep_entries(struct node *node, struct leader_node *ld, const struct
         leader_append(node, ld, &ship->entries[i]);
     }
     uint64_t end = ship->prev_index + ship->count;
-    /* Raft 5.3: now the log is the leader's up to the last entry of the message. */
+    /* Raft 5.3: the log now matches the leader's up to the last entry of the message. */
     assert(ship->count == 0 || leader_epoch_at(ld, end) == ship->entries[ship->count - 1].epoch);
     ld->verified_index = end > ld->verified_index ? end : ld->verified_index;
 }
@@ -51,8 +51,8 @@ static void follow_commit(struct node *node, struct leader_node *ld, const struc
     }
 }
 
-/* Where the logs may match: before the first entry that the follower lacks, or before all entries of the conflicting
- * epoch (Raft 5.3). */
+/* Returns an index at which the logs may match: just before the first missing entry, or before all entries of the
+ * conflicting epoch (Raft 5.3). */
 static uint64_t match_hint(const struct leader_node *ld, const struct leader_ship *ship) {
     if (ship->prev_index > ld->log.count) {
         return ld->log.count;
@@ -116,7 +116,7 @@ void leader_forget_early(struct node *node, struct leader_node *ld) {
 
 /* ---- Messages from a leader ---- */
 
-/* False if the message comes from a former leader, or from a second one of this epoch. */
+/* Returns false if the message comes from a former leader, or from a second leader of this epoch. */
 static bool heed(struct node *node, struct leader_node *ld, const struct message *message) {
     const struct leader_ship *ship = message->body;
     if (ship->epoch < ld->epoch) { /* fences off a former leader: the reply tells it the newer epoch */

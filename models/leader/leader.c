@@ -1,4 +1,4 @@
-/* The model's table: messages, timers, and the handlers that the simulator calls. */
+/* The model definition: messages, timers, and the handlers that the simulator calls. */
 #include "models/leader/leader.h"
 
 const struct leader_params *leader_params(const struct node *node) {
@@ -48,7 +48,7 @@ static void recover(struct node *node, void *state) {
         ld->voted_for = NODE_NONE;
         leader_save_epoch(node, ld);
     }
-    /* It may have acknowledged a message right before the crash, and a lease may rely on that. */
+    /* The node may have acknowledged a message just before the crash, and the leader's lease may rely on that. */
     ld->has_heard = true;
     ld->last_led_epoch = ld->epoch;
     ld->heard_at = node_monotonic(node);
@@ -87,7 +87,7 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
         leader_expire(node, ld);
         break;
     default:
-        ld->is_switching = false; /* the successor does not catch up */
+        ld->is_switching = false; /* the successor did not catch up in time */
     }
 }
 
@@ -144,16 +144,16 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
     return true;
 }
 
-/* ---- The table ----------------------------------------------------------------------------------------------- */
+/* ---- Model definition ---------------------------------------------------------------------------------------- */
 
 static const struct message_type messages[] = {
     [LEADER_SHIP] = {"leader.ship", "entries of the log, or none as a heartbeat"},
     [LEADER_SHIP_REPLY] = {"leader.ship_reply", "how far the log matches and is on disk"},
-    [LEADER_SUSPECT] = {"leader.suspect", "do you miss the leader, too?"},
+    [LEADER_SUSPECT] = {"leader.suspect", "have you lost contact with the leader, too?"},
     [LEADER_SUSPECT_REPLY] = {"leader.suspect_reply", "yes or no"},
     [LEADER_VOTE] = {"leader.vote", "a candidate asks for a vote"},
     [LEADER_VOTE_REPLY] = {"leader.vote_reply", "the vote, on disk, or a refusal"},
-    [LEADER_HAND_OVER] = {"leader.hand_over", "a leader asks its successor to stand"},
+    [LEADER_HAND_OVER] = {"leader.hand_over", "a leader asks its successor to start an election"},
     {NULL, NULL},
 };
 

@@ -1,7 +1,7 @@
 /* The state of a node of a single-leader store, its messages, and the functions that the files of this folder share.
  *
- * One node, the leader, takes all writes, puts them into a log and ships it to the others, the followers. When the
- * leader is gone, a failure detector makes a follower the next one. README.md says what is modelled and what is not. */
+ * One node, the leader, accepts all writes, appends them to a log and ships the log to the followers. When the leader
+ * fails, a failure detector promotes a follower. README.md says what is modelled and what is not. */
 #ifndef MODELS_LEADER_LEADER_H
 #define MODELS_LEADER_LEADER_H
 
@@ -30,12 +30,12 @@ struct leader_params {
     bool fencing;
     int64_t max_clock_drift_ppm;
     int64_t batch;
-    int32_t bug;                /* enum leader_bug */
-    sim_time semi_sync_timeout; /* semi_sync: longest wait of a write for its copies before the leader continues without
-                                   them; 0: no limit */
-    int32_t planned_switch;     /* enum leader_switch */
-    double failover_failure;    /* probability that a failover fails */
-    sim_time failover_repair;   /* time until it is repaired */
+    int32_t bug; /* enum leader_bug */
+    /* semi_sync: how long a write waits for its copies before the leader continues without them; 0: no limit. */
+    sim_time semi_sync_timeout;
+    int32_t planned_switch;   /* enum leader_switch */
+    double failover_failure;  /* probability that a failover fails */
+    sim_time failover_repair; /* time until a failed failover is repaired */
 };
 
 enum { LEADER_TIMER_FAILOVER, LEADER_TIMER_HEARTBEAT, LEADER_TIMER_COPIES, LEADER_TIMER_SWITCH, LEADER_TIMER_EXPIRY };
@@ -55,7 +55,7 @@ struct leader_entry {
     uint32_t value_bytes;
     uint16_t kind;            /* enum operation_kind; OP_KIND_COUNT: a no-op that begins a leader's epoch */
     uint8_t compares_version; /* `expected` is the key's version */
-    uint8_t has_lifetime;     /* else the entry ends here, on disk and on the wire */
+    uint8_t has_lifetime;     /* if 0, the entry ends here, on disk and on the wire */
     sim_time lifetime;
 };
 
@@ -71,16 +71,17 @@ enum {
     LEADER_HAND_OVER
 };
 
-/* Sizes on the wire: a header (length, type, both ends, epoch), 8 bytes for each further number, and the overhead of
- * an entry besides the bytes that its value represents. */
+/* Sizes on the wire: the header (length, type, sender, receiver, epoch), each further number, and the overhead of an
+ * entry in addition to its value. */
 enum { LEADER_HEADER_BYTES = 24, LEADER_NUMBER_BYTES = 8, LEADER_ENTRY_BYTES = 48 };
 
 struct leader_ship {
     uint64_t epoch;
     uint64_t prev_index, prev_epoch; /* position of the entry before the first one sent */
     uint64_t commit_index;
-    sim_time sent_at; /* on the leader's clock; the reply returns it, and leases count from it. -1: no reply wanted */
-    sim_time echo;    /* on the receiver's clock: everything committed by then is known here; -1: never */
+    /* Send time on the leader's clock; the reply returns it, and leases start from it; -1: no reply wanted. */
+    sim_time sent_at;
+    sim_time echo; /* a time on the receiver's clock: commit_index covers everything committed by then; -1: none */
     uint64_t count;
     struct leader_entry entries[];
 };
@@ -88,18 +89,20 @@ struct leader_ship {
 struct leader_ship_reply {
     uint64_t epoch;
     uint64_t is_matching; /* the follower has the entry at prev_index */
-    uint64_t match_index; /* if it matches: equal to the leader's and on disk up to here; else the log's last index */
-    uint64_t received;    /* if it matches: equal to the leader's up to here, on disk or not */
-    uint64_t count;       /* number of entries in the message that this replies to */
-    sim_time sent_at;     /* copied from that message; -1: this only reports progress of the disk */
-    sim_time asked_at;    /* on the sender's clock */
+    /* On a match: last index that is durable and equal to the leader's; otherwise the log's last index. */
+    uint64_t match_index;
+    uint64_t received; /* on a match: last index that equals the leader's, durable or not */
+    uint64_t count;    /* number of entries in the message that this replies to */
+    sim_time sent_at;  /* copied from that message; -1: this reply only reports that more is durable */
+    sim_time asked_at; /* on the sender's clock */
 };
 
 /* LEADER_SUSPECT asks whether others have also lost the leader; LEADER_VOTE asks for a vote in `epoch`. */
 struct leader_vote {
     uint64_t epoch;
     uint64_t last_index, last_epoch;
-    /* The leader itself requested this, so voters need not have lost contact; one bit of the header. */
+    /* The leader asked for this election, so nodes may vote although they still hear from it. One bit of the header on
+     * the wire. */
     uint64_t is_handed_over;
 };
 
@@ -108,7 +111,7 @@ struct leader_hand_over { /* from a leader to its successor, in a planned switch
 };
 
 struct leader_vote_reply {
-    uint64_t epoch; /* in a grant: the epoch asked for; in a refusal: the sender's */
+    uint64_t epoch; /* if granted, the requested epoch; if refused, the sender's epoch */
     uint64_t is_granted;
 };
 
@@ -119,26 +122,27 @@ enum leader_role {
     LEADER_SUSPECTING, /* asks whether others have also lost the leader; appears to them as a follower */
     LEADER_CANDIDATE,
     LEADER_LEADER,
-    LEADER_HALTED /* a disk write failed: silent until the restart */
+    LEADER_HALTED /* a disk write failed, so the node is silent until it restarts */
 };
 
-struct leader_peer {      /* in the order of node_peer, this node included */
+struct leader_peer {      /* one per node, in the order of node_peer, including this node */
     uint64_t next_index;  /* next entry to send */
-    uint64_t match_index; /* on its disk up to here */
-    uint64_t base_index;  /* the logs match up to here, or may: messages without entries refer to this index */
-    uint64_t received;    /* it has reported receiving up to here, on disk or not */
+    uint64_t match_index; /* the peer's log is durable up to this index */
+    uint64_t base_index;  /* last index known or assumed to match; messages without entries refer to it */
+    uint64_t received;    /* last index that the peer has reported receiving, durable or not */
     uint64_t told_commit;
     bool is_probing;       /* it rejected a message: no entries are sent until the matching index is known */
     uint32_t tries;        /* retransmissions since it last received new entries */
-    sim_time reshipped_at; /* on the leader's clock: refusals of messages sent before this are ignored */
-    sim_time resent_at;    /* on the leader's clock: the newest of these attempts */
-    uint64_t sent_before;  /* the last index that had been sent by then */
-    sim_time quiet_since;  /* on the leader's clock: when it last received more, or was last sent something again */
-    sim_time round_trip; /* recent time to a reply for messages with entries, including ports and links; 0: not measured
-                            yet */
-    sim_time acked_sent_at;         /* on the leader's clock: when it sent the newest message that this peer answered */
-    sim_time answered_at, heard_at; /* likewise, for messages with entries, and for those without */
-    sim_time asked_at;              /* on the peer's clock: when it sent its newest reply; -1: none */
+    sim_time reshipped_at; /* refusals of messages sent before this time are ignored; on the leader's clock */
+    sim_time resent_at;    /* time of the last retransmission, on the leader's clock */
+    uint64_t sent_before;  /* the last index that had been sent before that retransmission */
+    sim_time quiet_since;  /* time of the peer's last progress, or of the last retransmission, on the leader's clock */
+    /* Recent round trip of messages with entries, including time in ports and links; 0: not measured yet. */
+    sim_time round_trip;
+    sim_time acked_sent_at; /* send time of the newest message that the peer has replied to, on the leader's clock */
+    /* Like acked_sent_at, but only for messages with entries, and only for those without. */
+    sim_time answered_at, heard_at;
+    sim_time asked_at; /* when the peer sent its newest reply, on the peer's clock; -1: none */
     bool has_granted;
 };
 
@@ -149,7 +153,7 @@ struct leader_waiter {
 };
 
 struct leader_node {
-    /* Mirrors of the disk. */
+    /* In-memory copies of the state on disk. */
     uint64_t epoch;
     node_id voted_for; /* vote in this epoch, or NODE_NONE */
     disk_ticket epoch_ticket;
@@ -162,7 +166,7 @@ struct leader_node {
     bool has_heard;
     sim_time heard_at;       /* when it last heard from a leader, on this node's clock */
     uint64_t last_led_epoch; /* the newest epoch whose leader it knew; 0: none */
-    uint64_t repaired_epoch; /* the failover from that epoch's leader failed, and this node waited for its repair */
+    uint64_t repaired_epoch; /* the last epoch whose failover failed and whose repair this node has waited for */
 
     bool has_matched;           /* at a follower: it knows an index where its log matches the leader's */
     uint64_t verified_index;    /* at a follower: its log equals the leader's up to here */
@@ -170,7 +174,7 @@ struct leader_node {
     struct leader_ship **early; /* at a follower: messages that overtook those before them */
     uint32_t early_count;
     uint64_t commit_index, applied_index;
-    sim_time fresh_at; /* on this node's clock: everything committed by then is applied; -1: never */
+    sim_time fresh_at; /* everything committed by this time is applied; on this node's clock; -1: never */
     struct stored_state state;
     struct stored_watches watches;
     struct stored_expiries expiries; /* at a leader */
@@ -178,13 +182,14 @@ struct leader_node {
 
     struct leader_peer *peers;
     uint32_t peer_count, self;
-    struct leader_ship *outbox;    /* room for a full batch */
-    sim_time led_since;            /* on this node's clock */
-    sim_time backed_since;         /* on this node's clock: when a majority had replied in this epoch; -1: not yet */
-    bool has_fallen_back;          /* it fell back to asynchronous replication, because copies took too long */
-    bool is_switching;             /* handing over to `successor`: no new writes until that node leads */
-    uint32_t successor;            /* index into the peers */
-    sim_time handed_over_at;       /* on this node's clock: others may lead from then on; SIM_NEVER: not handed over */
+    struct leader_ship *outbox; /* room for a full batch */
+    sim_time led_since;         /* on this node's clock */
+    sim_time backed_since;      /* when a majority first replied in this epoch, on this node's clock; -1: not yet */
+    bool has_fallen_back;       /* it fell back to asynchronous replication, because copies took too long */
+    bool is_switching;          /* handing over to `successor`: no new writes until that node leads */
+    uint32_t successor;         /* index into the peers */
+    /* When this node handed over, on its clock; others may lead from then on; SIM_NEVER: it has not. */
+    sim_time handed_over_at;
     uint64_t epoch_start;          /* index of the entry that begins this leader's epoch */
     struct leader_waiter *waiters; /* a ring: unanswered operations in the log, by index */
     uint32_t waiter_head, waiter_count, waiter_capacity;
@@ -196,8 +201,8 @@ bool leader_has_bug(const struct node *node, enum leader_bug bug);
 uint32_t leader_copies(const struct leader_params *params, size_t nodes);
 
 /* ---- parameters.c ---- */
-/* Whether acknowledged writes survive every failover, because each possible successor has them. Only then are they
- * called committed. */
+/* Whether acknowledged writes survive every failover, because each possible successor has them. Only then does the
+ * model report them as committed. */
 bool leader_is_safe(const struct leader_params *params, size_t nodes);
 const char *leader_check_params(const void *params, size_t nodes);
 const char *leader_advise(const void *params, size_t nodes);
@@ -214,8 +219,8 @@ void leader_become_candidate(struct node *node, struct leader_node *ld);
 void leader_become_leader(struct node *node, struct leader_node *ld);
 void leader_become_halted(struct node *node, struct leader_node *ld);
 void leader_save_epoch(struct node *node, struct leader_node *ld);
-/* The time, on this node's clock, until which no other node can serve, because enough others have recently acknowledged
- * a message. It may be in the past; SIM_NEVER if no other node is ever promoted. */
+/* Returns the time, on this node's clock, until which no other node can serve as leader, because enough nodes have
+ * recently acknowledged a message. The time may be in the past. It is SIM_NEVER if no other node is ever promoted. */
 sim_time leader_is_alone_until(const struct node *node, const struct leader_node *ld);
 /* Fencing: whether the leader may serve. */
 bool leader_has_lease(const struct node *node, const struct leader_node *ld);
@@ -227,21 +232,22 @@ void leader_arm_failover(struct node *node, bool is_first_boot);
 void leader_failover_timeout(struct node *node, struct leader_node *ld);
 void leader_on_ballot(struct node *node, struct leader_node *ld, const struct message *message);
 void leader_on_ballot_reply(struct node *node, struct leader_node *ld, const struct message *message);
-void leader_count_own_vote(struct node *node, struct leader_node *ld); /* once it is durable */
+void leader_count_own_vote(struct node *node, struct leader_node *ld); /* called once the vote is durable */
 void leader_stand(struct node *node, struct leader_node *ld, bool is_handed_over);
 
 /* ---- ship.c: the leader's side of log shipping ---- */
 void leader_ship(struct node *node, struct leader_node *ld, bool is_heartbeat);
 void leader_heartbeat(struct node *node, struct leader_node *ld);
 void leader_on_ship_reply(struct node *node, struct leader_node *ld, const struct message *message);
-void leader_tell_commit(struct node *node, struct leader_node *ld); /* to the followers that have not heard of it */
+/* Sends the commit index to the followers that lack it. */
+void leader_tell_commit(struct node *node, struct leader_node *ld);
 
 /* ---- commit.c: what a write waits for ---- */
 
-/* Inserts a value into `count` sorted ones, in descending order; there must be room for one more. */
+/* Inserts a value into an array of `count` values in descending order. The array must have room for one more. */
 void leader_sort_in(int64_t *sorted, uint32_t count, int64_t value);
 void leader_advance_commit(struct node *node, struct leader_node *ld);
-void leader_await_copies(struct node *node, struct leader_node *ld); /* for semi_sync_timeout at most */
+void leader_await_copies(struct node *node, struct leader_node *ld); /* waits at most semi_sync_timeout */
 void leader_copies_timeout(struct node *node, struct leader_node *ld);
 
 /* ---- switchover.c: a planned switch to another leader ---- */
@@ -264,8 +270,8 @@ void leader_rebuild(struct node *node, struct leader_node *ld, uint64_t index);
 /* ---- request.c: clients ---- */
 void leader_on_request(struct node *node, struct leader_node *ld, const struct request *request);
 void leader_answer(struct node *node, struct leader_node *ld, uint64_t index, struct reply reply);
-void leader_release_watches(struct node *node, struct leader_node *ld); /* their clients must go elsewhere */
-void leader_drop_waiters(struct node *node, struct leader_node *ld);    /* their outcome is unknown */
+void leader_release_watches(struct node *node, struct leader_node *ld); /* the watching clients must use another node */
+void leader_drop_waiters(struct node *node, struct leader_node *ld);    /* the outcome of their operations is unknown */
 /* When the oldest wait began, on this node's clock. */
 sim_time leader_oldest_wait(const struct node *node, const struct leader_node *ld);
 
@@ -278,7 +284,7 @@ void leader_recover_log(struct node *node, struct leader_node *ld);
 bool leader_log_synced(const struct node *node, struct leader_node *ld); /* true if more of it is durable now */
 uint64_t leader_entry_hash(const struct leader_entry *entry);
 
-/* ---- store.c, session.c ---- */
+/* ---- leader.c ---- */
 extern const struct model leader_model;
 
 #endif

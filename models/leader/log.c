@@ -40,7 +40,7 @@ void leader_truncate(struct node *node, struct leader_node *ld, uint64_t last) {
     node_probe(node, PROBE_TRUNCATE, last + 1, 0, 0);
     ld->truncated += ld->log.count - last;
     durable_log_truncate(node, &ld->log, last + 1);
-    if (ld->applied_index > last) { /* it had applied entries whose commit did not last */
+    if (ld->applied_index > last) { /* the node had applied entries that a failover has since discarded */
         leader_rebuild(node, ld, last);
     }
 }

@@ -9,12 +9,13 @@ static const char *const replication_meanings[] = {"the leader alone", "the lead
 static const char *const read_choices[] = {"leader", "any", "bounded", "session", NULL};
 static const char *const read_meanings[] = {
     "at the leader only", "at any node, from what it has applied",
-    "at any node that certainly has everything that was committed `staleness_bound` ago",
-    "at any node that has what the client's session wrote and read; clients keep a token of it", NULL};
+    "at any node that is sure to have everything that was committed `staleness_bound` ago",
+    "at any node that has what the client's session wrote and read; clients track this with a token", NULL};
 static const char *const failover_choices[] = {"never", "detector", "quorum", NULL};
 static const char *const failover_meanings[] = {
-    "only the first node can lead", "a follower that misses the leader for failover_timeout makes itself the leader",
-    "a majority must miss the leader too, and elects a successor that is not lagging", NULL};
+    "only the first node can lead",
+    "a follower that hears nothing from the leader for failover_timeout promotes itself",
+    "a majority must also have lost contact with the leader, and elects a successor that is not lagging", NULL};
 static const char *const switch_choices[] = {"catch_up", "at_once", NULL};
 static const char *const switch_meanings[] = {
     "it stops taking writes, and hands over when its successor has everything",
@@ -23,7 +24,7 @@ static const char *const bug_choices[] = {"none", "S01", "S02", NULL};
 static const char *const bug_meanings[] = {
     "the protocol as described",
     "the leader acknowledges a write before any follower has it, whatever `replication` says",
-    "a follower makes itself the leader without a quorum, whatever `failover` says, in the next epoch", NULL};
+    "a follower makes itself leader of the next epoch without a quorum, whatever `failover` says", NULL};
 
 /* Defaults of products: MongoDB Manual, Replica Set Elections, mongodb.com/docs/manual/core/replica-set-elections;
  * MySQL 8.4, Configuring Semisynchronous Replication,
@@ -42,26 +43,25 @@ const struct parameter leader_parameters[] = {
                            "How a follower becomes leader when the leader has failed."),
     SPACELIKE_PARAM_DURATION_RANGE(
         struct leader_params, failover_timeout, "300ms", "600ms", 1e-6, 3600,
-        "Time without a message of the leader after which a follower suspects it; drawn again "
-        "each time. MongoDB: 10 s, so that a new primary takes up to 12 s in the median."),
+        "Time without a message from the leader after which a follower suspects it; drawn again each time. MongoDB: 10 "
+        "s, so the median time to a new primary is at most 12 s."),
     SPACELIKE_PARAM_DURATION(struct leader_params, heartbeat, "50ms", 1e-6, 3600,
-                             "Longest time between two messages of the leader to a follower. MongoDB: 2 s."),
-    SPACELIKE_PARAM_FLAG(
-        struct leader_params, fencing, "true",
-        "Whether a leader serves only while no successor can: while a majority has replied to it within "
-        "the shortest failover_timeout. With detector, a successor waits that long before it serves. "
-        "An unfenced leader serves until it hears of its successor."),
+                             "Longest time between two messages from the leader to a follower. MongoDB: 2 s."),
+    SPACELIKE_PARAM_FLAG(struct leader_params, fencing, "true",
+                         "Whether a leader serves only while no successor can. This requires replies from a majority "
+                         "within the shortest failover_timeout. With detector, a successor waits that long before it "
+                         "serves. An unfenced leader serves until it hears of its successor."),
     SPACELIKE_PARAM_COUNT(struct leader_params, max_clock_drift_ppm, "500", 0, 100000,
-                          "Greatest error of a clock's rate, in parts per million, with which fencing still works."),
-    SPACELIKE_PARAM_COUNT(struct leader_params, batch, "64", 1, 4096, "Most log entries in one message."),
+                          "Greatest clock drift, in parts per million, at which fencing still works."),
+    SPACELIKE_PARAM_COUNT(struct leader_params, batch, "64", 1, 4096, "Maximum number of log entries in one message."),
     SPACELIKE_PARAM_DURATION(
         struct leader_params, semi_sync_timeout, "0s", 0, 3600,
-        "With semi_sync: longest wait of a write for its copies. After it, the leader replicates as with async until "
+        "With semi_sync: how long a write waits for its copies. After that, the leader replicates as with async until "
         "enough followers have caught up (MySQL: `rpl_semi_sync_source_timeout`, 10 s). 0s: no limit."),
     SPACELIKE_PARAM_CHOICE(struct leader_params, planned_switch, "catch_up", switch_choices, switch_meanings,
                            "What a leader does when an operator asks it to hand over (transfer-leader)."),
     SPACELIKE_PARAM_CHOICE(struct leader_params, bug, "none", bug_choices, bug_meanings,
-                           "A rule to break on purpose, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     SPACELIKE_PARAM_SHARE(
         struct leader_params, failover_failure, "0", 0, 0,
         "Probability that a failover fails, so that no follower takes over before `failover_repair`."),
@@ -73,7 +73,7 @@ const struct parameter leader_parameters[] = {
 const char *const leader_promises[] = {"replication", "copies", "semi_sync_timeout", "reads", "failover",
                                        "fencing",     NULL};
 
-/* The largest number of nodes that a majority can lack. */
+/* Returns the largest number of nodes that can be outside a majority. */
 static size_t missing_of_majority(size_t nodes) {
     return nodes - (nodes / 2 + 1);
 }
@@ -100,10 +100,10 @@ static bool has_everyone(const struct leader_params *params, size_t nodes) {
     return sure_copies(params, nodes) + 1 >= nodes;
 }
 
-/* The nodes that have a write and those that choose a successor must overlap (Howard, Malkhi and Spiegelman,
- * Flexible Paxos, 2016). A majority votes only for a node whose log is not behind its own. One of the voters has the
- * write if the leader and the copies together outnumber the nodes that a majority can lack. A node that promotes
- * itself without votes has the write only if all nodes have it. */
+/* The nodes that have a write and those that choose a successor must overlap (Howard, Malkhi and Spiegelman, Flexible
+ * Paxos, 2016). A majority votes only for a node whose log is not behind its own. One of the voters has the write if
+ * the leader and its copies together outnumber the nodes outside a majority. A node that promotes itself without votes
+ * is sure to have the write only if all nodes have it. */
 bool leader_is_safe(const struct leader_params *params, size_t nodes) {
     switch ((enum leader_failover)params->failover) {
     case LEADER_QUORUM:
@@ -119,7 +119,7 @@ bool leader_is_safe(const struct leader_params *params, size_t nodes) {
 #define HONEST_FAULTS SPACELIKE_BENIGN_FAULTS " transfer-leader"
 #define NO_BUG "bug is not none"
 #define UNSAFE                                                                                                         \
-    NO_BUG "; or failover is quorum with fewer copies than a majority may lack (nodes - majority); or detector with "  \
+    NO_BUG "; or failover is quorum with fewer copies than nodes - majority; or detector with "                        \
            "fewer than all (nodes - 1); or semi_sync_timeout is set and failover is not never"
 #define UNFENCED "fencing is off, failover is not never, and copies are fewer than all"
 
@@ -147,15 +147,17 @@ const struct claim leader_claims[] = {
 };
 
 const struct boundary leader_boundaries[] = {
-    {"no-lost-writes", "crash partition", "replication=async", "What only the leader has is gone with it."},
+    {"no-lost-writes", "crash partition", "replication=async",
+     "Writes that only the leader has are lost when it fails."},
     {"no-lost-writes", "crash partition", "replication=semi_sync copies=1",
      "With five nodes, a majority can lack a write that the leader and one follower have."},
     {"no-lost-writes", "partition", "failover=detector",
-     "A follower that misses the leader takes over, although another one has more writes."},
+     "A follower that loses contact with the leader takes over, although another one has more writes."},
     {"linearizable", "partition", "fencing=false", "A leader that was replaced answers reads."},
     {"linearizable", "partition", "reads=any", "Followers lag."},
     {"linearizable", "partition", "reads=bounded", "Followers lag, if only a little."},
-    {"linearizable", "partition", "reads=session", "A token names what its own session saw, not the writes of others."},
+    {"linearizable", "partition", "reads=session",
+     "A token covers only what its own session saw, not the writes of others."},
     {"read-your-writes", "partition", "reads=any", "A follower lacks the client's own write."},
     {"monotonic-reads", "partition", "reads=any", "The next follower lags more than the last one."},
     {"monotonic-writes", "partition", "reads=any",
@@ -165,12 +167,12 @@ const struct boundary leader_boundaries[] = {
     {"leader-completeness", "lying-sync crash", NULL, "A copy that counts as durable is lost in a crash."},
     {"leader-completeness", "lose-disk", NULL, "A node that lost its log votes for one that lacks a write."},
     {"leader-completeness", "corrupt-disk crash", NULL,
-     "A log that ends at an unreadable entry lacks committed ones behind it."},
+     "A log that ends at an unreadable entry lacks the committed entries after it."},
     {"log-matching", "lose-disk", NULL, "A node that lost its epoch leads again in an epoch that already has entries."},
     {"linearizable", "clock-drift partition", NULL,
      "With a slow clock, a leader believes that no successor can be promoted yet."},
     {"progress", NULL, "failover_timeout=[\"2ms\",\"4ms\"] heartbeat=\"1ms\"",
-     "The next candidate stands before the votes for the last one have arrived."},
+     "The next election begins before the votes of the previous one have arrived."},
     {NULL, NULL, NULL, NULL},
 };
 
@@ -187,11 +189,12 @@ bool leader_claim_stands(const struct claim *claim, const void *given, size_t no
     static const char *const sessions[] = {"read-your-writes", "monotonic-reads", "monotonic-writes",
                                            "writes-follow-reads", NULL};
     const struct leader_params *params = given;
-    /* A successor serves no client before every required follower has its first entry. If that means all nodes, its
-     * predecessor is one of them, and has stepped down. */
+    /* A successor serves no client until every required follower has its first entry. If all nodes are required, they
+     * include the predecessor, which must then have stepped down. */
     bool is_fenced = params->fencing || params->failover == LEADER_NEVER || has_everyone(params, nodes);
     bool is_one = params->reads == LEADER_READS_LEADER && is_fenced;
-    if (is_one_of(claim->check, led)) { /* after a failed failover, no leader copies or removes anything */
+    /* After a failed failover, there is no leader to replicate or remove anything. */
+    if (is_one_of(claim->check, led)) {
         return params->failover_failure <= 0;
     }
     if (is_one_of(claim->check, always)) {
@@ -212,10 +215,10 @@ const char *leader_advise(const void *given, size_t nodes) {
         return NULL;
     }
     if (params->fencing) {
-        return "a majority of two nodes is both, and the fence needs one: while either is down, neither serves";
+        return "fencing needs a majority, which with two nodes means both: while either is down, neither serves";
     }
     return params->failover == LEADER_QUORUM
-               ? "a majority of two nodes is both: when the leader fails, the other one is not promoted"
+               ? "with two nodes, a majority means both: when the leader fails, the other one is not promoted"
                : NULL;
 }
 
@@ -225,7 +228,7 @@ const char *leader_check_params(const void *given, size_t nodes) {
         return "at most 64 nodes";
     }
     if (params->replication == LEADER_SEMI_SYNC && (size_t)params->copies >= nodes) {
-        return "copies must be fewer than the nodes: the leader's own is not counted";
+        return "copies must be fewer than the nodes: the leader's own copy is not counted";
     }
     if (params->heartbeat >= params->failover_timeout[0]) {
         return "heartbeat must be shorter than failover_timeout, or followers suspect a live leader";

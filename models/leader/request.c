@@ -24,7 +24,7 @@ void leader_release_watches(struct node *node, struct leader_node *ld) {
     stored_release(node, &ld->watches, elsewhere);
 }
 
-/* Whether this node may serve a read from its applied state: a follower, or, where any node may serve reads, a
+/* Whether this node may serve a read from its applied state. The node is a follower or, if any node may serve reads, a
  * leader that has no lease yet. */
 static bool may_read(const struct node *node, const struct leader_node *ld, const struct request *request) {
     const struct leader_params *params = leader_params(node);
@@ -96,7 +96,7 @@ sim_time leader_oldest_wait(const struct node *node, const struct leader_node *l
 
 void leader_answer(struct node *node, struct leader_node *ld, uint64_t index, struct reply reply) {
     if (ld->waiter_count == 0 || waiter_at(ld, 0)->index != index) {
-        return; /* from an earlier epoch: no client waits here */
+        return; /* the entry is from an earlier epoch, so no client waits for it here */
     }
     reply.token = leader_params(node)->reads == LEADER_READS_SESSION && reply.status == REPLY_OK ? index : 0;
     node_reply(node, &waiter_at(ld, 0)->request, reply);
@@ -111,8 +111,8 @@ void leader_drop_waiters(struct node *node, struct leader_node *ld) {
     ld->waiter_count = 0;
 }
 
-/* A retry gets the reply of its first attempt, or takes its place in the queue. Failing to recognise a retry costs
- * only a second entry: when that is applied, the session table finds the duplicate. */
+/* A retry gets the reply of its first attempt, or replaces that attempt in the queue. An unrecognised retry costs only
+ * a second entry, because the session table detects the duplicate when the entry is applied. */
 static bool answer_retry(struct node *node, struct leader_node *ld, const struct request *request) {
     struct reply reply;
     if (request->sequence == 0) {

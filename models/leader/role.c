@@ -1,4 +1,4 @@
-/* Roles and epochs: which node leads, since when, and for how long it may. */
+/* Roles and epochs: which node leads, since when, and for how long it may serve. */
 #include "models/leader/leader.h"
 
 #include <assert.h>
@@ -48,8 +48,8 @@ void leader_become_follower(struct node *node, struct leader_node *ld, uint64_t 
     leader_arm_failover(node, false);
 }
 
-/* With a quorum, votes give every epoch to one node. A lone detector asks no other node, so epochs are assigned by
- * node number. */
+/* With a quorum, the votes give each epoch to at most one node. With `detector` there are no votes, so epochs are
+ * assigned by node number. */
 static uint64_t next_epoch(const struct node *node, const struct leader_node *ld) {
     uint64_t count = node_count(node);
     bool is_dealt = leader_params(node)->failover == LEADER_DETECTOR && !leader_has_bug(node, LEADER_BUG_S02);
@@ -87,7 +87,8 @@ void leader_become_leader(struct node *node, struct leader_node *ld) {
     }
     node_cancel(node, LEADER_TIMER_FAILOVER);
     leader_publish_role(node, ld);
-    /* A leader may commit only entries of its own epoch by counting copies (Raft 5.4.2), so it begins with one. */
+    /* Counting copies commits only entries of the leader's own epoch (Raft 5.4.2), so a leader begins its epoch with a
+     * no-op. */
     struct leader_entry begin = {.epoch = ld->epoch, .kind = OP_KIND_COUNT};
     leader_append(node, ld, &begin);
     ld->epoch_start = ld->log.count;
@@ -111,11 +112,11 @@ void leader_become_halted(struct node *node, struct leader_node *ld) {
     }
 }
 
-/* A voter that acknowledged a message gives no vote for the shortest failover time, counted on its own clock from the
- * message's arrival. The leader counts from the time of sending, and allows for clocks that run at different speeds.
- * Acknowledgements from a majority are enough, since a successor needs a majority too: of votes or, with a lone
- * detector and fencing, of replies. Without fencing, a lone successor waits for no other node, so all nodes must have
- * heard the leader. */
+/* After acknowledging a message, a node grants no vote for the shortest failover timeout, measured on its own clock
+ * from the message's arrival. The leader measures from the time of sending, and allows for clock drift.
+ * Acknowledgements from a majority are enough, because a successor also needs a majority: of votes or, with `detector`
+ * and fencing, of replies. With `detector` and no fencing, a successor waits for no other node, so all nodes must have
+ * heard from the leader. */
 sim_time leader_is_alone_until(const struct node *node, const struct leader_node *ld) {
     const struct leader_params *params = leader_params(node);
     bool needs_all = params->failover == LEADER_DETECTOR && !params->fencing;
@@ -123,7 +124,7 @@ sim_time leader_is_alone_until(const struct node *node, const struct leader_node
     if (params->failover == LEADER_NEVER || needed == 1) {
         return SIM_NEVER;
     }
-    sim_time newest[LEADER_MOST_NODES]; /* when the messages that the others have replied to were sent, descending */
+    sim_time newest[LEADER_MOST_NODES]; /* send time of each peer's newest acknowledged message, in descending order */
     for (uint32_t i = 0; i < ld->peer_count; i++) {
         if (i != ld->self) {
             leader_sort_in(newest, others++, ld->peers[i].acked_sent_at);
@@ -140,9 +141,9 @@ void leader_note_backing(struct node *node, struct leader_node *ld) {
     }
 }
 
-/* A node that promotes itself does not ask whether its predecessor still has a lease. But a majority has replied to
- * it, and no longer replies to the predecessor, so the lease is over one failover time later. The very first epoch
- * has no predecessor. */
+/* A node that promotes itself does not check whether its predecessor still has a lease. But once a majority has replied
+ * to the new leader, it no longer replies to the predecessor, so that lease expires within one failover timeout. The
+ * very first epoch has no predecessor. */
 static bool has_outwaited(const struct node *node, const struct leader_node *ld) {
     const struct leader_params *params = leader_params(node);
     bool is_first = ld->epoch <= ld->peer_count;

@@ -11,13 +11,14 @@
 enum { MOST_DOUBLINGS = 16 };
 
 /* An asynchronous leader ships only what is on its own disk, so that followers may apply it on arrival (PostgreSQL's
- * XLogSendPhysical reads up to the flushed position). Other leaders ship while their disk writes. */
+ * XLogSendPhysical reads up to the flushed position). Other leaders ship entries while they are still writing them to
+ * disk. */
 static uint64_t ships_up_to(const struct node *node, const struct leader_node *ld) {
     return leader_params(node)->replication == LEADER_ASYNC ? ld->log.durable : ld->log.count;
 }
 
-/* Bounded staleness: with this message, a follower knows everything that was committed when it sent its newest
- * reply, provided that this leader knows all of that. */
+/* Bounded staleness: this message tells the follower everything that was committed when the follower sent its newest
+ * reply. That holds only if this leader knows of all those commits. */
 static sim_time echo_for(const struct node *node, const struct leader_node *ld, const struct leader_peer *peer) {
     bool knows_all = ld->commit_index >= ld->epoch_start && node_monotonic(node) < leader_is_alone_until(node, ld);
     return knows_all ? peer->asked_at : -1;
@@ -101,9 +102,8 @@ static void measure(struct leader_peer *peer, sim_time took) {
     peer->round_trip = took > peer->round_trip ? took : peer->round_trip - (peer->round_trip - took) / 8;
 }
 
-/* It doubles with each attempt, up to a limit. Otherwise, after a long period of losses, a follower would lag for just
- * as long again.
- */
+/* The timeout doubles with each attempt, up to a limit. Without the limit, a follower would keep lagging after a long
+ * period of message loss, for as long as that period lasted. */
 static sim_time retransmit_timeout(const struct leader_params *params, const struct leader_peer *peer) {
     sim_time usual = peer->round_trip > 0 ? peer->round_trip : params->heartbeat;
     sim_time timeout = (2 * usual) << (peer->tries < MOST_DOUBLINGS ? peer->tries : MOST_DOUBLINGS);
@@ -111,7 +111,7 @@ static sim_time retransmit_timeout(const struct leader_params *params, const str
     return timeout < limit ? timeout : limit;
 }
 
-/* The follower has not received everything that was sent to it. */
+/* Called when the follower has not received everything that was sent to it. */
 static void ship_again(struct node *node, struct leader_node *ld, uint32_t to, const struct leader_ship_reply *reply) {
     struct leader_peer *peer = &ld->peers[to];
     sim_time now = node_monotonic(node);
@@ -159,16 +159,16 @@ static void on_match(struct node *node, struct leader_node *ld, uint32_t from, c
     leader_advance_commit(node, ld);
 }
 
-/* Goes back to where the logs may match, and asks there. The follower's hint does not count below an index where
- * they certainly match: a follower that reports less than that gets the missing entries with the next message, and
- * if it has lost its disk, no message helps. */
+/* Goes back to an index at which the logs may match, and probes there. The follower's hint is ignored if it is below an
+ * index that is known to match. A follower that reports less gets the missing entries with the next message; if it has
+ * lost its disk, no message helps. */
 static void on_mismatch(struct node *node, struct leader_node *ld, uint32_t from,
                         const struct leader_ship_reply *reply) {
     struct leader_peer *peer = &ld->peers[from];
     bool is_guess = reply->match_index < peer->match_index;
     uint64_t base = is_guess ? peer->match_index : reply->match_index;
     if (base + 1 >= peer->next_index || reply->sent_at < peer->reshipped_at) {
-        return; /* the reply is about a message from before that */
+        return; /* the reply is to a message that was sent before the leader went back */
     }
     peer->base_index = peer->received = base;
     peer->next_index = base + 1;

@@ -1,5 +1,6 @@
-/* Membership and leadership changes that operators request. The library makes one change at a time: it adds a server
- * without data and without a vote, and then assigns its role; it gives a vote only after the server has caught up. */
+/* Membership and leadership changes that operators request. The library makes one change at a time. It first adds a
+ * server that gets no data and has no vote, and then assigns its role. A server becomes a voter only after it has
+ * caught up. */
 #include "models/libraft/libraft.h"
 
 static const struct raft_server *server_of(const struct libraft *lr, node_id node) {
@@ -49,7 +50,7 @@ static enum admin_answer transfer(struct libraft *lr, const struct admin_request
     return is_begun ? ADMIN_ACCEPTED : ADMIN_REFUSED;
 }
 
-/* A lone voter leads again in the term of its last vote, so there could be two leaders in one term. */
+/* A lone voter makes itself leader without starting a new term, so one term could have two leaders. */
 static bool leaves_one_voter(const struct libraft *lr, const struct raft_server *leaving) {
     unsigned voters = 0;
     for (unsigned i = 0; i < lr->raft.configuration.n; i++) {

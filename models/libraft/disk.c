@@ -1,7 +1,8 @@
-/* Term and vote on disk, and what the library loads from there at the start.
+/* Term and vote on disk, and the data that the library loads at the start.
  *
- * The library assumes that they are durable as soon as it has set them. Here the write is still in progress then. So
- * every message waits until it is done: no other node hears of a term or a vote that a crash could undo. */
+ * The library assumes that term and vote are durable as soon as it has set them, but here the write is still in
+ * progress. So every message waits for that write, and no other node hears of a term or vote that a crash could
+ * undo. */
 #include "models/libraft/libraft.h"
 
 void lr_save_metadata(struct libraft *lr) {
@@ -71,8 +72,8 @@ int lr_load(struct raft_io *io, raft_term *term, raft_id *voted_for, struct raft
     if (error != 0) {
         return error;
     }
-    /* A crash may have saved an entry, but not the term that was written before it. The node sent nothing in that
-     * term. */
+    /* A log entry may survive a crash although the term that was written before it does not. In that case the node has
+     * sent nothing in that term. */
     if (*count > 0 && (*entries)[*count - 1].term > lr->metadata.term) {
         lr->metadata.term = (*entries)[*count - 1].term;
         lr->metadata.voted_for = 0;

@@ -1,4 +1,4 @@
-/* libraft as a model: its table, how it boots, and which file handles which event. */
+/* The model definition of libraft, booting, and the dispatch of events to the other files. */
 #include "models/libraft/libraft.h"
 
 /* ---- Boot ---- */
@@ -143,12 +143,12 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
     return is_replica;
 }
 
-/* ---- The table ---- */
+/* ---- Model definition ---- */
 
 static const struct message_type messages[] = {
     [LR_APPEND] = {"libraft.append", "entries, or a heartbeat without any (AppendEntries)"},
     [LR_APPEND_RESULT] = {"libraft.append_result",
-                          "up to where the follower's log is durable, or where it does not match"},
+                          "how much of the follower's log is durable, or where it does not match"},
     [LR_VOTE] = {"libraft.vote", "a candidate asks for a vote, or whether it would get one (RequestVote)"},
     [LR_VOTE_RESULT] = {"libraft.vote_result", "the vote, or a refusal"},
     [LR_INSTALL] = {"libraft.install", "a snapshot, in one piece (InstallSnapshot)"},

@@ -17,17 +17,17 @@ enum { LR_STREAM_ELECTION, LR_STREAM_TICK };
 
 enum { LR_MOST_WAITING = 1 << 16 }; /* operations waiting at one node; more are rejected */
 
-/* What the library's own I/O code calls metadata. */
+/* Term and vote, which the library's own I/O code calls metadata. */
 struct lr_metadata {
     uint64_t term, voted_for;
     uint64_t is_newcomer; /* the node joined a running system with an empty disk */
 };
 
-/* A request of the library that is in progress; they complete in order. */
+/* A pending request from the library. Requests complete in order. */
 struct lr_pending {
     enum lr_pending_kind { LR_SENT, LR_GOT_SNAPSHOT, LR_APPENDED, LR_PUT_SNAPSHOT } kind;
     void *request;
-    /* The last two are only used by some requests: */
+    /* Only some requests use the following fields. */
     disk_ticket ticket;
     uint64_t term; /* term in which it was requested */
     struct lr_snapshot *snapshot;
@@ -42,7 +42,7 @@ struct lr_queue { /* ring */
 enum lr_phase {
     LR_STARTING,
     LR_RUNNING,
-    LR_CLOSED /* the disk failed, or its contents cannot be loaded: silent until the restart */
+    LR_CLOSED /* the disk failed, or its contents cannot be loaded, so the node is silent until it restarts */
 };
 
 struct libraft {
@@ -55,7 +55,7 @@ struct libraft {
     raft_io_tick_cb tick;
     raft_io_recv_cb receive;
     bool is_answering_late; /* term or role changed after the entries that the library now reports were written */
-    /* While entries are accepted: the message has compared the logs up to this index; otherwise 0. */
+    /* While an append is being handled: the index up to which the message has shown the logs to match. Otherwise 0. */
     uint64_t checked_index;
 
     /* disk.c */
@@ -66,7 +66,7 @@ struct libraft {
     uint64_t record_shift;              /* entry number i is record number i - record_shift */
     struct lr_snapshot *saved_snapshot; /* the newest durable one, or NULL */
     struct lr_queue writes;             /* these complete when they are durable */
-    struct lr_queue done;               /* these complete when the library has returned */
+    struct lr_queue done;               /* these complete when the call into the library has returned */
 
     /* machine.c */
     struct stored_state state;
@@ -87,11 +87,12 @@ struct libraft {
     size_t outbox_bytes;
 };
 
-/* ---- library.c: every call to the library is made between these two ---- */
+/* ---- library.c: lr_enter and lr_leave enclose every call into the library ---- */
 void lr_enter(struct node *node, struct libraft *lr);
 void lr_leave(struct libraft *lr);
-void lr_finish_requests(struct libraft *lr); /* completes sends and reads; never called while the library makes them */
-void lr_set_up(struct libraft *lr);          /* prepares the library without starting it */
+/* Completes sends and reads; never called while the library is issuing them. */
+void lr_finish_requests(struct libraft *lr);
+void lr_set_up(struct libraft *lr); /* prepares the library without starting it */
 void lr_bootstrap(struct libraft *lr);
 void lr_start(struct libraft *lr);
 void lr_close(struct libraft *lr);
@@ -135,13 +136,13 @@ size_t lr_snapshot_bytes(const struct lr_snapshot *snapshot);
 int lr_send(struct raft_io *io, struct raft_io_send *request, const struct raft_message *message, raft_io_send_cb done);
 void lr_on_message(struct libraft *lr, const struct message *message);
 
-/* ---- entry.c: both forms of entries ---- */
+/* ---- entry.c: flat entries, and the library's entries ---- */
 size_t lr_entry_bytes(const struct lr_entry *entry); /* including its payload */
 void lr_flatten(const struct raft_entry *from, uint64_t index, struct lr_entry *to);
 size_t lr_flat_bytes(const struct raft_entry *entry);
 uint32_t lr_value_bytes(const struct raft_entry *entry); /* nominal size of the value in its payload */
 uint64_t lr_entry_hash(const struct raft_entry *entry);
-/* The entry in the library's log; NULL: it is not there. */
+/* Returns the entry from the library's log, or NULL if it is not there. */
 const struct raft_entry *lr_entry_at(const struct raft *raft, uint64_t index);
 
 /* ---- machine.c: the replicated store, as raft_fsm ---- */

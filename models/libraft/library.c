@@ -1,6 +1,6 @@
 /* The library's lifecycle: its memory, its setup, and how it is called.
  *
- * A request never completes while the library is still making it: lr_leave completes it after the library has
+ * A request never completes while the library is still issuing it: lr_leave completes it after the library has
  * returned. */
 #include "models/libraft/libraft.h"
 

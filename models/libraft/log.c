@@ -1,7 +1,7 @@
-/* The log on disk: one record for each entry, in the order of their indices.
+/* The log on disk: one record per entry, in index order.
  *
- * A crash during a write leaves only damage that was never acknowledged: an incomplete record, or a gap. The log ends
- * before it. */
+ * A crash during a write damages only data that was never acknowledged, leaving an incomplete record or a gap. Loading
+ * ends the log before the damage. */
 #include "models/libraft/libraft.h"
 
 #include <string.h>
@@ -122,7 +122,7 @@ int lr_log_load(struct libraft *lr, struct raft_entry *entries[], size_t *count)
         lr_log_restart(lr, covered + 1);
     }
     if (lr->first_index > covered + 1) {
-        return RAFT_CORRUPT; /* entries are missing that no snapshot covers */
+        return RAFT_CORRUPT; /* entries are missing, and no snapshot covers them */
     }
     *count = (size_t)(lr->next_index - lr->first_index);
     *entries = *count > 0 ? raft_calloc(*count, sizeof **entries) : NULL;

@@ -63,9 +63,9 @@ static void send_snapshot(struct libraft *lr, node_id to, const struct raft_inst
     node_free(lr->node, body);
 }
 
-/* In this release, a follower reports written entries to the node that it follows by then. If it follows none, it
- * uses an invalid address, and the process crashes. Later releases send no report (canonical/raft, pull requests 342
- * and 367). */
+/* In this release, a follower reports written entries to whichever leader it follows when the write completes. If it
+ * has no leader, it uses an invalid address, and the process crashes. Later releases send no report (canonical/raft,
+ * pull requests 342 and 367). */
 static bool is_too_late(const struct libraft *lr, const struct raft_message *message) {
     return message->type == RAFT_IO_APPEND_ENTRIES_RESULT && lr->is_answering_late &&
            !lr_has_bug(lr->node, LR_BUG_LATE_ANSWER);
@@ -157,8 +157,9 @@ static struct raft_install_snapshot read_snapshot(const struct lr_snapshot *from
     return to;
 }
 
-/* Raft, figure 2: a follower commits and acknowledges only entries that the message has compared. The library treats
- * its whole log as compared, including leftovers of an earlier leader at its end. */
+/* Raft, figure 2: a follower commits and acknowledges only entries that the message has shown to match the leader's
+ * log. The library treats its whole log as matching, including entries at the end that an earlier leader left
+ * behind. */
 static void keep_to_what_is_checked(struct libraft *lr, struct raft_append_entries *append) {
     uint64_t checked = append->prev_log_index + append->n_entries;
     if (!lr_has_bug(lr->node, LR_BUG_STALE_TAIL)) {

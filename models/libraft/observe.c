@@ -43,7 +43,7 @@ void lr_publish_log(struct libraft *lr) {
     }
 }
 
-/* The library applies its own entries silently: the store sees only those of clients. */
+/* The library applies its internal entries without calling the store, which sees only clients' entries. */
 void lr_publish_progress(struct libraft *lr) {
     lr_publish_role(lr);
     if (lr->phase != LR_RUNNING) {

@@ -21,7 +21,7 @@ enum node_role lr_first_role(const struct lr_params *params, size_t index) {
     return voters == 0 || index < voters ? ROLE_FOLLOWER : index < voters + learners ? ROLE_LEARNER : ROLE_NONE;
 }
 
-/* ---- The table ---- */
+/* ---- Parameters ---- */
 
 static const char *const read_choices[] = {"log", "barrier", NULL};
 static const char *const read_meanings[] = {
@@ -33,8 +33,9 @@ static const char *const read_meanings[] = {
 static const char *const bug_choices[] = {"none", "late-answer", "stale-tail", "lone-voter", "as-released", NULL};
 static const char *const bug_meanings[] = {
     "no bug: the model works around those of the library",
-    "a follower sends its reply about an earlier leader's entries to the next leader, or to nobody",
-    "a follower acknowledges and commits entries of an earlier leader that no message has compared",
+    "a follower acknowledges an earlier leader's entries to the next leader, or to an invalid address",
+    "a follower acknowledges and commits entries of an earlier leader that no message has shown to match the current "
+    "leader's log",
     "a lone voter leads again in its last term, even if it has lost entries of that term that others have",
     "all of them: the library as released",
     NULL,
@@ -44,15 +45,15 @@ const struct parameter lr_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct lr_params, election_timeout, "150ms", 2e-3, 3600,
                              "Time without a leader after which a follower starts an election: a random time between "
                              "this and twice as much, in whole milliseconds."),
-    SPACELIKE_PARAM_DURATION(struct lr_params, heartbeat, "50ms", 1e-3, 3600,
-                             "Time between a leader's messages to each follower, and between two looks of a node at "
-                             "its clock, in whole milliseconds."),
+    SPACELIKE_PARAM_DURATION(
+        struct lr_params, heartbeat, "50ms", 1e-3, 3600,
+        "Time between a leader's messages to each follower, and between a node's timer ticks, in whole milliseconds."),
     SPACELIKE_PARAM_FLAG(struct lr_params, pre_vote, "true",
                          "Ask whether an election can succeed before raising the term (dissertation 9.6)."),
     SPACELIKE_PARAM_CHOICE(struct lr_params, reads, "barrier", read_choices, read_meanings,
                            "How a leader makes sure that a read is not stale."),
     SPACELIKE_PARAM_COUNT(struct lr_params, snapshot_every, "0", 0, 1e9,
-                          "Entries after which a node takes a snapshot and drops them; 0: never."),
+                          "Number of entries after which a node takes a snapshot and trims its log; 0: never."),
     SPACELIKE_PARAM_COUNT(struct lr_params, snapshot_trailing, "128", 1, 1e9,
                           "Entries before a snapshot that stay in the log, for followers that lag a little."),
     SPACELIKE_PARAM_DURATION(struct lr_params, snapshot_timeout, "1s", 1e-3, 3600,
@@ -61,9 +62,10 @@ const struct parameter lr_parameters[] = {
         struct lr_params, catch_up_rounds, "10", 1, 1000,
         "Rounds in which a server has to catch up with the log before it gets its vote (dissertation 4.2.1)."),
     SPACELIKE_PARAM_DURATION(struct lr_params, catch_up_round, "5s", 1e-3, 3600,
-                             "The longest such round; a longer one ends the attempt."),
-    SPACELIKE_PARAM_COUNT(struct lr_params, voters, "0", 0, LR_MOST_NODES,
-                          "Voters at the start: the first nodes; the others wait to be added. 0: all nodes."),
+                             "Time limit for one catch-up round; a longer round ends the attempt."),
+    SPACELIKE_PARAM_COUNT(
+        struct lr_params, voters, "0", 0, LR_MOST_NODES,
+        "Number of voters at the start. They are the first nodes; the others wait to be added. 0: all nodes."),
     SPACELIKE_PARAM_COUNT(
         struct lr_params, learners, "0", 0, LR_MOST_NODES,
         "Nodes after the voters that get the log but have no vote: stand-bys, as the library calls them."),
@@ -79,8 +81,8 @@ const struct parameter lr_parameters[] = {
 
 #define NO_BUG "bug is not none"
 
-/* Only one of the two claims holds: if a server rolls back a membership change, and a snapshot covers the earlier
- * ones, it finds none and crashes (canonical/raft, issue 250). */
+/* Membership changes are claimed only without snapshots. If a server rolls back a membership change and a snapshot
+ * covers the earlier ones, it finds no configuration and crashes (canonical/raft, issue 250). */
 #define MEMBERS "; or snapshot_every is not 0"
 #define CLAIM(check)                                                                                                   \
     {check, FAULTS, NO_BUG MEMBERS}, {                                                                                 \
@@ -126,10 +128,10 @@ const char *lr_check_params(const void *given, size_t nodes) {
         return "at most 64 nodes";
     }
     if ((uint64_t)(params->voters + params->learners) > nodes) {
-        return "voters and learners must not exceed the number of nodes";
+        return "voters plus learners must not exceed the number of nodes";
     }
     if (params->learners > 0 && params->voters == 0) {
-        return "learners needs voters: without it, all nodes vote";
+        return "if learners is set, voters must be set too: otherwise all nodes vote";
     }
     size_t voters = params->voters == 0 ? nodes : (size_t)params->voters;
     if (voters < 2 && params->bug != LR_BUG_LONE_VOTER && params->bug != LR_BUG_AS_RELEASED) {

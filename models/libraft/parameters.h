@@ -12,7 +12,7 @@ enum lr_reads { LR_READS_LOG, LR_READS_BARRIER };
 enum lr_bug { LR_BUG_NONE, LR_BUG_LATE_ANSWER, LR_BUG_STALE_TAIL, LR_BUG_LONE_VOTER, LR_BUG_AS_RELEASED };
 
 struct lr_params {
-    sim_time election_timeout; /* a random time between this and twice this */
+    sim_time election_timeout; /* the actual timeout is random, between this value and twice this value */
     sim_time heartbeat;
     bool pre_vote;
     int32_t reads;                             /* enum lr_reads */
@@ -20,7 +20,7 @@ struct lr_params {
     sim_time snapshot_timeout;
     int64_t catch_up_rounds;
     sim_time catch_up_round;
-    int64_t voters, learners; /* number of nodes, the first ones; voters 0: all nodes */
+    int64_t voters, learners; /* counts, starting from the first node; voters 0: all nodes */
     int32_t bug;              /* enum lr_bug */
 };
 
@@ -34,7 +34,7 @@ enum node_role lr_first_role(const struct lr_params *params, size_t index);
 /* The library counts in milliseconds. */
 unsigned lr_milliseconds(sim_time duration);
 
-/* The same with and without the library, because documents and the schema quote it. */
+/* Builds with and without the library use the same summary, because the documentation and the schema quote it. */
 #define LR_SUMMARY                                                                                                     \
     "a replicated key-value store on the production library libraft 0.15: Raft as Canonical wrote it for dqlite"
 

@@ -1,4 +1,4 @@
-/* Clients: the leader serves them, and other nodes name the leader that they know. */
+/* Client requests: the leader serves them, and other nodes redirect to the leader that they know. */
 #include "models/libraft/libraft.h"
 
 struct waiter {

@@ -40,7 +40,7 @@ int lr_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io_snapsh
     return 0;
 }
 
-/* A snapshot from another server replaces the whole log: for these, the library names no entries to keep. */
+/* A snapshot from another server replaces the whole log. For such a snapshot, the library asks to keep no entries. */
 void lr_snapshot_saved(struct libraft *lr, const struct lr_pending *put) {
     uint64_t last = put->snapshot->last_index;
     node_free(lr->node, lr->saved_snapshot);

@@ -1,7 +1,8 @@
-/* The kinds of values that a leader can store, and how two replicas of a value are merged: conflict-free replicated
- * data types, in their state-based form (Shapiro and others, Conflict-free Replicated Data Types, 2011). Merging is
- * commutative, associative and idempotent. So replicas that got the same updates are equal, whatever the order, the
- * route and the number of times that each arrived. Replicas are numbered from 0; a zeroed value was never written. */
+/* The kinds of values that a leader can store, and how two replicas of a value are merged. They are state-based
+ * conflict-free replicated data types (Shapiro and others, Conflict-free Replicated Data Types, 2011).
+ *
+ * Merging is commutative, associative and idempotent. So replicas that got the same updates are equal, regardless of
+ * order, route and duplication. Replicas are numbered from 0; a zeroed value was never written. */
 #ifndef MODELS_MULTILEADER_CRDT_H
 #define MODELS_MULTILEADER_CRDT_H
 
@@ -48,7 +49,7 @@ multileader_siblings_shown(const struct multileader_siblings *siblings); /* NULL
 /* ---- counter.c ---- */
 
 struct multileader_counter {
-    /* Indexed by the replica that counted; they only grow. */
+    /* Totals added and subtracted by each replica. They only grow. */
     uint64_t more[MULTILEADER_MOST_REPLICAS], less[MULTILEADER_MOST_REPLICAS];
 };
 
@@ -69,8 +70,8 @@ struct multileader_orset {
 
 void multileader_orset_add(struct multileader_orset *to, uint32_t replica, uint32_t element);
 bool multileader_orset_remove(struct multileader_orset *to, uint32_t element); /* true if the element was there */
-/* `is_careless`: elements that both sides have are not merged, even if the other side has seen them removed or
- * replaced. This is a bug of a real system. */
+/* `is_careless` reproduces a bug of a real system: elements that both sides have are not merged, even if the other side
+ * has seen them removed or replaced. */
 void multileader_orset_merge(struct multileader_orset *to, const struct multileader_orset *from, bool is_careless);
 bool multileader_orset_has(const struct multileader_orset *set, uint32_t element);
 uint32_t multileader_orset_dots(const struct multileader_orset *set);

@@ -1,9 +1,9 @@
-/* What a leader sends to the others, and when. It sends each change at once, as the key's whole state, and repeats it
- * until it is acknowledged. So neither crashes nor lost messages lose a change permanently, and changes may arrive in
- * any order.
+/* Replication between leaders. A leader sends each change immediately, as the key's whole state, and repeats it until
+ * it is acknowledged. So neither crashes nor lost messages lose a change permanently, and changes may arrive in any
+ * order.
  *
- * A change is sent only when it is on this leader's disk. Otherwise, a crash could undo a change that others know,
- * and its number would be used twice. */
+ * A change is sent only once it is on this leader's disk. Otherwise a crash could undo a change that others know, and
+ * its number would be used twice. */
 #include "models/multileader/multileader.h"
 
 #include <string.h>
@@ -36,8 +36,9 @@ static void send_update(struct node *node, struct multileader_key *key, size_t t
                                                     multileader_value_bytes(conflicts)});
 }
 
-/* If all leaders send to each other, each sends only its own changes. In a ring or a star, leaders also pass on the
- * changes of others, as long as they have an effect. With S03, every change has one, so it stops where it began. */
+/* If all leaders send to each other, each sends only its own changes. In a ring or a star, leaders also forward other
+ * leaders' changes, as long as these have an effect. With S03 every change has an effect, so forwarding stops before
+ * the change returns to its origin. */
 void multileader_spread(struct node *node, struct multileader_key *key, size_t from) {
     size_t self = node_index(node);
     bool is_passed_on = multileader_params(node)->topology != MULTILEADER_ALL;

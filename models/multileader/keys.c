@@ -1,5 +1,5 @@
-/* The keys of a node: found by hash, visited in the order of their creation, and stored on disk as a log of changes,
- * in which the newest change of each key counts. */
+/* A node's keys. They are looked up by hash and iterated in order of creation. The disk holds a log of changes, in
+ * which the newest change of each key is its current state. */
 #include "models/multileader/multileader.h"
 
 struct multileader_key *multileader_key_at(const struct multileader_node *ml, uint32_t number) {

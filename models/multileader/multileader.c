@@ -1,4 +1,4 @@
-/* The model's table: parameters, messages, claims, and the handlers that the simulator calls. */
+/* The model definition: parameters, messages, claims, and the handlers that the simulator calls. */
 #include "models/multileader/multileader.h"
 
 #include <string.h>
@@ -115,8 +115,8 @@ static void inspect(const void *state, struct inspector *to) {
     to->text(to, "state", ml->is_halted ? "halted" : "serving");
 }
 
-/* For sets, the hash covers the whole state, version vector included: replicas with the same updates are equal in
- * that, too. */
+/* For sets, the hash covers the whole state, because replicas with the same updates also have the same version
+ * vector. */
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct multileader_node *ml = state;
     const struct multileader_key *found = node_table_find(&ml->keys, key);
@@ -146,7 +146,7 @@ static size_t siblings(const void *state, uint64_t key, int64_t *values, size_t 
     return count;
 }
 
-/* ---- The table ----------------------------------------------------------------------------------------------- */
+/* ---- Model definition ---------------------------------------------------------------------------------------- */
 
 static const char *const conflict_choices[] = {"last_write", "siblings", "register", "counter", "set", NULL};
 static const char *const conflict_meanings[] = {
@@ -163,7 +163,8 @@ static const char *const topology_meanings[] = {"each leader sends its changes t
                                                 "each leader sends to the next one, which passes changes on",
                                                 "all leaders send to the first node, which passes changes on", NULL};
 static const char *const bug_choices[] = {"none", "S03", "Q06", NULL};
-static const char *const bug_meanings[] = {"no bug", "an update replaces the stored value, even if that is later",
+static const char *const bug_meanings[] = {"no bug",
+                                           "an update replaces the stored value, even if the stored value is newer",
                                            "merging two sets skips the elements that both have", NULL};
 
 static const struct parameter parameters[] = {
@@ -174,7 +175,7 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_DURATION(struct multileader_params, retry, "500ms", 0.001, 3600,
                              "Time after which an update is sent again if it is not acknowledged."),
     SPACELIKE_PARAM_CHOICE(struct multileader_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -199,11 +200,11 @@ static const struct claim claims[] = {
 
 static const struct boundary boundaries[] = {
     {"no-lost-writes", NULL, "conflicts=last_write",
-     "Of two concurrent writes, or with skewed clocks, one is discarded."},
+     "One of two writes is discarded if they are concurrent, or if clocks are skewed."},
     {"no-lost-writes", NULL, "conflicts=register",
      "A leader with a slow clock gives a write an earlier timestamp than one that was acknowledged elsewhere before."},
     {"no-lost-writes", NULL, "conflicts=siblings",
-     "Two clients read the same number, add to it, and write it back: each result lacks the other's part."},
+     "Two clients read the same number, add to it, and write it back: each result lacks the other's addition."},
     {"no-lost-writes", "lose-disk", "conflicts=counter", "Data that only the lost disk had is gone."},
     {"convergence", NULL, "retry=\"3600s\"", "A message that is lost is not sent again."},
     {NULL, NULL, NULL, NULL},

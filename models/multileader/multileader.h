@@ -54,9 +54,9 @@ struct multileader_ack {
 enum { MULTILEADER_UPDATE, MULTILEADER_ACK };
 enum { MULTILEADER_HEADER_BYTES = 24, MULTILEADER_NUMBER_BYTES = 8 };
 
-struct multileader_link { /* what a neighbour knows about a key */
-    uint64_t owed;        /* the version that this node has to send it */
-    uint64_t acked;       /* the version that it has on disk, as far as this node knows */
+struct multileader_link { /* a neighbour's replication state for one key */
+    uint64_t owed;        /* the version that this node has to send to the neighbour */
+    uint64_t acked;       /* the version that the neighbour has on disk, as far as this node knows */
     sim_time sent_at;     /* when the newest update was sent, on this node's clock */
 };
 
@@ -73,8 +73,8 @@ struct multileader_node {
     struct node_table keys; /* struct multileader_key */
     sim_time latest;        /* highest timestamp given or seen: a hybrid clock (for MULTILEADER_REGISTER) */
     int32_t conflicts;
-    bool is_halted;   /* a disk write failed: silent until the restart */
-    uint64_t dropped; /* own writes that lost immediately to a later timestamp */
+    bool is_halted;   /* a disk write failed, so the node is silent until it restarts */
+    uint64_t dropped; /* local writes that were discarded immediately, because the stored timestamp was later */
 };
 
 const struct multileader_params *multileader_params(const struct node *node);
@@ -100,8 +100,8 @@ bool multileader_value_apply(struct node *node, struct multileader_node *ml, uni
 
 /* ---- exchange.c ---- */
 bool multileader_is_neighbour(const struct node *node, size_t index); /* whether this node sends updates to it */
-/* Sends a change to the neighbours that should get it from this node. It came from node `from` (this node's index:
- * made here). */
+/* Sends a change to the neighbours that should get it from this node. `from` is the node that the change came from, or
+ * this node's index for a local change. */
 void multileader_spread(struct node *node, struct multileader_key *key, size_t from);
 void multileader_on_update(struct node *node, struct multileader_node *ml, const struct message *message);
 void multileader_on_ack(struct node *node, struct multileader_node *ml, const struct message *message);

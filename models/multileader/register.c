@@ -6,8 +6,8 @@ static bool is_later(const struct multileader_register *a, const struct multilea
 }
 
 bool multileader_register_write(struct multileader_register *to, const struct multileader_register *write) {
-    /* If the clock stops or is set back, it would repeat a timestamp. Two writes of one replica must have
-     * different ones. */
+    /* A clock that stops or is set back can repeat a timestamp, but two writes of one replica need different
+     * timestamps. */
     bool is_same = write->stamp == to->stamp && write->replica == to->replica;
     bool wins = is_same || is_later(write, to);
     if (wins) {

@@ -45,7 +45,7 @@ bool multileader_value_merge(struct node *node, union multileader_value *to, con
     size_t bytes = multileader_value_bytes(conflicts);
     union multileader_value before;
     memcpy(&before, to, bytes);
-    if (multileader_has_bug(node, MULTILEADER_BUG_S03)) { /* the value that arrives last counts */
+    if (multileader_has_bug(node, MULTILEADER_BUG_S03)) { /* the value that arrives last wins */
         memcpy(to, from, bytes);
         return memcmp(&before, to, bytes) != 0;
     }
@@ -90,7 +90,8 @@ int64_t multileader_value_read(enum multileader_conflicts conflicts, const union
 
 /* ---- Operations ---- */
 
-/* The wall clock as it is, except for CRDT registers: their writes are later than everything that the node has seen. */
+/* Returns the wall-clock time. For CRDT registers, the result is also later than every timestamp that the node has
+ * seen. */
 static sim_time stamp_of(struct node *node, struct multileader_node *ml) {
     const sim_time since = (sim_time)1 << 60; /* wall clocks start long before the run, so none shows a time below 0 */
     sim_time now = node_wall(node) + since;
