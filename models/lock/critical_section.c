@@ -53,7 +53,7 @@ void lock_on_work(struct node *node, struct lock *lock, struct lock_task *task, 
     }
 }
 
-/* A write that is in flight to the resource cannot be stopped. */
+/* A write that is already in flight to the resource cannot be cancelled. */
 void lock_lose(struct node *node, struct lock *lock, struct lock_task *task) {
     if (task->state != LOCK_WORKING) {
         node_rpc_cancel(node, task->ask);

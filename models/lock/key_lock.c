@@ -57,7 +57,7 @@ static void forget_claim(struct lock_task *task) {
     task->mark = 0;
 }
 
-/* A task that learns of its lock only after the expiry does not have it, provided that it checks the time at all. */
+/* A task that checks the time (`gives_up`) does not use a lock that expired before the task learned that it got it. */
 static void get(struct node *node, struct lock_task *task, uint32_t version) {
     sim_time ttl = lock_params(node)->ttl;
     if (ttl > 0 && lock_params(node)->gives_up && task->claimed_at + ttl <= node_monotonic(node)) {
@@ -86,7 +86,7 @@ static void on_seen(struct node *node, struct lock_task *task, const struct repl
     }
 }
 
-/* If the outcome of a claim is unknown, reading the key shows it. */
+/* If the outcome of a claim is unknown, the task reads the key to find out. */
 static void on_reply(struct node *node, struct lock_task *task, enum lock_step step, const struct reply *reply) {
     if (step == LOCK_STEP_WATCH && reply->status == REPLY_UNKNOWN) { /* a watch that ends without a change */
         read_or_watch(node, task, 0);

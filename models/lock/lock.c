@@ -1,4 +1,4 @@
-/* Applications that take a lock for their work: the model's table, and dispatch. */
+/* Applications that work under a lock: the model definition, and event dispatch. */
 #include "models/lock/lock.h"
 
 const struct lock_params *lock_params(const struct node *node) {
@@ -7,7 +7,7 @@ const struct lock_params *lock_params(const struct node *node) {
 
 /* ---- Handlers ---- */
 
-/* Its tasks are only in memory: a crash loses them, and their locks expire. */
+/* Tasks exist only in memory: a crash loses them, and their locks expire. */
 static void start(struct node *node, void *state) {
     (void)node;
     (void)state;
@@ -50,7 +50,7 @@ static void inspect(const void *state, struct inspector *to) {
     to->number(to, "releasing a lock", lock->tasks.count - waiting - working);
 }
 
-/* ---- The table ---- */
+/* ---- Model definition ---- */
 
 static const char *const no_names[] = {NULL};
 static const struct message_type no_messages[] = {{NULL, NULL}};
@@ -59,7 +59,7 @@ static const char *const promises[] = {"fencing", NULL};
 static const struct model_metric metrics[] = {
     [LOCK_METRIC_WAIT] = {"wait.time", "Time from a client's request until its application has the lock."},
     [LOCK_METRIC_HOLD] = {"hold.time", "How long an application works under a lock."},
-    [LOCK_METRIC_WOKEN] = {"woken", "An application that waits hears that the one it watches is gone."},
+    [LOCK_METRIC_WOKEN] = {"woken", "A waiting application learns that the holder or waiter that it watches is gone."},
     [LOCK_METRIC_RELEASES] = {"releases", "The work under a lock is done, and the lock is released."},
     [LOCK_METRIC_LOST] = {"lost", "A holder stops working because its lock may have expired."},
     {NULL, NULL},

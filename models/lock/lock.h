@@ -1,7 +1,8 @@
-/* A lock library inside an application, and what its parts share. README.md says what is modelled and what is not.
+/* A lock library inside an application: the declarations that its files share. README.md says what is modelled and what
+ * is not.
  *
- * Each operation of a client is a task: it waits for the lock of its key, works at the resource, and releases the
- * lock. Only the systems that it calls know which task holds a lock. */
+ * Each client operation is a task: it waits for the lock on its key, works on the resource, and releases the lock. Only
+ * the systems that the library calls know which task holds a lock. */
 #ifndef MODELS_LOCK_LOCK_H
 #define MODELS_LOCK_LOCK_H
 
@@ -32,9 +33,9 @@ enum lock_step {
     LOCK_STEP_WORK,    /* works at the resource */
     LOCK_STEP_KEEP,    /* renews a lease */
     LOCK_STEP_RELEASE, /**/
-    LOCK_STEP_CLAIM,   /* if it succeeded, the lock or a place in its queue is this task's */
+    LOCK_STEP_CLAIM,   /* tries to take the lock, or a place in its queue */
     LOCK_STEP_LOOK,    /* reads the current holder */
-    LOCK_STEP_WATCH,   /* the same, but the reply comes when the holder changes */
+    LOCK_STEP_WATCH,   /* like LOCK_STEP_LOOK, but the reply comes when the holder changes */
     LOCK_STEP_BEFORE,  /* finds the task before this one in the queue */
     LOCK_STEP_OWN,     /* checks that its own place still exists */
     LOCK_STEPS
@@ -46,7 +47,7 @@ struct lock_task {
     enum lock_state state;
     int64_t owner;           /* its own unique name, drawn at random */
     uint64_t token;          /* fencing token of the lock, which the resource checks; 0: none */
-    sim_time began, entered; /* all times are of the node's monotonic clock */
+    sim_time began, entered; /* all times are on the node's monotonic clock */
     sim_time wake_at;        /* when to act next; SIM_NEVER: when a reply comes */
     sim_time keep_at;        /* when to renew the lease; SIM_NEVER: no renewal due */
     sim_time kept_at;        /* when the last unanswered renewal was sent */
@@ -57,10 +58,10 @@ struct lock_task {
     int64_t value;           /* the value read at the resource */
 
     sim_time claimed_at; /* when it began to claim the lock */
-    int64_t mark;        /* value of the lock's key while the lock may be this task's; 0: it is not */
+    int64_t mark;        /* the value that this task puts in the lock's key; 0: the task cannot hold the lock */
     uint64_t place;      /* sequential: its key in the queue; 0: none */
     uint64_t before;     /* sequential: the key that it watches */
-    uint64_t places;     /* number of places that it has had */
+    uint64_t places;     /* number of times that the task has joined the queue */
     uint32_t open, won;  /* redlock: nodes that have not replied, and those that granted the lock */
 };
 

@@ -109,8 +109,8 @@ static void on_reply(struct node *node, struct lock_task *task, enum lock_step s
     }
 }
 
-/* A session lives while the leader hears from it, and its place shows that. A read in a transaction goes through the
- * leader. */
+/* A session stays alive while the leader hears from it, and its place in the queue exists for just as long. The read is
+ * wrapped in a transaction so that it goes through the leader. */
 static void keep(struct node *node, struct lock_task *task) {
     struct operation_part read = {.kind = OP_READ, .key = task->place};
     struct request ping = question(task, OP_TRANSACTION, task->place);

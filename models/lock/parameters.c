@@ -8,12 +8,13 @@ static const char *const lock_meanings[] = {
     "a key that expires unless its holder renews it, and that the others watch (etcd)",
     "a queue of ephemeral keys in order, each watched by the next one (ZooKeeper, and etcd's own lock)",
     "a key in a majority of several independent stores (Redis)",
-    "a database row that names its holder until the end; with `ttl`, others may take it when their clocks say so",
+    "a database row that names its holder until it is released; with `ttl`, others may take it once it has expired by "
+    "their clocks",
     "no lock at all",
     NULL};
 static const char *const fencing_choices[] = {"none", "writes", "all", NULL};
 static const char *const fencing_meanings[] = {"no request has a fencing token", "each write has the lock's token",
-                                               "each write and each read has it", NULL};
+                                               "each write and each read has the lock's token", NULL};
 static const char *const bug_choices[] = {"none", "L03", "L04", NULL};
 static const char *const bug_meanings[] = {
     "no bug", "sequential: the first in the queue has the lock, even if its own place expired while it waited",
@@ -37,9 +38,9 @@ const struct parameter lock_parameters[] = {
         "A holder checks its own clock, and stops working when its lock may have expired. Most programs do not."),
     SPACELIKE_PARAM_FLAG(
         struct lock_params, herd, "false",
-        "With sequential: all applications that wait watch the first in the queue, instead of the one before them."),
+        "With sequential: all waiting applications watch the first in the queue, instead of the one before them."),
     SPACELIKE_PARAM_CHOICE(struct lock_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -91,7 +92,7 @@ const char *lock_check_use(const void *given, uint32_t use, const struct model *
                : NULL;
 }
 
-/* Nothing is lost in these systems, so any violation that a hunt finds is the lock's. */
+/* These systems lose nothing, so any violation that a hunt finds is caused by the lock. */
 #define KEEPS_ALL "remember=true persist=always copies=0 wait=0 most_keys=0 clock=monotonic"
 
 const struct companion lock_companions[] = {
@@ -110,7 +111,7 @@ const struct companion lock_companions[] = {
 
 const struct claim lock_claims[] = {
     {"exactly-once", ANY,
-     "fencing is not all; or the lock has no token, as redlock and none; or the resource loses writes, or executes one "
+     "fencing is not all; or the lock has no token (redlock, none); or the resource loses writes, or executes one "
      "twice"},
     {"mutual-exclusion", RESTARTED,
      "gives_up is off; or the lock is none, redlock, or a row with a ttl; or the system that keeps the locks forgets "
@@ -130,7 +131,7 @@ const struct boundary lock_boundaries[] = {
     {"mutual-exclusion", "pause", "gives_up=true", "A holder does not check its clock while it is paused."},
     {"mutual-exclusion", "partition", "gives_up=false", "A holder that cannot renew its lease continues to work."},
     {"mutual-exclusion", "crash", "lock=redlock gives_up=true " LONG_WORK,
-     "A node that restarts has forgotten who has the lock."},
+     "A node that restarts forgets which task holds the lock."},
     {"mutual-exclusion", "clock-jump", "lock=redlock gives_up=true " LONG_WORK,
      "On a node whose clock jumps ahead, the lock expires early."},
     {"mutual-exclusion", "clock-jump", "lock=row gives_up=true",

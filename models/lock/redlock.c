@@ -1,6 +1,6 @@
 /* Redlock (Redis documentation, "Distributed Locks with Redis"): the lock is a key on each of several independent
- * nodes. A task that gets it on a majority of them holds it for the time to live, minus the time that this took and a
- * margin for clock drift. There is no increasing token (Kleppmann, How to do distributed locking, 2016). */
+ * nodes. A task that sets the key on a majority holds the lock for the time to live, minus the time spent acquiring it
+ * and a margin for clock drift. There is no increasing token (Kleppmann, How to do distributed locking, 2016). */
 #include "models/lock/lock.h"
 
 enum { DRIFT_PERCENT = 1, DRIFT_MS = 2, TRIES_A_LIFE = 20 };
@@ -9,7 +9,7 @@ static uint32_t count_nodes(const struct node *node) {
     return (uint32_t)node_use_info(node, LOCK_USE_LOCKS).nodes;
 }
 
-/* The next key from `from` on that is stored on node number `at`. */
+/* Returns the first key at or after `from` that is stored on node number `at`. */
 static uint64_t key_at(uint64_t from, uint32_t at, uint32_t nodes) {
     while (node_place(from, nodes) != at) {
         from++;

@@ -73,7 +73,7 @@ static void on_released(struct node *node, struct lock *lock, struct lock_task *
     }
 }
 
-/* The client no longer waits, and this task was only waiting for the lock. */
+/* Ends a task that is still waiting for the lock when its client gives up. */
 static void leave(struct node *node, struct lock *lock, struct lock_task *task) {
     if (!task->is_over) {
         node_reply(node, &task->request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
@@ -127,7 +127,7 @@ static bool has_entered(const struct lock_task *task) {
     return task->state != LOCK_WAITING && task->state != LOCK_RELEASING;
 }
 
-/* When the client gives up; a task that is already working continues to the end. */
+/* Returns the time at which the client gives up. A task that is already working runs to completion. */
 static sim_time patience(const struct lock_task *task) {
     return task->state == LOCK_WAITING && !task->is_over && task->request.deadline != 0 ? task->request.deadline
                                                                                         : SIM_NEVER;

@@ -1,8 +1,8 @@
-/* Assigning partitions to the members of a group.
+/* Assigns partitions to the members of a group.
  *
- * Eager: all members have given back their partitions, and each topic is assigned in ranges (Kafka's RangeAssignor).
- * Cooperative: members keep their partitions, up to a fair share. A member first gives back those above its share,
- * which are assigned when it has joined again (KIP-429). */
+ * Eager: all members have given up their partitions, and each topic is assigned in ranges (Kafka's RangeAssignor).
+ * Cooperative: members keep their partitions, up to a fair share. A member first gives up the partitions above its
+ * share, and these are reassigned once it has rejoined (KIP-429). */
 #include "models/log/log.h"
 
 static uint32_t count_members(const struct lg_group *group, uint32_t topic) {
@@ -13,7 +13,7 @@ static uint32_t count_members(const struct lg_group *group, uint32_t topic) {
     return count;
 }
 
-/* The member number `rank` among those that read a topic. */
+/* Returns the member at position `rank` among the members that read a topic. */
 static uint64_t member_at(const struct lg_group *group, uint32_t topic, uint32_t rank) {
     uint32_t i = 0;
     while (group->members[i].topic != topic || rank-- > 0) {
@@ -38,7 +38,7 @@ static uint32_t count_owned(const struct lg_params *params, const struct lg_grou
     return count;
 }
 
-enum { LEAVING = UINT32_MAX }; /* in place of an owner during an assignment */
+enum { LEAVING = UINT32_MAX }; /* during an assignment: marks a partition that its owner has to give up */
 
 /* Takes partitions from members that have more than their share. If the division leaves a remainder, some members
  * may keep one more. */

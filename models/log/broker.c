@@ -18,7 +18,7 @@ void lg_broker_boot(struct node *node, struct lg_node *lg) {
     const struct lg_params *params = lg_params(node);
     struct lg_broker *broker = &lg->broker;
     broker->partition_count = lg_partition_count(params);
-    broker->calls = lg->boot; /* as for an application's calls */
+    broker->calls = lg->boot; /* replies to calls from before a crash must not match new calls */
     broker->partitions = node_alloc(node, broker->partition_count * sizeof *broker->partitions);
     for (uint32_t p = 0; p < broker->partition_count; p++) {
         struct lg_partition *partition = &broker->partitions[p];
@@ -49,7 +49,7 @@ static void lead(struct node *node, const struct lg_node *lg, struct lg_partitio
     }
 }
 
-/* What this broker knows to be committed stays; the new leader decides about the rest. */
+/* The broker keeps the records that it knows to be committed; the new leader decides about the rest. */
 static void follow(struct node *node, struct lg_node *lg, struct lg_partition *partition) {
     partition->is_follower = true;
     partition->paused_until = 0;

@@ -7,7 +7,7 @@
 
 struct lg_node;
 
-/* What a partition's log says about a producer. It identifies retries. */
+/* A producer's state, derived from a partition's log. It is used to detect retries. */
 struct lg_producer {
     uint64_t id;
     uint32_t epoch, next; /* sequence of its next message */
@@ -17,7 +17,7 @@ struct lg_producer {
 /* What a leader knows about a follower. */
 struct lg_replica_state {
     uint64_t end;        /* the follower has everything before this offset; 0: it has not fetched yet */
-    uint64_t leader_end; /* the leader's end at the follower's last fetch */
+    uint64_t leader_end; /* the leader's end offset at the follower's last fetch */
     sim_time asked_at, caught_up_at;
     uint64_t boot;
 };
@@ -39,10 +39,11 @@ struct lg_partition {
     bool is_leader, is_follower;
     uint8_t leader;
     uint32_t epoch, version, insync;
-    uint32_t proposed;     /* in-sync replicas that the leader has proposed; 0: no change */
-    sim_time paused_until; /* at a follower that disagrees with its leader about which broker leads */
+    uint32_t proposed; /* in-sync replicas that the leader has proposed; 0: no change */
+    /* A follower does not fetch before this time, after it disagreed with its leader about which broker leads. */
+    sim_time paused_until;
 
-    struct lg_record *records; /* those from `begin` on, `count` of them, by offset; compaction leaves gaps */
+    struct lg_record *records; /* `count` records from index `begin`, ordered by offset; compaction leaves gaps */
     uint32_t begin, count, capacity;
     uint64_t start, end; /* the first offset, and the one after the last */
     struct lg_epoch {    /* the leader epochs in the log: KIP-101 */
@@ -54,13 +55,13 @@ struct lg_partition {
     uint64_t high_watermark;
     uint64_t settled;     /* transactions whose markers lie before this offset are decided */
     uint32_t open;        /* undecided transactions */
-    uint64_t last_place;  /* place of the partition's newest record on disk, plus 1 */
-    uint64_t state_place; /* place of the record that summarises what was removed, plus 1; 0: there is none */
+    uint64_t last_place;  /* disk position of the partition's newest record, plus 1 */
+    uint64_t state_place; /* disk position of the summary of removed records, plus 1; 0: there is none */
     uint64_t cleaned;     /* compacted up to this offset */
 
     struct node_table producers; /* struct lg_producer */
     struct lg_replica_state *replicas;
-    uint64_t led_from; /* at a leader: where its epoch began */
+    uint64_t led_from; /* at a leader: the offset at which its epoch began */
     struct lg_waiter *waiters;
     uint32_t waiter_count, waiter_capacity;
 };
@@ -90,17 +91,17 @@ struct lg_group {
     sim_time since;      /* when the rebalance began */
     struct lg_member {
         uint64_t id;
-        node_id at; /* the application that calls for this member */
+        node_id at; /* the application through which this member calls */
         uint32_t topic;
         bool has_joined, has_synced; /* in this generation */
         sim_time heard_at;
     } * members;
     uint32_t member_count, member_capacity;
-    uint64_t *owners; /* members, by partition; 0: unassigned */
+    uint64_t *owners; /* the member that owns each partition; 0: unassigned */
 };
 
-/* A transaction's state as of its newest record, on every replica; the fields from `led_in` on are the
- * coordinator's. */
+/* A transaction's state as of its newest record. Every replica keeps it; only the coordinator uses the fields from
+ * `led_in` on. */
 struct lg_transaction {
     uint64_t id, producer;
     int64_t partitions;
@@ -133,7 +134,7 @@ struct lg_broker {
     struct node_table groups;       /* struct lg_group */
     struct node_table kept;         /* struct lg_kept */
     struct node_table transactions; /* struct lg_transaction */
-    void *outbox, *disk_buffer;     /* room for a message, and for a record of the disk */
+    void *outbox, *disk_buffer;     /* buffers for a message and for a disk record */
     size_t outbox_bytes, disk_buffer_bytes;
 };
 
@@ -155,13 +156,13 @@ struct lg_record *lg_find(const struct lg_partition *partition, uint64_t offset)
 const struct lg_record *lg_records_end(const struct lg_partition *partition);
 /* Epoch of the record before `offset`. */
 uint32_t lg_epoch_before(const struct lg_partition *partition, uint64_t offset);
-/* End of that epoch and all earlier ones. */
+/* Returns the offset at which `epoch` and all earlier epochs end. */
 uint64_t lg_end_of_epoch(const struct lg_partition *partition, uint32_t epoch);
 /* Appends records whose offsets are set; `end` is the offset after them. */
 void lg_append(struct node *node, struct lg_node *lg, struct lg_partition *partition, const struct lg_record *records,
                uint32_t count, uint64_t end);
 void lg_truncate(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint64_t end);
-/* Replaces all records before the offset `end` by those that compaction has left. */
+/* Replaces all records before the offset `end` with the records that survived compaction. */
 void lg_replace(struct node *node, struct lg_node *lg, struct lg_partition *partition, const struct lg_record *left,
                 uint32_t count, uint64_t end);
 void lg_trim_disk(struct node *node, struct lg_node *lg); /* drops records that no partition needs */
@@ -173,16 +174,16 @@ void lg_broker_recover(struct node *node, struct lg_node *lg);
 void lg_learn(struct node *node, struct lg_node *lg, struct lg_partition *partition, const struct lg_record *record);
 /* Called before the records from `end` on are truncated. */
 void lg_unlearn(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint64_t end);
-/* Transactions before `end` are decided, though their markers may be gone. */
+/* Marks the transactions before `end` as decided, even if their markers are gone. */
 void lg_close_before(struct lg_partition *partition, uint64_t end);
-/* Advances the commit, and decides the transactions whose markers are now committed. */
+/* Advances the commit offset, and decides the transactions whose markers are now committed. */
 void lg_commit_up_to(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint64_t end);
 uint64_t lg_stable_end(const struct lg_partition *partition); /* consumers read up to this offset */
 
 /* ---- group_offsets.c: groups' data in the internal partitions ---- */
 void lg_note_kept(struct node *node, struct lg_node *lg, const struct lg_record *record);
 void lg_forget_kept(struct node *node, struct lg_node *lg);
-/* The first offset of a partition that a group has not read; 0: it has read nothing. */
+/* Returns the first offset of a partition that the group has not read, or 0 if it has read nothing. */
 uint64_t lg_kept_offset(const struct lg_node *lg, uint64_t group, uint32_t partition);
 
 /* ---- retention.c: retention and compaction ---- */
@@ -221,8 +222,8 @@ void lg_on_beat(struct node *node, struct lg_node *lg, const struct message *mes
 void lg_on_leave(struct node *node, struct lg_node *lg, const struct message *message);
 void lg_on_commit(struct node *node, struct lg_node *lg, const struct message *message);
 void lg_look_after_groups(struct node *node, struct lg_node *lg);
-/* The offsets that it wrote for a member are committed or, with an error, this broker no longer coordinates the
- * group. */
+/* Called when the offsets that this broker wrote for a member are committed. An error means that it no longer
+ * coordinates the group. */
 void lg_offsets_written(struct node *node, const struct lg_waiter *waiter, uint32_t error);
 
 /* ---- transaction.c: the coordinator of transactions, and markers ---- */

@@ -82,8 +82,8 @@ static void turn_back(struct lg_owned *owned, const struct lg_fetched *told) {
     owned->buffered = owned->taken = 0;
 }
 
-/* The coordinator may have given the consumer a new position since the request. Then records after a gap would be
- * handed out, and an offset after them would commit the gap. */
+/* The coordinator may have moved the consumer's position since the request. Accepting the reply would then hand out
+ * records after a gap, and committing their offset would skip the gap. */
 static bool is_awaited(const struct lg_owned *owned, const struct lg_fetched *told) {
     return owned != NULL && owned->taken == owned->buffered && owned->position == told->asked;
 }

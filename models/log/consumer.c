@@ -1,12 +1,13 @@
-/* Clients that receive: each session is a consumer of its own, which hands out the messages that it has fetched.
- * Offsets of processed messages are committed at once, or periodically (commit_interval).
+/* Clients that receive messages. Each session has its own consumer, which hands out the messages that it has fetched.
+ * Offsets of processed messages are committed immediately, or periodically (commit_interval).
  *
- * An offset commits everything before it, so no message may be skipped. A client that timed out, or was served by
- * another application meanwhile, has not seen the last reply. Then its next request lacks that reply's token, and
- * the consumer goes back to those messages, as programs do with Kafka's `seek`. */
+ * Committing an offset commits everything before it, so no message may be skipped. A client that timed out, or was
+ * served by another application meanwhile, has not seen the last reply. Its next request then lacks that reply's token,
+ * and the consumer goes back to those messages, as programs do with Kafka's `seek`. */
 #include "models/log/log.h"
 
-/* If a consumer is overdue, it waits for something else, such as the end of a rebalance: check again a little later. */
+/* An overdue consumer is waiting for something else, such as the end of a rebalance, so it is checked again a little
+ * later. */
 static void arm(struct node *node, struct lg_library *library, sim_time due) {
     sim_time now = node_monotonic(node), next = due > now ? due : now + lg_params(node)->retry_after;
     if (next < library->consumers_due) {
@@ -23,7 +24,7 @@ static void remove(struct node *node, struct lg_library *library, struct lg_cons
 
 /* ---- Handing out ---- */
 
-/* A token greater than the client's, and different from those of all other applications. */
+/* Returns a token that is greater than the client's, and that no other application can issue. */
 static uint64_t next_token(const struct node *node, uint64_t last) {
     return (last / node_count(node) + 1) * node_count(node) + node_index(node);
 }

@@ -1,10 +1,10 @@
 /* The controller's decisions: which brokers are alive, which one leads a partition, and which replicas may lead it
  * next.
  *
- * A partition's in-sync replicas (ISR) have everything that is committed. When fewer than min_insync of them are
- * left, nothing more is committed, so the replicas that left last still have everything, too: they are the eligible
- * leader replicas (ELR, KIP-966). A broker that restarts after a crash may have lost data that its disk had not
- * synced, and is in neither set until it has caught up. */
+ * A partition's in-sync replicas (ISR) have every committed record. When fewer than min_insync of them remain, nothing
+ * more is committed. So the replicas that dropped out last also have every committed record: they are the eligible
+ * leader replicas (ELR, KIP-966). A broker that restarts after a crash may have lost unsynced data, and is in neither
+ * set until it has caught up. */
 #include "models/log/log.h"
 
 static bool has(uint32_t brokers, uint32_t broker) {
@@ -40,8 +40,8 @@ static uint32_t first_of(const struct lg_params *params, uint32_t partition, uin
     return LG_NOBODY;
 }
 
-/* Kafka's documentation, "Eligible Leader Replicas": an in-sync replica, else an eligible one, else the last leader.
- * If unclean elections are allowed, any replica is the last resort. */
+/* Chooses an in-sync replica, else an eligible one, else the last leader (Kafka's documentation, "Eligible Leader
+ * Replicas"). If unclean elections are allowed, any replica is the last resort. */
 static uint32_t choose(const struct lg_params *params, uint32_t partition, const struct lg_lead *lead, uint32_t alive) {
     uint32_t chosen = first_of(params, partition, lead->insync & alive);
     if (chosen == LG_NOBODY) {
@@ -80,7 +80,7 @@ static void elect(struct node *node, struct lg_quorum *quorum, uint32_t partitio
     }
 }
 
-/* Elects leaders for partitions that have none, as far as the controller has had time for it. */
+/* Elects leaders for partitions that have none. Each election takes `election_time`, so some may have to wait. */
 static void elect_in_turn(struct node *node, struct lg_quorum *quorum) {
     sim_time now = node_monotonic(node), each = lg_params(node)->election_time;
     for (uint32_t p = 0; p < quorum->draft->count && (each == 0 || quorum->free_at <= now); p++) {
@@ -93,7 +93,7 @@ static void elect_in_turn(struct node *node, struct lg_quorum *quorum) {
 
 /* ---- In-sync replicas ---- */
 
-/* `lost`: brokers among those that leave which may lack committed data. */
+/* `lost` holds the departing brokers that may lack committed data. */
 static void change_insync(const struct lg_params *params, uint32_t partition, struct lg_lead *lead, uint32_t insync,
                           uint32_t lost) {
     uint32_t left = lead->insync & ~insync & ~lost;
@@ -104,7 +104,8 @@ static void change_insync(const struct lg_params *params, uint32_t partition, st
     lead->version++;
 }
 
-/* Without eligible replicas, the last in-sync replica stays, whatever it may have lost: there is no other to choose. */
+/* Without eligible replicas, the last in-sync replica stays in the set even if it has lost data, because there is no
+ * other choice. */
 static void remove_broker(struct node *node, struct lg_quorum *quorum, uint32_t broker, bool has_crashed) {
     const struct lg_params *params = lg_params(node);
     sim_time now = node_monotonic(node);
@@ -125,9 +126,9 @@ static void remove_broker(struct node *node, struct lg_quorum *quorum, uint32_t 
     quorum->free_at = quorum->free_at > now ? quorum->free_at : now;
 }
 
-/* KIP-497 and KIP-903: only a leader that knows the partition's newest state may change it, and a broker joins only if
- * it is still in the incarnation that the leader has seen catch up. The reply is the new version, even if no broker may
- * join. */
+/* KIP-497 and KIP-903: only a leader that knows the partition's newest state may change it. A broker joins the in-sync
+ * replicas only if it has not restarted since the leader saw it catch up. The reply is a new version, even if no broker
+ * may join. */
 void lg_on_alter(struct node *node, struct lg_node *lg, const struct message *message) {
     struct lg_quorum *quorum = &lg->quorum;
     const struct lg_alter *asked = message->body;

@@ -1,8 +1,8 @@
-/* Fetches, at the leader. Followers get everything in its log, consumers only what is committed. A follower's fetch
- * also says what it has, so there are no other acknowledgements.
+/* The leader's handling of fetches. Followers get everything in its log; consumers get only what is committed. A
+ * follower's fetch also says what the follower has, so there are no separate acknowledgements.
  *
- * A fetch that finds nothing new waits here, for fetch_wait at most. The reply carries the high watermark, so a
- * follower learns of a commit with the next messages, or after fetch_wait. */
+ * A fetch that finds nothing new waits here for at most fetch_wait. The reply carries the high watermark, so a follower
+ * learns of a commit with the next messages, or after fetch_wait. */
 #include "models/log/log.h"
 
 #include <string.h>
@@ -57,7 +57,7 @@ static bool is_news(const struct lg_fetched *found, const struct lg_fetch_item *
     return found->error != LG_OK || found->next != item->offset || found->start > item->offset;
 }
 
-/* False if there is nothing to report, and the fetch may wait. */
+/* Returns false if there is nothing to report and the fetch may wait. */
 static bool reply_to_fetch(struct node *node, struct lg_node *lg, const struct lg_parked *asked, bool may_wait) {
     bool is_follower = asked->member == 0, has_news = !may_wait;
     struct lg_fetch_reply *reply =
@@ -99,7 +99,7 @@ static struct lg_parked *find_place(struct node *node, struct lg_broker *broker,
     struct lg_parked *free = NULL;
     for (uint32_t i = 0; i < broker->parked_count; i++) {
         struct lg_parked *parked = &broker->parked[i];
-        /* The sender has started a new fetch, and waits only for its reply. */
+        /* A new fetch replaces the sender's previous one. */
         if (parked->from == from && parked->member == member) {
             return parked;
         }

@@ -30,7 +30,7 @@ void lg_follow(struct node *node, struct lg_node *lg, uint32_t leader) {
             sizeof *fetch + fetch->count * sizeof fetch->items[0], LG_HEADER_BYTES + 3 * LG_NUMBER_BYTES);
 }
 
-/* The reply is lost, or the leader has crashed. */
+/* Fetches again if the reply was lost or the leader has crashed. */
 void lg_follow_again(struct node *node, struct lg_node *lg) {
     const struct lg_params *params = lg_params(node);
     for (uint32_t b = 0; b < lg->brokers; b++) {
@@ -50,8 +50,8 @@ static void cut(struct node *node, struct lg_node *lg, struct lg_partition *part
     lg_truncate(node, lg, partition, told->next < own ? told->next : own);
 }
 
-/* Compaction removes markers. A follower with transactions that a removed marker decided fetches the compacted
- * records again. */
+/* Compaction removes markers. If a removed marker may have decided one of the follower's open transactions, the
+ * follower fetches the compacted records again. */
 static bool has_missed_markers(const struct lg_partition *partition, const struct lg_fetched *told) {
     return partition->open > 0 && told->cleaned > partition->end;
 }

@@ -9,7 +9,7 @@
 
 enum { GENERATIONS = 1 << 16 }; /* generation numbers per coordinator epoch */
 
-/* ---- Finding ---- */
+/* ---- Lookup ---- */
 
 static struct lg_partition *home_of(struct node *node, struct lg_node *lg, uint64_t group) {
     return &lg->broker.partitions[lg_coordinating(lg_params(node), group)];
@@ -24,14 +24,14 @@ static struct lg_member *find_member(const struct lg_group *group, uint64_t id) 
     return NULL;
 }
 
-/* The member on whose behalf an application calls. NULL if the member has joined through another application since:
- * both would hand out the same messages (KIP-345 fences such members). */
+/* Returns the member on whose behalf an application calls. Returns NULL if the member has since joined through another
+ * application, because both would hand out the same messages (KIP-345 fences such members). */
 static struct lg_member *find_caller(const struct lg_group *group, uint64_t id, node_id application) {
     struct lg_member *member = find_member(group, id);
     return member != NULL && member->at == application ? member : NULL;
 }
 
-/* NULL: this broker does not coordinate the group. */
+/* Returns NULL if this broker does not coordinate the group. */
 static struct lg_group *find_group(struct node *node, struct lg_node *lg, uint64_t id) {
     const struct lg_partition *home = home_of(node, lg, id);
     if (!home->is_leader) {
@@ -138,7 +138,7 @@ void lg_on_join(struct node *node, struct lg_node *lg, const struct message *mes
     }
     struct lg_member *member = find_member(group, call->member);
     bool is_repeated = member != NULL && !group->is_joining && !member->has_synced;
-    if (is_repeated) { /* the reply is lost, or in flight */
+    if (is_repeated) { /* the first reply was lost, or is still in flight */
         member->at = message->from;
         reply(node, message->from, LG_JOIN_REPLY,
               (struct lg_member_reply){.member = member->id, .generation = group->generation});
@@ -241,14 +241,16 @@ static void reply_commit(struct node *node, node_id to, struct lg_commit_reply r
     lg_send(node, 0, to, LG_COMMIT_REPLY, &reply, sizeof reply, LG_HEADER_BYTES + LG_NUMBER_BYTES);
 }
 
-/* A late call of a finished transaction: its offsets would join the next transaction (KIP-890). */
+/* Detects a late call from a finished transaction, whose offsets would otherwise become part of the next one
+ * (KIP-890). */
 static bool is_too_late(const struct node *node, const struct lg_partition *home, const struct lg_commit *commit) {
     const struct lg_producer *producer = node_table_find(&home->producers, commit->transaction);
     return commit->transaction != 0 && producer != NULL && commit->transaction_epoch < producer->epoch &&
            !lg_has_bug(node, LG_BUG_K05);
 }
 
-/* A member of an older generation may have been replaced, and would set the group's offsets back. */
+/* A member of an older generation may not commit: it may have been replaced, and would move the group's offsets
+ * backwards. */
 void lg_on_commit(struct node *node, struct lg_node *lg, const struct message *message) {
     const struct lg_commit *commit = message->body;
     const struct lg_group *group = find_group(node, lg, commit->group);

@@ -1,9 +1,9 @@
 /* In-sync replicas, and the commit rule: a record is committed when all in-sync replicas have it.
  *
- * The leader drops a replica that has not caught up for replica_lag, and adds it again when it has everything that is
- * committed and that existed when this epoch began. The controller has to agree to both. Until then the leader assumes
- * the stricter case: it already waits for a replica that is to join, and still waits for one that is to leave
- * (KIP-497). */
+ * The leader drops a replica that has not caught up for replica_lag. It adds the replica again once that has every
+ * committed record and every record that existed when this epoch began. The controller has to agree to both changes.
+ * Until then the leader assumes the stricter case: it already waits for a joining replica, and still waits for a
+ * leaving one (KIP-497). */
 #include "models/log/log.h"
 
 static bool has(uint32_t brokers, uint32_t broker) {
@@ -44,8 +44,8 @@ static void propose(struct node *node, struct lg_node *lg, struct lg_partition *
     }
 }
 
-/* A replica has caught up if it fetches from the leader's end, or from where the end was at its previous fetch: the
- * rest did not exist then. */
+/* A replica has caught up if it fetches from the leader's end, or from where the end was at its previous fetch, because
+ * later records did not exist then. */
 void lg_note_follower(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint32_t follower,
                       uint64_t end, uint64_t boot) {
     struct lg_replica_state *replica = &partition->replicas[follower];

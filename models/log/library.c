@@ -27,7 +27,7 @@ void lg_note_lead(struct lg_node *lg, uint32_t partition, uint32_t epoch, uint32
     }
 }
 
-/* Asks one broker after the other: a broker may be down, or know nothing new. */
+/* Tries the brokers in turn, because a broker may be down or out of date. */
 void lg_ask_metadata(struct node *node, struct lg_node *lg) {
     struct lg_library *library = &lg->library;
     sim_time now = node_monotonic(node);
@@ -78,8 +78,8 @@ void lg_on_metadata_reply(struct node *node, struct lg_node *lg, const struct me
 
 /* ---- Requests ---- */
 
-/* Clients are spread over the applications, by their numbers. A client that returns got no reply there, and is sent
- * to the next application. */
+/* Clients are spread over the applications by client number. A client that comes back got no reply from its
+ * application, so it is sent to the next one. */
 static node_id application_for(struct node *node, struct lg_node *lg, node_id client) {
     uint32_t nodes = (uint32_t)node_count(node), first = lg->brokers < nodes ? lg->brokers : 0;
     struct lg_guest *guest = node_table_add(node, &lg->guests, (uint64_t)client + 1, sizeof *guest);

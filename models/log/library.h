@@ -1,4 +1,4 @@
-/* An application with the client library in it: a producer, and a consumer for each session that receives. */
+/* An application that contains the client library: one producer, and one consumer for each receiving session. */
 #ifndef MODELS_LOG_LIBRARY_H
 #define MODELS_LOG_LIBRARY_H
 
@@ -6,9 +6,9 @@
 
 struct lg_node;
 
-enum { LG_MOST_WAITING = 65536 }; /* messages of a producer that are unsent or unanswered */
+enum { LG_MOST_WAITING = 65536 }; /* limit on a producer's unsent and unacknowledged messages */
 
-/* A request to send a message, until it is answered. */
+/* A client's request to send a message. It is kept until the client has its reply. */
 struct lg_asked {
     uint64_t key; /* identifies session and sequence */
     struct request request;
@@ -26,7 +26,7 @@ struct lg_sending {
 struct lg_lane {
     struct lg_sending *sends; /* a ring */
     uint32_t head, count, capacity;
-    uint32_t batched; /* number of them that are in batches */
+    uint32_t batched; /* number of those messages that are in batches */
     struct lg_batch {
         uint64_t call;
         uint32_t count, sequence;
@@ -34,14 +34,14 @@ struct lg_lane {
         bool was_sent, is_repeated, is_done;
         bool is_early;    /* rejected, because an earlier batch was missing */
         bool was_next;    /* when it was sent, all earlier batches were acknowledged */
-        uint32_t sent_to; /* broker */
+        uint32_t sent_to; /* the broker that it was last sent to */
     } * batches;
     uint32_t batch_count;
     uint32_t epoch, next_sequence; /* the producer's next sequence in this partition */
     bool is_broken;                /* a batch was abandoned: a new epoch begins when no other batch is in flight */
 };
 
-/* A partition that a consumer has. */
+/* A partition that is assigned to a consumer. */
 struct lg_owned {
     uint32_t partition;
     uint32_t last_epoch; /* epoch of the record before `position`; 0: unknown */
@@ -69,20 +69,21 @@ struct lg_consumer {
     uint32_t topic; /* from 0 */
     uint32_t generation;
     enum lg_consumer_state state;
-    bool must_join;        /* because the group rebalances */
-    sim_time asked_at;     /* when it asked to join, or for its partitions */
+    bool must_join;        /* the member has to rejoin, because the group is rebalancing */
+    sim_time asked_at;     /* when it sent its last join or sync request */
     bool is_repeated;      /* it had to repeat that request, or a commit */
-    uint64_t lead_changes; /* number of known leader changes when it last asked */
+    uint64_t lead_changes; /* number of known leader changes at the time of that request */
     sim_time beat_at;      /* when its next heartbeat is due */
     sim_time heard_at;     /* when the coordinator last replied and recognised this member */
     sim_time polled_at;    /* when its client last asked for messages, or got some */
     bool has_poll;         /* a request for messages waits */
     sim_time poll_until;   /* when to reply that there are no messages */
     struct request poll;
-    uint64_t answered; /* sequence of the last answered request for messages, and the reply */
+    uint64_t answered; /* sequence of the last answered poll; `answer` is its reply */
     int64_t answer;
-    uint32_t owned_in, answered_in; /* generation of its partitions, and generation of that reply */
-    uint64_t token;                 /* sent with that reply; a client that has seen it returns the token */
+    /* The generation in which it got its partitions, and the one in which it sent that reply. */
+    uint32_t owned_in, answered_in;
+    uint64_t token; /* sent with that reply; a client that has seen it returns the token */
     struct lg_asking {
         bool is_asking;
         uint64_t call;
@@ -102,12 +103,12 @@ struct lg_work {
     uint32_t stage, epoch;
     sim_time next_at, until; /* when to retry, and when to give up */
     bool is_repeated;        /* it had to retry */
-    uint64_t lead_changes;   /* number of known leader changes when it last asked */
-    int64_t partitions;      /* as parts */
+    uint64_t lead_changes;   /* number of known leader changes at the time of the last request */
+    int64_t partitions;      /* the partitions that take part, stored as operation parts */
     uint64_t consumer;       /* consumer whose messages it acknowledges; 0: none */
     uint64_t group;          /* that consumer's group and generation */
     uint32_t generation;
-    uint32_t partition_of[PARTS_MOST]; /* by part */
+    uint32_t partition_of[PARTS_MOST]; /* the partition of each operation part */
     struct {
         uint32_t partition;
         bool is_of_group, is_done;
@@ -117,7 +118,7 @@ struct lg_work {
 
 /* A client that called for the first time, and was redirected. */
 struct lg_guest {
-    uint64_t client; /* plus 1 */
+    uint64_t client; /* the client's node id plus 1 */
     uint32_t asked;
 };
 
@@ -131,10 +132,10 @@ struct lg_library {
     uint32_t waiting;           /* messages in lanes */
     struct {
         uint32_t epoch, leader;
-    } * leads; /* by partition, as last reported */
+    } * leads; /* each partition's leader, as last reported */
     uint32_t lead_count;
     uint64_t lead_changes;
-    sim_time metadata_at; /* when it last asked */
+    sim_time metadata_at; /* when it last requested metadata */
     uint32_t metadata_turn;
     struct node_table consumers; /* struct lg_consumer */
     struct node_table works;     /* struct lg_work */
@@ -144,12 +145,12 @@ struct lg_library {
 void lg_library_boot(struct node *node, struct lg_node *lg);
 void lg_on_request(struct node *node, struct lg_node *lg, const struct request *request);
 void lg_ask_metadata(struct node *node, struct lg_node *lg);
-/* Asks brokers other than this one, if there are any. */
+/* Requests metadata from a broker other than `silent`, if there is one. */
 void lg_ask_others(struct node *node, struct lg_node *lg, uint32_t silent);
-void lg_on_metadata(struct node *node, struct lg_node *lg, const struct message *message); /* a broker's */
+void lg_on_metadata(struct node *node, struct lg_node *lg, const struct message *message); /* runs on a broker */
 void lg_on_metadata_reply(struct node *node, struct lg_node *lg, const struct message *message);
 void lg_note_lead(struct lg_node *lg, uint32_t partition, uint32_t epoch, uint32_t leader);
-/* NODE_NONE: unknown, so the library asks the brokers. */
+/* Returns the partition's leader. If that is unknown, requests metadata and returns NODE_NONE. */
 node_id lg_lead_of(struct node *node, struct lg_node *lg, uint32_t partition);
 
 /* ---- producer.c ---- */
@@ -163,10 +164,10 @@ void lg_receive(struct node *node, struct lg_node *lg, const struct request *req
 void lg_acknowledge(struct node *node, struct lg_node *lg, const struct request *request);
 void lg_turn_back(struct lg_consumer *consumer); /* goes back to the committed offsets */
 void lg_deliver(struct node *node, struct lg_node *lg, struct lg_consumer *consumer); /* if there are messages */
-/* The session's consumer that reads this partition's topic; NULL: none. */
+/* Returns the session's consumer for this partition's topic, or NULL. */
 struct lg_consumer *lg_consumer_of(struct node *node, struct lg_node *lg, uint64_t session, uint64_t partition);
 bool lg_may_acknowledge(const struct node *node, const struct lg_consumer *consumer, const struct operation_part *parts,
-                        uint32_t count, enum operation_kind kind); /* only the parts of this kind */
+                        uint32_t count, enum operation_kind kind); /* checks only the parts of this kind */
 /* Marks a message as processed and, with `is_committed`, also as committed; false if its partition now belongs to
  * another member. */
 bool lg_mark_done(const struct lg_consumer *consumer, const struct operation_part *part, bool is_committed);
@@ -182,7 +183,8 @@ void lg_on_beat_reply(struct node *node, struct lg_node *lg, const struct messag
 /* Commits the processed messages. */
 void lg_commit(struct node *node, struct lg_node *lg, struct lg_consumer *consumer);
 void lg_on_committed(struct node *node, struct lg_node *lg, const struct message *message);
-/* Other members may have its partitions by now: it joins again, and learns where to continue. */
+/* Called when other members may have taken over this consumer's partitions. It rejoins, and learns where to
+ * continue. */
 void lg_lose_membership(struct node *node, struct lg_consumer *consumer);
 void lg_let_go(struct node *node, struct lg_consumer *consumer); /* gives up all its partitions */
 void lg_member_due(const struct lg_params *params, const struct lg_consumer *consumer, sim_time *due);

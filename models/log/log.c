@@ -1,4 +1,4 @@
-/* The log as a model: its table, and which file handles which event. */
+/* The model definition of the log, and the dispatch of events to the other files. */
 #include "models/log/log.h"
 
 void lg_send(struct node *node, disk_ticket ticket, node_id to, uint32_t type, const void *body, size_t body_bytes,
@@ -33,7 +33,7 @@ static void boot(struct node *node, struct lg_node *lg, bool is_first) {
     }
 }
 
-/* A broker that lost its disk is no longer in its initial state: the controllers have to know. */
+/* A broker that starts with a lost disk is a new incarnation, which the controllers have to learn about. */
 static void start(struct node *node, void *state) {
     struct lg_node *lg = state;
     boot(node, lg, node_monotonic(node) == 0);
@@ -164,8 +164,9 @@ static void inspect(const void *state, struct inspector *to) {
     }
 }
 
-/* Leaders may serve, and so may replicas that could be next as far as they know: a node that is cut off from the
- * controller may be the only one left that can. A restarted broker knows nothing until it hears from the controller. */
+/* Whether this broker may serve the partition: it is the leader or, as far as it knows, could be the next one. A node
+ * that is cut off from the controller may be the only such replica left. A restarted broker knows nothing until it
+ * hears from the controller. */
 static bool may_serve(const struct lg_node *lg, uint32_t partition) {
     const struct lg_lead *lead = &lg->quorum.applied->leads[partition];
     uint32_t next = lead->insync | lead->eligible;
@@ -173,7 +174,8 @@ static bool may_serve(const struct lg_node *lg, uint32_t partition) {
     return lg->quorum.applied->version == 0 || lead->leader == lg->self || (next >> lg->self & 1) != 0;
 }
 
-/* Messages of a finished transaction whose marker never arrived here: no consumer will ever get them. */
+/* Whether the message belongs to a finished transaction whose marker never arrived here. No consumer will ever get such
+ * a message. */
 static bool is_stranded(const struct lg_node *lg, const struct lg_partition *partition,
                         const struct lg_record *message) {
     const struct lg_transaction *transaction = node_table_find(&lg->broker.transactions, message->producer);
@@ -213,20 +215,20 @@ static bool acts_at_client(const void *params) {
     return true;
 }
 
-/* ---- The table ---- */
+/* ---- Model definition ---- */
 
 static const struct message_type messages[] = {
     [LG_VOTE] = {"log.vote", "a broker that wants to be controller asks for a vote, or whether it would get one"},
     [LG_VOTE_REPLY] = {"log.vote-reply", "the vote, or a refusal"},
     [LG_IMAGE] = {"log.image", "the controller's heartbeat, with the leaders of partitions if they have changed"},
-    [LG_IMAGE_REPLY] = {"log.image-reply", "a broker's heartbeat, with how much of that it has on disk"},
+    [LG_IMAGE_REPLY] = {"log.image-reply", "a broker's heartbeat, which says which image it has on disk"},
     [LG_ALTER] = {"log.alter", "a partition's leader proposes other in-sync replicas"},
     [LG_METADATA] = {"log.metadata", "who leads which partition?"},
     [LG_METADATA_REPLY] = {"log.metadata-reply", "the leaders, as far as this broker knows"},
     [LG_PRODUCE] = {"log.produce", "a producer's batch of messages for a partition"},
-    [LG_PRODUCE_REPLY] = {"log.produce-reply", "the batch is appended, or why not"},
-    [LG_FETCH] = {"log.fetch", "what is new in these partitions? A follower also says how far it is"},
-    [LG_FETCH_REPLY] = {"log.fetch-reply", "records, and up to where they are committed"},
+    [LG_PRODUCE_REPLY] = {"log.produce-reply", "the batch was appended, or the reason why it was not"},
+    [LG_FETCH] = {"log.fetch", "what is new in these partitions? A follower also reports its position"},
+    [LG_FETCH_REPLY] = {"log.fetch-reply", "records, and the high watermark"},
     [LG_JOIN] = {"log.join", "a consumer wants to join its group, or to stay in it"},
     [LG_JOIN_REPLY] = {"log.join-reply", "all members have joined: the number of the generation"},
     [LG_SYNC] = {"log.sync", "which partitions are mine?"},
@@ -257,7 +259,7 @@ static const struct model_metric metrics[] = {
     [LG_METRIC_BATCH] = {"batch", "Messages in a producer's batch."},
     [LG_METRIC_COMMIT] = {"commit.time",
                           "Time from a batch's arrival at the leader until all in-sync replicas have it."},
-    [LG_METRIC_REBALANCE] = {"rebalance.time", "Time from the first member that joins again until all have."},
+    [LG_METRIC_REBALANCE] = {"rebalance.time", "Time from the first member rejoining until all have rejoined."},
     [LG_METRIC_LAG] = {"lag",
                        "Lag: committed messages of a partition that its consumer has not received, at each fetch."},
     [LG_METRIC_LED] = {"led", "A broker becomes leader of a partition in place of another one."},

@@ -1,5 +1,5 @@
-/* A partitioned, replicated log like Kafka: some nodes are brokers, others are applications that contain the client
- * library. The README says what is modelled, and where. */
+/* A partitioned, replicated log like Kafka. Some nodes are brokers; the others are applications that contain the client
+ * library. README.md says what is modelled, and in which file. */
 #ifndef MODELS_LOG_LOG_H
 #define MODELS_LOG_LOG_H
 

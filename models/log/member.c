@@ -29,7 +29,8 @@ static void note_asked(const struct node *node, const struct lg_node *lg, struct
     consumer->lead_changes = lg->library.lead_changes;
 }
 
-/* If the partition has a new leader, the consumer does not wait for a timed-out request again. */
+/* A request that has already timed out once is repeated as soon as a leader changes, without waiting for another
+ * timeout. */
 static bool is_overdue(const struct node *node, const struct lg_node *lg, const struct lg_consumer *consumer,
                        sim_time asked_at) {
     return node_monotonic(node) - asked_at >= lg_params(node)->request_timeout ||
@@ -109,7 +110,7 @@ void lg_on_committed(struct node *node, struct lg_node *lg, const struct message
         return;
     }
     if (reply->error == LG_NOT_LEADER) {
-        lg_ask_metadata(node, lg); /* and tries again after the timeout */
+        lg_ask_metadata(node, lg); /* the commit is repeated after the timeout */
         return;
     }
     consumer->is_repeated = false;
@@ -128,7 +129,7 @@ void lg_on_committed(struct node *node, struct lg_node *lg, const struct message
 
 /* ---- Membership ---- */
 
-/* Eager members give back all their partitions before they join, and commit what they have processed. */
+/* With eager rebalancing, members commit what they have processed and give up all partitions before they join. */
 static void join(struct node *node, struct lg_node *lg, struct lg_consumer *consumer) {
     bool keeps = lg_params(node)->rebalance == LG_COOPERATIVE;
     if (consumer->state == LG_INSIDE && !consumer->commit.is_asking) {
@@ -195,7 +196,7 @@ void lg_member_due(const struct lg_params *params, const struct lg_consumer *con
 
 /* ---- Replies of the coordinator ---- */
 
-/* The consumer that a reply is for, if it still waits for the reply in this state. */
+/* Returns the consumer that a reply is for, or NULL if it is no longer in `state`. */
 static struct lg_consumer *find(struct node *node, struct lg_node *lg, const struct lg_member_reply *reply,
                                 enum lg_consumer_state state) {
     struct lg_consumer *consumer = node_table_find(&lg->library.consumers, reply->member);
@@ -221,8 +222,8 @@ void lg_on_joined(struct node *node, struct lg_node *lg, const struct message *m
     }
 }
 
-/* Adopts the assigned partitions. Those that it already had continue at their position, unless another member has read
- * further in the meantime. True if it lost some. */
+/* Adopts the assigned partitions. Partitions that the consumer already had keep their position, unless another member
+ * has read further meanwhile. Returns true if the consumer lost some partitions. */
 static bool adopt_assignment(struct node *node, struct lg_consumer *consumer, const struct lg_sync_reply *reply) {
     struct lg_owned *owned = node_alloc(node, (reply->count + 1) * sizeof *owned);
     uint32_t at = 0, kept = 0;
@@ -270,7 +271,7 @@ void lg_on_synced(struct node *node, struct lg_node *lg, const struct message *m
         consumer->state = LG_INSIDE;
         consumer->owned_in = consumer->generation;
         consumer->is_repeated = false;
-        /* KIP-429: other members wait for the partitions that it gives back. */
+        /* KIP-429: a member that gave up partitions rejoins, because other members are waiting for them. */
         consumer->must_join = adopt_assignment(node, consumer, reply);
         consumer->heard_at = now;
         consumer->beat_at = now + lg_params(node)->session_timeout / 4;

@@ -1,4 +1,4 @@
-/* Messages between nodes, and the records of a log. An index names the broker of that number; bodies hold no
+/* Messages between nodes, and the records of a log. Brokers are identified by their index. Message bodies hold no
  * pointers. */
 #ifndef MODELS_LOG_MESSAGES_H
 #define MODELS_LOG_MESSAGES_H
@@ -37,19 +37,20 @@ enum lg_message {
 /* Sizes on the wire: a header with the fields of every message, a number, a record without its value. */
 enum { LG_HEADER_BYTES = 40, LG_NUMBER_BYTES = 8, LG_RECORD_BYTES = 24 };
 
-enum { LG_NOBODY = UINT8_MAX }; /* in place of a broker: none */
+enum { LG_NOBODY = UINT8_MAX }; /* a broker index that means "none" */
 
 /* ---- Records ---- */
 
 enum lg_record_kind {
     LG_MESSAGE, /* a producer's message */
-    LG_OFFSET,  /* in an internal partition: group `key` has processed partition `sequence` before the offset `value` */
-    /* In an internal partition: transaction `key` has this `state`. `value`: its partitions, as parts; `sequence`:
-     * of the client's request; `producer`: the one that runs it. */
+    /* In an internal partition: group `key` has processed partition `sequence` up to, but excluding, offset `value`. */
+    LG_OFFSET,
+    /* In an internal partition: transaction `key` has this `state`. `value` holds its partitions as operation parts,
+     * `sequence` is that of the client's request, and `producer` runs it. */
     LG_TRANSACTION,
     LG_MARKER,  /* the transaction of `producer` in this partition ended, as `state` says */
     LG_ABORTED, /* formerly a message or an offset of an aborted transaction */
-    /* Only on disk, to summarise records that may be gone: */
+    /* These kinds exist only on disk, where they summarise records that may have been removed. */
     LG_PRODUCER, /* the next message from `producer` has this `sequence` */
     LG_EPOCH     /* `epoch` began at `offset` */
 };
@@ -60,9 +61,9 @@ struct lg_record {
     uint64_t key;      /* used by the partitioner and by compaction; 0: none */
     uint64_t producer; /* 0: not idempotent */
     sim_time at;       /* when the leader appended it, by its wall clock */
-    uint64_t place;    /* of the log record on this broker's disk that contains it */
+    uint64_t place;    /* position of the disk record that contains it on this broker */
     uint32_t epoch;    /* epoch of the leader that appended it */
-    uint32_t sequence; /* among the producer's messages to this partition, from 0 in each of its epochs */
+    uint32_t sequence; /* number among the producer's messages to this partition; starts at 0 in each producer epoch */
     uint32_t producer_epoch;
     uint16_t kind;           /* enum lg_record_kind */
     uint16_t in_transaction; /* 1: counts only once a marker commits it */
@@ -83,10 +84,11 @@ enum lg_transaction_state {
 
 /* The leader of a partition, and the replicas that may lead it. Sets of brokers are bit masks. */
 struct lg_lead {
-    uint32_t epoch;    /* grows with each leader */
-    uint32_t version;  /* grows with each change (the partition epoch of KIP-497) */
-    uint16_t insync;   /* they have everything committed; a record is committed once all of them have it */
-    uint16_t eligible; /* they have everything committed, too (KIP-966) */
+    uint32_t epoch;   /* grows with each leader */
+    uint32_t version; /* grows with each change (the partition epoch of KIP-497) */
+    /* In-sync replicas: they have every committed record, and a record is committed once all have it. */
+    uint16_t insync;
+    uint16_t eligible; /* eligible leader replicas: not in sync, but they also have every committed record (KIP-966) */
     uint8_t leader, last_leader;
     uint16_t unused;
 };
@@ -114,11 +116,11 @@ struct lg_image_message {
     uint64_t term, image_term, image_version;
     bool is_committed;     /* the image above is committed */
     bool has_image;        /* an image follows */
-    struct lg_image image; /* the last field */
+    struct lg_image image; /* must be the last field */
 };
 
 struct lg_image_reply {
-    uint64_t term, image_term, image_version; /* what is on disk */
+    uint64_t term, image_term, image_version; /* the sender's term, and the image that it has on disk */
     uint64_t boot;
 };
 
@@ -136,7 +138,7 @@ enum lg_error {
     LG_TOO_FEW,        /* too few in-sync replicas */
     LG_OUT_OF_ORDER,   /* earlier messages of this producer are missing */
     LG_STALE_PRODUCER, /* there is a newer epoch */
-    LG_DIVERGED,       /* the requested offset does not continue the leader's log: `epoch` ends at `end` there */
+    LG_DIVERGED,       /* the sender's log has diverged from the leader's, in which `epoch` ends at `next` */
     LG_UNKNOWN_MEMBER, /* not a member of the group, or no longer one */
     LG_REBALANCING,    /* join again */
     LG_UNSTABLE,       /* a transaction is about to change the result: ask again */
@@ -167,7 +169,7 @@ struct lg_produce_reply {
 struct lg_fetch_item {
     uint64_t offset; /* offset to read from */
     uint32_t partition;
-    uint32_t epoch;      /* epoch in which the sender believes that the broker leads; 0: a consumer does not say */
+    uint32_t epoch;      /* the leader epoch that the sender expects; 0 from a consumer */
     uint32_t last_epoch; /* epoch of the record before `offset`; 0: unknown */
 };
 
@@ -199,8 +201,8 @@ struct lg_fetch_reply {
 /* LG_JOIN, LG_SYNC, LG_BEAT, LG_LEAVE; the replies to LG_JOIN and LG_BEAT have the same form. */
 struct lg_member_call {
     uint64_t group, member;
-    uint32_t generation, topic; /* from 0 */
-    uint32_t count;             /* in LG_JOIN: number of partitions that it has, and would like to keep */
+    uint32_t generation, topic; /* topics are counted from 0 */
+    uint32_t count;             /* in LG_JOIN: number of partitions that the member owns and would like to keep */
     uint32_t partitions[];
 };
 
@@ -236,13 +238,13 @@ struct lg_sync_reply {
 /* LG_BEGIN, LG_END and their replies. */
 struct lg_transaction_call {
     uint64_t id, producer, sequence;
-    int64_t partitions; /* in LG_BEGIN, as parts */
+    int64_t partitions; /* in LG_BEGIN: the partitions, stored as operation parts */
     uint32_t epoch;     /* in the reply to LG_BEGIN, and in the calls after it */
     uint32_t state;     /* in LG_END: the state to enter */
     uint32_t error, unused;
 };
 
-/* From the coordinator to the leader of a partition, and back when the marker is committed. */
+/* The coordinator sends this to a partition's leader, which returns it when the marker is committed. */
 struct lg_mark {
     uint64_t id;
     uint32_t epoch, state, partition, unused;

@@ -19,7 +19,7 @@ static const char *const acks_meanings[] = {
 
 static const char *const rebalance_choices[] = {"eager", "cooperative", NULL};
 static const char *const rebalance_meanings[] = {
-    "all members give up all partitions, and nobody gets messages until every member has joined again",
+    "all members give up all partitions, and no member gets messages until every member has joined again",
     "members keep their partitions, and give up only those that move to others (KIP-429)",
     NULL,
 };
@@ -29,7 +29,7 @@ static const char *const bug_meanings[] = {
     "the protocol as published",
     "a replica with a new leader drops all records that it does not know to be committed (before KIP-101)",
     "a producer whose sequence numbers are rejected sends everything in flight again, with new ones",
-    "a message that arrives after the end of its transaction joins the producer's next one (before KIP-890)",
+    "a message that arrives after the end of its transaction becomes part of the producer's next one (before KIP-890)",
     "offsets are committed when messages are handed out, before they are processed",
     "the partitions of a transaction are kept only in memory, and it commits before its messages are replicated",
     "offsets are committed for any consumer, even one that is no longer a member",
@@ -40,8 +40,8 @@ static const char *const bug_meanings[] = {
  * Replicas, kafka.apache.org/41/operations/eligible-leader-replicas. */
 const struct parameter lg_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct lg_params, brokers, "3", 1, LG_MOST_BROKERS,
-                          "Brokers: the first nodes. The others are applications, which clients call. If there are no "
-                          "others, applications run on the brokers' machines."),
+                          "Number of brokers, which are the first nodes. The others are applications, which clients "
+                          "call. If there are no others, applications run on the brokers' machines."),
     SPACELIKE_PARAM_COUNT(struct lg_params, topics, "1", 1, 1000, "Topics, numbered from 1."),
     SPACELIKE_PARAM_COUNT(struct lg_params, partitions, "6", 1, 1000, "Partitions of each topic."),
     SPACELIKE_PARAM_COUNT(struct lg_params, replication, "3", 1, LG_MOST_BROKERS,
@@ -59,20 +59,20 @@ const struct parameter lg_parameters[] = {
                          "in sync leads again after a crash, whatever its disk has lost."),
     SPACELIKE_PARAM_DURATION_RANGE(
         struct lg_params, controller_timeout, "150ms", "300ms", 1e-6, 3600,
-        "Time without a controller after which a broker wants to become it; drawn each time. Kafka: 2 s."),
+        "Time without a controller after which a broker starts an election; drawn at random each time. Kafka: 2 s."),
     SPACELIKE_PARAM_DURATION(struct lg_params, heartbeat, "50ms", 1e-6, 86400,
-                             "Time between two heartbeats, of the controller and of each broker. Kafka: 2 s."),
+                             "Time between heartbeats of the controller and of each broker. Kafka: 2 s."),
     SPACELIKE_PARAM_DURATION(
         struct lg_params, broker_timeout, "300ms", 1e-6, 86400,
         "Time without a heartbeat after which the controller considers a broker failed. Kafka: 9 s."),
     SPACELIKE_PARAM_DURATION(
         struct lg_params, election_time, "0s", 0, 60,
-        "Time that the controller takes to choose the next leader of one partition; it does one after another. Kafka "
-        "with ZooKeeper: 5 ms (Rao 2015); newer versions choose all at once."),
+        "Time that the controller takes to choose the next leader of one partition; it handles one partition at a "
+        "time. Kafka with ZooKeeper: 5 ms (Rao 2015); newer versions choose all at once."),
     SPACELIKE_PARAM_DURATION(struct lg_params, replica_lag, "500ms", 1e-6, 86400,
                              "Time without catching up after which a replica is no longer in sync. Kafka: 30 s."),
     SPACELIKE_PARAM_DURATION(struct lg_params, fetch_wait, "100ms", 1e-6, 86400,
-                             "Longest wait of a fetch request for new messages. Kafka: 500 ms."),
+                             "How long a fetch request may wait for new messages. Kafka: 500 ms."),
     SPACELIKE_PARAM_DURATION(struct lg_params, preferred_after, "5s", 0, 86400,
                              "How often the first replica of a partition becomes its leader again, if it is in sync; "
                              "0s: never. Kafka: 5 min."),
@@ -94,8 +94,8 @@ const struct parameter lg_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct lg_params, delivery_timeout, "10s", 1e-6, 86400,
                              "Time after which a producer gives up a message that is not acknowledged. Kafka: 2 min."),
     SPACELIKE_PARAM_DURATION(struct lg_params, transaction_timeout, "2s", 1e-6, 86400,
-                             "Time after which an unfinished transaction is aborted; until then, nobody can read the "
-                             "messages after it. Kafka: 1 min."),
+                             "Time after which an unfinished transaction is aborted; until then, no consumer can read "
+                             "the messages after it. Kafka: 1 min."),
     SPACELIKE_PARAM_CHOICE(struct lg_params, rebalance, "eager", rebalance_choices, rebalance_meanings,
                            "What a group does when a member joins or leaves."),
     SPACELIKE_PARAM_DURATION(struct lg_params, session_timeout, "1s", 1e-6, 86400,
@@ -107,8 +107,8 @@ const struct parameter lg_parameters[] = {
         struct lg_params, poll_interval, "10s", 1e-6, 86400,
         "Time after which a consumer leaves its group if its client requests no messages. Kafka: 5 min."),
     SPACELIKE_PARAM_DURATION(struct lg_params, commit_interval, "0s", 0, 3600,
-                             "Time between two commits of acknowledged offsets, for which clients do not wait; 0s: "
-                             "each one is committed at once, and clients wait for it. Kafka: 5 s."),
+                             "Time between commits of acknowledged offsets; clients do not wait for these. 0s: each "
+                             "offset is committed immediately, and clients wait for it. Kafka: 5 s."),
     SPACELIKE_PARAM_DURATION(struct lg_params, retention, "0s", 0, 1e9,
                              "Age at which messages are deleted, read or not; 0s: never. Kafka: 7 days."),
     SPACELIKE_PARAM_FLAG(struct lg_params, compaction, "false",
@@ -116,7 +116,7 @@ const struct parameter lg_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct lg_params, clean_every, "5s", 1e-6, 86400,
                              "How often a broker looks for messages to delete. Kafka: 5 min."),
     SPACELIKE_PARAM_CHOICE(struct lg_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule of the protocol, to see a checker find it."),
+                           "Breaks one rule of the protocol on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -134,13 +134,13 @@ const char *lg_check_params(const void *given, size_t nodes) {
         return "brokers must not exceed the number of nodes";
     }
     if (params->topics * params->partitions + params->brokers > LG_MOST_PARTITIONS) {
-        return "topics and partitions make more than 2048 partitions, including one for each broker that keeps offsets";
+        return "topics times partitions, plus one internal partition per broker, must not exceed 2048";
     }
     if (params->replication > params->brokers) {
-        return "replication must not be more than the brokers";
+        return "replication must not exceed the number of brokers";
     }
     if (params->min_insync > params->replication) {
-        return "min_insync must not be more than the replicas, or every message is rejected";
+        return "min_insync must not exceed the number of replicas, or every message is rejected";
     }
     if (params->heartbeat >= params->controller_timeout[0] || params->heartbeat >= params->broker_timeout) {
         return "heartbeat must be shorter than controller_timeout and broker_timeout, or live brokers are considered "

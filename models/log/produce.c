@@ -1,8 +1,8 @@
-/* Messages of producers, at the leader of their partition. `acks` decides when it replies: at once, when its own
- * disk has them, or when all in-sync replicas have them.
+/* The partition leader's handling of produced messages. `acks` decides when it replies: immediately, when its own disk
+ * has them, or when all in-sync replicas have them.
  *
- * An idempotent producer numbers its messages in each partition (KIP-98). The leader does not append a batch a
- * second time, and refuses one that arrives before an earlier one: the producer sends it again. */
+ * An idempotent producer numbers its messages in each partition (KIP-98). The leader does not append a batch twice. It
+ * rejects a batch that arrives before an earlier one, and the producer sends it again. */
 #include "models/log/log.h"
 
 #include <string.h>
@@ -74,7 +74,7 @@ void lg_answer_waiters(struct node *node, struct lg_node *lg, struct lg_partitio
     }
 }
 
-/* The next leader's log may contain the records that they wait for, or not: the callers ask there. */
+/* The next leader's log may or may not contain the records that these callers wait for, so they retry there. */
 void lg_drop_waiters(struct node *node, struct lg_partition *partition) {
     for (uint32_t i = 0; i < partition->waiter_count; i++) {
         const struct lg_waiter *waiter = &partition->waiters[i];
@@ -89,7 +89,7 @@ void lg_drop_waiters(struct node *node, struct lg_partition *partition) {
 
 /* ---- Producers ---- */
 
-/* The offset of the first message of a duplicate batch; 0 if it is gone. */
+/* Returns the offset of the first message of a duplicate batch, or 0 if that message is gone. */
 static uint64_t offset_of(const struct lg_partition *partition, const struct lg_record *first) {
     const struct lg_record *record = lg_records_end(partition);
     while (record-- > partition->records + partition->begin) {
@@ -101,7 +101,8 @@ static uint64_t offset_of(const struct lg_partition *partition, const struct lg_
     return 0;
 }
 
-/* LG_OK: the batch is new, or `is_known`. The first message of a producer's epoch has the number 0. */
+/* Returns LG_OK if the batch is new, or is a duplicate (`is_known`). The first message of a producer's epoch has
+ * sequence number 0. */
 static uint32_t judge(const struct node *node, const struct lg_partition *partition, const struct lg_record *first,
                       uint32_t count, bool *is_known) {
     if (first->producer == 0) {

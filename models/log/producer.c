@@ -1,9 +1,9 @@
-/* The producer of an application: it gathers messages for a partition into batches, sends them in order, a few at a
+/* An application's producer. It gathers the messages for a partition into batches, sends them in order, a few at a
  * time, and repeats them until they are acknowledged.
  *
- * With idempotence each message has a number in its partition. If a batch is abandoned, the following messages can
+ * With idempotence, each message has a sequence number in its partition. If a batch is abandoned, later messages can
  * never be appended under their numbers. So the producer waits for the batches in flight, and then begins a new epoch
- * (KIP-360). It begins one at once if the leader has lost acknowledged messages, and therefore refuses the next
+ * (KIP-360). It begins one immediately if the leader has lost acknowledged messages and therefore rejects the next
  * ones. */
 #include "models/log/log.h"
 
@@ -39,7 +39,7 @@ static void settle(struct node *node, struct lg_library *library, uint64_t key, 
     node_reply(node, &request, reply);
 }
 
-/* Completes the first `count` messages of the lane from `first` on; the offset of the first is `offset`. */
+/* Completes `count` messages of the lane, starting at `first`, which has the offset `offset`. */
 static void settle_sends(struct node *node, struct lg_library *library, const struct lg_lane *lane, uint32_t first,
                          uint32_t count, enum reply_status status, uint64_t offset) {
     bool has_offset = status == REPLY_OK && lg_params(node)->acks != LG_ACKS_NONE;
@@ -80,7 +80,8 @@ static uint32_t first_of(const struct lg_lane *lane, const struct lg_batch *batc
     return first;
 }
 
-/* The first unfinished batch was refused because earlier ones were missing: these have arrived now. */
+/* If the first unfinished batch was rejected because earlier batches were missing, resends it now that they have
+ * arrived. */
 static void hurry_next(struct lg_lane *lane, sim_time now) {
     struct lg_batch *batch = lane->batches;
     while (batch < lane->batches + lane->batch_count && batch->is_done) {
@@ -118,10 +119,11 @@ static void send_batch(struct node *node, struct lg_node *lg, uint32_t partition
         batch->next_at = node_monotonic(node) + params->retry_after;
         return;
     }
-    if (batch->was_sent) { /* and not answered: its leader may be down */
+    if (batch->was_sent) { /* it got no reply, so its leader may be down */
         lg_ask_others(node, lg, batch->sent_to);
     }
-    if (!batch->was_next && is_next(lane, batch)) { /* from now on a refusal has another meaning */
+    /* From now on, a rejection means that the leader has lost messages. */
+    if (!batch->was_next && is_next(lane, batch)) {
         batch->was_next = true;
         batch->call = ++library->calls;
     }
@@ -200,9 +202,9 @@ static void give_up(struct node *node, struct lg_library *library, struct lg_lan
     }
 }
 
-/* Once an idempotent producer has to repeat a batch, it sends one at a time until that batch is acknowledged, as
- * Kafka's does: the leader would refuse the others as too early. Without sequence numbers the leader cannot tell,
- * and the others overtake it. */
+/* Once an idempotent producer has to repeat a batch, it sends only that batch until it is acknowledged, as Kafka's
+ * does, because the leader would reject later ones as out of order. Without sequence numbers the leader cannot detect
+ * this, and later batches overtake the repeated one. */
 static void send_due(struct node *node, struct lg_node *lg, uint32_t partition) {
     struct lg_lane *lane = &lg->library.lanes[partition];
     bool has_repeat = false;
@@ -242,7 +244,7 @@ void lg_producer_timeout(struct node *node, struct lg_node *lg) {
     }
 }
 
-/* The leader may be known now: a batch that the former leader did not answer in time need not wait for another
+/* Called when a new leader may be known. A batch that timed out at the former leader need not wait for another
  * timeout. */
 void lg_producer_go_on(struct node *node, struct lg_node *lg) {
     struct lg_library *library = &lg->library;
@@ -280,7 +282,7 @@ static void enqueue(struct node *node, struct lg_lane *lane, struct lg_sending s
     *sending_at(lane, lane->count - 1) = sending;
 }
 
-/* A client that repeats a request which this application has sent, or is about to send, gets the reply to the first
+/* If a client repeats a request that this application has sent or is about to send, it gets the reply to the first
  * one. */
 void lg_produce(struct node *node, struct lg_node *lg, const struct request *request) {
     const struct lg_params *params = lg_params(node);
@@ -318,7 +320,7 @@ void lg_produce(struct node *node, struct lg_node *lg, const struct request *req
     }
 }
 
-/* The batches in flight begin a new epoch of the producer. */
+/* Begins a new producer epoch, and renumbers the batches in flight. */
 static void renumber(struct lg_library *library, struct lg_lane *lane, sim_time now) {
     lane->epoch++;
     lane->next_sequence = 0;
@@ -333,8 +335,8 @@ static void renumber(struct lg_library *library, struct lg_lane *lane, sim_time 
     }
 }
 
-/* Everything before the batch was acknowledged, but the leader does not have it: the numbers will never fit. K04
- * renumbers in any case, even if messages were appended under the old numbers. */
+/* If every earlier batch was acknowledged but the leader lacks one, the sequence numbers will never match. K04 always
+ * renumbers, even if messages were appended under the old numbers. */
 static bool has_to_renumber(const struct node *node, const struct lg_batch *batch, uint32_t error) {
     return error == LG_OUT_OF_ORDER && (batch->was_next || lg_has_bug(node, LG_BUG_K04));
 }

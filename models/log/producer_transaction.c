@@ -1,8 +1,8 @@
-/* Transactions in an application: it sends messages and acknowledges others, all or none.
+/* Transactions in an application: it sends some messages and acknowledges others, atomically. Each client session is a
+ * separate transactional producer, with one transaction at a time.
  *
- * Each session of a client is a transactional producer of its own, with one transaction at a time. The application
- * first tells the coordinator which partitions take part, then sends them their messages and offsets, and then the
- * coordinator decides. Nothing takes effect before the request to commit. */
+ * The application first tells the coordinator which partitions take part. Then it sends the messages and offsets to
+ * those partitions, and finally the coordinator decides. Nothing takes effect before the request to commit. */
 #include "models/log/log.h"
 
 enum stage { BEGINNING, WRITING, ENDING };
@@ -129,7 +129,8 @@ static void push(struct node *node, struct lg_node *lg, struct lg_work *work) {
     arm(node, work);
 }
 
-/* None of it takes effect: the coordinator aborts it, now or after its timeout. */
+/* Gives up a transaction. Unless its commit was already requested, the coordinator aborts it, now or after its
+ * timeout. */
 static void abandon(struct node *node, struct lg_node *lg, struct lg_work *work) {
     if (work->stage == WRITING) {
         call_coordinator(node, lg, work, LG_END, LG_TRANSACTION_ABORTING);
@@ -137,7 +138,8 @@ static void abandon(struct node *node, struct lg_node *lg, struct lg_work *work)
     finish(node, lg, work, work->stage == ENDING ? REPLY_UNKNOWN : REPLY_FAIL);
 }
 
-/* If the partition has a new leader, the producer does not wait for a timed-out request again. */
+/* A request that has already timed out once is repeated as soon as a leader changes, without waiting for another
+ * timeout. */
 static bool is_due(const struct lg_library *library, const struct lg_work *work, sim_time now) {
     return now >= work->next_at || (work->is_repeated && work->lead_changes != library->lead_changes);
 }
@@ -176,7 +178,7 @@ void lg_on_begun(struct node *node, struct lg_node *lg, const struct message *me
     if (work == NULL || work->stage != BEGINNING || work->request.sequence != reply->sequence) {
         return;
     }
-    if (reply->error == LG_ALREADY_DONE) { /* through another application */
+    if (reply->error == LG_ALREADY_DONE) { /* the transaction was completed through another application */
         finish(node, lg, work, REPLY_OK);
     } else if (reply->error == LG_STALE_PRODUCER) {
         finish(node, lg, work, REPLY_UNKNOWN);
@@ -190,7 +192,7 @@ void lg_on_begun(struct node *node, struct lg_node *lg, const struct message *me
     }
 }
 
-/* A partition has stored its share, or refuses it. */
+/* Called when a partition has stored or rejected its part of the transaction. */
 static void note_written(struct node *node, struct lg_node *lg, uint64_t id, uint64_t epoch, uint32_t partition,
                          uint32_t error) {
     struct lg_work *work = node_table_find(&lg->library.works, id);
@@ -287,7 +289,7 @@ static bool plan(struct node *node, struct lg_node *lg, struct lg_work *work) {
         }
     }
     const struct lg_consumer *consumer = node_table_find(&lg->library.consumers, work->consumer);
-    if (consumer != NULL) { /* the last target */
+    if (consumer != NULL) { /* the group's offsets are the last target */
         work->group = consumer->group;
         work->generation = consumer->answered_in; /* partitions may be reassigned while the client is at work */
         add_target(work, lg_coordinating(params, consumer->group), true);

@@ -83,7 +83,7 @@ static void become_controller(struct node *node, struct lg_node *lg) {
     struct lg_quorum *quorum = &lg->quorum;
     quorum->role = LG_CONTROLLER;
     quorum->controller = lg->self;
-    quorum->is_committed = true; /* do not wait for the current image: wait for the draft, which includes it */
+    quorum->is_committed = true; /* no need to commit the current image: the draft includes it */
     memcpy(quorum->draft, quorum->image, image_bytes(quorum->image));
     node_probe(node, PROBE_ROLE, ROLE_LEADER, quorum->term, 0);
     lg_take_control(node, lg);
@@ -267,7 +267,7 @@ void lg_on_image_reply(struct node *node, struct lg_node *lg, const struct messa
             count_acks(node, lg);
         } else if (is_behind(quorum->image, reply->image_term, reply->image_version) &&
                    (quorum->told_again & 1u << from) == 0) {
-            quorum->told_again |= 1u << from; /* not for each late reply, or images and replies would multiply */
+            quorum->told_again |= 1u << from; /* once per heartbeat; otherwise late replies would multiply the images */
             send_image(node, lg, from, true, quorum->image->count);
         }
         lg_publish(node, lg);
@@ -323,7 +323,7 @@ void lg_quorum_recover(struct node *node, struct lg_node *lg) {
     if (image != NULL && bytes == image_bytes(quorum->image)) {
         memcpy(quorum->image, image, bytes);
     }
-    /* It may have replied to a controller right before the crash, and that controller relies on it. */
+    /* The broker may have replied to a controller just before the crash, and that controller relies on the reply. */
     quorum->heard_at = node_monotonic(node);
     quorum->has_heard = true;
 }

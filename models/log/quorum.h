@@ -15,7 +15,7 @@ struct lg_quorum {
     uint32_t voted_for; /* 1 + broker, in `term`; 0: no vote given */
     uint32_t votes;     /* brokers, as bits */
     disk_ticket term_ticket, image_ticket;
-    uint32_t controller; /* as last heard; LG_NOBODY: unknown */
+    uint32_t controller; /* the last known controller; LG_NOBODY: unknown */
     sim_time heard_at;   /* when the controller was last heard from, on this node's clock */
     bool has_heard;
 
@@ -27,10 +27,10 @@ struct lg_quorum {
     struct lg_image *draft;
     bool is_changed;
     uint32_t acked;      /* brokers that have `image` on disk */
-    uint32_t told_again; /* lagging brokers that got it a second time since the last heartbeat */
+    uint32_t told_again; /* lagging brokers that were sent `image` again since the last heartbeat */
     sim_time heard_of[LG_MOST_BROKERS];
     sim_time balance_at; /* when to return leadership to the first replicas */
-    sim_time free_at;    /* when it has time to choose the next leader */
+    sim_time free_at;    /* when the controller is free to elect the next partition leader */
 };
 
 /* ---- quorum.c: the controller's election, and the image on a majority of disks ---- */
@@ -42,14 +42,14 @@ void lg_on_vote_reply(struct node *node, struct lg_node *lg, const struct messag
 void lg_on_image(struct node *node, struct lg_node *lg, const struct message *message);
 void lg_on_image_reply(struct node *node, struct lg_node *lg, const struct message *message);
 void lg_quorum_synced(struct node *node, struct lg_node *lg);
-/* Sends the controller's draft, once its last image is committed. */
+/* Sends the controller's draft as a new image, once the previous image is committed. */
 void lg_publish(struct node *node, struct lg_node *lg);
 
 /* ---- controller.c: what it decides ---- */
 void lg_decide_first(const struct lg_params *params, struct lg_image *image);
 void lg_take_control(struct node *node, struct lg_node *lg);
 void lg_control(struct node *node, struct lg_node *lg); /* periodic checks */
-/* At the controller, when it has heard from this broker. */
+/* Called on the controller when it hears from a broker. */
 void lg_register(struct node *node, struct lg_node *lg, uint32_t broker, uint64_t boot);
 void lg_on_alter(struct node *node, struct lg_node *lg, const struct message *message);
 

@@ -1,8 +1,8 @@
-/* What a log drops: messages that are too old (retention), and all but the newest message with a key (compaction).
+/* Removal of old messages (retention), and of all but the newest message for each key (compaction).
  *
  * Leaders drop old messages, and followers drop what their leader has dropped. Each replica compacts on its own: it
- * copies the remaining records once half of the log is new (Kafka's min.cleanable.dirty.ratio). Offsets do not
- * change, so gaps remain. The internal partitions are always compacted: only the newest offset of a group counts. */
+ * copies the remaining records once half of the log is new (Kafka's min.cleanable.dirty.ratio). Offsets do not change,
+ * so gaps remain. The internal partitions are always compacted, because only a group's newest offset matters. */
 #include "models/log/log.h"
 
 static void drop_old(struct node *node, struct lg_node *lg, struct lg_partition *partition) {
@@ -15,7 +15,7 @@ static void drop_old(struct node *node, struct lg_node *lg, struct lg_partition 
     lg_drop_before(node, lg, partition, start);
 }
 
-/* What a record is about: a later record about the same subject supersedes it; 0: none can. */
+/* Returns the record's compaction key. A later record with the same key supersedes it; 0 means that none can. */
 static uint64_t subject_of(const struct lg_record *record) {
     uint64_t subject = probe_hash(probe_hash(0, record->kind), record->key);
     return record->kind == LG_OFFSET        ? probe_hash(subject, record->sequence)

@@ -13,12 +13,12 @@ enum change { APPENDED, TRUNCATED, DROPPED, REPLACED };
 struct written {
     uint32_t change, partition;
     uint64_t start, end, high_watermark;
-    uint64_t replaced; /* REPLACED: records before this offset */
+    uint64_t replaced; /* for REPLACED: the records before this offset are replaced */
     uint32_t count, state_count;
-    struct lg_record records[]; /* and, for DROPPED or REPLACED, a summary of the removed records */
+    struct lg_record records[]; /* for DROPPED or REPLACED, followed by a summary of the removed records */
 };
 
-/* ---- Finding ---- */
+/* ---- Lookup ---- */
 
 const struct lg_record *lg_records_end(const struct lg_partition *partition) {
     return partition->records + partition->begin + partition->count;
@@ -30,7 +30,7 @@ struct lg_record *lg_find(const struct lg_partition *partition, uint64_t offset)
     if (high == 0 || offset <= records[0].offset) {
         return records;
     }
-    uint64_t guess = offset - records[0].offset; /* its place if no record is missing */
+    uint64_t guess = offset - records[0].offset; /* the record's index if there are no gaps */
     if (guess < high && records[guess].offset == offset) {
         return records + guess;
     }
@@ -101,7 +101,8 @@ static void append(struct node *node, struct lg_node *lg, struct lg_partition *p
     for (uint32_t i = 0; i < count; i++) {
         to[i] = records[i];
         to[i].place = place;
-        to[i].state = to[i].in_transaction ? LG_TRANSACTION_NONE : to[i].state; /* this replica decides it by itself */
+        /* Each replica decides the transaction itself. */
+        to[i].state = to[i].in_transaction ? LG_TRANSACTION_NONE : to[i].state;
         note_epoch(node, partition, records[i].epoch, records[i].offset);
         lg_learn(node, lg, partition, &to[i]);
     }
@@ -137,7 +138,7 @@ static void drop_before(struct lg_partition *partition, uint64_t start) {
 static void replace(struct node *node, struct lg_partition *partition, const struct lg_record *left, uint32_t count,
                     uint64_t end, uint64_t place) {
     uint32_t before = (uint32_t)(lg_find(partition, end) - (partition->records + partition->begin));
-    if (count > before) { /* a restart may find only some of the old ones */
+    if (count > before) { /* after a restart, only some of the replaced records may be present */
         make_room(node, partition, count - before);
         struct lg_record *first = partition->records + partition->begin;
         memmove(first + count, first + before, (partition->count - before) * sizeof *first);
@@ -240,7 +241,7 @@ void lg_truncate(struct node *node, struct lg_node *lg, struct lg_partition *par
     lg_measure(node, LG_METRIC_TRUNCATED, (int64_t)(partition->end - end));
     truncate(node, lg, partition, end);
     for (uint32_t i = 0; i < broker->write_count;
-         i++) { /* writes in progress do not cover the records that will follow there */
+         i++) { /* pending writes must not count for the records that will replace the truncated ones */
         struct lg_write *write = &broker->writes[(broker->write_head + i) % broker->write_capacity];
         if (write->partition == partition->number && write->end > end) {
             write->end = end;

@@ -57,7 +57,7 @@ static void write_down(struct node *node, struct lg_node *lg, struct lg_transact
 static void begin(struct node *node, struct lg_node *lg, struct lg_transaction transaction) {
     if (lg_has_bug(node, LG_BUG_K07)) {
         struct lg_record record = record_of(&transaction, LG_TRANSACTION_OPEN);
-        record.offset = UINT64_MAX; /* it has no offset, and waits for nothing */
+        record.offset = UINT64_MAX; /* the record has no offset, so nothing waits for its commit */
         lg_note_transaction(node, lg, home_of(node, lg, transaction.id)->number, &record);
     } else {
         write_down(node, lg, transaction, LG_TRANSACTION_OPEN);
@@ -195,8 +195,8 @@ void lg_on_marked(struct node *node, struct lg_node *lg, const struct message *m
     }
 }
 
-/* Repeats lost markers, and aborts transactions whose producers never returned. A new coordinator starts these
- * timeouts from zero. */
+/* Repeats lost markers, and aborts transactions whose producers never returned. A new coordinator restarts these
+ * timeouts. */
 static bool look_after(struct node *node, struct lg_node *lg, struct lg_transaction *transaction) {
     const struct lg_partition *home = &lg->broker.partitions[transaction->home];
     if (transaction->state != LG_TRANSACTION_OPEN && !is_deciding(transaction)) {

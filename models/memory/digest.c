@@ -1,5 +1,5 @@
-/* A hash of everything in a state that affects its future, for searches that try every order of events. It only
- * covers keys that are on a single node, never expire, and are never evicted. */
+/* Hashes everything in a state that affects its future, for searches that try every order of events. It supports only
+ * keys that are on a single node, never expire, and are never evicted. */
 #include "models/memory/memory.h"
 
 bool memory_digest(const struct node *node, const void *state, const struct message *message, uint64_t *hash) {

@@ -21,8 +21,8 @@ static void count_majority(const struct node *node, struct memory_node *mem) {
 
 /* ---- Heartbeats ---- */
 
-/* Sends a heartbeat to one node, or to all. It contains nothing that is not on disk yet: no epochs and, with
- * `persist: always`, no changes. */
+/* Sends a heartbeat to one node, or to all. A heartbeat reveals no epoch that is not on disk yet and, with `persist:
+ * always`, no such change. */
 static void send_heartbeat(struct node *node, const struct memory_node *mem, uint32_t first, uint32_t count) {
     size_t bytes = sizeof(struct memory_heartbeat) + mem->held * sizeof(struct memory_line);
     struct memory_heartbeat *heartbeat = node_alloc(node, bytes);

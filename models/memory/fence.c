@@ -1,7 +1,8 @@
-/* Fencing (Kleppmann, How to do distributed locking, 2016): a client with a lower token than an earlier client's has
- * lost its lock, whether it knows that or not. The highest token is stored as a value of its own next to the key, as a
- * Redis script would do, so replicas and the disk have it, too. For that, the upper half of all key numbers is
- * reserved. */
+/* Fencing (Kleppmann, How to do distributed locking, 2016): a client whose token is lower than one already seen has
+ * lost its lock, whether it knows that or not.
+ *
+ * The highest token is stored as a separate value next to the key, as a Redis script would store it, so replicas and
+ * the disk have it too. The upper half of the key space is reserved for these values. */
 #include "models/memory/memory.h"
 
 bool memory_lets_pass(struct node *node, struct memory_node *mem, struct memory_shard *shard,

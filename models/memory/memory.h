@@ -1,8 +1,8 @@
 /* A store that keeps its keys in memory, as Redis Cluster does: the state of a node, its messages, and the functions
  * that the files of this folder share. README.md says what is modelled and what is not.
  *
- * Shard h consists of the keys that node_place assigns to node number h, its home. The next nodes have its replicas.
- * One of the nodes that have a shard serves it as its primary: node h, until another one takes over. */
+ * Shard h consists of the keys that node_place assigns to node number h, the shard's home. The following nodes hold its
+ * replicas. One of these nodes is the shard's primary: at first node h, until another one takes over. */
 #ifndef MODELS_MEMORY_MEMORY_H
 #define MODELS_MEMORY_MEMORY_H
 
@@ -42,7 +42,7 @@ enum { MEMORY_MOST_NODES = 256, MEMORY_MOST_COPIES = 15, MEMORY_MOST_WAITING = 1
 
 /* ---- Changes ------------------------------------------------------------------------------------------------- */
 
-/* A change by the primary, as its replicas and its disk store it. */
+/* A change made by the primary, in the form that replicas and the disk store. */
 struct memory_change {
     uint64_t offset; /* position in the shard's history, from 1 */
     uint64_t key;
@@ -54,8 +54,8 @@ struct memory_change {
     uint16_t home; /* the shard */
 };
 
-/* The newest changes of a shard, for replicas that missed some, and changes that a replica received too early. A
- * ring: each offset has a fixed place, and a change is there if the place has its offset. */
+/* A ring of a shard's newest changes. It serves replicas that missed some, and holds changes that a replica received
+ * out of order. Each offset maps to a fixed slot, and a change is present if that slot holds its offset. */
 struct memory_backlog {
     struct memory_change *changes;
     uint32_t capacity;
@@ -109,7 +109,7 @@ struct memory_vote {
 /* ---- The node ------------------------------------------------------------------------------------------------ */
 
 struct memory_copy {          /* a replica of a shard, as its primary sees it */
-    uint64_t history, offset; /* as last reported; it only counts if the history is the primary's */
+    uint64_t history, offset; /* as last reported; `offset` is valid only if `history` is the primary's */
     uint64_t marked;          /* changes up to this offset were sent some time ago, and may be lost */
     bool is_fed;              /* it gets each change immediately */
     sim_time image_at, image_wait;
@@ -123,8 +123,8 @@ struct memory_waiter {
 
 struct memory_shard {
     uint32_t home;
-    /* A history is a sequence of changes, named by a random number. A replica that takes over begins a new one,
-     * which continues the old one up to its end. 0: unknown. */
+    /* A history is a sequence of changes, identified by a random number (0: unknown). A replica that takes over begins
+     * a new history, which continues `former_history` from `former_end`. */
     uint64_t history, offset, former_history, former_end;
     bool is_fit;               /* on a replica: it has followed a primary since it booted, so it may take over */
     struct stored_state state; /* sessions are only used with `remember` */
@@ -134,26 +134,26 @@ struct memory_shard {
     struct stored_watches watches;
     struct stored_expiries expiries;
     struct memory_backlog backlog;
-    struct memory_copy *copies;    /* by distance from the shard's home */
+    struct memory_copy *copies;    /* indexed by distance from the shard's home */
     struct memory_waiter *waiters; /* a ring, by offset */
     uint32_t waiter_head, waiter_count, waiter_capacity;
 };
 
 struct memory_primary {
     uint64_t epoch;
-    uint64_t node; /* number */
+    uint64_t node; /* the primary's node number */
 };
 
 struct memory_node {
     uint32_t self, nodes;
     uint32_t held;               /* number of shards on this node */
-    struct memory_shard *shards; /* by distance of their home from this node */
-    sim_time expires_at;         /* when the timer is armed to fire, on this node's clock */
-    uint64_t expired, evicted;   /* keys since the boot */
+    struct memory_shard *shards; /* indexed by the distance of their home from this node */
+    sim_time expires_at;         /* when the expiry timer fires, on this node's clock */
+    uint64_t expired, evicted;   /* number of keys expired and evicted since boot */
     sim_time wall_ahead;         /* how far the wall clock was ahead of the monotonic clock at the last check */
-    sim_time closed_until;       /* until then, all requests are rejected; on this node's clock */
+    sim_time closed_until;       /* all requests are rejected until this time, on this node's clock */
 
-    /* Only with replicas. */
+    /* The following fields are used only with replicas. */
     struct memory_config { /* as stored on disk */
         uint64_t epoch;    /* the highest known epoch */
         uint64_t voted;    /* the epoch of this node's last vote */
@@ -161,7 +161,8 @@ struct memory_node {
     } * config;
     disk_ticket config_ticket;
     struct memory_peer {
-        bool is_heard, hears; /* is_heard: this node has heard from it recently; hears: it has heard from this node */
+        /* is_heard: this node has heard from the peer recently; hears: the peer has heard from this node. */
+        bool is_heard, hears;
         bool has_granted;
         sim_time heard_at; /* on this node's clock; -1: never */
     } * peers;
@@ -171,7 +172,7 @@ struct memory_node {
     sim_time stood_at;
     struct memory_changes *outbox; /* room for MEMORY_BATCH */
 
-    /* Only with persistence. */
+    /* The following fields are used only with persistence. */
     uint64_t written;                 /* records written since the disk was empty */
     uint64_t log_length, base_length; /* changes in the log, and values in the base before them */
     uint64_t log_end;                 /* number of the next record */
@@ -197,7 +198,7 @@ struct memory_shard *memory_find_shard(const struct memory_node *mem,
                                        uint64_t home);                    /* NULL: this node does not have it */
 uint32_t memory_primary_of(const struct memory_node *mem, uint64_t home); /* as far as this node knows */
 bool memory_serves(const struct memory_node *mem, const struct memory_shard *shard);
-/* The node's place among those that have the shard; more than `copies` if it does not have it. */
+/* Returns the node's position among the shard's holders, or more than `copies` if it does not hold the shard. */
 uint32_t memory_place_in(const struct memory_node *mem, const struct memory_shard *shard, size_t node);
 void memory_save_config(struct node *node, struct memory_node *mem);
 /* Handles a message that says which node serves a shard, and since which epoch. */
@@ -242,7 +243,7 @@ void memory_feed_copies(struct node *node, struct memory_node *mem, struct memor
 void memory_hear_copy(struct node *node, struct memory_node *mem, struct memory_shard *shard, size_t from,
                       const struct memory_line *line);
 void memory_on_ack(struct node *node, struct memory_node *mem, const struct message *message);
-void memory_arm_resend(struct node *node); /* if clients wait for replicas */
+void memory_arm_resend(struct node *node); /* call it while clients are waiting for replicas */
 void memory_resend(struct node *node, struct memory_node *mem);
 
 /* ---- wait_replicas.c: writes that wait for replicas ---- */

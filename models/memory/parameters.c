@@ -1,16 +1,16 @@
-/* The parameters of a store in memory, and the model's claims. */
+/* The parameters of the in-memory store, and the model's claims. */
 #include "models/memory/memory.h"
 
 #include <string.h>
 
 static const char *const persist_choices[] = {"never", "every_second", "always", NULL};
 static const char *const persist_meanings[] = {"a node is empty after a restart",
-                                               "a node lacks its last second after a restart",
+                                               "a restart loses the last second of writes",
                                                "a write is on disk before it is acknowledged or read", NULL};
 
 static const char *const evict_choices[] = {"none", "random", "lru", NULL};
 static const char *const evict_meanings[] = {"none: a write that would add a key is rejected", "a random key",
-                                             "the one of five random keys that was not used for longest", NULL};
+                                             "the least recently used of five random keys", NULL};
 
 static const char *const clock_choices[] = {"monotonic", "wall", NULL};
 static const char *const clock_meanings[] = {"a clock that never jumps",
@@ -18,9 +18,9 @@ static const char *const clock_meanings[] = {"a clock that never jumps",
 
 /* Defaults of products: redis.conf, github.com/redis/redis; valkey.conf, github.com/valkey-io/valkey. */
 const struct parameter memory_parameters[] = {
-    SPACELIKE_PARAM_COUNT(
-        struct memory_params, copies, "0", 0, MEMORY_MOST_COPIES,
-        "Replicas of each key, on the nodes after the key's own. If that node fails, one of them takes over."),
+    SPACELIKE_PARAM_COUNT(struct memory_params, copies, "0", 0, MEMORY_MOST_COPIES,
+                          "Replicas of each key, on the nodes that follow the key's home node. If that node fails, one "
+                          "of them takes over."),
     SPACELIKE_PARAM_COUNT(
         struct memory_params, wait, "0", 0, MEMORY_MOST_COPIES,
         "Replicas that must have a write before it is acknowledged (WAIT in Redis); 0: they get it afterwards."),
@@ -36,19 +36,20 @@ const struct parameter memory_parameters[] = {
     SPACELIKE_PARAM_FLAG(struct memory_params, remember, "false",
                          "The store remembers the results of its clients' operations, so that a retry gets the first "
                          "reply instead of a second effect. Redis does not."),
-    SPACELIKE_PARAM_COUNT(
-        struct memory_params, most_keys, "0", 0, 4e9,
-        "Maximum number of keys on each node, without those that it took over (maxmemory in Redis); 0: unlimited."),
-    SPACELIKE_PARAM_CHOICE(struct memory_params, evict, "none", evict_choices, evict_meanings,
-                           "Which key makes room for a new one (maxmemory-policy in Redis, noeviction by default)."),
+    SPACELIKE_PARAM_COUNT(struct memory_params, most_keys, "0", 0, 4e9,
+                          "Maximum number of keys on each node, not counting shards that it took over (maxmemory in "
+                          "Redis); 0: unlimited."),
+    SPACELIKE_PARAM_CHOICE(
+        struct memory_params, evict, "none", evict_choices, evict_meanings,
+        "Which key is evicted to make room for a new one (maxmemory-policy in Redis, noeviction by default)."),
     SPACELIKE_PARAM_CHOICE(struct memory_params, clock, "monotonic", clock_choices, clock_meanings,
                            "Clock by which a node's keys expire."),
     SPACELIKE_PARAM_DURATION(struct memory_params, restart_delay, "0s", 0, 1e6,
                              "How long a restarted node rejects all requests: until the locks that it has forgotten "
                              "have expired (Redlock's delayed restarts)."),
     SPACELIKE_PARAM_COUNT(struct memory_params, max_clock_drift_ppm, "500", 0, 500000,
-                          "Error of a clock's rate that keys tolerate, in parts per million: they live longer by that "
-                          "much, so that none expires early."),
+                          "Clock drift that expiry allows for, in parts per million: keys live longer by that much, so "
+                          "that none expires early."),
     {.name = NULL},
 };
 
@@ -83,8 +84,8 @@ const struct boundary memory_boundaries[] = {
     {"linearizable", "partition", "remember=false", "A write that is sent again overwrites a later one."},
     {"exactly-once", "partition", "remember=false", "An increment that is sent again counts twice."},
     {"no-lost-writes", "crash", "remember=true", "A node is empty after a restart."},
-    {"no-lost-writes", "crash", "remember=true persist=every_second", "The last second is lost."},
-    {"no-lost-writes", NULL, "remember=true most_keys=2 evict=lru", "One key makes room for another."},
+    {"no-lost-writes", "crash", "remember=true persist=every_second", "The last second of writes is lost."},
+    {"no-lost-writes", NULL, "remember=true most_keys=2 evict=lru", "One key is evicted to make room for another."},
     {"no-lost-writes", "partition", "remember=true copies=2 persist=always",
      "The replica that takes over has not received the last writes."},
     {"no-lost-writes", "crash", "remember=true copies=2 wait=2",
@@ -113,7 +114,7 @@ bool memory_claim_stands(const struct claim *claim, const void *given, size_t no
 const char *memory_advise(const void *given, size_t nodes) {
     const struct memory_params *params = given;
     if (params->copies > 0 && nodes < 3) {
-        return "a majority of two nodes is both: if one fails, nobody is served until it is back";
+        return "with two nodes, a majority means both: if one fails, no request is served until it is back";
     }
     if (params->copies > 0 && params->persist == MEMORY_NEVER) {
         return "a node that restarts within failover_after is empty, and its replicas copy that";

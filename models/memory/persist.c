@@ -1,7 +1,7 @@
-/* The append-only file (Redis documentation, "Redis persistence"): a base with all values at one moment, and the
- * changes since. It is rewritten when it is twice as long as the data requires.
+/* The append-only file (Redis documentation, "Redis persistence") consists of a base, which is a snapshot of all
+ * values, and the changes since then. It is rewritten when it is twice as long as the data requires.
  *
- * Each record has a number, and so has the base. After a crash, the numbers show which records the base already
+ * Each record has a number, and so does the base. After a crash, the numbers show which records the base already
  * includes. */
 #include "models/memory/memory.h"
 
@@ -49,7 +49,7 @@ static uint64_t count_values(const struct memory_node *mem) {
 
 void memory_write_change(struct node *node, struct memory_node *mem, const struct memory_change *change) {
     if (mem->is_stuck) {
-        return; /* the next base includes it */
+        return; /* the next base will include this change */
     }
     mem->log_length++;
     if (memory_params(node)->persist == MEMORY_ALWAYS) {
@@ -104,7 +104,8 @@ void memory_written(struct node *node, struct memory_node *mem) {
     }
 }
 
-/* A second after the last failure, all writes in progress have ended. If this one fails too, that is reported. */
+/* Rewrites everything a second after the last failure, when all pending writes have ended. If this write also fails,
+ * the failure is reported again. */
 static void write_anew(struct node *node, struct memory_node *mem) {
     mem->is_stuck = false;
     if (mem->config != NULL) {

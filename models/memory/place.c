@@ -1,8 +1,7 @@
-/* Places: which nodes have a shard, and which one serves it.
+/* Placement: which nodes hold a shard, and which one serves it.
  *
- * Without replicas, each shard is served by its home. With replicas, every node stores in memory and on disk which
- * node serves each shard since which epoch, like the file nodes.conf of Redis. A message with a later epoch
- * overrides that. */
+ * Without replicas, each shard is served by its home. With replicas, every node records each shard's primary and its
+ * epoch, in memory and on disk, like Redis's nodes.conf. A message with a later epoch overrides that record. */
 #include "models/memory/memory.h"
 
 struct memory_shard *memory_find_shard(const struct memory_node *mem, uint64_t home) {

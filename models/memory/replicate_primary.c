@@ -51,7 +51,7 @@ static void send_image(struct node *node, struct memory_node *mem, struct memory
     struct memory_copy *copy = &shard->copies[place];
     sim_time now = node_monotonic(node);
     if (copy->image_wait > 0 && now - copy->image_at < copy->image_wait) {
-        return; /* it may still be in flight */
+        return; /* the previous image may still be in flight */
     }
     copy->image_at = now;
     copy->image_wait = copy->image_wait > 0 ? 2 * copy->image_wait : memory_params(node)->failover_after;
@@ -96,7 +96,7 @@ static void catch_up(struct node *node, struct memory_node *mem, struct memory_s
     copy->marked = shard->offset;
 }
 
-/* Changes that were sent before the last check, and are still missing, are lost. */
+/* Changes that were sent before the last check and are still missing count as lost. */
 static void look_after(struct node *node, struct memory_node *mem, struct memory_shard *shard, uint32_t place) {
     struct memory_copy *copy = &shard->copies[place];
     if (copy->offset < copy->marked) {
@@ -155,7 +155,7 @@ void memory_arm_resend(struct node *node) {
     node_arm(node, MEMORY_TIMER_RESEND, RESEND_AFTER_MS * SIM_MILLISECOND);
 }
 
-/* If writes wait for replicas, these acknowledge changes at once, so losses show soon. */
+/* When writes wait for replicas, the replicas acknowledge changes immediately, so losses are noticed soon. */
 void memory_resend(struct node *node, struct memory_node *mem) {
     bool anybody_waits = false;
     for (uint32_t i = 0; i < mem->held; i++) {

@@ -1,7 +1,8 @@
 /* Replication, on a replica: it applies its primary's changes in the same order. */
 #include "models/memory/memory.h"
 
-/* Finds the sender's shard, if the sender serves it as far as this node knows. A later epoch overrides that. */
+/* Returns the shard if the sender is its primary, as far as this node knows. A message with a later epoch first updates
+ * the known primary. */
 static struct memory_shard *find_followed(struct node *node, struct memory_node *mem, const struct message *message,
                                           uint64_t home, uint64_t epoch) {
     uint32_t from = (uint32_t)node_peer_index(node, message->from);
@@ -29,7 +30,7 @@ static void redo(struct node *node, struct memory_node *mem, struct memory_shard
     }
 }
 
-/* Applies each change before it looks at the next one: a small backlog limits only what arrives out of order. */
+/* Applies each change before storing the next, so a small backlog limits only changes that arrive out of order. */
 static void apply_all(struct node *node, struct memory_node *mem, struct memory_shard *shard,
                       const struct memory_changes *changes) {
     for (uint64_t i = 0; i < changes->count; i++) {
@@ -51,7 +52,7 @@ void memory_on_changes(struct node *node, struct memory_node *mem, const struct 
     }
     if (shard->history != changes->history) {
         if (shard->history == 0 || shard->history != changes->former_history || shard->offset > changes->former_end) {
-            return; /* the next heartbeat tells the primary */
+            return; /* the primary learns of the mismatch from the next heartbeat */
         }
         shard->history = changes->history;
         memory_backlog_cut(&shard->backlog, shard->offset);

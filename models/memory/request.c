@@ -5,7 +5,8 @@ static void refuse(struct node *node, const struct request *request) {
     node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
 }
 
-/* The shard of all keys in the request; the number of nodes if they are in different ones (Redis: CROSSSLOT). */
+/* Returns the shard of the request's keys, or the number of nodes if they are in different shards (Redis:
+ * CROSSSLOT). */
 static size_t home_of(const struct node *node, const struct memory_node *mem, const struct request *request) {
     if (request->kind != OP_TRANSACTION) {
         return node_place(request->key, mem->nodes);

@@ -6,7 +6,7 @@ static struct stored_value *value_at(const struct memory_shard *shard, uint32_t 
     return &((struct stored_value *)shard->state.values.entries)[number];
 }
 
-/* Makes room for the times of all entries: their table may have grown. */
+/* Grows the array of last-use times to match the table of values. */
 static void track_uses(struct node *node, struct memory_shard *shard) {
     uint32_t capacity = shard->state.values.capacity;
     if (shard->used_capacity < capacity) {

@@ -21,7 +21,7 @@ static void make_room(struct node *node, struct memory_shard *shard) {
     shard->waiter_capacity = capacity;
 }
 
-/* The offset that this many replicas have reached, as they reported. */
+/* Returns the highest offset that `wanted` replicas have reported. */
 static uint64_t copied_to(const struct memory_shard *shard, uint32_t holders, uint32_t wanted) {
     uint64_t most[MEMORY_MOST_COPIES + 1] = {0}; /* descending */
     uint32_t count = 0;

@@ -1,4 +1,4 @@
-/* Events that are passed on at the same time. */
+/* Batches: events that are forwarded together. */
 #include "models/outbox/outbox.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
-/* The receiver of an event ships the order, and records that in its own database. A queue delivers some events twice;
- * the inbox knows which ones have arrived. */
+/* The receiver of an event ships the order, and records that in its own database. A queue delivers some events twice,
+ * so the inbox records which events have already arrived. */
 #include "models/outbox/outbox.h"
 
 #include <string.h>
@@ -88,7 +88,7 @@ void outbox_on_receive(struct node *node, struct outbox *outbox, const struct re
         } else {
             node_arm(node, OUTBOX_TIMER_RECEIVE, PAUSE);
         }
-    } else if (reply->call == OUTBOX_TAG_DONE) { /* if that failed, the queue delivers them again */
+    } else if (reply->call == OUTBOX_TAG_DONE) { /* if it failed, the queue redelivers the events */
         outbox->received = 0;
         outbox_receive(node, outbox);
     } else if (is_done) {

@@ -1,4 +1,4 @@
-/* The model's tables, and dispatch. */
+/* The model definition, and event dispatch. */
 #include "models/outbox/outbox.h"
 
 const struct outbox_params *outbox_params(const struct node *node) {
@@ -61,7 +61,7 @@ static const struct model_metric metrics[] = {
     [OUTBOX_METRIC_DELIVERY] = {"delivery.time", "Time from a client's order until the receiver has shipped it."},
     [OUTBOX_METRIC_SENT] = {"sent", "Events that relays sent, repeated ones included."},
     [OUTBOX_METRIC_KNOWN] = {"known", "For each event that arrived: 1 if the inbox had it already, else 0."},
-    [OUTBOX_METRIC_TAKEN_OVER] = {"taken_over", "Events that a relay had locked until another relay sent them."},
+    [OUTBOX_METRIC_TAKEN_OVER] = {"taken_over", "Events that one relay had locked and another relay sent."},
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {

@@ -1,13 +1,14 @@
 /* A service that writes orders to its database and announces them with events, and the consumers of the events.
  *
- *   system      key                            what is there
+ *   system      key                            value
  *   orders      the order's number             its amount
  *   orders      OUTBOX_LIST + node             rows of the outbox: the events of this node's orders, as a list
  *   orders      OUTBOX_SENT + node             the last of them that was sent; with shared relays, see shared.c
  *   shipments   OUTBOX_SHIPMENTS + the order   its amount, once its event has arrived
  *   shipments   OUTBOX_INBOX + the event       1 once the event has arrived
  *
- * So one store can serve as both. An event is a number that stands for its content (node_parts). */
+ * The keys do not overlap, so one store can serve as both systems. An event is a number that refers to its content
+ * (node_parts). */
 #ifndef MODELS_OUTBOX_OUTBOX_H
 #define MODELS_OUTBOX_OUTBOX_H
 
@@ -41,9 +42,9 @@ enum { OUTBOX_METRIC_DELIVERY, OUTBOX_METRIC_SENT, OUTBOX_METRIC_KNOWN, OUTBOX_M
 
 enum { OUTBOX_BATCH_MOST = 1000, OUTBOX_RELAYS_MOST = PARTS_MOST / 2 };
 
-/* Tags of calls. Clients' orders have numbers of their own, from OUTBOX_TAGS on. */
+/* Tags of calls. The calls for clients' orders use tags from OUTBOX_TAGS upwards. */
 enum {
-    OUTBOX_TAG_SENT,     /* reads how far this node's rows were sent */
+    OUTBOX_TAG_SENT,     /* reads the last of this node's rows that was sent */
     OUTBOX_TAG_LIST,     /* reads the outbox */
     OUTBOX_TAG_NOTED,    /* records progress */
     OUTBOX_TAG_RECEIVED, /* receives from the queue */
@@ -53,7 +54,7 @@ enum {
     OUTBOX_TAGS = OUTBOX_TAG_SHIP + PARTS_MOST
 };
 
-/* Events that are passed on at the same time. Those that fail are passed on again. */
+/* A batch of events that are forwarded together. Failed events are forwarded again. */
 struct outbox_batch {
     int64_t events[OUTBOX_BATCH_MOST]; /* 0: done */
     uint32_t count, open, done;
@@ -82,10 +83,10 @@ struct outbox {
     int64_t list;     /* the outbox, as last read */
     uint32_t version; /* version of the outbox */
     int64_t greatest; /* O02: greatest id that was sent */
-    /* Used if relays share all rows. `sent` is then 0 once that is recorded in the database. */
+    /* Used if the relays share all rows. In that case, `sent` is reset to 0 once the database has recorded it. */
     uint32_t writer;       /* index of the node whose rows the relay looks at */
-    uint32_t writers_left; /* writers left before it pauses, including this one */
-    bool is_drained;       /* the last batch had all new rows of this writer */
+    uint32_t writers_left; /* writers to visit before the relay pauses, including this one */
+    bool is_drained;       /* the last batch contained all of this writer's new rows */
     int64_t taking;        /* last event of the batch that the relay tries to take */
     uint32_t taken_over;   /* events in that batch that another relay had locked */
 
@@ -99,41 +100,43 @@ void outbox_measure(struct node *node, uint32_t metric, int64_t value);
 sim_time outbox_deadline(const struct node *node);
 
 /* ---- order.c ---- */
-/* The event of an order, which depends on its `key`, `value` and `clock`. Equal orders have equal events. */
+/* Builds an order's event from its `key`, `value` and `clock`. Equal orders have equal events. */
 int64_t outbox_event(struct node *node, const struct request *order, int64_t id);
-/* The order in an event, with the event's id as `expected`; `*at`: when the client ordered, by the client's clock. */
+/* Returns the order in an event, with the event's id in `expected`. Sets `*at` to the time of the order, on the
+ * client's clock. */
 struct operation_part outbox_content(const struct node *node, int64_t event, sim_time *at);
-struct request outbox_message(int64_t event); /* for the queue */
+struct request outbox_message(int64_t event); /* builds the request that sends the event to the queue */
 void outbox_begin(struct node *node, struct outbox *outbox, const struct request *request);
 void outbox_on_order(struct node *node, struct outbox *outbox, struct outbox_order *order, const struct reply *reply);
 
 /* ---- relay.c: from the outbox to the queue ---- */
 void outbox_relay(struct node *node, struct outbox *outbox); /* begins, or continues after a pause */
 void outbox_on_relay(struct node *node, struct outbox *outbox, const struct reply *reply);
-void outbox_send(struct node *node, struct outbox *outbox); /* what is left of the batch */
+void outbox_send(struct node *node, struct outbox *outbox); /* sends the rest of the batch */
 void outbox_pause(struct node *node);
 void outbox_ask_database(struct node *node, struct request question, uint64_t tag);
 
 /* ---- shared.c: several relays on one outbox ---- */
 void outbox_look_for_rows(struct node *node);
 void outbox_on_rows(struct node *node, struct outbox *outbox, const struct reply *reply);
-void outbox_on_batch(struct node *node, struct outbox *outbox); /* all of it is sent */
+void outbox_on_batch(struct node *node, struct outbox *outbox); /* called when the whole batch has been sent */
 
 /* ---- inbox.c: from the queue to the shipments ---- */
 void outbox_receive(struct node *node, struct outbox *outbox); /* begins, or continues after a pause */
 void outbox_on_receive(struct node *node, struct outbox *outbox, const struct reply *reply);
 
 /* ---- batch.c ---- */
-/* The events in `list` that follow `after`, in `*events`, the newest first. They are in the node's memory. */
+/* Stores the events of `list` that follow `after` in `*events`, newest first. The array is allocated in the node's
+ * memory. */
 size_t outbox_find_rows(struct node *node, int64_t list, int64_t after, int64_t **events);
-/* Puts the oldest of these rows into the batch, as many as fit. Returns the last row that it has looked at, or
- * `rows.after`. `*greatest` is the greatest id so far, for O02. */
+/* Fills the batch with the oldest of these rows. Returns the last row examined, or `rows.after` if there was none.
+ * `*greatest` is the greatest id so far, for O02. */
 int64_t outbox_fill(struct node *node, struct outbox_batch *batch, int64_t list, struct outbox_rows rows,
                     int64_t *greatest);
 typedef void outbox_pass(struct node *node, int64_t event, uint64_t tag);
 void outbox_batch_go(struct node *node, struct outbox_batch *batch, outbox_pass *pass, uint64_t first_tag);
-/* True if this was the last reply that the batch waits for. Then all events are done, or some have to be passed on
- * again. */
+/* Returns true if this was the last reply that the batch waited for. Each event is then either done or has to be
+ * forwarded again. */
 bool outbox_batch_answered(struct outbox_batch *batch, uint64_t index, bool is_done);
 bool outbox_batch_is_done(const struct outbox_batch *batch);
 

@@ -8,7 +8,7 @@ static const char *const publish_meanings[] = {
     "dual write: the service writes the order, and then sends its event",
     "dual write: the service sends the event, and then writes the order",
     "one transaction writes the order and a row of the outbox; every `interval`, a relay reads new rows and sends them",
-    "the same, but the database notifies the relay of new rows (change data capture)", NULL};
+    "like polled, but the database notifies the relay of new rows (change data capture)", NULL};
 static const char *const relays_choices[] = {"partitioned", "locked", "unlocked", NULL};
 static const char *const relays_meanings[] = {
     "each node's relay sends the rows that this node wrote; while the node is down, they wait",
@@ -20,8 +20,8 @@ static const char *const bug_meanings[] = {
     "no bug",
     "polled and captured: an event gets its id when it is sent. If it is sent again after a crash, it has another id, "
     "and the inbox does not recognise it",
-    "polled and captured: the relay reads by numbers that rows get before they are committed, and misses a row that is "
-    "committed after one with a greater number",
+    "polled and captured: the relay reads rows in order of numbers that are assigned before the commit, so it misses a "
+    "row that is committed after one with a greater number",
     NULL};
 
 const struct parameter outbox_parameters[] = {
@@ -32,19 +32,20 @@ const struct parameter outbox_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct outbox_params, lock_time, "5s", 1e-6, 1e6,
                              "With relays locked: time until a lock expires, and another relay may send its rows."),
     SPACELIKE_PARAM_COUNT(struct outbox_params, batch, "64", 1, OUTBOX_BATCH_MOST,
-                          "Most rows that a relay sends at a time (Debezium: max.batch.size)."),
+                          "Maximum number of rows that a relay sends at a time (Debezium: max.batch.size)."),
     SPACELIKE_PARAM_DURATION(struct outbox_params, interval, "100ms", 1e-6, 1e6,
                              "With polled: time between two reads of an outbox without new rows. Also the relay's wait "
                              "after a failure."),
     SPACELIKE_PARAM_FLAG(struct outbox_params, inbox, "true",
-                         "The receiver records each event's id in the transaction that ships the order, and ignores "
-                         "an event whose id is there."),
-    SPACELIKE_PARAM_COUNT(struct outbox_params, receive_batch, "64", 1, PARTS_MOST,
-                          "Most events that a receiver takes from the queue at a time (SQS: MaxNumberOfMessages)."),
+                         "The receiver records each event's id in the transaction that ships the order, and ignores an "
+                         "event whose id is already recorded."),
+    SPACELIKE_PARAM_COUNT(
+        struct outbox_params, receive_batch, "64", 1, PARTS_MOST,
+        "Maximum number of events that a receiver takes from the queue at a time (SQS: MaxNumberOfMessages)."),
     SPACELIKE_PARAM_DURATION(struct outbox_params, patience, "2s", 0.001, 1e6,
                              "Timeout of calls to the databases and the queue."),
     SPACELIKE_PARAM_CHOICE(struct outbox_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 
@@ -93,7 +94,7 @@ const char *const outbox_promises[] = {"publish", "inbox", NULL};
 const struct companion outbox_companions[] = {
     {OUTBOX_ORDERS, NULL, "raft", NULL},
     {OUTBOX_EVENTS, NULL, "queue", "visibility=5s prefetch=0 max_deliveries=0 length=100000"},
-    /* It keeps up with batches of events that several relays have sent: otherwise the receivers would retry forever. */
+    /* This store must keep up with the batches of several relays; otherwise the receivers would retry forever. */
     {OUTBOX_SHIPPED, NULL, "raft", "batch=100"},
     {.model = NULL},
 };

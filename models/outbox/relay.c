@@ -1,5 +1,5 @@
-/* The relay reads the outbox, at intervals or when the database reports a change, and sends what is new. If it crashes
- * before it has recorded that, it sends some events twice. */
+/* The relay reads the outbox, periodically or when the database reports a change, and sends the new rows. If it crashes
+ * before it has recorded its progress, it sends some events twice. */
 #include "models/outbox/outbox.h"
 
 void outbox_ask_database(struct node *node, struct request question, uint64_t tag) {
@@ -68,7 +68,7 @@ static void go_on(struct node *node, struct outbox *outbox) {
 }
 
 static void on_database(struct node *node, struct outbox *outbox, const struct reply *reply) {
-    if (reply->call == OUTBOX_TAG_NOTED) { /* if that failed, some will be sent again after a crash */
+    if (reply->call == OUTBOX_TAG_NOTED) { /* if that write failed, some events are sent again after a crash */
         publish_new_events(node, outbox);
     } else if (reply->status != REPLY_OK) {
         outbox_pause(node);

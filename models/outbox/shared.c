@@ -1,16 +1,16 @@
-/* Several relays work on one outbox. Each looks for rows that are not sent yet, first among those that its own node
- * wrote, and takes a batch.
+/* Several relays work on one outbox. Each looks for unsent rows, starting with those that its own node wrote, and takes
+ * a batch.
  *
- * For the rows of each node, the database holds how far they were taken, and which of them a relay has locked. Each
- * change of that is a compare-and-set: of two relays that pick rows of the same node at the same moment, one has to
- * look again. */
+ * For each node's rows, the database records the last row taken, and which rows a relay has locked. Every change to
+ * this record is a compare-and-set, so if two relays pick rows of the same node at the same time, one has to try
+ * again. */
 #include "models/outbox/outbox.h"
 
 #include <string.h>
 
 struct lock {
-    struct outbox_rows rows; /* `last` is 0: none */
-    sim_time until;          /* on the wall clock */
+    struct outbox_rows rows; /* the locked rows; none if `last` is 0 */
+    sim_time until;          /* when the lock expires, on the wall clock */
 };
 
 struct progress {
@@ -47,7 +47,7 @@ static int64_t fill(struct node *node, struct outbox *outbox, int64_t list, stru
     return outbox_fill(node, &outbox->sending, list, rows, &greatest);
 }
 
-/* A lock that this relay held before it crashed, or one that has expired. */
+/* Finds a lock that this relay held before it crashed, or one that has expired. */
 static struct lock *find_abandoned(struct node *node, struct progress *progress) {
     struct lock *own = &progress->locks[node_index(node)];
     if (own->rows.last != 0) {
@@ -86,7 +86,7 @@ static int64_t lock_rows(struct node *node, struct outbox *outbox, struct progre
     return rows.last;
 }
 
-/* Rows count as sent when a relay has sent them. Until then, every other relay finds them, too. */
+/* Without locks, rows are marked only after a relay has sent them. Until then, every other relay finds them too. */
 static int64_t pick_rows(struct node *node, struct outbox *outbox, struct progress *progress, int64_t list) {
     int64_t *events;
     size_t count = outbox_find_rows(node, list, progress->taken, &events);
@@ -97,7 +97,7 @@ static int64_t pick_rows(struct node *node, struct outbox *outbox, struct progre
     return outbox->is_drained ? 0 : fill(node, outbox, list, (struct outbox_rows){.after = progress->taken});
 }
 
-/* ---- Taking them: at each turn, a relay goes through the rows of all nodes ---- */
+/* ---- Taking rows: in each pass, a relay goes through the rows of all nodes ---- */
 
 void outbox_look_for_rows(struct node *node) {
     struct operation_part reads[2 * OUTBOX_RELAYS_MOST];
@@ -128,7 +128,7 @@ static void send_taken(struct node *node, struct outbox *outbox) {
     outbox_send(node, outbox);
 }
 
-/* False if there is nothing to do for this writer's rows. */
+/* Returns false if there is nothing to do for this writer's rows. */
 static bool take(struct node *node, struct outbox *outbox, int64_t recorded, int64_t list) {
     const struct progress before = read_progress(node, recorded);
     struct progress progress = before;
