@@ -293,8 +293,7 @@ static const struct model_use uses[] = {
 const struct model balancer_model = {
     .abi = SPACELIKE_ABI,
     .name = "balancer",
-    .summary =
-        "a dispatcher in front of servers, of layer 4 or 7: policies, health checks, consistent hashing, scaling",
+    .summary = "a load balancer at layer 4 or 7: policies, health checks, consistent hashing, scaling",
     .source = "Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS 12(10), 2001; Eisenbud "
               "and others, Maglev, NSDI 2016",
     .state_bytes = sizeof(struct balancer),

@@ -3,7 +3,7 @@
  * direction forms a record, which also takes processor time. The scenario sets these times: "service" of
  * balancer.handshake and balancer.record.
  *
- * Left out: resumed sessions, and different distances to clients. */
+ * Not modelled: resumed sessions, and different distances to clients. */
 #include "models/balancer/internal.h"
 
 enum { RECORD_BYTES = 16384 };

@@ -97,7 +97,7 @@ const struct parameter px_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct px_params, snapshot_trailing, "100", 0, 1e9,
                           "Number of slots before a snapshot that are kept for nodes that lag slightly."),
     SPACELIKE_PARAM_CHOICE(struct px_params, bug, "none", bug_choices, bug_meanings,
-                           "A rule of the protocol to break on purpose, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     SPACELIKE_PARAM_FLAG(struct px_params, announce_decisions, "false",
                          "Whether the leader announces each decision immediately, in a separate message, or only with "
                          "the next accept message or heartbeat."),

@@ -177,7 +177,7 @@ void px_serve_reads(struct node *node, struct paxos *px);
 void px_read_timeout(struct node *node, struct paxos *px);
 
 /* ---- log.c: slots, in memory and on disk ---- */
-struct px_slot *px_slot_find(const struct paxos *px, uint64_t slot); /* NULL: nothing was accepted for it */
+struct px_slot *px_slot_find(const struct paxos *px, uint64_t slot); /* NULL if no value was accepted for it */
 uint64_t px_last_slot(const struct paxos *px);                       /* the highest slot with content; 0: none */
 struct px_slot *px_store(struct node *node, struct paxos *px, uint64_t slot, uint64_t ballot,
                          const struct px_command *command);

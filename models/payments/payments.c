@@ -116,7 +116,7 @@ static const struct parameter parameters[] = {
         struct payments_params, takeover, "5s", 0.001, 1e6,
         "With keys: time after which a server takes over an order that another server is working on."),
     SPACELIKE_PARAM_CHOICE(struct payments_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

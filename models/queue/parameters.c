@@ -83,7 +83,7 @@ const struct mq_params *mq_params(const struct node *node) {
                               "Entries after which the log is compacted, if it has more of them than there are "       \
                               "messages."),                                                                            \
         SPACELIKE_PARAM_CHOICE(struct mq_params, bug, "none", bugs, bug_meanings,                                      \
-                               "Breaks one rule, to see a checker find it.")
+                               "Breaks one rule on purpose, so that you can watch a checker find the bug.")
 
 const struct parameter mq_queue_parameters[] = {
     SHARED_PARAMETERS,

@@ -141,7 +141,7 @@ const struct parameter quorum_parameters[] = {
         struct quorum_params, speculate_after, "20ms", 0, 3600,
         "With contact \"needed\": time after which a read asks one more replica if replies are missing; 0: never."),
     SPACELIKE_PARAM_CHOICE(struct quorum_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule of the protocol, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

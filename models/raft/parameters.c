@@ -126,7 +126,7 @@ const struct parameter rf_parameters[] = {
         "Whether followers and learners answer reads: they ask the leader what is committed, and answer "
         "when they have applied it (dissertation 6.4; etcd)."),
     SPACELIKE_PARAM_CHOICE(struct rf_params, bug, "none", bug_choices, bug_meanings,
-                           "A rule of the protocol to break on purpose, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     SPACELIKE_PARAM_FLAG(struct rf_params, announce_commits, "false",
                          "Whether the leader announces each commit immediately with an empty append message, as etcd "
                          "does, or only with the next entries or heartbeat. `follower_reads` implies it."),

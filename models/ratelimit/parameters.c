@@ -45,7 +45,7 @@ const struct parameter limiter_parameters[] = {
                           "With local and synced: clock drift that the limit tolerates, in parts per "
                           "million: `per` is longer by that much."),
     SPACELIKE_PARAM_CHOICE(struct limiter_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

@@ -1,6 +1,6 @@
 /* A rate limiter, in front of a service or alone: it admits or rejects each request of a user (`key`).
  *
- * Left out: limits that depend on the request, penalties for users who keep trying, and forgetting users. */
+ * Not modelled: limits that depend on the request, penalties for users who keep trying, and forgetting users. */
 #include "models/ratelimit/ratelimit.h"
 
 /* ---- Shared functions ---- */

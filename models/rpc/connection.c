@@ -2,7 +2,7 @@
  *
  * The first request has to wait for several round trips (RFC 9293, 5246, 8446 and 9000): one for TCP, then two for
  * TLS 1.2 or one for TLS 1.3; with QUIC, one in total. A lost message of a handshake is sent again after a second,
- * and that time doubles each time (RFC 6298). Left out: resumed sessions, and data in the first message. */
+ * and that time doubles each time (RFC 6298). Not modelled: resumed sessions, and data in the first message. */
 #include "models/rpc/rpc.h"
 
 enum { MOST_TRIES = 5, MOST_TIMEOUTS = 6 };

@@ -1,7 +1,7 @@
 /* A device's cache of replies: resources by their address, which the server can validate (RFC 9110, 13.1.2:
  * If-None-Match), and the values of keys that a page shows while they change, by polling or streaming.
  *
- * Left out: replies that stay fresh for a while without asking the server. */
+ * Not modelled: replies that stay fresh for a while without asking the server. */
 #include "models/rpc/rpc.h"
 
 /* ---- Replies by address ---- */

@@ -72,7 +72,7 @@ const struct parameter rpc_parameters[] = {
         struct rpc_params, patience, "10s", 0.001, 1e6,
         "Time without data after which a device that is waiting for a reply closes the connection."),
     SPACELIKE_PARAM_CHOICE(struct rpc_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

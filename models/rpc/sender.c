@@ -6,8 +6,8 @@
  * After a silence longer than the timeout of RFC 6298, the window starts again with one segment. TCP and QUIC differ
  * only in what their receivers may read.
  *
- * Left out: delayed acknowledgements, probes for a lost tail, pacing. A segment contains only one message, or a part
- * of one. */
+ * Not modelled: delayed acknowledgements, probes for a lost tail, pacing. A segment contains only one message, or a
+ * part of one. */
 #include "models/rpc/rpc.h"
 
 enum { LATER = 3, FIRST_WINDOW = 10 * RPC_SEGMENT_BYTES, LEAST_WINDOW = 2 * RPC_SEGMENT_BYTES };

@@ -27,7 +27,7 @@ const struct parameter saga_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct saga_params, refused_step, "0", 0, 32,
                           "Step that rejects those orders, counted from 1; 0 means the last one."),
     SPACELIKE_PARAM_CHOICE(struct saga_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

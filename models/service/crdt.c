@@ -2,7 +2,8 @@
  * learn in any order. A counter is the sum over a set of additions. Each addition carries the identity of its client's
  * operation, so it counts only once, even if it arrives twice or a client retries it at another node.
  *
- * Sources: Shapiro and others, Conflict-free Replicated Data Types, 2011; journal.h. Left out: removing elements. */
+ * Sources: Shapiro and others, Conflict-free Replicated Data Types, 2011; journal.h. Not modelled: removing elements.
+ */
 #include "models/service/crdt.h"
 
 #include <string.h>
@@ -173,7 +174,7 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_DURATION(struct crdt_params, interval, "100ms", 1e-4, 60,
                              "Time between two messages with new changes from one node to another."),
     SPACELIKE_PARAM_CHOICE(struct crdt_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule of the data types, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

@@ -2,7 +2,7 @@
  * other nodes, in order, and repeats them until they are confirmed.
  *
  * This is anti-entropy with acknowledged positions, as in Almeida and others, Delta State Replicated Data Types, 2018,
- * algorithm 2. Left out: removing changes that all nodes have. */
+ * algorithm 2. Not modelled: removing changes that all nodes have. */
 #ifndef MODELS_SERVICE_JOURNAL_H
 #define MODELS_SERVICE_JOURNAL_H
 

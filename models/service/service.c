@@ -191,7 +191,7 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_DURATION(struct service_params, interval, "50ms", 1e-4, 60,
                              "Time between two messages with new data from one copy to another."),
     SPACELIKE_PARAM_CHOICE(struct service_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule of the service, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

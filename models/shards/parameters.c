@@ -89,7 +89,7 @@ const struct parameter shards_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct shards_params, salts, "4", 2, SHARDS_MOST,
                           "Maximum number of shards of a salted key."),
     SPACELIKE_PARAM_CHOICE(struct shards_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

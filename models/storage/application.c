@@ -1,6 +1,6 @@
 /* Answers users' queries with one or two rounds of requests to the database: the first returns what the data model
  * stores together, and the second everything that the first refers to, in parallel. All data models give the same
- * answer to the same query. Left out: caches, writes, and pagination. */
+ * answer to the same query. Not modelled: caches, writes, and pagination. */
 #include "models/storage/application.h"
 #include "models/storage/storage.h"
 
@@ -167,7 +167,7 @@ static const struct parameter parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct application_params, data, "relational", data_models, data_model_meanings,
                            "The data model of the database, which must match the database's own setting."),
     SPACELIKE_PARAM_CHOICE(struct application_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

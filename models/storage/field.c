@@ -1,5 +1,5 @@
 /* Adds a field to all posts while they are read. If rows must store it, the table is rewritten page by page, with or
- * without blocking readers, or each row is rewritten when it is read. Left out: changes to posts while their table
+ * without blocking readers, or each row is rewritten when it is read. Not modelled: changes to posts while their table
  * is copied, which migration tools take from the log. */
 #include "models/storage/storage.h"
 

@@ -58,7 +58,7 @@ const struct parameter storage_parameters[] = {
                            "With data, and btree: how posts get one more field."),
     SPACELIKE_PARAM_DURATION(struct storage_params, new_field_at, "10s", 0, 1e6, "When that begins."),
     SPACELIKE_PARAM_CHOICE(struct storage_params, bug, "none", bugs, bug_meanings,
-                           "Breaks one rule, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

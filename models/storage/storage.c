@@ -1,7 +1,7 @@
 /* A storage engine that serves clients: reads wait for pages that are not in memory, and writes wait for the log.
  *
  * A write goes to the log, is acknowledged when that is durable, and changes its page later. So readers see only
- * durable data, and a restart replays the end of the log. Left out: transactions over several keys, compression,
+ * durable data, and a restart replays the end of the log. Not modelled: transactions over several keys, compression,
  * processor time for merges (`service` is the time of requests). */
 #include "models/storage/storage.h"
 

@@ -48,7 +48,7 @@ const struct parameter tx_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct tx_params, connections, "100", 1, 10000,
                           "Maximum number of concurrent transactions; further ones are rejected."),
     SPACELIKE_PARAM_CHOICE(struct tx_params, bug, "none", bugs, bug_meanings,
-                           "A rule to break on purpose, so that a checker finds it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     SPACELIKE_PARAM_FLAG(struct tx_params, commit_with_last, "false",
                          "Whether the commit is sent with the last statement, and so saves the last `step`."),
     {.name = NULL},

@@ -59,7 +59,7 @@ const struct parameter vr_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct vr_params, checkpoint_trailing, "100", 0, 1e9,
                           "Operations before a checkpoint that stay in the log, for replicas that lag slightly."),
     SPACELIKE_PARAM_CHOICE(struct vr_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule of the protocol, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

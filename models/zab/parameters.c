@@ -61,7 +61,7 @@ const struct parameter zb_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct zb_params, snapshot_trailing, "500", 0, 1e9,
                           "Transactions before a snapshot that stay in the log, for servers that lag slightly."),
     SPACELIKE_PARAM_CHOICE(struct zb_params, bug, "none", bug_choices, bug_meanings,
-                           "Breaks one rule of the protocol, to see a checker find it."),
+                           "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
 

@@ -28,7 +28,7 @@ struct process_plan {
 /* Reasons why a program may behave differently in another run: bits of process_doubts. */
 enum process_doubt {
     PROCESS_WAITED_OUTSIDE = 1, /* a thread waited for something that is not simulated, such as a child process */
-    PROCESS_WAS_INTERRUPTED = 2 /* a thread ran for so long that it was preempted */
+    PROCESS_WAS_INTERRUPTED = 2 /* a thread used up its time slice and was preempted */
 };
 
 /* NULL if the program cannot be started; `error` says why, as a sentence without its subject. */

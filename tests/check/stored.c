@@ -18,7 +18,7 @@ static struct row {
 } rows[MOST_ROWS];
 static uint32_t row_count;
 static uint64_t present_round;
-static FILE *printed; /* NULL: nothing is printed */
+static FILE *printed; /* NULL if results are not printed */
 
 void __real_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *));
 void __wrap_qsort(void *items, size_t count, size_t size, int (*compare)(const void *, const void *));

@@ -48,7 +48,7 @@ HOST_DOES(end_worker) void host_end_worker(uint32_t worker); /* takes effect at 
 /* Waits until a worker has written or ended, or a signal has arrived; 0: timed out. */
 HOST_DOES(wait) int host_wait(uint32_t most_ms);
 
-/* Reads a worker's next output, at most `room` bytes; 0: nothing has arrived. HOST_ENDED: the worker has ended with
+/* Reads a worker's next output, at most `room` bytes; 0 if none has arrived. HOST_ENDED: the worker has ended with
  * this status. */
 enum { HOST_ENDED = 1 << 30, HOST_CRASHED = 255 };
 HOST_DOES(read_worker) uint32_t host_read_worker(uint32_t worker, void *at, size_t room);

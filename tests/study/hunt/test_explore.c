@@ -280,7 +280,7 @@ END_TEST
 static const struct {
     const char *systems, *params;
     struct explore_bounds bounds;
-    const char *breaks; /* NULL: nothing */
+    const char *breaks; /* NULL: none */
     uint32_t steps;     /* at least */
 } rules[] = {
     /* an acceptor accepts a ballot below the one that it has promised */
