@@ -26,7 +26,7 @@ const settled = () => page.waitForSelector('#try:enabled', { timeout: 120000 });
 
 await page.waitForSelector('#goals .goal b.worse', { timeout: 120000 });
 await settled();
-expect('it begins with what the design misses', await page.textContent('#goals'), /✕99\.9% of the pages arrive.*99\.\d+\s%/);
+expect('it begins with what the design misses', await page.textContent('#goals'), /✕99\.9% of the pages arrive.*99\.\d+%/);
 expect('and with what decided it', await page.textContent('#decision'), /loads it \d+ times at once.*waiting for a core at database/s);
 expect('the button says what runs', await page.textContent('#try'), /^Run three sales$/);
 const width = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -56,7 +56,7 @@ expect('and remembered, with the design', await page.textContent('#tries'), /^so
 
 await page.tap('#explain');
 await settled();
-expect('solutions are measured', await page.textContent('#designs'), /This works.*one loads.*100\s%.*\$400.*This is not enough.*\$800/s);
+expect('solutions are measured', await page.textContent('#designs'), /This works.*one loads.*100%.*\$400.*This is not enough.*\$800/s);
 
 await page.tap('.options label:has-text("every request loads")');
 await settled();
