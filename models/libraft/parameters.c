@@ -34,8 +34,7 @@ static const char *const bug_choices[] = {"none", "late-answer", "stale-tail", "
 static const char *const bug_meanings[] = {
     "no bug: the model works around those of the library",
     "a follower acknowledges an earlier leader's entries to the next leader, or to an invalid address",
-    "a follower acknowledges and commits entries of an earlier leader that no message has shown to match the current "
-    "leader's log",
+    "a follower acknowledges and commits entries of an earlier leader that no message has checked",
     "a lone voter leads again in its last term, even if it has lost entries of that term that others have",
     "all of them: the library as released",
     NULL,

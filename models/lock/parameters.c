@@ -8,8 +8,7 @@ static const char *const lock_meanings[] = {
     "a key that expires unless its holder renews it, and that the others watch (etcd)",
     "a queue of ephemeral keys in order, each watched by the next one (ZooKeeper, and etcd's own lock)",
     "a key in a majority of several independent stores (Redis)",
-    "a database row that names its holder until it is released; with `ttl`, others may take it once it has expired by "
-    "their clocks",
+    "a database row that names its holder; with `ttl`, others may take it once it has expired by their clocks",
     "no lock at all",
     NULL};
 static const char *const fencing_choices[] = {"none", "writes", "all", NULL};
