@@ -105,9 +105,8 @@ static void explain_metrics(const struct description *to) {
     explain_metrics_of(to, "", other_metrics);
     text_add(to->out, "\n");
     describe_words(to, 0,
-                   "A run counts these only if \"expect\" or --metric names them. Put a system or node in front to "
-                   "count only what "
-                   "it sent or served, such as store/1/network.bytes:");
+                   "A run counts these only if \"expect\" or --metric names them. Prefix a metric with a system or "
+                   "node to count only what that system or node sent or served, such as store/1/network.bytes:");
     text_add(to->out, "\n");
     for (const struct counted_row *row = counted_rows; row->name != NULL; row++) {
         describe_term(to, row->name, row->meaning);
@@ -243,7 +242,7 @@ static enum exit_status unknown_name(const char *command, const char *name) {
                                 list_of_near.bytes)
                   : usage_error(command,
                                 "\"%s\" is neither a model nor a part of a scenario; spacelike models lists the models "
-                                "(--plugin FILE.so adds your own), spacelike explain scenario the parts",
+                                "(--plugin FILE.so adds your own), and spacelike explain scenario lists the parts",
                                 name);
     text_free(&list_of_near);
     free(metrics);

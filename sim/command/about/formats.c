@@ -18,8 +18,8 @@ static const char *const format_names[FORMAT_COUNT] = {
 
 static void explain_formats(const struct description *to) {
     describe_words(to, 0,
-                   "formats: how many bytes a record takes, and how much processor time. The records are a user, and "
-                   "the user's last ten orders with their items. The times are for the orders, uncompressed.");
+                   "formats: how many bytes a record takes, and how much processor time. One record is a user; the "
+                   "other is the user's last ten orders with their items. The times are for the orders, uncompressed.");
     text_add(to->out, "\n%-18s%14s%14s%14s%14s%14s\n", "", "a user", "ten orders", "with zstd", "to write", "to read");
     for (enum format format = 0; format < FORMAT_COUNT; format++) {
         const struct coding_cost *plain = record_costs[format][COMPRESSION_NONE];

@@ -66,7 +66,7 @@ static enum exit_status run_manual(int argc, char **argv) {
 const struct command command_manual = {
     .name = "manual",
     .arguments = "",
-    .summary = "print the manual page: all help texts, for man",
+    .summary = "print the help of all commands as a man page",
     .help = "If Spacelike is installed, use man spacelike. In a checkout:\n"
             "\n"
             "  spacelike manual | man -l -\n",

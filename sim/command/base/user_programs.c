@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-const char user_programs_help[] = "  --program COMMAND  run your own program on the nodes of model program; for one\n"
-                                  "                     system SYSTEM=COMMAND; may be given again\n"
+const char user_programs_help[] = "  --program COMMAND  run your own program on nodes whose model is \"program\";\n"
+                                  "                     use SYSTEM=COMMAND for one system only; may be given again\n"
                                   "                     (see spacelike explain program)\n";
 
 /* Lives as long as the process. */

@@ -46,7 +46,8 @@ void bench_snapshots(struct bench *bench) {
     bench_add(group, "save_shared_s", 6, median_of(like));
     bench_add(group, "restore_s", 6, median_of(restore));
     char size[32];
-    bench_say(bench, "snapshot         %s: saved in %.2f ms, with a similar one in %.2f ms, restored in %.2f ms\n",
+    bench_say(bench,
+              "snapshot         %s: saved in %.2f ms, after a similar snapshot in %.2f ms, restored in %.2f ms\n",
               units_print_bytes(size, sizeof size, bytes), median_of(save) * 1e3, median_of(like) * 1e3,
               median_of(restore) * 1e3);
     run_free(run);

@@ -615,7 +615,7 @@ const struct command command_test = {
             "  --from FILE    start with this scenario\n"
             "  --jobs N       worker processes (default: one per core)\n"
             "  --large        also run the scenarios of \"size\": \"large\"\n"
-            "  --all-designs  for challenges, also run the designs that are not explained\n"
+            "  --all-designs  for challenges, also run designs besides solutions and traps\n"
             "  --hashes       print the trace hash of each run; compare two outputs to see\n"
             "                 which runs a change has affected\n"
             "  --junit FILE   also write the results as JUnit XML\n"

@@ -122,8 +122,8 @@ static void print_end(const struct scenario *scenario, const struct gameday *day
     }
     printf(", with %" PRIu64 " seed%s.\n", seeds, seeds == 1 ? "" : "s each");
     if (day->whole.broken > 0) {
-        printf("All faults together, at the scenario's own times, do break it: `spacelike shrink` finds those that are "
-               "needed.\n  %s  (seed %" PRIu64 ")\n",
+        printf("All faults together, at the scenario's own times, do break it: `spacelike shrink` finds the faults "
+               "that are needed.\n  %s  (seed %" PRIu64 ")\n",
                day->whole.why, day->whole.seed);
     }
 }
@@ -313,9 +313,10 @@ const struct command command_gameday = {
             "faults keep their own times. Expectations of metrics and faults are ignored\n"
             "then.\n"
             "\n"
-            "A scenario with neither faults nor expectations, such as a learned one, gets its\n"
-            "own: for 10 s, each system loses a node, sends late, or is slow. A minute later,\n"
-            "operations have to succeed again. A collapse is written to a scenario file.\n"
+            "If a scenario has neither faults nor expectations, as after spacelike learn,\n"
+            "gameday adds faults: for 10 s, each system loses a node, sends messages late, or\n"
+            "is slow. A minute later, operations have to succeed again. If they do not, that\n"
+            "is a collapse, and gameday writes a scenario file that reproduces it.\n"
             "\n"
             "  --seeds A-B      seeds for each combination (default: the scenario's own and\n"
             "                   the next two)\n"
@@ -327,7 +328,7 @@ const struct command command_gameday = {
             "  --json           print JSON\n"
             "\n"
             "Exit status: 0 if nothing breaks the system, 1 if something does, 3 if no fault\n"
-            "could.\n"
+            "could have broken it.\n"
             "\n"
             "example:\n"
             "  spacelike gameday scenarios/availability/game-day.json\n",

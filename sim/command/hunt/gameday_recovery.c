@@ -63,7 +63,8 @@ static void print_recovery(const struct scenario *scenario, const struct recover
     if (recovery_worst(scenario, recovery) == NULL) {
         printf("It recovers from each of these faults, with %" PRIu64 " seed%s.\n", seeds, seeds == 1 ? "" : "s each");
         if (!setting_search_applies(scenario)) {
-            printf("No caller in the scenario has a timeout or retries. If yours do, add them: spacelike explain "
+            printf("No caller in the scenario has a timeout or retries. If your real callers do, add them: spacelike "
+                   "explain "
                    "retries\n");
         }
     }

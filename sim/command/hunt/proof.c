@@ -107,10 +107,12 @@ static enum exit_status ask_file(const struct proof_order *order, uint64_t *seed
     source_init(&source);
     char *text = source_read_file(&source, order->found, &length, &error);
     enum exit_status status =
-        text != NULL ? ask_text(order, text, length, seed)
-                     : usage_error(order->command,
-                                   "--fixed %s: %s; expected the seed that found the bug, or the file saved then",
-                                   order->found, error);
+        text != NULL
+            ? ask_text(order, text, length, seed)
+            : usage_error(
+                  order->command,
+                  "--fixed %s: %s; expected the seed that found the bug, or the file that the hunt saved for it",
+                  order->found, error);
     source_free(&source);
     return status;
 }

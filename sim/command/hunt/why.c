@@ -42,8 +42,8 @@ static void print_certainty(const struct scenario *scenario, const struct turnin
         printf("More --futures may show why some do not fail.\n");
     }
     if (scenario->fault_count > 0) {
-        printf("All branches have the same faults: `spacelike gameday` tells which of them are needed, and\n`spacelike "
-               "shrink` removes everything that is not.\n");
+        printf("All branches have the same faults: `spacelike gameday` shows which of them are needed, and\n"
+               "`spacelike shrink` removes everything that is not needed.\n");
     } else {
         printf("`spacelike shrink` removes everything that the failure does not need.\n");
     }
@@ -293,11 +293,12 @@ const struct command command_why = {
     .arguments = "SCENARIO [options]",
     .summary = "find the moment or the setting that decided a failure",
     .help = "Goes back to many moments of a failing run, and starts branches there: the same\n"
-            "state, but new randomness. Early on, as few branches fail in the same way as\n"
-            "runs of the whole scenario; in the end, nearly all do. Where that share rises\n"
-            "most, the failure was decided. The search narrows this down, if possible to a\n"
-            "single event. If branches that do not fail contain the same event, its random\n"
-            "outcome decided: a message took longer, for example.\n"
+            "state, but new randomness. Early branches fail in the same way as rarely as\n"
+            "fresh runs of the scenario do; late branches nearly all fail. The failure was\n"
+            "decided where the share of failing branches rises most. The search narrows this\n"
+            "down, if possible to a single event. If branches that do not fail contain the\n"
+            "same event, its random outcome decided the failure: for example, a message took\n"
+            "longer.\n"
             "\n"
             "Branches run past the failure by one second, or by a fifth of the time until the\n"
             "failure if that is longer. Final checks run at the end of each branch. If the\n"
@@ -305,8 +306,8 @@ const struct command command_why = {
             "window of spacelike view, press Y for the same search.\n"
             "\n"
             "With --settings, it looks for a setting instead: it repeats the run with one\n"
-            "timeout, number of attempts or probe changed at a time, and names the one whose\n"
-            "change makes the run hold.\n"
+            "timeout, number of attempts or probe changed at a time, and names the setting\n"
+            "whose change makes the run hold.\n"
             "\n"
             "  --settings       find the timeout or retry setting that causes the failure\n"
             "  --seed N         use this seed instead of the scenario's\n"

@@ -205,7 +205,7 @@ const struct command command_learn = {
             "  --skip TIME    skip the requests at the start, such as the 30s in which\n"
             "                 caches filled\n"
             "  --namespace NAME   read only this Kubernetes namespace; objects without a\n"
-            "                 namespace are in it\n"
+            "                 namespace count as part of it\n"
             "\n"
             "examples:\n"
             "  spacelike learn traces.json --out shop.json\n"

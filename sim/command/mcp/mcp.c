@@ -128,9 +128,9 @@ const struct command command_mcp = {
     .summary = "let an assistant simulate designs (Model Context Protocol)",
     .help = "A server for assistants that speak the Model Context Protocol over standard\n"
             "input and output. It offers these tools: models, explain, example, validate,\n"
-            "run, compare, hunt, why and check_history. Answers name the values that a\n"
-            "scenario does not give, and end with the command that repeats them. Scenarios\n"
-            "that the assistant writes go to the folder spacelike-scenarios.\n"
+            "run, compare, hunt, why and check_history. Each reply lists the values that were\n"
+            "assumed, and ends with the command that repeats the result. Scenarios that the\n"
+            "assistant writes go to the folder spacelike-scenarios.\n"
             "\n"
             "Most assistants are configured with a name and a command:\n"
             "  {\"mcpServers\": {\"spacelike\": {\"command\": \"spacelike\", \"args\": [\"mcp\"]}}}\n",

@@ -363,8 +363,8 @@ const struct command command_practice = {
     .summary = "improve a design until it reaches its goals",
     .help = "Lists the challenges. With a NAME, or the path of a challenge of your own,\n"
             "explains the situation, the goals, what you can change and what it costs. With\n"
-            "changes, runs that design several times, and says which goals it reaches, and\n"
-            "what decided the first one that it misses.\n"
+            "changes, runs that design several times and says which goals it reaches. It also\n"
+            "explains why the design fails the first goal that it misses.\n"
             "\n"
             "A CHANGE is a choice and its option, such as \"Web servers=8\". \"web=8\" is\n"
             "enough, or the code from the list, such as 1c.\n"

@@ -155,7 +155,7 @@ static void print_front(const struct practice *practice, const struct candidate 
     }
     struct text metric = {0};
     add_metric_words(axis == UINT32_MAX ? "goals" : practice->scenario->expectations[axis].subject, &metric);
-    printf("The best trade-offs between price and %s, with the worst of all %s for each design:\n\n", metric.bytes,
+    printf("The best trade-offs between price and %s (each design's worst of all %s):\n\n", metric.bytes,
            practice->scenario->challenge->runs);
     text_free(&metric);
     show_designs(practice, NULL, designs, judged, count);

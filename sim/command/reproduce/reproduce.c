@@ -61,7 +61,7 @@ static enum exit_status lock_runs(const struct reproduce_work *work, const char 
     if (file < 0) {
         status = usage_error(work->arguments->command, "%s: %s", path.bytes, strerror(errno));
     } else if (fcntl(file, F_SETLK, &lock) != 0) {
-        status = usage_error(work->arguments->command, "%s: another process is already reproducing this",
+        status = usage_error(work->arguments->command, "%s: another process is already reproducing this result",
                              work->reproduction->folder);
     }
     text_free(&path);
@@ -373,12 +373,12 @@ const struct command command_reproduce = {
     .name = "reproduce",
     .arguments = "[NAME]... [options]",
     .summary = "compare simulated results with published figures and theory",
-    .help = "Runs all reproductions in results/, or the named ones, and writes their tables:\n"
-            "the figure that a paper published or that theory gives in closed form, what\n"
-            "Spacelike measures with a 99.9% interval, and whether the two agree. The same\n"
-            "version always writes the same bytes, except in host-times.tsv, which says how\n"
-            "long it took. Finished runs are kept in NAME/runs/, so the same command\n"
-            "continues after an interruption.\n"
+    .help = "Runs all reproductions in results/, or the named ones, and writes their tables.\n"
+            "Each row has the figure from a paper or from theory, what Spacelike measures\n"
+            "with a 99.9% interval, and whether the two agree. The same version always writes\n"
+            "the same bytes, except in host-times.tsv, which says how long the runs took.\n"
+            "Finished runs are kept in NAME/runs/, so the same command continues after an\n"
+            "interruption.\n"
             "\n"
             "  --list           list the reproductions\n"
             "  --quick          check with a few seeds each whether figures still agree;\n"

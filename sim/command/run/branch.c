@@ -52,8 +52,10 @@ static struct scenario *read_branch(const struct branching *branching, const cha
     char *changes[MOST_CHANGES];
     uint32_t count = split(text, changes);
     if (count == 0) {
-        usage_error(branching->command, "--branch \"%s\" changes %s; expected up to %d of path=value, with ; between",
-                    text, text[strspn(text, " \t\n;")] == '\0' ? "nothing" : "too much", MOST_CHANGES);
+        usage_error(
+            branching->command,
+            "--branch \"%s\" changes %s; expected up to %d changes of the form path=value, separated by semicolons",
+            text, text[strspn(text, " \t\n;")] == '\0' ? "nothing" : "too much", MOST_CHANGES);
         return NULL;
     }
     struct scenario_options reading = branching->reading;

@@ -10,7 +10,7 @@ static const struct course_guess guesses[] = {
     {1, "Sixteen machines keep user sessions, and one of them crashes. What share of the requests succeeds meanwhile?",
      4, 3},
     {2,
-     "A server is down once an hour for a minute, and its users retry for ten seconds. What share of their requests "
+     "A server is down for one minute every hour, and its users retry for ten seconds. What share of their requests "
      "succeeds?",
      1, 1},
     {3, "A server goes down for an upgrade. How long does the balancer take to notice?", 0, 1},

@@ -60,7 +60,8 @@ const struct command command_demo = {
     .name = "demo",
     .arguments = "",
     .summary = "run two examples: a correct protocol, and one with a bug",
-    .help = "Runs Raft twice and explains what happened. First it loses its leader and\nrecovers. Then it has a real "
-            "bug, and elects two leaders in one term.\n",
+    .help = "Runs Raft twice and explains what happened. In the first run, the cluster loses\n"
+            "its leader and recovers. The second run has a real bug, and elects two leaders\n"
+            "in one term.\n",
     .run = run_demo,
 };

@@ -137,9 +137,9 @@ const struct command command_diff = {
     .summary = "find where two runs first differ, and which metrics changed",
     .help = "Runs two scenarios side by side, event by event, until they differ. Options that\n"
             "end in -b belong to the second run, the others to the first. With one scenario,\n"
-            "both are runs of it. With one scenario and no -b option, the run is compared\n"
-            "with the decisions that spacelike hunt saved next to it: the first difference\n"
-            "shows why a saved failure no longer happens.\n"
+            "both runs use that scenario. With one scenario and no -b option, the run is\n"
+            "compared with the decisions that spacelike hunt saved next to the file. The\n"
+            "first difference then shows why a saved failure no longer happens.\n"
             "\n"
             "  --seed N, --seed-b N             the seed\n"
             "  --set PATH=V, --set-b PATH=V     change a value of the scenario; may be given\n"

@@ -404,7 +404,7 @@ static enum exit_status run_run(int argc, char **argv) {
 const struct command command_run = {
     .name = "run",
     .arguments = "SCENARIO [options]",
-    .summary = "run one scenario and report what happened and what held",
+    .summary = "run one scenario; report what happened and which checks held",
     .help = "Runs a scenario with one seed. The report begins with the verdict and the\n"
             "numbers that matter, then tells what happened. The last lines repeat exactly the\n"
             "same run.\n"
@@ -440,20 +440,20 @@ const struct command command_run = {
             "                         Tempo; or trace events for ui.perfetto.dev, if the name\n"
             "                         contains \"perfetto\" or \"chrome\"\n"
             "  --trace WHICH          which operations: slowest (ten of each kind; the\n"
-            "                         default), median, failed, or an index in ops.csv; or\n"
-            "                         sampled: head=1% (a share of all) or tail=200ms (those\n"
-            "                         that took that long or failed), with what each one\n"
-            "                         keeps and costs; may be given again\n"
+            "                         default), median, failed, or an index in ops.csv; or a\n"
+            "                         sample: head=1% (a share of all) or tail=200ms (those\n"
+            "                         that took that long or failed). The report shows what\n"
+            "                         each sample keeps and costs; may be given again\n"
             "  --trace-format FORMAT  otlp or perfetto, whatever the file's name; otlp-lines:\n"
             "                         one object per line, for OpenTelemetry's collector\n"
             "  --trace-calls CALLS    critical: those that the operation waited for (the\n"
             "                         default); all: also the faster ones of parallel calls\n"
-            "  --trace-clocks CLOCKS  true; or own: each node's own clock, by which a span\n"
+            "  --trace-clocks CLOCKS  true: true time; own: each node's own clock, so a span\n"
             "                         can end before it begins\n"
             "  --time-to-detect DURATION\n"
             "                         show which of metrics, logs and traces would have\n"
-            "                         revealed the first fault, and when, if requests that\n"
-            "                         take this long count as too slow (older name: --seen)\n"
+            "                         revealed the first fault, and when. Requests that take\n"
+            "                         DURATION count as too slow (older name: --seen)\n"
             "\n"
             "What if?\n"
             "  --at TIME              stop there, and show the state of every node and the\n"

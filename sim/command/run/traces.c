@@ -58,7 +58,8 @@ bool traces_check(const struct traces_order *order) {
         return false;
     }
     if (order->clocks != NULL && strcmp(order->clocks, "own") != 0 && strcmp(order->clocks, "true") != 0) {
-        usage_error(order->command, "--trace-clocks %s: expected true or own", order->clocks);
+        usage_error(order->command, "--trace-clocks %s: expected true or own (true time, or each host's clock)",
+                    order->clocks);
         return false;
     }
     if (order->calls != NULL && !traces_have_all_calls(order) && strcmp(order->calls, "critical") != 0) {

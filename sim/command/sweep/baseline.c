@@ -344,7 +344,7 @@ const struct command command_baseline = {
             "\n"
             "  --file FILE    the baseline\n"
             "  --seeds A-B    save: the seeds (default: 1-5)\n"
-            "  --band SHARE   check: use this band; a tenth of it applies to shares\n"
+            "  --band SHARE   check: use this band, and a tenth of it for shares\n"
             "  --metric NAME  check: compare this metric, in all windows, instead of the\n"
             "                 usual ones; may be given again\n"
             "  --from FILE    start with this scenario\n"

@@ -210,7 +210,7 @@ static enum exit_status run_query(int argc, char **argv) {
     int operands = options_parse(argc, argv, specs);
     enum exit_status status = EXIT_INPUT;
     if (operands >= 0 && operands != 1) {
-        usage_error(argv[0], "expected the file with a sweep's results");
+        usage_error(argv[0], "expected one sweep results file");
     } else if (operands == 1) {
         struct text error = {0};
         struct grid grid = {0};
@@ -231,7 +231,7 @@ static enum exit_status run_query(int argc, char **argv) {
 const struct command command_query = {
     .name = "query",
     .arguments = "DB [options]",
-    .summary = "list a saved sweep's metrics and failures, or query it in SQL",
+    .summary = "show the results of a saved sweep, or query them with SQL",
     .help = "Without options, prints the results point by point, like sweep.\n"
             "\n"
             "  --metric NAME    print one line per point for this metric, with quantiles over\n"
@@ -249,8 +249,8 @@ const struct command command_query = {
             "  --json, --csv    print JSON or CSV (without a query: a row per run, a column\n"
             "                   per metric)\n"
             "\n"
-            "examples, after spacelike sweep scenarios/raft/leader-crash.json --seeds 1-20\n"
-            "--db crash.db:\n"
+            "examples (they need spacelike sweep scenarios/raft/leader-crash.json --seeds\n"
+            "1-20 --db crash.db):\n"
             "  spacelike query crash.db --metric election.time.p50\n"
             "  spacelike query crash.db \\\n"
             "      --sql \"SELECT seed, value FROM metrics WHERE metric = 'outage.longest'\n"

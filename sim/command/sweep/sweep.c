@@ -146,8 +146,9 @@ static enum exit_status sweep_scenario(const struct sweep_plan *plan, const char
         struct points_view view = {plan->metrics, plan->metric_count, plan->window != NULL ? plan->window : "all"};
         status = points_report(plan->command, sweeping.store, &view, arguments->json, arguments->csv);
         if (arguments->db == NULL && !arguments->json && plan->metric_count == 0) {
-            printf("\nThese results are not saved. With --db FILE they are, and the same command continues after an "
-                   "interruption.\n");
+            printf(
+                "\nThese results are not saved. With --db FILE they are saved, and the same command continues after an "
+                "interruption.\n");
         }
         if (arguments->report != NULL) {
             struct many_choice choice = {plan->metrics, plan->metric_count, plan->window};
