@@ -208,7 +208,7 @@ static void describe_states(const struct description *to) {
     describe_heading(
         to, "sometimes",
         "states that \"expect\" can require of at least one seed, as in {\"sometimes\": \"two-leaders\"}, or in "
-        "{\"sometimes\": \"crash while partition\"}: the first started while the second lasted. A single run that does "
+        "{\"sometimes\": \"crash while partition\"}: the first state began during the second. A single run that does "
         "not reach the state is inconclusive; test --seeds 1-20 and sweeps judge all their seeds together. These "
         "states last for a while, so they can follow \"while\":");
     for (int lasts = 1; lasts >= 0; lasts--) {

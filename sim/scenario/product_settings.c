@@ -190,7 +190,8 @@ static const struct product_setting serf[] = {
     {"ProbeInterval", "1 s", "\"period\": \"1s\"", NULL},
     {"ProbeTimeout", "500 ms", "\"timeout\": \"500ms\"", NULL},
     {"IndirectChecks", "3", "\"indirect\": 3", NULL},
-    {"SuspicionMult", "4", "\"suspicion\": 1, \"confirmations\": 2", "(times log10(n); here times log2(n))"},
+    {"SuspicionMult", "4", "\"suspicion\": 1, \"confirmations\": 2",
+     "(multiplied by log10(n); the model multiplies by log2(n))"},
     {"AwarenessMaxMultiplier", "8", "\"awareness\": 8", NULL},
     END,
 };

@@ -46,7 +46,7 @@ static const struct field arrivals_fields[] = {
                "\"#/$defs/duration\"}}]}",
      .meaning = "Arrival times: an array of durations, or a file path relative to the scenario's folder. The file has "
                 "one time per line (\"1.5s\", or a number of seconds), a column named \"time\" or \"timestamp\", or "
-                "the lines of an access log. Dates and Unix times count from the first one"},
+                "the lines of an access log. Dates and Unix times count from the first arrival"},
     {.name = "ramp",
      .type = FIELD_CUSTOM,
      .expected = RAMP_EXAMPLE,

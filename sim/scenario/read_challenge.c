@@ -45,7 +45,8 @@ static const struct field choice_fields[] = {
      .is_required = true,
      .schema = ARRAY_OF("challenge-option"),
      .expected = "an array of at least two options",
-     .meaning = "The options; a design picks one. The starting design has the first, unless \"start\" names another"},
+     .meaning =
+         "The options; a design picks one. The starting design has the first option, unless \"start\" names another"},
     {.name = NULL}};
 
 const struct object_type challenge_choice_type = {.name = "challenge-choice",
@@ -76,7 +77,7 @@ static const struct field challenge_fields[] = {
     {.name = "chapter",
      .type = FIELD_TEXT,
      .offset = offsetof(struct challenge, chapter),
-     .meaning = "Heading under which it is listed: \"Caching\""},
+     .meaning = "Heading under which the challenge is listed: \"Caching\""},
     {.name = "seeds",
      .type = FIELD_CUSTOM,
      .preset = "\"1-5\"",
@@ -97,7 +98,7 @@ static const struct field challenge_fields[] = {
      .type = FIELD_TEXT,
      .offset = offsetof(struct challenge, runs),
      .preset = "\"runs\"",
-     .meaning = "What its runs are called, in the plural: \"sales\""},
+     .meaning = "What the challenge's runs are called, in the plural: \"sales\""},
     {.name = "choices",
      .type = FIELD_CUSTOM,
      .is_required = true,

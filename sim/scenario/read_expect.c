@@ -52,8 +52,8 @@ static const struct field expectation_fields[] = {
      .is_alternative = true,
      .schema = "{\"type\": \"string\", \"pattern\": \"^(P[AC?-]|E[LC?]|P[AC?-]/E[LC?])$\"}",
      .expected = "a PACELC label such as \"PA/EL\", \"PC\" or \"EC\"",
-     .meaning = "The PACELC label that the run shows: during a partition A or C (- for neither, ? for undecided); "
-                "otherwise L or C (? for undecided)"},
+     .meaning = "The PACELC label that the run shows: A or C during a partition (- for neither, ? for undecided), and "
+                "L or C otherwise (? for undecided)"},
     {.name = "sometimes",
      .type = FIELD_CUSTOM,
      .is_alternative = true,
@@ -69,17 +69,18 @@ static const struct field expectation_fields[] = {
      .type = FIELD_FLAG,
      .offset = offsetof(struct expectation, is_effect),
      .preset = "false",
-     .meaning = "Marks the effect that the scenario demonstrates. It may fail in runs that --set has changed"},
+     .meaning =
+         "Marks the effect that the scenario demonstrates. This expectation may fail in runs that --set has changed"},
     {.name = "seeds",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"string\", \"pattern\": \"^[0-9]+(-[0-9]+)?$\"}",
      .expected = "seeds such as \"1-20\"",
-     .meaning = "With \"check\", \"pacelc\" or \"sometimes\": judged over all these seeds"},
+     .meaning = "With \"check\", \"pacelc\" or \"sometimes\": the expectation is judged over all these seeds"},
     {.name = "share",
      .type = FIELD_SHARE,
      .offset = offsetof(struct expectation, share),
      .preset = "1",
-     .meaning = "With \"seeds\": the share of them that must satisfy it"},
+     .meaning = "With \"seeds\": the share of the seeds that must satisfy the expectation"},
     {.name = "window",
      .type = FIELD_CUSTOM,
      .schema = "{\"anyOf\": [{\"type\": \"string\"}, {\"type\": \"object\", \"properties\": {\"from\": {\"$ref\": "
@@ -87,7 +88,7 @@ static const struct field expectation_fields[] = {
                "\"additionalProperties\": false}]}",
      .expected = "a window: \"all\", \"partition\", \"healing\", \"connected\", the name of a fault or phase, or "
                  "{\"from\": \"10s\", \"to\": \"20s\"}",
-     .meaning = "With \"metric\": the time it covers. Default: all, which starts after the warm-up"},
+     .meaning = "With \"metric\": the time that the metric covers. Default: all, which starts after the warm-up"},
     {.name = "touched",
      .type = FIELD_CUSTOM,
      .object = &bounds_type,
@@ -96,7 +97,7 @@ static const struct field expectation_fields[] = {
      .is_note = true,
      .type = FIELD_TEXT,
      .offset = offsetof(struct expectation, goal),
-     .meaning = "In a challenge: the same in plain words, such as \"99% of pages arrive\""},
+     .meaning = "In a challenge: the goal in plain words, such as \"99% of pages arrive\""},
     {.name = NULL}};
 
 const struct object_type expectation_type = {.name = "expectation",

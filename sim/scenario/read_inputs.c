@@ -141,7 +141,7 @@ static void read_graph(struct reader *reader, cJSON *item, struct graph_config *
     }
     for (uint32_t i = 0; i < graph->celebrity_count; i++) {
         if (graph->celebrities[i] >= graph->users && json_get(item, "edges") == NULL) {
-            reader_fail(reader, celebrities, "%u followers of %u users; expected at most all others",
+            reader_fail(reader, celebrities, "%u followers of %u users; expected fewer followers than users",
                         graph->celebrities[i], graph->users);
             break;
         }

@@ -95,7 +95,7 @@ static void tell(struct reader *reader, const char *file, const struct latencies
     if (latencies->value_count > 0 && latencies->value_count <= LATENCIES_KEPT) {
         text_add(&out, "Each run draws from these values.\n");
     } else {
-        text_add(&out, "Each run draws from %u values in their place:\n", used->count);
+        text_add(&out, "Each run draws from %u representative values:\n", used->count);
     }
     add_row(&out, "measured", latencies, NULL);
     add_row(&out, "used", latencies, used);

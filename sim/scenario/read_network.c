@@ -31,8 +31,9 @@ static const struct field path_fields[] = {
      .type = FIELD_CHOICE,
      .offset = offsetof(struct path_config, transport),
      .choices = transport_names,
-     .meaning = "With \"tcp\", lost messages are sent again, in order and without duplicates: after a timeout of at "
-                "least 200 ms that doubles, or after about a round trip if later messages arrive. Default for the "
+     .meaning = "With \"tcp\", messages arrive in order and without duplicates. A lost message is sent again after a "
+                "timeout of at least 200 ms that doubles each time, or after about a round trip if later messages "
+                "arrive. Default for the "
                 "network: \"datagram\", which does not repeat lost messages"},
     {.name = NULL}};
 

@@ -34,7 +34,7 @@ static const struct field retries_fields[] = {
      .low = 1,
      .high = 1000,
      .preset = "2",
-     .meaning = "Factor for the backoff after each further attempt"},
+     .meaning = "Factor by which the backoff grows after each further attempt"},
     {.name = "jitter",
      .type = FIELD_CUSTOM,
      .offset = offsetof(struct retries_config, full_jitter),
@@ -95,14 +95,14 @@ static const struct field policy_fields[] = {
      .high = -1,
      .preset = "\"1s\"",
      .meaning = "How long a client waits for a reply before the outcome is unknown. A node that calls another system "
-                "for a client waits until the client's deadline, even if the client has already retried, or for this "
-                "time if it is shorter"},
+                "for a client waits for this time or until the client's deadline, whichever comes first. It keeps "
+                "waiting even if the client has already retried"},
     {.name = "route",
      .type = FIELD_CUSTOM,
      .schema = "{\"enum\": [\"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\"]}",
      .choices = route_names,
      .expected = "one of \"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\"",
-     .meaning = "Which node gets a request; key: the one that serves the operation's key, as far as the client knows. "
+     .meaning = "Which node gets a request; key: the node that serves the operation's key, as far as the client knows. "
                 "Default: key if the model spreads keys over its nodes, otherwise leader if it has one, otherwise "
                 "nearest if both sides are in regions, otherwise random"},
     {.name = "retries",
@@ -116,7 +116,7 @@ static const struct field policy_fields[] = {
      .offset = offsetof(struct call_policy, hedge),
      .low = 1e-9,
      .high = -1,
-     .meaning = "Hedging: if the first node has not replied after this time, a second one gets the request too; the "
+     .meaning = "Hedging: if the first node has not replied after this time, a second node gets the request too; the "
                 "first successful reply counts"},
     {.name = "breaker",
      .type = FIELD_OBJECT,

@@ -83,14 +83,15 @@ static const struct field clock_fields[] = {
      .expected = "a duration such as \"-5ms\", or an array of them",
      .schema = "{\"anyOf\": [{\"$ref\": \"#/$defs/signed-duration\"}, {\"type\": \"array\", \"minItems\": 1, "
                "\"items\": {\"$ref\": \"#/$defs/signed-duration\"}}]}",
-     .meaning = "Wall clock minus true time, or an array with one value per node, repeated if shorter. Default: 0"},
+     .meaning =
+         "Wall clock minus true time, or an array with one value per node. A shorter array is repeated. Default: 0"},
     {.name = "drift_ppm",
      .type = FIELD_CUSTOM,
      .expected = "a number, or an array of them",
      .schema = "{\"anyOf\": [{\"type\": \"number\"}, {\"type\": \"array\", \"minItems\": 1, \"items\": {\"type\": "
                "\"number\"}}]}",
      .meaning = "How much faster than true time both clocks run, in parts per million, or an array with one value per "
-                "node, repeated if shorter. Default: 0"},
+                "node. A shorter array is repeated. Default: 0"},
     {.name = NULL}};
 
 const struct object_type clock_type = {

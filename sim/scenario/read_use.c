@@ -30,7 +30,8 @@ static const struct field use_fields[] = {
      .low = 1,
      .high = 1000,
      .preset = "1",
-     .meaning = "Number of calls per request that calls this system; only for models that let the scenario name their "
+     .meaning = "Number of calls that a request makes if it calls this system; only for models that let the scenario "
+                "name their "
                 "dependencies"},
     {.name = NULL}};
 

@@ -106,7 +106,8 @@ static const struct field workload_fields[] = {
      .type = FIELD_COUNT64,
      .offset = offsetof(struct workload_config, existing_keys),
      .high = 1e12,
-     .meaning = "Number of keys, from the first, that have a value of \"value_size\" at the start. The value counts as "
+     .meaning = "Number of keys that already have a value of size \"value_size\" at the start, counted from the first "
+                "key. The value counts as "
                 "0. Default: all keys, for the kinds kv, register and staleness. The model memory starts empty"},
     {.name = "from",
      .type = FIELD_DURATION,
@@ -219,7 +220,8 @@ static const struct field workload_fields[] = {
      .low = 1,
      .high = 100000,
      .preset = "100",
-     .meaning = "Number of users whose pages are loaded again at the end. Posts that are still missing then are lost"},
+     .meaning =
+         "Number of users whose pages are loaded again at the end. Posts that are still missing then count as lost"},
     {.name = "settles",
      .type = FIELD_DURATION,
      .offset = offsetof(struct workload_config, feed.settles),
@@ -231,24 +233,25 @@ static const struct field workload_fields[] = {
      .type = FIELD_SHARE,
      .offset = offsetof(struct workload_config, negative),
      .preset = "0",
-     .meaning = "Share of the additions that are negative. Each adds or subtracts 1 to 5"},
+     .meaning = "Share of the additions that are negative. Each addition adds or subtracts 1 to 5"},
     {.name = NULL}};
 
-static const struct field limit_fields[] = {{.name = "most",
-                                             .type = FIELD_COUNT,
-                                             .offset = offsetof(struct limit_config, most),
-                                             .low = 1,
-                                             .high = 1e9,
-                                             .is_required = true,
-                                             .meaning = "Number of requests"},
-                                            {.name = "per",
-                                             .type = FIELD_DURATION,
-                                             .offset = offsetof(struct limit_config, per),
-                                             .low = 1e-9,
-                                             .high = -1,
-                                             .preset = "\"1s\"",
-                                             .meaning = "In any period of this length"},
-                                            {.name = NULL}};
+static const struct field limit_fields[] = {
+    {.name = "most",
+     .type = FIELD_COUNT,
+     .offset = offsetof(struct limit_config, most),
+     .low = 1,
+     .high = 1e9,
+     .is_required = true,
+     .meaning = "Number of requests"},
+    {.name = "per",
+     .type = FIELD_DURATION,
+     .offset = offsetof(struct limit_config, per),
+     .low = 1e-9,
+     .high = -1,
+     .preset = "\"1s\"",
+     .meaning = "Length of the period to which the limit applies; any period of this length counts"},
+    {.name = NULL}};
 
 const struct object_type limit_type = {
     .name = "limit", .what = "an object such as {\"most\": 100, \"per\": \"1min\"}", .fields = limit_fields};
