@@ -84,21 +84,22 @@ static void write_unknown(const struct writing *writing) {
     text_add(
         out,
         "//\n"
-        "// What the traces cannot tell, so check it:\n"
-        "// - Timeouts, connection pools, queue limits and circuit breakers, unless they showed.\n"
-        "// - How many nodes and cores there are if some were idle. So a higher load may be served better than here.\n"
-        "// - How callers choose one of several nodes, unless it is in turn or a balancer of its own: here, at "
-        "random.\n"
-        "// - Which data requests use. Here, each request takes its calls by chance, and its times apart from them.\n"
-        "// - What did not happen while they were recorded: a cache that expires, or a lock that no request waited "
+        "// What the traces cannot tell, so check it yourself:\n"
+        "// - Timeouts, connection pools, queue limits and circuit breakers, unless the traces show their effects.\n"
+        "// - How many nodes and cores there are if some were idle. The real system may handle more load.\n"
+        "// - How callers choose one of several nodes, unless they use round robin or a separate balancer.\n"
+        "//   Here, they choose at random.\n"
+        "// - Which data requests use. Here, each request draws its calls and its times independently.\n"
+        "// - What did not happen during the recording: a cache that expires, or a lock that no request waited "
         "for.\n"
         "// - What fails together, and how nodes behave when they restart.\n");
     if (has_own) {
-        text_add(out,
-                 "// - Queues for syncs and for single keys. Their times count as \"waits\", and do not grow with the "
-                 "load.\n"
-                 "// - Background work, and without --trace-calls all, the faster ones of parallel calls. Such work\n"
-                 "//   counts only where a request waited behind it, so nodes may be busier than here.\n");
+        text_add(
+            out,
+            "// - Queues for syncs and for single keys. Their times count as \"waits\", and do not grow with the "
+            "load.\n"
+            "// - Background work, and (without --trace-calls all) parallel calls other than the slowest. Such work\n"
+            "//   counts only where a request waited behind it, so nodes may be busier than here.\n");
     }
     if (visits->hidden > 0) {
         text_add(out,
@@ -110,7 +111,7 @@ static void write_unknown(const struct writing *writing) {
         text_add(out, "// - Whether a service works or waits between its calls: all that time counts as work.\n");
     }
     if (writing->share == 1) {
-        text_add(out, "// - Whether they cover all requests. If not, use --share 10%% for one in ten.\n");
+        text_add(out, "// - Whether the traces cover all requests. If not, use --share 10%% for one in ten.\n");
     }
     if (visits->orphans > 0) {
         text_add(out, "// %u spans name a parent that is not in the files; they count as requests from outside.\n",
@@ -125,7 +126,8 @@ static void write_unknown(const struct writing *writing) {
     }
     if (visits->inner > 0) {
         text_add(out,
-                 "// %u times, a service was called while it waited for the same request. These are \"...-inner\".\n",
+                 "// %u times, a service was called while it waited for the same request. These calls go to "
+                 "\"...-inner\".\n",
                  visits->inner);
     }
 }

@@ -516,7 +516,7 @@ bool spans_read_text(struct seen_spans *spans, const char *name, const char *tex
         return fail_at(name, text, &reading.pull, error);
     }
     if (spans->count >= SPANS_MOST) {
-        text_add(error, "%s: there are more than %d spans; expected fewer, such as those of ten minutes\n", name,
+        text_add(error, "%s: there are more than %d spans; expected fewer, such as ten minutes of traces\n", name,
                  SPANS_MOST);
         return false;
     }

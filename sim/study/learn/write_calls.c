@@ -100,9 +100,8 @@ void write_uses(struct writing *writing, const struct learned_service *service) 
         return;
     }
     if (service->part == VISIT_ROUTER && service->calling > service->visits) {
-        text_add(
-            out,
-            "      // Requests that timed out do not show their node. They count for the nodes with slow requests.\n");
+        text_add(out, "      // Requests that timed out do not show their node. They are assigned to the nodes with "
+                      "slow requests.\n");
     }
     text_add(out, "      // Calls per successful request:");
     for (uint32_t i = 0; i < service->use_count; i++) {

@@ -90,7 +90,8 @@ void write_network(struct writing *writing) {
     } else {
         text_add(out, "No span shows it. ");
     }
-    text_add(out, "0 ms: it is unknown, or part of another time.\n  \"network\": {\"latency\": ");
+    text_add(out,
+             "0 ms means that the latency is unknown, or included in another time.\n  \"network\": {\"latency\": ");
     if (all->count > 0) {
         fit_write(all->items, all->count, out);
     } else {

@@ -29,7 +29,9 @@ static void write_service_times(struct writing *writing, const struct learned_se
         text_add(out, " (");
         write_quantiles(out, &service->work);
         text_add(out, ")");
-        text_add(out, service->alone > 0 ? ": those that met fewer others than there are cores.\n" : ".\n");
+        text_add(out, service->alone > 0
+                          ? ": only the spans that overlapped with fewer other spans than there are cores.\n"
+                          : ".\n");
         if (service->hidden > 0) {
             text_add(out,
                      "      // %u of these times include work that has no span, but that the request waited behind.\n",
@@ -55,9 +57,9 @@ static void add_waits(struct text *out, const struct learned_service *service, s
         text_add(out, " (");
         write_quantiles(out, &service->held);
         text_add(out, "). %s\n",
-                 service->is_unseen
-                     ? "It has no spans of its own, so this is what its callers saw, and the same at any load."
-                     : "It is the same at any load.");
+                 service->is_unseen ? "This service has no spans of its own, so these times are the ones its callers "
+                                      "saw. The scenario uses them at every load."
+                                    : "The scenario uses these times at every load.");
         fit_write(service->held.items, service->held.count, next_param(params, "waits"));
     }
     if (service->connections > 0) {
@@ -75,7 +77,7 @@ static void add_plan(struct text *out, const struct learned_service *service, st
     static const char *const shares[] = {"independent", "nested", "exclusive", "paths"};
     if (2 * service->parallel > service->followers) {
         if (service->part != VISIT_BATCH && service->part != VISIT_ROUND) {
-            text_add(out, "      // \"plan\": %u of %u calls began before the one before them had ended.\n",
+            text_add(out, "      // \"plan\": %u of %u calls began before the previous call had ended.\n",
                      service->parallel, service->followers);
         }
         text_add(next_param(params, "plan"), "\"all\"");
@@ -101,8 +103,8 @@ static void add_failures(struct text *out, const struct learned_failures *failur
     }
     if (failures->ignored > 0) {
         text_add(out,
-                 "      // \"ignores\": %u of %u requests got no reply in time. No span says why, so this share is the "
-                 "same at any load.\n",
+                 "      // \"ignores\": %u of %u requests got no reply in time. No span shows the cause, so the "
+                 "scenario uses this share at every load.\n",
                  failures->ignored, failures->attempts);
         text_add(next_param(params, "ignores"), "%.4g", failures->ignores);
     }
@@ -145,17 +147,17 @@ static const char *balancing_of(const struct writing *writing, const struct lear
 
 static const char *const part_comments[] = {
     [VISIT_WHOLE] = "",
-    [VISIT_NODE] = ", which other nodes of its service did not share equally",
+    [VISIT_NODE] = "; the nodes of its service got unequal shares of the load",
     [VISIT_ROUTER] =
-        "\n      // Its nodes get unequal shares, as with popular keys. So each is a system, and this one chooses.",
+        "\n      // Its nodes get unequal shares, as with popular keys. So each node is a separate system,\n"
+        "      // and this system chooses between them.",
     [VISIT_BATCH] =
         "\n      // Not a service: each call stands for a batch, of which the traces show only the slowest call.\n"
         "      // The sizes come from the time that this call waited for a core.",
-    [VISIT_ROUND] =
-        "\n      // Not a service: calls that its caller makes at once, between calls that it makes in turn.",
+    [VISIT_ROUND] = "\n      // Not a service: a group of parallel calls within its caller's sequence of calls.",
     [VISIT_DISK] = "\n      // Not a service: the disks of its caller, each of which does one read at a time.",
     [VISIT_LOCK] = "\n      // Not a service: the requests of its caller ended one by one, as if they held one lock.\n"
-                   "      // This is what they do while they hold it.",
+                   "      // This system stands for the work that they do while they hold the lock.",
 };
 
 void write_system(struct writing *writing, uint32_t index) {

@@ -113,7 +113,7 @@ static void set_cores(struct deploying *deploying, uint32_t index, uint32_t node
         return;
     }
     if (deploying->order->traced != NULL && cores > system->cores) {
-        text_add(comment, " The traces show fewer requests at a time, so their number is kept.");
+        text_add(comment, " The traces show fewer requests at a time, so the number of cores from the traces is kept.");
     } else if (deploying->busy_cores[index] > most_busy * nodes * cores) {
         text_add(deploying->summary,
                  "%s keeps the cores of the traces: they show %.3g requests in service per node, more than %u core%s "

@@ -146,7 +146,7 @@ static bool has_too_many_calls(const struct outline *outline) {
 static void write_assumptions(const struct outline *outline, uint32_t rate, struct text *out) {
     struct text lines = {0};
     text_add(&lines, "Each service works for 1 ms per request, and a message takes 0.5 ms.\n");
-    text_add(&lines, "A service calls those that it depends on, or whose address is in its environment: %s.\n",
+    text_add(&lines, "A service calls the services that it depends on, or whose address is in its environment: %s.\n",
              outline->calls_one ? "one of them for each request" : "each once per request, one after another");
     text_add(&lines, "Clients send %u requests per second to", rate);
     for (uint32_t i = 0, count = 0; i < outline->manifests->count; i++) {
@@ -165,12 +165,11 @@ static void write_assumptions(const struct outline *outline, uint32_t rate, stru
         text_add(&lines, "Left out, because they close a cycle or make a very long chain: the calls of %.2000s.\n",
                  outline->dropped.bytes);
     }
-    text_add(
-        out,
-        "// A scenario to start from, with the names, replicas, limits and probes of %u service%s.\n//\n"
-        "// Manifests do not specify the following, so it is assumed. Correct it, or give spacelike learn traces as "
-        "well:\n",
-        outline->manifests->count, outline->manifests->count == 1 ? "" : "s");
+    text_add(out,
+             "// A scenario to start from, with the names, replicas, limits and probes of %u service%s.\n//\n"
+             "// Manifests do not specify the following, so it is assumed. Correct it, or also pass traces to "
+             "spacelike learn:\n",
+             outline->manifests->count, outline->manifests->count == 1 ? "" : "s");
     scenario_edit_comment(out, "// - ", "//   ", lines.bytes);
     text_free(&lines);
 }

@@ -229,7 +229,7 @@ static void add_heading(const struct run *run, struct text *out) {
                       "chooses the pods.\n");
     }
     if (known > 0 && unknown.length > 0) {
-        text_add(out, "# It does not have the pods of %s, so these are guessed:\n", unknown.bytes);
+        text_add(out, "# The scenario does not name the pods of %s, so these are guessed:\n", unknown.bytes);
     }
     if (unknown.length > 0) {
         text_add(out, "# Node store/2 is the pod store-1 in the namespace default, as a StatefulSet names its pods.\n");

@@ -20,7 +20,7 @@ const char *const part_meanings[PART_COUNT] = {
     [PART_NETWORK] = "its messages were in flight, or waited for a network port",
     [PART_DISK] = "a disk had to read its data or make it durable, or to finish earlier work",
     [PART_BATCH] = "a node finished other work first: it replied to an earlier request, or sent a batch",
-    [PART_LEADER] = "the same, during a leader election",
+    [PART_LEADER] = "a node finished other work first, during a leader election",
     [PART_RETRY] = "no reply came before the timeout, or the next attempt was not due yet",
     [PART_CONNECTION] = "all connections of the caller were in use (\"pool\" of \"uses\" or of the workload)",
 };
