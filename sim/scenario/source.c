@@ -85,7 +85,8 @@ static bool is_cycle(struct source *source, const cJSON *extends, const struct c
         story = arena_format(&source->arena, "%s extends %s", at->name, story);
     }
     add_problem(source, extends, "extends",
-                arena_format(&source->arena, "%s extends %s, which is a cycle; expected a last file that extends none",
+                arena_format(&source->arena,
+                             "%s extends %s, which is a cycle; expected the chain to end in a file without \"extends\"",
                              first->name, story));
     return true;
 }

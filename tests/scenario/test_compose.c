@@ -153,16 +153,16 @@ START_TEST(a_cycle_is_told_with_its_files) {
     write_file("b.json", "{\"extends\": \"c.json\"}");
     write_file("c.json", "{\"title\": \"c\",\n \"extends\": \"./b.json\"}");
     ck_assert_ptr_null(read_file("a.json", NULL, 0));
-    check_errors("c.json:2:13: extends: b.json extends c.json extends b.json, which is a cycle; expected a last file "
-                 "that extends none\n");
+    check_errors("c.json:2:13: extends: b.json extends c.json extends b.json, which is a cycle; expected the chain to "
+                 "end in a file without \"extends\"\n");
 }
 END_TEST
 
 START_TEST(a_file_that_extends_itself_is_a_cycle) {
     write_file("a.json", "{\"extends\": \"a.json\"}");
     ck_assert_ptr_null(read_file("a.json", NULL, 0));
-    check_errors(
-        "a.json:1:13: extends: a.json extends a.json, which is a cycle; expected a last file that extends none\n");
+    check_errors("a.json:1:13: extends: a.json extends a.json, which is a cycle; expected the chain to end in a file "
+                 "without \"extends\"\n");
 }
 END_TEST
 

@@ -138,11 +138,10 @@ static uint32_t count_shown(const struct spans *spans, double least) {
     return shown;
 }
 
-/* Writes a title such as "An append of 58 ms, most of it for a disk". */
+/* Writes a title such as "One append operation: 58 ms, most of it for a disk". */
 static void say_title(const struct span *whole, const struct share *largest, char *title, size_t size) {
     char latency[AXIS_LABEL_BYTES];
-    bool has_vowel = strchr("aeiou", whole->name[0]) != NULL;
-    snprintf(title, size, "%s %s of %s, %s %s", has_vowel ? "An" : "A", whole->name,
+    snprintf(title, size, "One %s operation: %s, %s %s", whole->name,
              format_value(latency, sizeof latency, UNIT_SECONDS, length_of(whole)),
              largest->share > 0.5 ? "most of it" : "mostly", part_phrases[largest->part]);
 }

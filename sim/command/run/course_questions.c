@@ -51,7 +51,8 @@ const struct course_question course_questions[] = {
     {.number = 3,
      .question = "What does a deployment cost?",
      .answer = "Every server you take down loses three seconds of its requests, until health checks notice. A rolling "
-               "upgrade pays that for every server; a bad version that is halted after the first server pays it once. "
+               "upgrade has that cost for every server; a bad version that is halted after the first server has it "
+               "only once. "
                "A configuration error that reaches all servers at the same moment fails every request until it is "
                "rolled back, however quickly you notice. There are three ways to roll out a bad version. A canary "
                "fails the fewest requests and takes the longest. Blue-green rolls back instantly, but only after "
@@ -74,7 +75,7 @@ const struct course_question course_questions[] = {
                  {"stale reads", "read.stale.share", "partition"},
                  {"writes lost", "write.lost", NULL}}},
     {.number = 5,
-     .question = "PACELC: and what do you lose without one?",
+     .question = "PACELC: what do you lose without a partition?",
      .answer = "Either latency or consistency. A system that never returns stale data has to contact distant regions. "
                "Here that takes four times as long as a reply from nearby, where one read in 140 is stale.",
      .rows = {{"etcd", "pacelc/etcd.json"},
@@ -109,8 +110,8 @@ const struct course_question course_questions[] = {
      .answer = "The one that stores together what a page shows together. Tables answer any query in one request, even "
                "one that nobody planned for. A document, or a table per query, reads fewer storage pages for the query "
                "it was designed for, and needs more requests for others. With a key-value store, the application does "
-               "the joins. A graph database needs memory for all its links. Adding a mandatory field locks a table; "
-               "documents get it one by one.",
+               "the joins. A graph database needs memory for all its links. Adding a mandatory field locks a table, "
+               "whereas documents get the field one at a time.",
      .rows = {{"relational", "storage/relational.json"},
               {"key-value", "storage/key-value.json"},
               {"document", "storage/document.json"},
@@ -125,7 +126,8 @@ const struct course_question course_questions[] = {
     {.number = 8,
      .question = "How do you shard the data?",
      .answer =
-         "Store together what is read together. A hash spreads the load evenly, but then a page of up to twenty rows "
+         "Store data together if it is read together. A hash spreads the load evenly, but then a page of up to twenty "
+         "rows "
          "queries five of eight shards, and more machines hardly help. Under any scheme, data can move while clients "
          "write: copy it first, and lock it only for the last few writes. No scheme helps a hot key: move it, and the "
          "next shard becomes the slow one. Move its neighbours away instead, or serve it from replicas and caches.",
@@ -205,8 +207,8 @@ const struct course_question course_questions[] = {
          "A queue hands each message to one worker and forgets it. A log keeps it, for every consumer group and for "
          "later. Neither loses a message if producers wait for the replicas and consumers acknowledge after the work, "
          "but then a crash causes some messages to be processed twice. Acknowledging before the work avoids duplicates "
-         "and loses messages instead. A log has a third way if the results go to a log too: result and acknowledgement "
-         "commit together, or not at all. Everywhere else, make processing idempotent.",
+         "and loses messages instead. A log offers a third option if the results go to a log too: the result and the "
+         "acknowledgement commit together, or not at all. Everywhere else, make processing idempotent.",
      .rows = {{"queue, the leader is cut off", "queue/confirmed.json"},
               {"  without confirmations", "queue/unconfirmed.json"},
               {"log, leaders lose power, acks=all", "log/acks-all.json"},
@@ -222,7 +224,8 @@ const struct course_question course_questions[] = {
                  {"p99", "messages.delivery.p99", NULL}}},
     {.number = 13,
      .question = "A hot cache entry expires: what reaches the database?",
-     .answer = "Without protection, 387 queries in 30 s, up to 198 of them at the same time. With a lock, 3. If the "
+     .answer = "Without protection, the database gets 387 queries in 30 s, up to 198 of them at the same time. With a "
+               "lock, it gets 3. If the "
                "value is refreshed before it expires, nobody even waits.",
      .rows = {{"no protection", "cache/hot-key.json"},
               {"a lock per key", "cache/hot-key-lock.json"},
@@ -247,11 +250,12 @@ const struct course_question course_questions[] = {
                  {"messages", "messages_per_op", NULL}}},
     {.number = 15,
      .question = "A client retries an order: is it done twice?",
-     .answer = "Yes, unless every system on the way recognises the retry. A unique constraint keeps out the second "
-               "order, but the charge can still get lost. An idempotency key in the shop records which server is "
-               "working on an order. If the payment provider does not reply, only the provider knows whether it "
-               "charged the card. If it knows the key too, retrying is safe. If not, you have to choose between "
-               "charging twice and leaving orders stuck.",
+     .answer =
+         "Yes, unless every system on the way recognises the retry. A unique constraint keeps out the second "
+         "order, but the charge can still get lost. An idempotency key in the shop records which server is "
+         "working on an order. If the payment provider does not reply, only the provider knows whether it "
+         "charged the card. If the provider supports the key too, retrying is safe. If not, you have to choose between "
+         "charging twice and leaving orders stuck.",
      .rows = {{"no protection", "payments/nothing.json"},
               {"a unique constraint", "payments/constraint.json"},
               {"keys, and unclear orders are left", "payments/keys-left.json"},
@@ -288,7 +292,8 @@ const struct course_question course_questions[] = {
                  {"cost per hour", "cost.per_hour", NULL}}},
     {.number = 17,
      .question = "You write to the database and send a message: what if the server crashes in between?",
-     .answer = "One of the two is missing forever, whichever you do first. Write the message to the database instead, "
+     .answer = "Either the write or the message is lost for good, whichever you do first. Write the message to the "
+               "database instead, "
                "in the same transaction, and let a relay send it: nothing is lost, and the client waits for one write "
                "instead of two. The relay may send a message twice, so the receiver needs an inbox that recognises "
                "duplicates. Polling costs latency; change data capture costs messages.",
@@ -305,8 +310,9 @@ const struct course_question course_questions[] = {
                  {"messages", "messages_per_op", NULL}}},
     {.number = 18,
      .question = "How do you limit rates across all servers?",
-     .answer = "A fixed window is simple, but admits twice the limit at its edge. A sliding counter nearly corrects "
-               "that, with two numbers. If all servers ask one store, decide what happens when the store is down: "
+     .answer = "A fixed window is simple, but admits twice the limit where two windows meet. A sliding counter nearly "
+               "corrects that, and stores only two numbers. If all servers ask one store, decide what happens when the "
+               "store is down: "
                "admit everybody, or nobody.",
      .rows = {{"a window, at its edge", "ratelimit/window-edge.json"},
               {"a sliding counter", "ratelimit/sliding-counter.json"},
@@ -344,7 +350,7 @@ const struct course_question course_questions[] = {
      .question = "Load balancing at layer 4 or layer 7?",
      .answer = "Layer 4 forwards whole connections, so a new server gets nothing from those that are already open. "
                "Layer 7 picks a server for each request and uses the new one immediately, unless cookies pin clients "
-               "to the others. But it can read a request only where encryption ends, and that takes time.",
+               "to the others. But it has to decrypt a request to read it, and that takes time.",
      .rows = {{"L4: connections stay open", "balancer/l4-new-server.json"},
               {"L4: closed after 10 s", "balancer/l4-connection-age.json"},
               {"L7: request by request", "balancer/l7-new-server.json"},
@@ -371,11 +377,13 @@ const struct course_question course_questions[] = {
                  {"p99", "home.latency.p99", NULL}}},
     {.number = 23,
      .question = "One server has a bad cable: would you have noticed?",
-     .answer = "It loses a fifth of what it sends to the database. Traces of slow requests show that within a third of "
-               "a second and name both ends of the cable; a sample of 1% of all traces takes a quarter of a minute. "
-               "The log names the server within a second, but not the cause. Metrics name it at the next scrape if "
-               "each of the ten servers has its own p99. The p99 of all requests takes one scrape more, and the mean "
-               "of the servers' p99s never crosses its threshold. All machines are up and idle.",
+     .answer =
+         "The server loses a fifth of what it sends to the database. Traces of slow requests show that within a third "
+         "of "
+         "a second and name both ends of the cable; a sample of 1% of all traces takes a quarter of a minute. "
+         "The log names the server within a second, but not the cause. Metrics name the server at the next scrape if "
+         "each of the ten servers has its own p99. The p99 of all requests takes one scrape more, and the mean "
+         "of the servers' p99s never crosses its threshold. All machines are up and idle.",
      .rows = {{"a bad cable", "observability/one-bad-link.json"}},
      .slow = "100ms"},
     {.number = 24,

@@ -155,10 +155,29 @@ static bool is_handled_by(const struct cluster *cluster, const struct span *span
            cluster_system_of(cluster, span->peer) == cluster_system_of(cluster, node);
 }
 
+/* An attempt that timed out on the critical path already has its span, even if a reply arrived later. */
+static bool is_late_reply(const struct spans *spans, const struct side_call *call, sim_time replied) {
+    const struct path_segment *request = call->segments.items, *last = &request[call->segments.count - 1];
+    while (request < last && request->part != PART_NETWORK) {
+        request++;
+    }
+    for (uint32_t i = 1; i < spans->count; i++) {
+        const struct span *span = &spans->items[i];
+        if (span->status == SPAN_UNANSWERED && span->node == call->caller && span->peer == request->peer &&
+            span->from == request->from && span->until <= replied) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A side call belongs to the request that its caller was handling all that time. If there is no such request, the call
  * is left out. */
 static void add_side_call(struct growing *growing, const struct side_call *call) {
     sim_time from = call->segments.items[0].from, until = call->segments.items[call->segments.count - 1].until;
+    if (is_late_reply(&growing->spans, call, until)) {
+        return;
+    }
     for (uint32_t i = growing->spans.count; i-- > 0;) {
         const struct span *span = &growing->spans.items[i];
         if (span->part == PART_COUNT && span->from <= from && until <= span->until &&

@@ -96,6 +96,22 @@ START_TEST(a_call_that_outlasts_the_operation_is_left_out) {
 }
 END_TEST
 
+/* The first attempt times out after 20 ms. Its reply arrives at 33 ms, when the operation is already at its next call.
+ */
+START_TEST(an_attempt_with_a_late_reply_is_shown_once) {
+    assert_calls("{'title': 't', 'duration': '2s', 'network': {'latency': '1ms'}, 'systems': {"
+                 " 'app': {'model': 'station', 'uses': {'db': {'system': 'db', 'route': 'round-robin', 'retries':"
+                 "     {'attempts': 2, 'timeout': '20ms', 'backoff': '1ms', 'jitter': 'none'}}, 'mail': 'mail'}},"
+                 " 'db': {'model': 'station', 'nodes': 2, 'service': {'request': '3ms'}},"
+                 " 'mail': {'model': 'station', 'service': {'request': '50ms'}}},"
+                 " 'faults': [{'at': '0.5s', 'slow-node': {'of': 'db/1', 'times': 10}}],"
+                 " 'workload': {'kind': 'requests', 'target': 'app', 'deadline': '1s', 'arrivals': {'trace': ['1s']}}}",
+                 0, true,
+                 "app/1 asks db/1 1-21 in \"asks app/1\"\napp/1 asks db/2 22-27 in \"asks app/1\"\n"
+                 "app/1 asks mail/1 27-79 in \"asks app/1\"\n");
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("side calls");
     TCase *cases = tcase_create("side calls");
@@ -106,6 +122,7 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, calls_over_tcp_count);
     tcase_add_test(cases, a_side_call_has_side_calls_of_its_own);
     tcase_add_test(cases, a_call_that_outlasts_the_operation_is_left_out);
+    tcase_add_test(cases, an_attempt_with_a_late_reply_is_shown_once);
     suite_add_tcase(suite, cases);
     return suite;
 }
