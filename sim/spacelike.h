@@ -22,7 +22,7 @@ extern "C" {
 #define SPACELIKE_ABI 18
 
 typedef int64_t sim_time; /* nanoseconds since the start of the run, or a duration */
-typedef uint32_t node_id; /* a node or client of the world; they are numbered together, from 0 */
+typedef uint32_t node_id; /* id of a node or client; nodes and clients share one numbering, from 0 */
 /* Identifies a disk write of one node. Tickets count up from 1; ticket 0 always counts as done. */
 typedef uint64_t disk_ticket;
 
@@ -42,7 +42,7 @@ struct message {
     uint32_t type;          /* index in the model's table of message types */
     uint32_t encoded_bytes; /* size on the wire; counts towards bandwidth and cost */
     uint32_t body_bytes;
-    const void *body; /* 8-byte aligned; a copy of the sender's struct, made once when it was sent */
+    const void *body; /* 8-byte aligned copy of the sender's struct, made once when the message was sent */
 };
 
 /* A message to send. The body is copied at once, and must not contain pointers. */
@@ -61,9 +61,9 @@ void node_send(struct node *node, node_id to, struct outgoing message);
 /* Sends one shared copy of the body to all receivers. */
 void node_send_all(struct node *node, const node_id *to, size_t count, struct outgoing message);
 
-/* Sends the message when the write `ticket` is durable, or at once if it already is. If the write fails, the message
- * is dropped, and the fault that caused the failure counts it as a blocked message. If the node crashes, the message
- * is lost with its memory. */
+/* Sends the message when the write `ticket` is durable, or at once if it already is. If the write fails, the message is
+ * dropped. It then counts as blocked by the fault that caused the failure. If the node crashes, the message is lost
+ * with its memory. */
 void node_send_after(struct node *node, disk_ticket ticket, node_id to, struct outgoing message);
 
 /* ---- Operations: requests of clients and of other systems -------------------------------------------------- */
@@ -76,22 +76,22 @@ enum operation_kind {
     OP_APPEND,     /* key := operation_append(key, value): a list, kept as a digest; result: the new digest */
     OP_REQUEST,    /* a unit of work without data; result 0 */
     OP_KIND_COUNT, /* number of the kinds above; few stores support the kinds below */
-    /* Does all operations in the parts `value` (node_parts), or none of them; result: the parts with their results, or
+    /* Executes all or none of the parts that `value` refers to (node_parts). Result: the parts with their results, or
      * 0. `expected` is 1 if the caller declares the transaction read-only: a store may then treat it like an
      * OP_READ. */
     OP_TRANSACTION,
-    /* For stores with ordered keys: */
-    OP_INSERT, /* writes `value` to a new key, which is one more than the greatest key ever inserted above `key`; the
-                  first is key + 1. Result: the new key */
-    OP_LOWER,  /* result: the greatest key that has a value, is below `key` and is above `expected`; 0: none */
+    /* OP_INSERT and OP_LOWER are for stores with ordered keys. OP_INSERT writes `value` to a new key, and returns that
+     * key. The first insert uses key + 1. Each later one uses the greatest key ever inserted above `key`, plus 1. */
+    OP_INSERT,
+    OP_LOWER, /* result: the greatest key that has a value, is below `key` and is above `expected`; 0: none */
     /* For queues and topics; `key` names the queue or topic. No two messages have the same `value`. */
     OP_SEND, /* stores the message `value`. Messages with the same non-zero `expected` stay in order. Result: the
                 message's position, if the system has positions */
     /* Waits for up to `value` messages (0 means one); `expected` is the consumer group that shares them (0: the only
-     * group). Result: one part of kind OP_SEND per message, or 0 if none arrived. A part holds the key under which the
-     * message was stored, the message, and in `expected` the system's id for this delivery. */
+     * group). Result: one part of kind OP_SEND per message, or 0 if none arrived. In each part, `key` is the key under
+     * which the message was stored, `value` is the message, and `expected` is the system's id for this delivery. */
     OP_RECEIVE,
-    /* Confirms that the messages in the parts `value` (as they were received) have been processed; result 0. */
+    /* Confirms that messages have been processed. `value` refers to their parts, as they were received. Result: 0. */
     OP_ACKNOWLEDGE,
     OP_HANDLE, /* only in histories: a consumer's own work on the message `value`. Models never receive it */
     /* For feeds, in which users follow others and read their posts. Users are numbered from 1 (struct graph), and no
@@ -99,8 +99,8 @@ enum operation_kind {
     OP_POST, /* user `key` posts `value`; result: the system's own number for the post, greater than those of earlier
                 posts */
     /* Loads the newest `value` posts (0 means 20) of user `key` and of all users they follow, newest first. Result: one
-     * part of kind OP_POST per post, or 0 if there are none. A part holds the author in `key` (0: unknown), the post,
-     * and in `expected` the system's number for the post. */
+     * part of kind OP_POST per post, or 0 if there are none. In each part, `key` is the author (0: unknown), `value` is
+     * the post, and `expected` is the system's number for the post. */
     OP_LOAD,
     OP_FOLLOW,   /* user `key` follows user `value` from now on; result 0 */
     OP_UNFOLLOW, /* user `key` stops following `value`; result 0 */
@@ -108,16 +108,18 @@ enum operation_kind {
     /* Issues a new id; result: a part of kind OP_ID, with the id's upper 64 bits in `key` and its lower 64 bits in
      * `value`. */
     OP_ID,
-    OP_ORDER, /* customer `expected` buys something for `value`; `key` is the order's number, which retries repeat.
-                 Result: 1 if it is done; 0 if it is rejected permanently, without leaving anything behind. A `value` of
-                 0 cancels the order, and later attempts at it are rejected; result 1 */
+    /* Customer `expected` buys something for the amount `value`. `key` is the order's number, which stays the same in
+     * retries. Result: 1 if the order is done; 0 if it is rejected permanently and leaves no data behind. A `value` of
+     * 0 cancels the order and returns 1; later attempts at that order are rejected. */
+    OP_ORDER,
     /* Queries to a database with the shop's data (struct shop_order). The result is a list (OP_APPEND) of the numbers
      * described below. */
     OP_ASK_ORDER,    /* the page of order `key`: its customer, then each product with its price. If `value` is a list of
                         orders, the result is a list of their pages, each of which is a list */
     OP_ASK_TIMELINE, /* the newest posts of the users that user `key` follows, newest first */
-    OP_ASK_FRIENDS,  /* suggestions for user `key`: the users most often followed by the users they follow, except
-                        themselves and users they already follow; in a tie, the lower number comes first */
+    /* Suggestions for user `key`: the users who are most often followed by `key`'s followees. `key` and its followees
+     * are excluded. In a tie, the lower number comes first. */
+    OP_ASK_FRIENDS,
     OP_ASK_PURCHASES, /* customer `key`, then the numbers of their newest orders (shop_purchase), newest first */
     /* The home page of user `key`: the user, then one list for the page of each of their newest orders, then a list of
      * suggestions (OP_ASK_FRIENDS). */
@@ -133,7 +135,8 @@ enum operation_kind {
     OPERATION_COUNT
 };
 
-/* Sets of kinds, with bit 1 << kind for each, as used in `operations` of a model and of its dependencies. */
+/* Sets of operation kinds, with bit 1 << kind for each. They are used in `operations` of a model and of its
+ * dependencies. */
 #define OPERATIONS_ON_KEYS (1u << OP_READ | 1u << OP_WRITE | 1u << OP_CAS | 1u << OP_INCREMENT | 1u << OP_APPEND)
 #define OPERATIONS_THAT_ASK                                                                                            \
     (1u << OP_ASK_ORDER | 1u << OP_ASK_TIMELINE | 1u << OP_ASK_FRIENDS | 1u << OP_ASK_PURCHASES | 1u << OP_ASK_HOME)
@@ -150,7 +153,8 @@ int64_t operation_append(int64_t list, int64_t value);
 struct operation_effect {
     int64_t after;  /* the key's value from now on */
     int64_t result; /* the operation's result */
-    bool writes;    /* false: the value is unchanged, after a read or an OP_CAS that found a different value */
+    /* False if the value is unchanged: the operation was a read, or an OP_CAS that found a different value. */
+    bool writes;
 };
 
 struct operation_effect operation_apply(enum operation_kind kind, int64_t before, int64_t value, int64_t expected);
@@ -161,12 +165,13 @@ struct operation_part {
     /* OP_READ, OP_WRITE, OP_CAS, OP_INCREMENT or OP_APPEND; also OP_LOWER, if the store supports it. */
     enum operation_kind kind;
     uint64_t key;
-    int64_t value;    /* in a result: what an OP_READ or OP_LOWER found; for the other kinds, as requested */
+    /* In a result: the value or key that an OP_READ or OP_LOWER found; other kinds keep the requested value. */
+    int64_t value;
     int64_t expected; /* in the result of an OP_LOWER: the value of the key that it found */
 };
 
 /* Parts are stored in the world, and never change. Requests, messages, logs, disks and replies refer to them by a
- * number. Equal parts have the same number on all nodes. The number 0, like an unknown number, has no parts. */
+ * number. Equal parts have the same number on all nodes. The number 0 and unknown numbers refer to no parts. */
 enum { PARTS_MOST = 64 }; /* maximum parts in one operation */
 /* Keys from this one upwards are reserved for data that a model stores in addition to the clients' values. Parts that
  * change them are small, and do not use any of the transaction's `value_bytes`. */
@@ -181,7 +186,7 @@ int64_t node_parts_lend(struct node *node, const struct operation_part *parts, u
 /* Gets the last elements of the list with this digest: at most `most`, newest first. Returns how many. */
 size_t node_list(const struct node *node, int64_t list, int64_t *elements, size_t most);
 /* Like node_list, but also sets `*greatest_before` to the greatest of the earlier elements: 0 if none is above 0,
- * INT64_MAX if they are unknown. It tells a search for the greatest elements whether it can stop. */
+ * INT64_MAX if they are unknown. A search for the greatest elements can use this value to stop early. */
 size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, size_t most, int64_t *greatest_before);
 /* Like operation_append, but also records the new list, so that node_list can read it. stored_apply calls it; a store
  * with its own code for OP_APPEND has to call it too. */
@@ -196,24 +201,24 @@ struct request {
     /* The caller has finished all operations of the session up to this sequence, and will not request their results
      * again (Ongaro's dissertation, 6.3). */
     uint64_t settled;
-    /* The greatest token in any reply to this session before the operation began; 0: none so far. The model gives it a
-     * meaning, and clients return it, so that any node can tell what this session has seen. */
+    /* The greatest token in any reply to this session before the operation began; 0: none so far. The model defines
+     * what a token means. Clients send it back, so that any node can tell what this session has seen. */
     uint64_t token;
     sim_time clock; /* the client's clock when it invoked the operation; the same for every attempt */
     uint64_t key;
     int64_t value;
     int64_t expected;     /* for OP_CAS */
     uint32_t value_bytes; /* nominal size of the value; counts in messages and on disk */
-    /* A version of the key (stored_value). An OP_CAS compares it instead of `expected`. An OP_READ watches the key: it
-     * gets its reply once the key has another version. An OP_WRITE takes effect only if the value's lifetime started at
-     * this version; this is how keys expire. 0: no version. */
+    /* A version of the key (stored_value). An OP_CAS compares it instead of `expected`. An OP_READ watches the key: the
+     * reply comes once the key has a different version. An OP_WRITE takes effect only if the value's lifetime started
+     * at this version; this is how keys expire. 0: no version. */
     uint32_t version;
     sim_time lifetime; /* lifetime of the value of an OP_WRITE or OP_CAS, after which the key is empty; 0: unlimited */
     /* The fencing token of the lock that protects this operation; 0: none. A store with `has_fences` rejects a token
      * lower than the greatest one that it has seen for this key. */
     uint64_t fence;
-    /* When the caller stops waiting for the reply, on this node's monotonic clock; 0: unknown. Messages carry the
-     * remaining time, and so do forwarded copies. */
+    /* When the caller stops waiting for the reply, on this node's monotonic clock; 0: unknown. Requests carry the
+     * remaining time, even when they are forwarded. */
     sim_time deadline;
     bool is_asked; /* used internally: the reply goes to the code behind node_rpc, not to the model itself */
     bool is_ping;  /* a liveness check: the process replies with REPLY_OK, and its model does not see the request */
@@ -221,9 +226,9 @@ struct request {
 
 enum reply_status {
     REPLY_OK,       /* done; `value` is the result */
-    REPLY_FAIL,     /* rejected: certainly not done, and never will be */
-    REPLY_REDIRECT, /* certainly not done here; `hint` is the node to try next, or NODE_NONE */
-    REPLY_UNKNOWN   /* may or may not be done, now or later */
+    REPLY_FAIL,     /* rejected: the operation was not executed, and never will be */
+    REPLY_REDIRECT, /* this node did not execute the operation; `hint` is the node to try next, or NODE_NONE */
+    REPLY_UNKNOWN   /* the operation may or may not take effect, now or later */
 };
 
 struct reply {
@@ -234,15 +239,15 @@ struct reply {
     node_id hint;
     uint32_t value_bytes;
     uint64_t token; /* in a successful reply: a token that the session sends with its next requests; 0: none */
-    /* Set if the machine replies because the called process has crashed. The machine rejects a later request
-     * (REPLY_FAIL), and resets one that had already arrived (REPLY_UNKNOWN). Models leave it false. */
+    /* Set if the machine replies because the called process has crashed. A request that arrives after the crash gets
+     * REPLY_FAIL. A request that arrived before it gets REPLY_UNKNOWN. Models leave it false. */
     bool is_disconnected;
     /* In a successful reply, for clients that route by "leader": the id of the node to call next, plus 1; 0: this
      * node. */
     uint32_t ask;
     bool is_asked; /* copied from the request by node_reply */
-    /* In the reply to an OP_READ: the key was never written, so it has the scenario's initial value
-     * ("existing_keys"): 0, with a size that node_reply fills in. */
+    /* Set in the reply to an OP_READ if the key was never written. The key then has the scenario's initial value
+     * ("existing_keys"), which is 0. node_reply fills in the size of that value. */
     bool is_unwritten;
     /* In a reply to node_rpc, with any status: the id, plus 1, of the first node that rejected the request or did not
      * reply in time; 0: none. A redirect does not count as a failure. */
@@ -254,7 +259,7 @@ struct reply {
     uint32_t version; /* the key's version after the operation; 0: unknown */
 };
 
-/* Replies to `request` (or a saved copy of it). At most once per attempt. */
+/* Replies to `request` (or a saved copy of it). Call it at most once per attempt. */
 void node_reply(struct node *node, const struct request *request, struct reply reply);
 void node_reply_after(struct node *node, disk_ticket ticket, const struct request *request, struct reply reply);
 
@@ -274,8 +279,8 @@ uint64_t node_rpc(struct node *node, uint32_t use, const struct request *request
 /* Like node_rpc, but sends the first attempt to node number `first` of that system. */
 uint64_t node_rpc_at(struct node *node, uint32_t use, uint32_t first, const struct request *request, uint64_t tag);
 
-/* Returns a request for step number `step` (from 0) of the work for the request `of`. If the step is repeated, on this
- * node or another one of its system, it has the same identity, and gets the first reply. So a step must be the same
+/* Returns a request for step number `step` (from 0) of the work for the request `of`. A repeated step has the same
+ * identity, even on another node of the system, and gets the same reply as the first time. So a step must be the same
  * operation each time, and must not depend on data read in between (an increment is safe). Fill in `kind`, `key`,
  * `value`, `expected` and `value_bytes`. */
 struct request node_step(const struct node *node, const struct request *of, uint32_t step);
@@ -284,9 +289,10 @@ struct request node_step(const struct node *node, const struct request *of, uint
 void node_rpc_cancel(struct node *node, uint64_t ask);
 
 /* A queue of requests that a node retries until they succeed, although no client waits for them any more. If it sent
- * all of them at once, a system that was down might never recover. So only a few are in flight at a time: one more
- * after each success, and only one after a failure. Each failure doubles the wait before the next request, up to 2 s;
- * several that fail together count once. A success ends the wait. An all-zero struct is an empty queue. */
+ * all of them at once, a system that was down might never recover. So the number of requests in flight is limited. Each
+ * success raises the limit by one, and a failure resets it to one. Each failure doubles the wait before the next
+ * request, up to 2 s. Requests that fail together count as one failure. A success ends the wait. An all-zero struct is
+ * an empty queue. */
 struct retry_queue {
     struct retry {
         uint64_t id; /* the model's id for the request */
@@ -325,11 +331,12 @@ node_id node_use(const struct node *node, const char *use, size_t *count);
 struct use_info {
     const char *name; /* NULL: there is no dependency with this number */
     size_t nodes;     /* number of nodes; 0: the scenario assigns no system */
-    /* Only for "*": the share of requests that call it; `count` is the number of calls per such request. */
+    /* Only for "*": `share` is the share of requests that call this dependency, and `count` is the number of calls that
+     * each of these requests makes. */
     double share;
     uint32_t count;
     bool is_spread;      /* the system spreads its keys over its nodes (node_place) */
-    uint32_t operations; /* bit 1 << kind for each operation that it supports */
+    uint32_t operations; /* bit 1 << kind for each operation that the system supports */
 };
 struct use_info node_use_info(const struct node *node, uint32_t use);
 
@@ -342,7 +349,7 @@ size_t node_place(uint64_t key, size_t nodes);
 node_id node_self(const struct node *node);
 const void *node_params(const struct node *node); /* the system's parameters, filled in from the model's table */
 size_t node_count(const struct node *node);       /* number of nodes in this system */
-size_t node_index(const struct node *node);       /* this node's index among them, from 0 */
+size_t node_index(const struct node *node);       /* this node's index in its system, from 0 */
 node_id node_peer(const struct node *node, size_t index);
 /* Inverse of node_peer; node_count if the node belongs to another system. */
 size_t node_peer_index(const struct node *node, node_id peer);
@@ -352,8 +359,8 @@ uint32_t node_region(const struct node *node, size_t index);
  * seed and the system's name, and survives restarts. */
 uint64_t node_system_id(const struct node *node);
 const char *node_system_name(const struct node *node); /* as in the scenario */
-/* Per-node pointers that survive crashes; initially NULL. They are for models that keep something outside of the
- * simulated world, such as a real process. When the run is over, the model's `release` receives the first pointer. */
+/* Per-node pointers that survive crashes; initially NULL. They are for models that keep something outside the simulated
+ * world, such as a real process. When the run is over, the model's `release` receives the first pointer. */
 enum { NODE_LASTING = 2 };
 void **node_lasting(struct node *node);
 /* Reports that the node's software has exited although no fault stopped it. This violates the check "no-exits". The
@@ -397,18 +404,19 @@ const struct inputs *node_inputs(const struct node *node);
 
 /* ---- Time and random draws ---------------------------------------------------------------------------------- */
 
-sim_time node_monotonic(const struct node *node); /* never goes back; runs fast or slow by the node's drift */
-sim_time node_wall(const struct node *node);      /* may be skewed, and may jump in both directions */
+/* Monotonic clock: it never goes back, but runs fast or slow if the node's clock drifts. */
+sim_time node_monotonic(const struct node *node);
+sim_time node_wall(const struct node *node); /* wall clock: it may be skewed, and may jump in either direction */
 
-/* Arms timer `timer` (its index in the model's table) to fire after `delay` on the node's monotonic clock. This
- * replaces its previous time. Re-arming is very cheap. */
+/* Arms timer `timer` (its index in the model's table) to fire after `delay` on the node's monotonic clock. If the timer
+ * is already armed, the new time replaces the old one. Re-arming is very cheap. */
 void node_arm(struct node *node, uint32_t timer, sim_time delay);
 void node_cancel(struct node *node, uint32_t timer);
 bool node_is_armed(const struct node *node, uint32_t timer);
 
-/* The next number from this node's stream `stream` (0 to 7, chosen by the model), uniform over low..high, including
- * both. It depends on the seed, the node's name, and the number of earlier draws from the stream, including those
- * before restarts. */
+/* Draws a uniform number from `low` to `high`, inclusive, from this node's stream `stream` (0 to 7, chosen by the
+ * model). The number depends on the seed, the node's name, and the number of earlier draws from the stream, including
+ * those before restarts. */
 int64_t node_draw(struct node *node, uint32_t stream, int64_t low, int64_t high);
 /* Draws from a distribution of times, given by a parameter of type PARAM_DISTRIBUTION. */
 struct dist;
@@ -425,7 +433,7 @@ void node_free(struct node *node, void *memory);                  /* NULL is all
  * begins with its key, a uint64_t; the model defines the rest. An all-zero struct is an empty table. Pointers to
  * entries are valid until the next one is added or removed. */
 struct node_table {
-    void *entries; /* `count` of them, one after another */
+    void *entries; /* array of `count` entries */
     uint32_t *places;
     uint32_t count, capacity, place_count, entry_bytes;
 };
@@ -433,13 +441,14 @@ struct node_table {
 void *node_table_find(const struct node_table *table, uint64_t key); /* NULL: none */
 /* The entry for `key`; if there is none, adds one that is zero except for its key. */
 void *node_table_add(struct node *node, struct node_table *table, uint64_t key, size_t entry_bytes);
-void node_table_remove(struct node *node, struct node_table *table, void *entry); /* the last entry takes its place */
+/* The last entry moves into the removed entry's slot. */
+void node_table_remove(struct node *node, struct node_table *table, void *entry);
 void node_table_clear(struct node *node, struct node_table *table);
 
-/* The times at which entries of a table need attention, on the node's monotonic clock. With it, one timer serves any
- * number of entries, and its handler looks only at those that are due. Each entry keeps its own time in a member. Add
- * the key whenever that member is set; nothing has to be removed when it changes. An all-zero struct is an empty
- * queue. */
+/* The times at which entries of a table need attention, on the node's monotonic clock. With this queue, one timer
+ * serves any number of entries, and the timer's handler looks only at those that are due. Each entry stores its own due
+ * time in a field. Add the entry's key whenever you set that field. You need not remove the old time from the queue. An
+ * all-zero struct is an empty queue. */
 struct wake_queue {
     struct wake {
         sim_time at;
@@ -453,8 +462,8 @@ enum wake_order { WAKE_FORWARDS, WAKE_BACKWARDS }; /* direction in which the tab
 void wake_add(struct node *node, struct wake_queue *queue, uint64_t key, sim_time at);
 /* Removes a key that is due; returns false if there is none. */
 bool wake_take(const struct node *node, struct wake_queue *queue, uint64_t *key);
-/* Removes all keys that are due, and calls `visit` once for each that has an entry. The entry's time may have changed
- * since its key was added, so `visit` has to check it. It may change the table and add to the queue. */
+/* Removes all keys that are due, and calls `visit` once for each key that has an entry. The entry's time may have
+ * changed since its key was added, so `visit` has to check it. `visit` may change the table and add to the queue. */
 void wake_each_due(struct node *node, void *state, struct wake_queue *queue, const struct node_table *table,
                    enum wake_order order, void (*visit)(struct node *node, void *state, void *entry));
 /* The earliest queued time that still matches its entry's sim_time at `time_offset`; SIM_NEVER: none. */
@@ -476,26 +485,26 @@ struct stored_value {
 
 int64_t stored_apply(struct node *node, struct node_table *store, const struct request *operation);
 struct reply stored_get(const struct node_table *store, uint64_t key); /* the reply to an OP_READ */
-/* Whether the key of an OP_READ has a value, according to its reply. The value is not enough, because the initial data
- * has the value 0. */
+/* Whether the reply to an OP_READ says that the key has a value. Testing the value for 0 is not enough, because the
+ * initial data has the value 0. */
 bool reply_has_value(const struct reply *reply);
-/* Whether a request is an OP_READ, or an OP_TRANSACTION that is marked as read-only and contains only reads. The second
- * function returns the reply to such a request. */
+/* Whether a request is an OP_READ, or an OP_TRANSACTION that is marked as read-only and contains only reads.
+ * stored_reply_to_read returns the reply to such a request. */
 bool stored_only_reads(const struct node *node, const struct request *request);
 struct reply stored_reply_to_read(struct node *node, const struct node_table *store, const struct request *request);
 
-/* Reads that watch their key (`version` of a request). A store keeps them until the key has another version, or
- * their callers have given up. */
+/* Reads that watch their key (`version` of a request). A store holds each read until its key has a different version,
+ * or its caller has given up. */
 struct stored_watches {
     struct node_table by_key;
     uint32_t count;
 };
 
 void stored_watch(struct node *node, struct stored_watches *watches, const struct request *request);
-/* Call it when the key may have changed: replies to the reads that watch it, with `token`. */
+/* Replies, with `token`, to the reads that watch the key. Call it whenever the key may have changed. */
 void stored_notify(struct node *node, struct stored_watches *watches, const struct node_table *store, uint64_t key,
                    uint64_t token);
-/* Sends this reply to all waiting watches, because this node can no longer notify them. */
+/* Sends this reply to all waiting watches. Call it when this node can no longer notify them. */
 void stored_release(struct node *node, struct stored_watches *watches, struct reply reply);
 
 /* Key expiry. All replicas must agree on when a key expires, so only the leader decides, and it puts each expiry into
@@ -517,19 +526,19 @@ sim_time stored_schedule_expiry(struct node *node, struct stored_expiries *expir
 /* Like stored_schedule_expiry, but for all keys. A node calls it when it becomes leader: all lifetimes start again. */
 sim_time stored_schedule_expiries(struct node *node, struct stored_expiries *expiries, const struct node_table *store,
                                   int64_t drift_ppm);
-/* Finds the next expired key, and returns an operation that deletes it unless it has been written again by then.
+/* Finds the next expired key, and returns an operation that deletes the key, unless the key is written again first.
  * Returns false if no key has expired. `*wait`: when to call this again, SIM_NEVER if nothing expires. */
 bool stored_expire(struct node *node, struct stored_expiries *expiries, const struct node_table *store,
                    struct request *operation, sim_time *wait);
 
 /* A client session: the results that the client may still ask for with a retry (Ongaro's dissertation, 6.3). A retry
- * gets the first reply instead of having a second effect. Sessions never expire, and results are deleted once the
- * client has settled them (`settled` of a request). This struct is a table entry, or the first member of one. If
- * everything except the key is zero, nothing is known about the session. */
+ * gets the original reply, and is not executed again. Sessions never expire. A result is deleted once the client no
+ * longer needs it (`settled` of a request). This struct is a table entry, or the first member of one. If everything
+ * except the key is zero, nothing is known about the session. */
 struct client_session {
     uint64_t id;      /* request.session */
     uint64_t settled; /* results up to this sequence have been deleted */
-    uint64_t highest; /* no result has a higher sequence */
+    uint64_t highest; /* upper bound on the sequences of the stored results */
     struct client_result {
         uint64_t sequence;
         int64_t value;
@@ -553,7 +562,7 @@ struct stored_state {
 };
 
 /* Applies an operation. An operation of a session (`session`, `sequence`; 0: none) is applied only once: a retry gets
- * the first reply, or REPLY_UNKNOWN if that has been deleted. An OP_READ changes nothing. */
+ * the original reply, or REPLY_UNKNOWN if that reply has been deleted. An OP_READ changes nothing. */
 struct reply stored_state_apply(struct node *node, struct stored_state *state, const struct request *operation);
 /* Gets the reply that stored_state_apply gives to an operation that was already applied; false if it was not
  * applied. */
@@ -572,9 +581,9 @@ bool stored_state_load(struct node *node, struct stored_state *state, const void
  * writes are durable.
  *
  * A write may fail, for instance on a full disk. It then has no effect, and an appended record gets no number.
- * disk_done gets each failed ticket, in order, and messages that wait for it are not sent. All later writes fail too,
- * until disk_done has reported every failure. So if a ticket is durable, all earlier writes are durable too, except
- * those that disk_done has reported as failed.
+ * disk_done gets each failed ticket, in order, and messages that wait for a failed ticket are not sent. All later
+ * writes fail too, until disk_done has reported every failure. So if a ticket is durable, all earlier writes are
+ * durable too, except those that disk_done has reported as failed.
  *
  * A crash in the middle of writing (a torn write) leaves a random part of the pending writes, regardless of their
  * order. The log may contain a short record, unreadable records, and intact ones after them. A named record is
@@ -592,15 +601,15 @@ void node_disk_extra(struct node *node, size_t extra);
 bool node_disk_done(const struct node *node, disk_ticket ticket); /* never true if the write failed */
 disk_ticket node_disk_last(const struct node *node);              /* ticket of the newest write; 0 if there is none */
 
-/* Pages: records numbered from 0, as many as the model needs. After a crash, each is either the old or the new one,
- * like a named record. Reading a page takes no time, also after a restart; a model in which it should take time
- * calls node_disk_read. */
+/* Pages: records numbered from 0, as many as the model needs. After a crash, each page has either its old or its new
+ * contents, like a named record. Reading a page takes no time, even after a restart. To simulate the time, call
+ * node_disk_read. */
 disk_ticket node_page_put(struct node *node, uint32_t page, const void *bytes, size_t size);
 const void *node_page_get(const struct node *node, uint32_t page, size_t *bytes);
 
 /* Simulates reading `pieces` pieces with `bytes` in total, one after another, once the disk has finished its earlier
- * work. Then the handler disk_read gets the id that this function returns. This only takes time, and returns no data:
- * the node has the data in its memory all the time, and the model's own cache decides when a disk is needed. */
+ * work. Then the handler disk_read gets the id that this function returns. The read only takes time; it returns no
+ * data. The node always has the data in memory, and the model's own cache decides when to simulate a disk read. */
 uint64_t node_disk_read(struct node *node, uint32_t pieces, size_t bytes);
 
 /* Functions that read the disk in `recover`; they see only durable records. Log records are numbered from 0, and exist
@@ -613,11 +622,11 @@ uint64_t node_log_end(const struct node *node);
 const void *node_log_read(const struct node *node, uint64_t number, size_t *bytes);
 const void *node_record_get(const struct node *node, uint32_t record, size_t *bytes);
 
-/* The log of a replica: entries with consecutive indices in memory, each with a record in the disk's log, which must
- * not contain anything else. After a crash, the log ends before the first record that is torn or unreadable; the
- * entries after it were never acknowledged. After a failed write, record numbers no longer match the disk's, so the
- * model must stop until it is restarted. The model defines the type of an entry. Pointers to entries are valid until
- * the log changes. */
+/* The log of a replica: entries with consecutive indices in memory. Each entry has a record in the disk's log, and the
+ * disk's log must not contain anything else. After a crash, the log ends before the first record that is torn or
+ * unreadable; the entries after it were never acknowledged. After a failed write, record numbers no longer match the
+ * disk's, so the model must stop until it is restarted. The model defines the type of an entry. Pointers to entries are
+ * valid until the log changes. */
 struct durable_log {
     void *entries; /* `count` consecutive entries, starting at index `first` */
     struct durable_place {
@@ -630,7 +639,8 @@ struct durable_log {
     size_t entry_bytes;
 };
 
-void durable_log_begin(struct durable_log *log, size_t entry_bytes);           /* empty; the first entry gets index 1 */
+/* Starts an empty log, whose first entry gets index 1. */
+void durable_log_begin(struct durable_log *log, size_t entry_bytes);
 uint64_t durable_log_last(const struct durable_log *log);                      /* index of the last entry */
 void *durable_log_at(const struct durable_log *log, uint64_t index);           /* NULL: not in memory */
 disk_ticket durable_log_ticket(const struct durable_log *log, uint64_t index); /* the entry must be in memory */
@@ -639,13 +649,15 @@ uint64_t durable_log_record(const struct durable_log *log, uint64_t index);
 
 /* Appends an entry and writes its first `bytes`. */
 void durable_log_append(struct node *node, struct durable_log *log, const void *entry, size_t bytes);
-/* Like durable_log_append, but in two steps, for records that differ from their entries or are written later. The first
- * function returns the entry. If the entry does not exist, it creates it and all missing earlier ones, zeroed and
- * unwritten. The second function writes the record. It may be called again: the newest record counts. */
+/* Like durable_log_append, but in two steps, for records that differ from their entries or are written later.
+ * durable_log_make returns the entry. If necessary, it creates the entry and all missing earlier ones, zeroed and
+ * unwritten. durable_log_write writes the record. If you write an entry's record more than once, the newest record
+ * counts. */
 void *durable_log_make(struct node *node, struct durable_log *log, uint64_t index);
 void durable_log_write(struct node *node, struct durable_log *log, uint64_t index, const void *record, size_t bytes);
 
-/* Removes the entries from `index` on. This does not write to the disk: the next records replace the old ones. */
+/* Both functions remove the entries from `index` on. durable_log_truncate also truncates the disk's log.
+ * durable_log_cut does not write to the disk: the next records replace the old ones. */
 void durable_log_truncate(struct node *node, struct durable_log *log, uint64_t index);
 void durable_log_cut(struct durable_log *log, uint64_t index);
 /* Removes the entries up to `index` from memory. If there are no later ones, the next entry follows `index`. */
@@ -655,9 +667,9 @@ void durable_log_trim(struct node *node, const struct durable_log *log); /* remo
 void durable_log_advance(const struct node *node, struct durable_log *log); /* updates `durable` */
 
 /* Recovery is a loop: read the record `next_record`. If it is complete, restore its entry, which gets the next
- * number; otherwise end the loop. Then durable_log_recovered removes the records that were not restored. Reading
- * returns the record's size, at most `room`, and zeroes the rest of the room; 0: the record does not exist, or the
- * disk cannot read it. */
+ * number; otherwise end the loop. Then durable_log_recovered removes the records that were not restored.
+ * durable_log_read returns the record's size, at most `room`, and zeroes the rest of the buffer. It returns 0 if the
+ * record does not exist or is unreadable. */
 size_t durable_log_read(const struct node *node, const struct durable_log *log, void *record, size_t room);
 /* Restores the entry at `index`, and returns it for the caller to fill in. */
 void *durable_log_restore(struct node *node, struct durable_log *log, uint64_t index);
@@ -676,9 +688,10 @@ struct admin_request {
 };
 
 enum admin_answer {
-    ADMIN_REFUSED,  /* this node cannot do it, or not now: try again later */
-    ADMIN_ACCEPTED, /* it has begun; repeat the request to find out whether it is done, or to start the next step */
-    ADMIN_DONE      /* the system is in the requested state */
+    ADMIN_REFUSED, /* this node cannot carry out the request, at least for now; try again later */
+    /* The change has begun; repeat the request to find out whether it is done, or to start the next step. */
+    ADMIN_ACCEPTED,
+    ADMIN_DONE /* the system is in the requested state */
 };
 
 /* ---- Probes: facts that a model reports about itself --------------------------------------------------------- */
@@ -690,20 +703,19 @@ enum suspicion { SUSPECT_ALIVE, SUSPECT_SUSPECTED, SUSPECT_FAILED };
 enum probe_kind {
     PROBE_ROLE,      /* the node took role a (enum node_role) in term b */
     PROBE_LOG_RESET, /* the node's log is empty (at boot, before its durable entries are published again) */
-    PROBE_APPEND,    /* entry at index a (from 1), of term b, content hash c, was added at the log's end */
+    PROBE_APPEND,    /* the node appended an entry with index a (from 1), term b and content hash c to its log */
     PROBE_TRUNCATE,  /* entries from index a on were removed */
     PROBE_COMMIT,    /* the node knows that entries up to index a are committed; b is its current term */
     PROBE_APPLY,     /* the node applied the entry at index a, with content hash c, to its state machine */
     PROBE_VOTE,      /* the node voted for node a in term b */
-    /* The node has a snapshot of everything up to index a: one that it took itself, installed, or found at boot. b is
-     * the hash of the log up to there. It starts at 0 and is updated for each entry: hash = probe_hash(probe_hash(hash,
-     * term), content hash). c is a hash of the state after applying a, the same on every node that holds the same
-     * state. From now on, the log up to a is the one in the snapshot, and counts as applied. Later entries stay, unless
-     * they were truncated first. */
+    /* The node took, installed or found at boot a snapshot of everything up to index a. b is the hash of the log up to
+     * there. This hash starts at 0 and is updated for each entry: hash = probe_hash(probe_hash(hash, term), content
+     * hash). c is a hash of the state after applying a, the same on every node that holds the same state. From now on,
+     * the log up to a is the one in the snapshot, and counts as applied. Later entries stay, unless they were truncated
+     * first. */
     PROBE_SNAPSHOT,
-    /* A sample of one of the model's metrics: number a of its table `metrics`, with the value b (an int64_t; 1 if
-     * something is only counted). If c is 1, the sample is left out of the trace hash; use that for metrics that are
-     * added to a model later. */
+    /* A sample of metric number a in the model's table `metrics`. b is the value, an int64_t; use 1 to count an event.
+     * If c is 1, the sample is left out of the trace hash; use that for metrics that are added to a model later. */
     PROBE_MEASURE,
     PROBE_SUSPECT, /* the node now assigns node a the status b (enum suspicion) */
     /* For protocols that agree on one value per slot, in any order of slots. PROBE_PROPOSE: the node proposes content c
@@ -734,17 +746,19 @@ void node_fold(struct node *node, uint64_t word);
 /* Publishes a fact, for invariants, metrics and pictures. */
 void node_probe(struct node *node, enum probe_kind kind, uint64_t a, uint64_t b, uint64_t c);
 
-/* A hash for the contents of probes: the same bits on every machine. Start with hash 0. */
+/* A hash for the contents of probes. It gives the same result on every machine. Start with hash 0. */
 uint64_t probe_hash(uint64_t hash, uint64_t word);
 uint64_t probe_hash_words(uint64_t hash, const uint64_t *words, size_t count); /* adds the words in order */
 
 /* ---- Inspection ---------------------------------------------------------------------------------------------- */
 
-/* `inspect` lists the facts of a state through these functions. Names are the standard terms of the field. */
+/* `inspect` calls these functions to list the facts of a state. Name each fact with the standard term from the
+ * literature. */
 struct inspector {
     void (*number)(struct inspector *to, const char *name, int64_t value);
     void (*text)(struct inspector *to, const char *name, const char *value);
-    void (*node)(struct inspector *to, const char *name, node_id value); /* shown by its name; NODE_NONE: none */
+    /* The node is shown by its name; NODE_NONE means no node. */
+    void (*node)(struct inspector *to, const char *name, node_id value);
     /* Bit i represents the i-th node of the system, in the order of node_peer. Nodes are shown by name. May be NULL:
      * then use `number`. */
     void (*members)(struct inspector *to, const char *name, uint64_t bits);
@@ -761,7 +775,7 @@ enum parameter_type {
     PARAM_DURATION,       /* sim_time */
     PARAM_DURATION_RANGE, /* sim_time[2], low <= high */
     PARAM_BYTES,          /* int64_t */
-    PARAM_DISTRIBUTION    /* const struct dist *: of times, for node_draw_time */
+    PARAM_DISTRIBUTION    /* const struct dist *: a distribution of times, for node_draw_time */
 };
 
 struct parameter {
@@ -813,8 +827,8 @@ struct model_metric {
 };
 
 /* The text for the samples of a metric in the story of a run. With "{}" in the text, each sample has its own line, and
- * "{}" is replaced by its value: "{} of the data are copied". Otherwise, samples shortly after one another share a
- * line. The text may contain
+ * "{}" is replaced by its value: "{} of the data are copied". Otherwise, samples that are close in time share a line.
+ * The text may contain
  *   {sum}      the sum of their values; samples of 0 are left out
  *   {count}    their number
  *   {peak}     the greatest value; values below 10 are left out
@@ -844,34 +858,37 @@ struct claim {
     "partition crash restart pause torn-write slow-disk stall-disk clock-jump clock-drift slow-node degrade "          \
     "drop-messages"
 
-/* The boundary of a claim: a fault or setting beyond what the claim allows, which in theory breaks `check`. A test
+/* The boundary of a claim: a fault or setting that the claim does not allow, and that in theory breaks `check`. A test
  * hunts at every boundary, to make sure that claims end where they should. */
 struct boundary {
     const char *check;
-    /* Kinds of faults that break the claim, including any tolerated kinds that are also needed; separated by spaces;
-     * NULL: none. Here clock-drift exceeds max_clock_drift_ppm. */
+    /* The fault kinds that break the claim, separated by spaces; NULL: none. The list includes any tolerated kinds that
+     * are also needed to break it. In this list, clock-drift means a drift above max_clock_drift_ppm. */
     const char *faults;
-    const char *params; /* settings needed: "reads=lease batch=1"; NULL: none */
+    const char *params; /* settings needed to break the claim: "reads=lease batch=1"; NULL: none */
     const char *why;    /* a sentence */
 };
 
-/* The model that a hunt uses for a dependency of another model. Without a row, the hunt takes the model that supports
- * these operations and has the most claims. */
+/* The model that a hunt uses for a dependency of another model. If no row matches, the hunt takes the model that
+ * supports the required operations and has the most claims. */
 struct companion {
-    uint32_t use;       /* index in the model's table `uses` */
-    const char *when;   /* "lock=redlock": only with this setting of the hunted model; NULL: always */
-    const char *model;  /* name of a model; the first matching row counts */
-    const char *params; /* settings that it needs for the claims to hold: "persist=always copies=0"; NULL: none */
+    uint32_t use; /* index in the model's table `uses` */
+    /* The row applies only if the hunted model has this setting, such as "lock=redlock"; NULL: always. */
+    const char *when;
+    const char *model; /* name of a model; the first matching row counts */
+    /* Settings that the companion needs for the claims to hold: "persist=always copies=0"; NULL: none. */
+    const char *params;
 };
 
 /* A dependency of a model: a system that its nodes call, as scenarios name it in "uses". */
 struct model_use {
     const char *name; /* the last row may be "*", which covers all other dependencies in the scenario, in their order */
     const char *meaning; /* a sentence */
-    /* Operations sent to it, as bits 1 << kind; 0: the operations that this system itself receives. */
+    /* The operations that are sent to the dependency, as bits 1 << kind; 0: the operations that this system itself
+     * receives. */
     uint32_t operations;
     bool is_optional;  /* node_use says whether it exists */
-    bool is_passed_on; /* clients' operations are forwarded to it unchanged, so their effects are found there */
+    bool is_passed_on; /* clients' operations are forwarded to the dependency unchanged, so they take effect there */
     bool is_apart;     /* dependencies of this model that have this flag must all be different systems */
     /* For models that support OP_ORDER: the name of the part of an order that this dependency stores ("charge"); NULL:
      * it stores no part. Checks inspect the key `order_keys` + the order's number. At the end, that key holds the
@@ -927,23 +944,25 @@ struct model {
     const struct boundary *boundaries;   /* ends with a NULL check; NULL: none are known */
     const struct model_metric *metrics;  /* ends with a NULL name; NULL: none */
     uint32_t operations;                 /* bit 1 << kind for each operation_kind that `request` supports */
-    bool has_leader;                     /* clients that route by "leader" can find one */
+    bool has_leader;                     /* the system has a leader, which clients that route by "leader" can find */
 
     /* Checks conditions that involve several parameters: returns NULL, or a static sentence that says what is wrong.
      * "{nodes}" in the sentence is replaced by the number of nodes. */
     const char *(*check_params)(const void *params, size_t nodes);
 
-    /* Whether a claim applies with these parameters: the code for what `unless` says in words. NULL: all claims always
-     * apply. `bug` must not void a claim here, because a hunt looks for the claims that the bug breaks. */
+    /* Whether a claim applies with these parameters. It implements the condition that `unless` describes. NULL: all
+     * claims always apply. `bug` must not void a claim here, because a hunt looks for the claims that the bug
+     * breaks. */
     bool (*claim_stands)(const struct claim *claim, const void *params, size_t nodes);
 
     /* Names of the parameters that decide what is claimed, rather than how the model achieves it. Hunts mostly leave
      * them at their defaults, with which the claims are strongest. Ends with NULL; NULL: none. */
     const char *const *promises;
 
-    /* Whether the model's code runs in the client: the node that a client calls acts on the client's machine. Requests
-     * and replies between the two take no time and use no network. But a message from such a node to itself does use
-     * the network, because it represents a message from the client to that node. NULL: never. */
+    /* Whether the model's code runs in the client. If so, the node that a client calls is treated as part of the
+     * client's machine. Requests and replies between the two take no time and use no network. But a message from such a
+     * node to itself does use the network, because it represents a message from the client to that node. NULL:
+     * never. */
     bool (*acts_at_client)(const void *params);
 
     /* Called at the first boot, and at the boot after a disk loss; the node cannot tell the two apart. The state is
@@ -980,16 +999,15 @@ struct model {
      * ROLE_NONE. NULL: operators have to rely on the replies of `admin`. */
     enum node_role (*member)(const void *state, size_t index);
 
-    /* Called at the boot of a new machine with an empty disk. It replaces a machine that was removed from the system
+    /* Called at the boot of a new machine with an empty disk. The machine replaces one that was removed from the system
      * (the fault "replace"), and is about to be added as a member. NULL: `start` is called instead. */
     void (*join)(struct node *node, void *state);
     const struct model_use *uses; /* ends with a NULL name; NULL: the scenario may assign any systems (see node_use) */
-    bool has_versions;            /* it supports `version` in requests, and returns it in replies */
+    bool has_versions;            /* the model supports `version` in requests, and returns it in replies */
     bool has_lifetimes;           /* it supports `lifetime` in requests */
-    /* For queues and topics: whether this node has the message, and `group` can still receive it, for the first time
-     * or again. */
+    /* For queues and topics: whether this node has the message, and can still deliver or redeliver it to `group`. */
     bool (*holds)(const void *state, uint64_t key, uint64_t group, int64_t message);
-    bool has_groups; /* for topics: it supports several consumer groups, each of which gets every message */
+    bool has_groups; /* for topics: the model supports several consumer groups, each of which gets every message */
     bool is_spread;  /* keys are spread over the nodes: node_place */
     bool has_fences; /* it supports `fence` in requests */
     /* Whether the model `used` is suitable for dependency number `use` with these parameters (`used` is NULL if none is
@@ -999,7 +1017,7 @@ struct model {
     /* Like check_use, for the parameters of the dependency. The handler may be NULL. */
     const char *(*check_used)(const void *params, uint32_t use, const struct model *used, const void *used_params);
     const struct companion *companions; /* ends with a NULL model; NULL: none */
-    bool is_single;                     /* its systems have only one node */
+    bool is_single;                     /* a system of this model has only one node */
     /* For a model that spreads requests over several systems: sets `*use` to the dependency that has this key,
      * according to this node, and `*since` to how recent that information is. If nodes disagree, the one with the
      * greatest `since` counts. False: unknown. NULL: checks cannot tell where the data is. */
@@ -1009,13 +1027,13 @@ struct model {
     /* Like `advise`, for the effects of these parameters in this run. The handler may be NULL. */
     const char *(*advise_run)(const void *params, const struct run_plan *plan);
     const struct metric_story *stories; /* ends with a NULL text; NULL: none */
-    /* For `spacelike explore`, which tries every order of events: a hash of everything in a state (or in `message`,
-     * unless that is NULL) that can still matter, without times. Two states with the same hash count as equal. Returns
-     * false if this state cannot be hashed. NULL: no state can be hashed. */
+    /* For `spacelike explore`, which tries every order of events: hashes everything in a state that can still affect
+     * the run, except times. If `message` is not NULL, it hashes the message instead. Two states with the same hash
+     * count as equal. Returns false if this state cannot be hashed. NULL: no state can be hashed. */
     bool (*digest)(const struct node *node, const void *state, const struct message *message, uint64_t *hash);
-    /* Also for `spacelike explore`: whether the receiver of `message`, which is in flight, will neither act on it nor
-     * reply, whenever it arrives, and even if the node crashes first. An example is a reply that only counts in an
-     * earlier term. NULL: never. */
+    /* Also for `spacelike explore`: whether the receiver will ignore `message`, which is in flight. Return true only if
+     * the receiver will neither act nor reply, no matter when the message arrives, and even if the receiver crashes
+     * first. An example is a reply that only counts in an earlier term. NULL: never. */
     bool (*ignores)(const struct node *node, const void *state, const struct message *message);
     /* Also for `spacelike explore`: whether all nodes of a system with these parameters are equivalent. If two of them
      * are swapped everywhere, the system continues as before, except for their names. The handler may be NULL: the
@@ -1055,7 +1073,7 @@ extern const struct plugin spacelike_plugin; /* only a plug-in defines it */
 
 /* ---- Older names ------------------------------------------------------------------------------------------------- */
 
-/* Sources that use these names still compile. */
+/* Old names, kept so that existing sources still compile. */
 #define node_ask node_rpc
 #define node_ask_first node_rpc_at
 #define node_unask node_rpc_cancel
