@@ -87,7 +87,7 @@ static __attribute__((noinline)) void *take_new(struct arena *arena, unsigned cl
         map_up_to(arena, start + size);
     }
     arena->used = start + size;
-    return arena->base + start; /* never used before, so still zero: reused memory comes from the free lists */
+    return arena->base + start; /* this memory is still zero, because reused memory comes only from the free lists */
 }
 
 void *arena_alloc(struct arena *arena, size_t bytes) {
@@ -169,7 +169,8 @@ void *arena_array_reserve(struct arena *arena, void *array, uint32_t count, uint
         wanted *= 2;
     }
     if (wanted > UINT32_MAX) {
-        wanted = UINT32_MAX; /* the last doubling of a 32-bit capacity; there is no room for element UINT32_MAX */
+        /* The last doubling that fits in a 32-bit capacity; it leaves no room for element UINT32_MAX. */
+        wanted = UINT32_MAX;
     }
     if (wanted <= count) {
         die(arena, (size_t)count * element);
@@ -191,7 +192,8 @@ char *arena_format(struct arena *arena, const char *format, ...) {
     int length = vsnprintf(NULL, 0, format, arguments);
     va_end(arguments);
     if (length < 0) {
-        return arena_alloc(arena, 1); /* only for wide characters that cannot be encoded, which are not printed here */
+        /* This happens only for wide characters that cannot be encoded, and none are printed here. */
+        return arena_alloc(arena, 1);
     }
     char *text = arena_alloc(arena, (size_t)length + 1);
     va_start(arguments, format);

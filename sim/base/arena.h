@@ -1,8 +1,8 @@
 /* Memory of a run: one address range per arena, handed out by a bump pointer and by free lists of size classes.
  *
- * An arena reserves its whole range when it is made, keeps it for its lifetime, and frees it in one step. Nothing that
- * belongs to a run lives elsewhere, so that a run can be copied and restored as bytes. Allocation in the event loop
- * goes through arena_alloc and arena_free, which reuse memory by size class and hardly ever call the system.
+ * An arena reserves its whole range when it is made, keeps it for its lifetime, and frees it in one step. All of a
+ * run's data lives in arenas, so a run can be copied and restored as bytes. Allocation in the event loop goes through
+ * arena_alloc and arena_free, which reuse memory by size class and hardly ever call the system.
  *
  * The most recently allocated block grows in place, so an array with an arena of its own never moves. */
 #ifndef SIM_BASE_ARENA_H
@@ -13,16 +13,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum { ARENA_CLASSES = 64 }; /* up to 64 GiB in one piece */
+enum { ARENA_CLASSES = 64 }; /* enough size classes for a block of 64 GiB */
 
 struct arena {
     uint8_t *base; /* start of the range; 64-byte aligned */
-    /* Bytes allocated so far, including free blocks; the rest is zero (code that lowers `used` must clear what it
-     * releases). */
+    /* Number of bytes allocated so far, including free blocks. The rest of the range is zero, so code that lowers
+     * `used` must clear what it releases. */
     size_t used;
     size_t reserved;                 /* size of the range */
     size_t mapped;                   /* accessible part of the range */
-    const char *name;                /* for the report when the arena is exhausted */
+    const char *name;                /* the arena's name, for the report when it is exhausted */
     void *free_lists[ARENA_CLASSES]; /* each block begins with the address of the next; the rest of it is undefined */
 };
 
@@ -44,7 +44,7 @@ void arena_each_free(const struct arena *arena, size_t least, void (*visit)(void
 void *arena_alloc(struct arena *arena, size_t bytes);
 void *arena_take(struct arena *arena, size_t bytes); /* not zeroed: the caller writes all of it */
 
-/* Returns memory of `bytes` (the size it was requested with) to its size class. */
+/* Frees a block for reuse in its size class. `bytes` is the size that it was allocated with. */
 void arena_free(struct arena *arena, void *memory, size_t bytes);
 
 /* Changes the size of memory (NULL has size 0), and moves it if necessary. Bytes beyond the old size are zero. */

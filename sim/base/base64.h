@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Writes the bytes that `length` digits without padding encode; `bytes` must have room for `length` bytes.
- * `last_digits`: "+/", or "-_" in URLs. False if there is another character. */
+/* Decodes `length` base64 digits without padding into `bytes`, which must have room for `length` bytes. `last_digits`
+ * is "+/", or "-_" in URLs. Returns false if the text contains any other character. */
 bool base64_decode(const char *text, size_t length, const char *last_digits, void *bytes, size_t *count);
 
 #endif

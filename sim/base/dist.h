@@ -1,5 +1,6 @@
-/* Distributions of durations, as the scenario language names them. Each sample is a standard one, transformed by the
- * parameters. So a small change of the parameters changes every sample a little and in the same direction. */
+/* Distributions of durations, as the scenario language names them. Each sample is drawn from a standard distribution,
+ * and then transformed by the parameters. So a small change of the parameters changes every sample a little and in the
+ * same direction. */
 #ifndef SIM_BASE_DIST_H
 #define SIM_BASE_DIST_H
 
@@ -40,9 +41,9 @@ struct dist dist_constant(int64_t value_ns);
 /* A sample, rounded to the nanosecond (half up), at least 0, at most INT64_MAX / 4. */
 int64_t dist_draw(const struct dist *dist, struct draw *draw);
 
-/* The expected value in nanoseconds, before the rounding and the bounds of dist_draw; infinity if there is none (Pareto
- * of shape at most 1). For a normal distribution it is the mean after truncation at 0, so it is above the parameter
- * a. */
+/* The expected value in nanoseconds, before the rounding and the bounds of dist_draw; infinity for a Pareto
+ * distribution whose shape is at most 1. For a normal distribution it is the mean after truncation at 0, so it is above
+ * the parameter a. */
 double dist_mean(const struct dist *dist);
 
 /* Whether every draw gives the same value. */

@@ -1,8 +1,8 @@
 /* Addressed randomness: a draw depends on where it is used, not on what was drawn before.
  *
- * The address is (seed, purpose, entity, counter): message n on link a-b, operation n of client k. So removing one
- * client or one message leaves every other draw as it was. An address gives a short private stream, because some
- * distributions need more than one number. */
+ * The address is (seed, purpose, entity, counter). For example, it identifies message n on link a-b, or operation n of
+ * client k. So removing one client or one message leaves every other draw as it was. An address gives a short private
+ * stream, because some distributions need more than one number. */
 #ifndef SIM_BASE_DRAW_H
 #define SIM_BASE_DRAW_H
 
@@ -42,7 +42,7 @@ struct draw {
 /* The key of an entity: computed once, when the entity is made. `entity` is a hash of its name. */
 uint64_t draw_key(uint64_t seed, enum draw_purpose purpose, uint64_t entity);
 
-/* The stream for use number `counter` of that entity. */
+/* The stream for use number `counter` of the entity with this key. */
 static inline struct draw draw_at(uint64_t key, uint64_t counter) {
     return (struct draw){hash_mix(key + hash_mix(counter + DRAW_GOLDEN))};
 }

@@ -1,4 +1,4 @@
-/* Mixing of 64-bit words: for addressed draws, trace hashes and hash tables. The same bits on every machine. */
+/* Mixes 64-bit words, for addressed draws, trace hashes and hash tables. The results are the same on every machine. */
 #ifndef SIM_BASE_HASH_H
 #define SIM_BASE_HASH_H
 

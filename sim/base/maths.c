@@ -13,7 +13,7 @@
 #define MATHS_INFINITY ((double)__builtin_inff())
 #define MATHS_NAN ((double)__builtin_nanf(""))
 
-/* A number as an unevaluated sum, |low| at most half a unit in the last place of `high`. */
+/* A number stored as the unevaluated sum high + low. |low| is at most half a unit in the last place of `high`. */
 struct pair {
     double high, low;
 };

@@ -1,9 +1,9 @@
-/* Logarithm, exponential, power and the normal quantile, with the same bits on every machine and compiler.
+/* Logarithm, exponential, power and the normal quantile, with identical results on every machine and compiler.
  *
- * The C library's versions differ between processors (with and without fused multiply-add) and architectures. These use
- * only +, -, *, / and square root in double precision, which IEEE 754 fixes to the bit, and are compiled without
- * contraction. Relative error below 2e-15 unless stated otherwise; results below 2^-1022 are within one unit of the
- * last place. A NaN gives a NaN. */
+ * The C library's versions differ between processors (with and without fused multiply-add) and architectures. Our
+ * versions use only +, -, *, / and square root in double precision, whose results IEEE 754 defines exactly. They are
+ * compiled without contraction. The relative error is below 2e-15 unless stated otherwise; results below 2^-1022 are
+ * within one unit of the last place. A NaN gives a NaN. */
 #ifndef SIM_BASE_MATHS_H
 #define SIM_BASE_MATHS_H
 

@@ -5,17 +5,17 @@
 
 #include <stddef.h>
 
-/* Zeroed memory for free(); never NULL, even for 0 elements. */
+/* Returns zeroed memory, which the caller releases with free(). Never NULL, even for 0 elements. */
 void *memory_new(size_t count, size_t size);
 
 /* Like realloc, but never NULL. New bytes are not set. */
 void *memory_resize(void *old, size_t count, size_t size);
 
-/* Makes room for one more element in an array of `count`, which starts as NULL. The array doubles at every power of two
- * from 8 on. */
+/* Makes room for one more element in an array of `count` elements. The array starts as NULL, and doubles at every power
+ * of two from 8 on. */
 void *memory_grow(void *array, size_t count, size_t size);
 
-/* Return a copy of a text, or of its first `length` bytes. */
+/* These functions return a copy of a text, or of its first `length` bytes. */
 char *memory_text(const char *text);
 char *memory_part(const char *text, size_t length);
 

@@ -52,8 +52,8 @@ static uint8_t *take_place(size_t bytes) {
     return NULL;
 }
 
-/* Released ranges, all zero. Clearing pages that exist is cheaper than getting new ones: in a hunt, whose
- * runs are short, new pages took a third of the time. */
+/* Released ranges, all zero. Clearing existing pages is cheaper than getting new ones. A hunt has short runs, and used
+ * to spend a third of its time on getting new pages. */
 enum { MOST_KEPT = 4 };
 static struct range kept[MOST_KEPT];
 

@@ -1,8 +1,8 @@
 /* Ranges of addresses for arenas: range.c gets them from the operating system, web/range.c from the memory of a module
  * in a web page. The build chooses one.
  *
- * Where the system limits addresses (ulimit -v), a range is not reserved, but only placed far from everything else, and
- * an arena maps just the part that it allocates. This does not affect a run, unless it needs more than the limit
+ * Where the system limits addresses (ulimit -v), a range is not reserved. It is only placed far from everything else,
+ * and an arena maps just the part that it allocates. This does not affect a run, unless it needs more than the limit
  * allows. */
 #ifndef SIM_BASE_RANGE_H
 #define SIM_BASE_RANGE_H
@@ -28,8 +28,8 @@ bool range_is_scarce(void);
 /* Reserves a range, near `hint` if addresses are free there (NULL: anywhere). The range may lie elsewhere, so check its
  * base if the place matters. Ends the program with a report (exit 4) if the system refuses. */
 struct range range_reserve(const char *name, void *hint, size_t bytes);
-/* Releases a range. `is_zero`: its owner has cleared all that was used, so that the next range_reserve of the same size
- * can reuse it. range_is_worth_clearing says whether to do that. */
+/* Releases a range. Set `is_zero` if you have cleared every byte that was used; the next range_reserve of the same size
+ * can then reuse the range. range_is_worth_clearing says whether clearing pays off. */
 void range_give_back(struct range range, bool is_zero);
 bool range_is_worth_clearing(size_t used);
 
@@ -37,8 +37,8 @@ bool range_is_worth_clearing(size_t used);
 void range_prefer_large_pages(struct range range);
 
 /* Maps more of the range, at least up to `end`, and returns the mapped size. On failure it ends the program, like
- * range_reserve. After a restore, an arena may have forgotten that pages are mapped, and maps them again, which is
- * safe: all memory that an arena does not use must be zero anyway. */
+ * range_reserve. After a restore, an arena may have forgotten that pages are mapped, and map them again. That is safe,
+ * because all memory that an arena does not use must be zero anyway. */
 size_t range_map(const char *name, struct range range, size_t end);
 
 #endif

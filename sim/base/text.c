@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Longer words cannot be misspelt names. */
+/* A word longer than this is never treated as a misspelt name. */
 enum { SUGGEST_LONGEST = 96 };
 
 /* Makes room for `more` bytes and the terminating zero. */
@@ -50,7 +50,7 @@ void text_add(struct text *text, const char *format, ...) {
     va_end(arguments);
     if (length < 0) {
         text->bytes[text->length] = '\0';
-        return; /* only for wide characters that cannot be encoded, which are never printed here */
+        return; /* this happens only for wide characters that cannot be encoded, and none are printed here */
     }
     if ((size_t)length >= room) {
         reserve(text, (size_t)length);
@@ -152,8 +152,9 @@ static size_t sequence_length(const unsigned char *at, size_t left) {
     if (length == 0 || length > left) {
         return 0;
     }
-    unsigned char low = first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80;  /* else the form is overlong */
-    unsigned char high = first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf; /* else a surrogate, or beyond U+10FFFF */
+    unsigned char low = first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80; /* else the form is overlong */
+    /* Higher bytes would encode a surrogate, or a value beyond U+10FFFF. */
+    unsigned char high = first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf;
     if (at[1] < low || at[1] > high) {
         return 0;
     }

@@ -22,13 +22,13 @@ void text_add_json_number(struct text *text, double number);
 void text_add_csv(struct text *text, const char *cell);
 void text_free(struct text *text);
 
-/* Returns the one of the `count` names that `word` most likely meant, or NULL if none is close. A name is close if its
- * edit distance, with transpositions and ignoring case, is at most a third of the length of `word`, or is 1. In a tie,
- * the first name wins. */
+/* Returns the name, out of `count`, that `word` most likely meant; NULL if none is close. A name is close if its edit
+ * distance, with transpositions and ignoring case, is at most a third of the length of `word`, or is 1. In a tie, the
+ * first name wins. */
 const char *text_suggest(const char *word, const char *const *names, size_t count);
 
-/* Writes the names that `word` may have meant into `near`: at most `most`, the closest first, each once. These are the
- * names that text_suggest would accept, and those that contain the word or are part of it. Returns how many. */
+/* Writes up to `most` distinct names that `word` may have meant into `near`, closest first. These are the names that
+ * text_suggest would accept, and those that contain the word or are part of it. Returns how many. */
 size_t text_near(const char *word, const char *const *names, size_t count, const char **near, size_t most);
 
 /* Whether a word is among `words`, a list separated by single spaces. */
@@ -38,8 +38,8 @@ bool text_has_word(const char *words, const char *word);
  * the offset of the first bad byte. */
 bool text_is_utf8(const char *bytes, size_t length, size_t *at);
 
-/* Decodes text that begins with a byte order mark or is in UTF-16, as some programs save it. If it is such text, adds
- * it to `out` as UTF-8 without the mark, with U+FFFD for unpaired surrogates, and returns true. */
+/* Decodes text that begins with a byte order mark or is in UTF-16, as some programs save it. Adds such text to `out` as
+ * UTF-8 without the mark, and returns true. Unpaired surrogates become U+FFFD. */
 bool text_decode(const char *bytes, size_t length, struct text *out);
 
 #endif

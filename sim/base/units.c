@@ -319,7 +319,7 @@ struct scale {
     double one;
 };
 
-/* Three significant digits of a value that is not negative, without exponents from 1e-4 on. */
+/* Prints a non-negative value with three significant digits. Values of 1e-4 or more have no exponent. */
 static void three_digits(char *digits, size_t size, double value) {
     snprintf(digits, size, value < 999.5 ? "%.3g" : "%.0f", value);
 }

@@ -14,9 +14,9 @@
  * read exactly; half of a nanosecond or byte rounds away from 0. */
 /* Rounds to the nanosecond; may be negative. */
 bool units_read_duration(const char *text, int64_t *ns, char *error, size_t size);
-/* B, kB, KiB, MB, ... TiB; rounds to the byte; >= 0. */
+/* Accepts B, kB, KiB, MB, ... TiB. The result is rounded to the byte, and is at least 0. */
 bool units_read_bytes(const char *text, int64_t *bytes, char *error, size_t size);
-/* bit/s, kbit/s, ... Tbit/s, B/s, kB/s, KiB/s, ... TiB/s; > 0. */
+/* Accepts bit/s, kbit/s, ... Tbit/s, B/s, kB/s, KiB/s, ... TiB/s. The result is above 0. */
 bool units_read_bandwidth(const char *text, double *bits_per_second, char *error, size_t size);
 bool units_read_rate(const char *text, double *per_second, char *error,
                      size_t size);                                                /* "500/s", "30/min", "1/h"; > 0 */
@@ -35,7 +35,7 @@ char *units_print_moment(char *text, size_t size, int64_t ns);
 /* The unit of a number. */
 enum unit { UNIT_COUNT, UNIT_SECONDS, UNIT_SHARE, UNIT_RATE /* per second */, UNIT_BYTES };
 
-/* Prints a value in its unit, with the function above that fits; a rate is "500/s". Values that are not finite are "-",
+/* Prints a value in its unit, using the matching function above; a rate is "500/s". Values that are not finite are "-",
  * "∞" and "-∞". */
 char *units_print(char *text, size_t size, enum unit unit, double value);
 

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-/* Whether a character changes the text direction or breaks the line: the ranges from left-to-right mark to
- * right-to-left mark and from line separator to right-to-left override, the isolates, and the Arabic letter mark. */
+/* Whether a character changes the text direction or breaks the line. This covers the isolates, the Arabic letter mark
+ * and two ranges: left-to-right mark to right-to-left mark, and line separator to right-to-left override. */
 static bool is_direction(const unsigned char *at) {
     bool is_general =
         at[0] == 0xe2 && at[1] == 0x80 && (at[2] == 0x8e || at[2] == 0x8f || (at[2] >= 0xa8 && at[2] <= 0xae));

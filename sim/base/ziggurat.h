@@ -1,4 +1,4 @@
-/* Exponential and normal samples from tables: a multiplication and a comparison in 98 of 100 draws.
+/* Exponential and normal samples from tables. 98 of 100 draws need only a multiplication and a comparison.
  *
  * Marsaglia and Tsang, The ziggurat method for generating random variables, Journal of Statistical Software 5(8), 2000;
  * a sample's layer and its place come from different bits of a draw (Doornik, An improved ziggurat method, 2005). Only

@@ -1,5 +1,5 @@
 /* A 4-ary heap of queue entries: four children share a cache line. A pop leaves a gap at the root, because most events
- * schedule another one. The next push fills the gap; if there is none, the last entry does. */
+ * schedule another one. The next push fills the gap. If no push follows, the last entry fills it. */
 #ifndef SIM_ENGINE_HEAP_H
 #define SIM_ENGINE_HEAP_H
 
@@ -18,7 +18,7 @@ void heap_close_gap(struct heap *heap);
 void heap_fill_gap(struct heap *heap, sim_time time, uint64_t order);
 void heap_append(struct heap *heap, struct queue_entry entry);
 
-enum { HEAP_FIRST = 3 }; /* so that the four children of an entry begin at a multiple of 64 bytes */
+enum { HEAP_FIRST = 3 }; /* index of the root; it makes the four children of an entry begin at a multiple of 64 bytes */
 
 static inline void heap_push(struct heap *heap, struct queue_entry entry) {
     if (heap->has_gap) {

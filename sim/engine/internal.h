@@ -1,4 +1,4 @@
-/* Definitions that the files of this folder share. Not for other folders. */
+/* Definitions that the files of this folder share. Private to this folder. */
 #ifndef SIM_ENGINE_INTERNAL_H
 #define SIM_ENGINE_INTERNAL_H
 
@@ -40,7 +40,7 @@ struct world {
     struct world_options options;
     struct arena state, inputs, streams[WORLD_STREAMS];
     uint32_t stream_count;
-    size_t stream_end;  /* end of the part of the range that streams have not used yet, in bytes */
+    size_t stream_end;  /* end of the part of the range that is not yet assigned to streams, in bytes */
     struct range range; /* holds all arenas; if it has no base, each arena has its own range */
     bool is_running;    /* inside world_run */
     struct world_outside outside;

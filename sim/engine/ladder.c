@@ -11,8 +11,8 @@ enum {
     LEAST_BUCKETS = 64,  /* makes a rung at least this many times finer than the bucket that it comes from */
     MOST_BUCKETS = 1024, /* few enough that the ends of all buckets of a rung stay in the cache */
     FEW = 32,            /* with this many entries or fewer, the ladder costs more than it saves */
-    USUAL_ROW = 256,     /* entries in a bucket of a lower rung, if they are spread evenly */
-    FEW_SORTED = 24,     /* up to this many entries are sorted by comparing all pairs; less than a chunk holds */
+    USUAL_ROW = 256,     /* number of entries in a bucket of a lower rung, if entries are spread evenly */
+    FEW_SORTED = 24,     /* up to this many entries are sorted by comparing all pairs; they fit in one chunk */
     LEAST_DEALT = 64,    /* a bucket with fewer entries is sorted directly */
     MOST_SORTED = 2048   /* a bucket with more entries is distributed over a new rung */
 };
@@ -114,7 +114,7 @@ static struct rung *rung_begin(struct ladder *ladder, uint64_t start, uint64_t e
         rung->buckets = arena_alloc(ladder->arena, MOST_BUCKETS * sizeof *rung->buckets);
     }
     /* The first rung extends to the latest entry, which is far later than most. So its first buckets hold many times
-     * the average. */
+     * the average number of entries. */
     uint32_t buckets = ladder->rung_count == 1 ? entries : entries / USUAL_ROW;
     buckets = buckets < LEAST_BUCKETS ? LEAST_BUCKETS : buckets > MOST_BUCKETS ? MOST_BUCKETS : buckets;
     rung->start = start;

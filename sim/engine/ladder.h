@@ -3,7 +3,7 @@
  *
  * New entries beyond the rungs are collected, unsorted, in the top. When the rungs are used up, the top is distributed
  * over the buckets of a first rung; a bucket with too many entries to sort at once is distributed over a new, lower
- * rung. So an entry is moved a few times, however many there are. */
+ * rung. So each entry is moved only a few times, however many entries there are. */
 #ifndef SIM_ENGINE_LADDER_H
 #define SIM_ENGINE_LADDER_H
 

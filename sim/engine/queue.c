@@ -13,7 +13,7 @@ void queue_init(struct queue *queue, struct arena *arena, bool only_heap) {
 static void relieve(struct queue *queue) {
     struct heap *heap = &queue->heap;
     if (heap->count <= queue->row_end - queue->row_at) {
-        return; /* moving a long row back pays off only after as many new entries */
+        return; /* moving a long row back pays off only once there are as many new entries as the row holds */
     }
     while (queue->row_at < queue->row_end) {
         heap_push(heap, queue->row[queue->row_at++]);
@@ -36,8 +36,8 @@ static void relieve(struct queue *queue) {
     heap->has_gap = false;
 }
 
-/* Events that schedule others for the same time would fill the heap with ties. An entry that comes after all of the
- * row, but at the time of the row's last entry, is appended to the row if there is room. */
+/* Events that schedule others for the same time would fill the heap with ties. So an entry that ties with the row's
+ * last entry, and comes after it, is appended to the row if there is room. */
 static bool extend_row(struct queue *queue, struct queue_entry entry) {
     const struct queue_entry *last = &queue->row[queue->row_end - 1];
     if (entry.time != last->time || entry.order < last->order) {
@@ -86,7 +86,7 @@ static bool refill(struct queue *queue) {
     return queue->row_end > 0;
 }
 
-/* The first entry of the row, if it comes before `in_heap`, the first one of the heap (or NULL). */
+/* Returns the first entry of the row if it comes before `in_heap`, which is the heap's first entry or NULL. */
 static const struct queue_entry *first_in_row(struct queue *queue, const struct queue_entry *in_heap) {
     if (queue->row_at == queue->row_end && (in_heap != NULL || !refill(queue))) {
         return NULL;

@@ -18,7 +18,8 @@
 #include "sim/engine/ladder.h"
 
 struct queue {
-    uint64_t horizon; /* earlier entries are in the row or in the heap; UINT64_MAX: all are, and the ladder is empty */
+    /* Entries before this time are in the row or the heap; UINT64_MAX: all entries are, and the ladder is empty. */
+    uint64_t horizon;
     struct queue_entry *row; /* sorted; the remaining entries are row[row_at] .. row[row_end - 1] */
     uint32_t row_at, row_end;
     uint32_t row_near;     /* how far prefetching of events has advanced in the row; 0 in a new row */
@@ -27,7 +28,7 @@ struct queue {
     struct ladder ladder;
 };
 
-/* `only_heap`: no ladder, however many entries there are. Tests use it as a reference. */
+/* `only_heap` disables the ladder, however many entries there are. Tests use this mode as a reference. */
 void queue_init(struct queue *queue, struct arena *arena, bool only_heap);
 void queue_push(struct queue *queue, sim_time time, uint64_t sequence, uint32_t slot);
 

@@ -1,6 +1,6 @@
 /* Snapshots as pages: the state is compared with an earlier snapshot page by page, and pages that differ are copied.
  *
- * The copies lie in an address range of their own, outside the world's, so that a restore cannot touch them. Each page
+ * The copies have their own address range, outside the world's range, so that a restore cannot touch them. Each page
  * has a count of the snapshots that share it. Pages inside a free block of the state's arena hold nothing and are left
  * out. */
 #include "sim/engine/snapshot.h"
@@ -35,8 +35,8 @@ struct snapshot {
     struct snapshots *store;
     sim_time at;
     size_t used;        /* size of the state's arena in use */
-    size_t saved, made; /* number of pages: all, and those not shared with the earlier snapshot */
-    uint32_t *pages;    /* page_count of them; 0: left out */
+    size_t saved, made; /* saved: number of pages; made: number of pages not shared with the earlier snapshot */
+    uint32_t *pages;    /* array of page_count page numbers; 0: the page is left out */
     uint32_t page_count;
     struct kept *kept;
 };

@@ -184,7 +184,8 @@ static uint64_t sequence_take(struct world *world) {
     return world->sequence++;
 }
 
-/* The order of a sequence among ties. With a salt, it is a bijection of 40 bits: odd multiplications and xor-shifts. */
+/* The order of a sequence among ties. With a salt, this is a bijection on 40 bits, built from odd multiplications and
+ * xor-shifts. */
 static uint64_t tie_place(const struct world *world, uint64_t sequence) {
     if (world->options.tie_salt == 0) {
         return sequence;
@@ -380,7 +381,7 @@ void world_on_fetch(struct world *world, world_fetcher fetcher, void *context) {
 }
 
 /* Prefetches the data of the next events in batches, so that the memory accesses overlap. The events themselves are
- * fetched one batch ahead, and the data that they point to when their batch begins. */
+ * fetched one batch ahead. The data that they point to is fetched when their batch begins. */
 static void fetch_ahead(struct world *world) {
     struct queue *queue = &world->queue;
     const struct queue_entry *row = queue->row;

@@ -27,9 +27,9 @@ struct event {
 /* A timer has at most one live entry in the queue, however often it is re-armed.
  *
  * Arming takes a sequence number, as scheduling an event would. A new entry is queued only if the new deadline comes
- * before the queued one. Otherwise the queued entry fires early, finds that the timer is due later, and puts itself
- * back at the deadline with the sequence taken at arming. So every timer fires at the place in the order that an eager
- * queue would give it. Early firings are not events: they are neither hashed nor counted. */
+ * before the queued one. Otherwise the queued entry fires early, finds that the timer is due later, and is queued again
+ * for the deadline, with the sequence number from the arming. So every timer fires at the place in the order that an
+ * eager queue would give it. Early firings are not events: they are neither hashed nor counted. */
 struct timer {
     sim_time deadline;  /* SIM_NEVER when not armed */
     uint64_t sequence;  /* drawn at arming */
@@ -56,8 +56,8 @@ typedef void (*world_watcher)(void *context, sim_time now, const struct event *e
 
 struct world_options {
     uint64_t seed;
-    uint64_t tie_salt;   /* 0: ties in the order of scheduling */
-    size_t state_bytes;  /* address space for state and inputs, an eighth of it for inputs; 0: 16 GiB */
+    uint64_t tie_salt;   /* 0: simultaneous events run in the order in which they were scheduled */
+    size_t state_bytes;  /* address space for state and inputs, of which inputs get an eighth; 0: 16 GiB */
     size_t record_bytes; /* addresses reserved for all streams; 0: 64 GiB */
     bool eager_timers;   /* queue every arming; tests use it as a reference for the lazy timers */
     bool only_heap;      /* no ladder in the event queue; tests use it as a reference */
@@ -72,8 +72,8 @@ void world_shrink(struct world *world);
 uint64_t world_seed(const struct world *world);
 
 /* Begins the branch with this number: from now on, random draws differ from those of branches with other numbers. 0 is
- * the original run. Earlier draws stay, so layers above must redraw what they have already planned (cluster_redraw,
- * load_redraw). */
+ * the original run. Earlier draws do not change, so higher layers must redraw what they have already planned
+ * (cluster_redraw, load_redraw). */
 void world_choose_future(struct world *world, uint64_t number);
 /* Applies the current branch to a draw key. Call it when the key is used, not when it is made. */
 uint64_t world_key(const struct world *world, uint64_t key);
@@ -87,8 +87,8 @@ struct arena *world_inputs(struct world *world);
 enum { WORLD_STREAMS = 8 };
 
 /* A new stream: an arena for one array that only grows at its end, and never moves. It gets half of the remaining
- * addresses for streams. At most WORLD_STREAMS. Elements that change after they were appended must be passed to
- * snapshot_keep at every save. */
+ * addresses for streams. A world has at most WORLD_STREAMS streams. Elements that change after they were appended must
+ * be passed to snapshot_keep at every save. */
 struct arena *world_stream(struct world *world, const char *name);
 
 void world_on(struct world *world, uint8_t kind, world_handler handler, void *context);
@@ -97,18 +97,18 @@ bool world_is_watched(const struct world *world);
 
 /* For exploring other orders of events, between two calls of world_run. world_execute runs the pending event or timer
  * at this place now; if it is due later, the time advances to it. world_drop discards it. Events that were due earlier
- * then run late, and only through these two functions: world_run may not be called again until the world is restored.
- * False if there is no such event. */
+ * are then overdue, and only these two functions can handle them. world_run must not be called again until the world is
+ * restored. False if there is no such event. */
 bool world_execute(struct world *world, uint64_t place); /* `place`: the tie-break position from world_each_pending */
 bool world_drop(struct world *world, uint64_t place);
 
-/* The sequence that the next scheduled event or armed timer gets. With it, a recorder can tell what caused what: the
- * events that an event causes have consecutive sequences, starting at the value of world_next_sequence when it began.
- * The event's own sequence is available from the watcher's call until the next event. */
+/* The sequence that the next scheduled event or armed timer gets. A recorder uses it to find the cause of each event.
+ * All events that one event causes have consecutive sequences, starting at the value that this function returned when
+ * that event began. The event's own sequence is available from the watcher's call until the next event. */
 uint64_t world_next_sequence(const struct world *world);
 uint64_t world_own_sequence(const struct world *world);
 
-/* Called by world_save with the new snapshot. At most WORLD_SAVERS of them. */
+/* world_save calls each saver with the new snapshot. A world has at most WORLD_SAVERS savers. */
 struct snapshot;
 enum { WORLD_SAVERS = 8 };
 typedef void (*world_saver)(void *context, struct snapshot *snapshot);
@@ -124,20 +124,21 @@ static inline void world_schedule(struct world *world, sim_time at, struct event
 void timer_init(struct timer *timer, uint8_t kind, uint32_t node, uint16_t small, uint64_t word);
 void timer_arm(struct world *world, struct timer *timer, sim_time at);
 void timer_cancel(struct timer *timer);
-void timer_forget(struct world *world, struct timer *timer); /* disarms it, so that its memory can be reused */
+void timer_forget(struct world *world, struct timer *timer); /* disarms the timer, so that its memory can be reused */
 static inline bool timer_is_armed(const struct timer *timer) {
     return timer->deadline != SIM_NEVER;
 }
 
-/* Executes events up to and including time `until`, then sets the time to `until` (never back); stops early after
- * `most` events (UINT64_MAX: no bound), at world_stop, or when nothing is left. Returns the number of events executed.
+/* Executes events up to and including time `until`, then sets the time to `until`. Time never goes back. Stops early
+ * after `most` events (UINT64_MAX: no bound), at world_stop, or when nothing is left. Returns the number of events
+ * executed.
  */
 uint64_t world_run(struct world *world, sim_time until, uint64_t most);
 void world_stop(struct world *world); /* after the current event */
 bool world_is_stopped(const struct world *world);
 
-/* Visits all pending events, and each armed timer as the event that it will become, in no particular order. Sorted by
- * `at` and then `order`, they are in the order in which they will happen if no others are scheduled. */
+/* Visits all pending events, and each armed timer as the event that it will become, in no particular order. Sort them
+ * by `at` and then `order` to get the order in which they will happen, provided that no others are scheduled. */
 typedef void (*world_visitor)(void *context, sim_time at, uint64_t order, const struct event *event);
 void world_each_pending(const struct world *world, world_visitor visit, void *context);
 
@@ -148,6 +149,6 @@ bool world_was_interrupted(const struct world *world); /* whether the last world
 
 uint64_t world_events(const struct world *world); /* number of events executed so far */
 uint64_t world_hash(const struct world *world);
-void world_fold(struct world *world, uint64_t word); /* adds a word to the trace hash: a result, a probe */
+void world_fold(struct world *world, uint64_t word); /* adds a word, such as a result or a probe, to the trace hash */
 
 #endif

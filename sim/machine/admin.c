@@ -1,9 +1,9 @@
 /* Operators' requests: add members, remove members, transfer leadership, or replace a member's machine.
  *
  * The request goes to the node that claims to be leader, or to any node if the system has no leader. It does not use
- * the network: an operator sits at the machine. If the leader is down or paused, if there is none, or if it refuses,
- * the request is repeated a little later. A request about members is repeated even if the leader has accepted it, since
- * the leader may crash before it is done, and since some systems change one member at a time. The requests end when the
+ * the network: an operator sits at the machine. The request is repeated a little later if there is no leader, or if the
+ * leader is down, is paused or refuses. A request about members is repeated even if the leader has accepted it. The
+ * leader may crash before the change is done, and some systems change one member at a time. The requests end when the
  * system reports the requested state, or when the fault ends.
  *
  * A fault counts only its results: members that were added or removed, and requested nodes that became leader. */
@@ -86,7 +86,7 @@ static void look_at_members(struct cluster *cluster, struct active_fault *active
     }
 }
 
-/* If a model does not report its members, its reply is trusted. */
+/* If a model does not report its members, the operator trusts its reply to the request. */
 static void believe(struct cluster *cluster, struct active_fault *active, enum admin_answer answer,
                     const node_id *targets, size_t count) {
     for (size_t i = 0; i < count; i++) {
@@ -159,7 +159,7 @@ static bool replace(struct cluster *cluster, struct active_fault *active, uint32
             active->from[targets[i]] = 0;
             active->to[targets[i]] = 1;
             node->is_awaited = false;
-            if (!node_is_alive(node)) { /* otherwise, another replacement has already started it */
+            if (!node_is_alive(node)) { /* if the node is alive, another replacement has already started it */
                 node_boot(node);
             }
         }

@@ -85,7 +85,7 @@ void node_jump_clock(struct node *node, sim_time by) {
     clock->wall_offset += by;
 }
 
-/* The true time in which the clock advances by `local_delay`, rounded up. */
+/* The true time that it takes the clock to advance by `local_delay`, rounded up. */
 static sim_time true_delay(const struct clock *clock, sim_time local_delay) {
     const __int128 rate = (__int128)1000000000 + clock->rate_ppb;
     const __int128 delay = ((__int128)local_delay * 1000000000 + rate - 1) / rate;

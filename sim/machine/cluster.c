@@ -323,7 +323,7 @@ uint32_t cluster_home(const struct cluster *cluster, uint32_t system, uint64_t k
     return home == UINT32_MAX ? home : cluster_home(cluster, home, key); /* dependencies have no cycles */
 }
 
-/* Follows the dependencies of the system, or only those to which it forwards operations. */
+/* Follows the dependencies of the system, or only the dependencies to which it forwards operations. */
 static void follow_uses(const struct cluster *cluster, uint32_t system, bool only_passed_on, bool *reached) {
     uint32_t count = cluster->config->system_count;
     memset(reached, 0, count * sizeof *reached);

@@ -2,7 +2,7 @@
  *
  * Built from a scenario's configuration, it boots the models' nodes, carries their messages, runs their disks,
  * clocks and cores, and applies faults. Clients are endpoints of the network: the load layer gives them a handler.
- * Observers of a run are informed through struct cluster_observer. */
+ * Observers of a run are notified through struct cluster_observer. */
 #ifndef SIM_MACHINE_CLUSTER_H
 #define SIM_MACHINE_CLUSTER_H
 
@@ -32,7 +32,7 @@ struct message_notice {
     node_id from, to;
     const char *type; /* "raft.append", "request", "reply" */
     uint32_t encoded_bytes;
-    sim_time arrives; /* SIM_NEVER: it is lost in flight, and `lost` is also called at once */
+    sim_time arrives; /* arrival time; SIM_NEVER: the message is lost in flight, and `lost` is also called at once */
 };
 
 /* Observers are called immediately, in the order in which they were added. Any function may be NULL. Message notices
@@ -59,8 +59,8 @@ enum wait_kind {
     WAIT_NONE,
     WAIT_INPUT, /* waits for a core */
     WAIT_SEND,  /* a message or reply waits for a write */
-    /* Waits for a sync. `go_on` is never called for it, because the disk's event represents all writes that the sync
-     * covers. */
+    /* The work waits for a sync. `go_on` is never called for this kind, because the disk's event represents all writes
+     * that the sync covers. */
     WAIT_WRITE,
     WAIT_READ,      /* waits for a read from the disk */
     WAIT_SEGMENT,   /* a TCP segment waits in its connection until it has arrived */
@@ -87,13 +87,13 @@ enum account_kind {
 };
 struct event_summary {
     enum account_kind kind;
-    node_id node;     /* where it happens; NODE_NONE: at a client, or nowhere */
+    node_id node;     /* the node where the event happens; NODE_NONE: it happens at a client, or at no endpoint */
     node_id from;     /* sender of a message */
-    const char *name; /* type of message, or name of a timer; else NULL */
+    const char *name; /* the message type or the timer's name; NULL for other events */
     uint64_t call;    /* the caller's id for the request, if a request or reply arrives; else 0 */
     int status;       /* enum reply_status, if a reply arrives; else -1 */
 };
-/* Call it before the event's handler runs. */
+/* Call this before the event's handler runs. */
 struct event_summary cluster_event_summary(const struct cluster *cluster, const struct event *event);
 
 struct cluster *cluster_new(struct world *world, const struct cluster_config *config);
@@ -106,8 +106,8 @@ void cluster_start(struct cluster *cluster);
 void cluster_release(const struct cluster *cluster);
 
 /* Applies another configuration from now on; for use between two calls of world_run. The new configuration must have
- * the same systems, models, parameters, nodes, clients and faults; network, disks, services and queues may differ, and
- * faults may have been added at the end, none of which begins before now. The previous configuration has to outlive the
+ * the same systems, models, parameters, nodes, clients and faults. The network, disks, services and queues may differ.
+ * New faults may be added at the end, but must not begin before now. The previous configuration has to outlive the
  * world as well. */
 void cluster_change(struct cluster *cluster, const struct cluster_config *config);
 /* Redraws when random faults begin and end, given the time that has passed; for use after world_choose_future, between
@@ -132,11 +132,11 @@ struct exits {
 struct exits cluster_exits(const struct cluster *cluster, uint32_t system);
 
 /* The row of the model's table that describes a dependency. If the model lets the scenario name dependencies, the last
- * row describes all of these. */
+ * row describes all of them. */
 const struct model_use *model_use_at(const struct model *model, uint32_t use);
 
-/* The system that holds the data for operations that clients send to a system: either that system itself, or the only
- * one to which it forwards them unchanged. */
+/* Returns the keeper of a system: the system that stores the data of its clients' operations. That is either the system
+ * itself, or the only system to which it forwards the operations unchanged. */
 uint32_t cluster_keeper(const struct cluster *cluster, uint32_t system);
 /* Like cluster_keeper, but for one key, if the keeper spreads its keys over other systems; UINT32_MAX: unknown. */
 uint32_t cluster_home(const struct cluster *cluster, uint32_t system, uint64_t key);
@@ -154,12 +154,13 @@ enum node_role cluster_role(const struct cluster *cluster, node_id node, uint64_
 sim_time cluster_wall(const struct cluster *cluster, node_id endpoint); /* like node_wall; clients' clocks are exact */
 /* Like cluster_wall, but at an earlier time. At the instant of a change, it returns the value before the change. */
 sim_time cluster_wall_at(const struct cluster *cluster, node_id endpoint, sim_time at);
-node_id cluster_leader(const struct cluster *cluster, uint32_t system); /* live, with the highest term; or NODE_NONE */
+/* The live leader with the highest term, or NODE_NONE. */
+node_id cluster_leader(const struct cluster *cluster, uint32_t system);
 /* Reports which model handler is running; false if none is. Safe to call in a signal handler, for crash reports. */
 struct running_handler {
     const char *model;   /* its name */
     const char *handler; /* as in struct model: "message" */
-    const char *about;   /* type of message, or timer; or NULL */
+    const char *about;   /* the message type or the timer's name, or NULL */
     const char *node;
     sim_time at;
 };
@@ -177,12 +178,14 @@ const char *cluster_print_members(const struct cluster *cluster, node_id node, u
 /* Does nothing if the node is down. */
 void cluster_inspect(const struct cluster *cluster, node_id node, struct inspector *to);
 bool cluster_peek(const struct cluster *cluster, node_id node, uint64_t key, int64_t *value);
-/* Whether a node has a message of a queue or topic for a group. `*is_known` is false if the node cannot report that. */
+/* Whether a node holds a queue's or topic's message for a consumer group. `*is_known` is false if the node cannot
+ * report that. */
 bool cluster_holds(const struct cluster *cluster, node_id node, uint64_t topic, uint64_t group, int64_t message,
                    bool *is_known);
 /* False if the leader of the node's system knows that the node is not a member. */
 bool cluster_is_member(const struct cluster *cluster, node_id node);
-/* Reports every write that the node has, including those that later ones replaced, if its model can. */
+/* Reports every write that the node has, including those that later writes replaced. This works only if the node's
+ * model supports it. */
 typedef void (*cluster_write_handler)(void *context, uint64_t session, uint64_t sequence);
 void cluster_writes(const struct cluster *cluster, node_id node, cluster_write_handler tell, void *context);
 /* All concurrent values that the node has for a key; at most `room`. Returns how many. */
@@ -202,13 +205,14 @@ void cluster_request(struct cluster *cluster, node_id client, node_id to, const 
 /* Functions of the layer that calls other systems on behalf of nodes. */
 struct call_hooks {
     void *context;
-    void (*booted)(void *context, node_id node); /* right before the model's first handler: its memory is empty */
+    /* Called right before the model's first handler, when the node's memory is empty. */
+    void (*booted)(void *context, node_id node);
     void (*answered)(void *context, node_id node, const struct reply *reply); /* runs on a core of the node */
     void (*woken)(void *context, node_id node, uint64_t word); /* requested by cluster_wake; also runs on a core */
     /* A request to the node was cancelled. */
     void (*cancelled)(void *context, node_id node, node_id from, uint64_t call);
-    /* For cluster_digest. The first function hashes everything that the node waits for. The second hashes what the node
-     * does with a reply to `call`, and returns 0 if it ignores the reply. */
+    /* For cluster_digest. `digest` hashes everything that the node waits for. `digest_call` hashes what the node would
+     * do with a reply to `call`, and returns 0 if the node would ignore the reply. */
     uint64_t (*digest)(void *context, node_id node);
     uint64_t (*digest_call)(void *context, node_id node, uint64_t call);
 };
@@ -222,8 +226,8 @@ uint32_t cluster_boots(const struct cluster *cluster, node_id node);
 /* Ends the program if the node has no such dependency, or its model does not declare that it sends this operation. */
 void cluster_check_use(const struct node *node, uint32_t use, const struct request *request);
 
-/* Tells `to` that `from` no longer waits for a reply to its request `call`: if the request still waits for a core
- * there, it is dropped. Work that has begun is not undone. */
+/* Tells `to` that `from` no longer waits for a reply to its request `call`. If the request is still waiting for a core
+ * at `to`, it is dropped. Work that has begun is not undone. */
 void cluster_cancel(struct cluster *cluster, node_id from, node_id to, uint64_t call);
 
 /* Records the node that a client's requests are routed to, for partitions that name {"clients": node}. */
@@ -246,16 +250,16 @@ struct fault_occurrence {
     uint32_t fault; /* index in the configuration */
     sim_time start;
     sim_time end;              /* SIM_NEVER while it lasts */
-    uint64_t messages_stopped; /* lost, refused, or never sent because a write failed */
-    uint64_t messages_changed; /* delayed, duplicated, or served more slowly */
-    /* Nodes that crashed, were paused, restarted or cut off, or whose clock or disk was changed; for an operator's
-     * request: members added or removed, or leaders that took over. */
+    uint64_t messages_stopped; /* messages that were lost, refused, or never sent because a write failed */
+    uint64_t messages_changed; /* messages that were delayed, duplicated, or served more slowly */
+    /* Number of nodes that crashed, were paused, restarted or cut off, or whose clock or disk was changed. For an
+     * operator's request, it counts the members added or removed, or the leaders that took over. */
     uint64_t nodes;
     uint64_t disk_writes; /* writes and reads that were dropped, torn, delayed, failed or falsely acknowledged; durable
                              records that were lost or corrupted */
     const node_id *targets; /* nodes hit, ascending */
     uint32_t target_count;
-    bool is_deaf; /* one-way partition: the targets cannot receive; false: they cannot send */
+    bool is_deaf; /* in a one-way partition: true if the targets cannot receive, false if they cannot send */
 };
 
 uint32_t cluster_occurrence_count(const struct cluster *cluster);
@@ -267,10 +271,10 @@ bool cluster_occurrence_acts(const struct cluster *cluster, uint32_t index, node
  * themselves: a partition that stopped no message touched nothing. */
 uint64_t fault_touched_total(const struct fault_config *fault, const struct fault_occurrence *occurrence);
 
-/* Counted since the start, or since cluster_reset_traffic (the end of the warm-up). A node's messages to itself are
- * excluded. */
+/* Traffic since the start of the run, or since cluster_reset_traffic (the end of the warm-up). A node's messages to
+ * itself are excluded. */
 struct traffic {
-    /* Lost messages: dropped by a partition, random loss, a node that is down, or a full queue. */
+    /* A message is lost if it is dropped by a partition, by random loss, by a node that is down, or by a full queue. */
     uint64_t messages_sent, messages_delivered, messages_lost, messages_duplicated;
     uint64_t bytes_sent, cross_region_bytes;
     uint64_t disk_writes, disk_bytes, disk_syncs;
@@ -288,15 +292,15 @@ struct queue_measures {    /* statistics of a node's cores, since the last reset
     double mean_length;    /* time-averaged number of waiting inputs */
     double mean_number;    /* time-averaged number of inputs waiting or in service */
     double mean_wait_s;    /* mean wait of inputs that began service */
-    double mean_sojourn_s; /* time spent waiting and in service, for inputs that left */
+    double mean_sojourn_s; /* mean time spent waiting and in service, for inputs that have left */
     double utilisation;    /* share of the cores that is busy */
     uint64_t arrivals, served, dropped;
 };
 struct queue_measures cluster_queue(const struct cluster *cluster, node_id node);
 
-struct queue_line { /* the queue at a node's cores, now */
+struct queue_line { /* the current state of the queue at a node's cores */
     uint32_t waiting, busy, cores;
-    bool has_service; /* false: nothing takes time there, and nothing ever waits */
+    bool has_service; /* false: the node has no service times, so no input ever waits */
 };
 struct queue_line cluster_queue_line(const struct cluster *cluster, node_id node);
 
@@ -314,7 +318,7 @@ struct queue_balance {
     uint64_t inputs; /* inputs that arrived */
     bool is_balanced;
     double waiting_s, stay_waiting_s; /* waiting inputs only */
-    double number_s, stay_s;          /* all inputs, waiting or in service */
+    double number_s, stay_s;          /* both sums cover all inputs, whether waiting or in service */
 };
 struct queue_balance cluster_queue_balance(const struct cluster *cluster, node_id node);
 
@@ -323,7 +327,7 @@ struct queue_balance cluster_queue_balance(const struct cluster *cluster, node_i
 /* Hashes of a state, for exploring: states with equal hashes count as the same. Times are left out. The functions
  * return false if a model has no digest; the hash is then meaningless. A node's hash covers its armed timers, and its
  * disk if a crash is still possible. Models and disks refer to the parts of operations by number; the hash of the parts
- * covers their content. A pending event's hash leaves out which node it is for. */
+ * covers their content. A pending event's hash does not include its node. */
 bool cluster_digest_node(const struct cluster *cluster, node_id id, bool has_crashes, uint64_t *hash);
 bool cluster_digest_parts(const struct cluster *cluster, uint64_t *hash);
 bool cluster_digest_event(const struct cluster *cluster, const struct event *event, uint64_t *hash);

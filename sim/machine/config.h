@@ -1,5 +1,6 @@
-/* The configuration of the simulated machines and the network: filled by the scenario reader, read-only during a
- * run. Durations are in nanoseconds. Names of nodes, systems, regions and message types are resolved to indices. */
+/* The configuration of the simulated machines and the network. The scenario reader fills it in, and it is read-only
+ * during a run. Durations are in nanoseconds. Names of nodes, systems, regions and message types are resolved to
+ * indices. */
 #ifndef SIM_MACHINE_CONFIG_H
 #define SIM_MACHINE_CONFIG_H
 
@@ -18,18 +19,19 @@ enum full_queue_policy {
 
 enum queue_order { QUEUE_FIRST_IN, QUEUE_LAST_IN };
 
-/* late-count: a bug that the check of Little's law must find. The number of inputs at a node's cores is summed over
- * time when an input arrives, but not when one leaves. */
+/* late-count: a bug that the check of Little's law must find. The number of inputs at a node's cores is integrated over
+ * time. With this bug, the integral is updated when an input arrives, but not when an input leaves. */
 enum queue_bug { QUEUE_BUG_NONE, QUEUE_BUG_LATE_COUNT };
 
 /* Dependencies are in the order of the model's table, including those that the scenario omits. If the model has no
  * table, they are in the order of the scenario. */
 struct use_config {
-    const char *name;                 /* the model's name for it */
-    uint32_t system;                  /* index; UINT32_MAX: not given in the scenario */
-    const struct call_policy *policy; /* how nodes call it (sim/caller); NULL: by node_send_request only */
-    /* Share of requests that call it, and number of calls per request. Only for models that let the scenario name their
-     * dependencies. */
+    const char *name; /* the model's name for it */
+    uint32_t system;  /* index of the system; UINT32_MAX: the scenario assigns none */
+    /* How nodes call the dependency (sim/caller); NULL: they use only node_send_request. */
+    const struct call_policy *policy;
+    /* Share of requests that call the dependency, and number of calls per request. Only for models that let the
+     * scenario name their dependencies. */
     double share;
     uint32_t count;
 };
@@ -43,9 +45,10 @@ struct system_config {
 
     const uint32_t *regions; /* one per node; NULL or CONFIG_NO_REGION: none */
 
-    struct dist disk_sync; /* time from the start of a sync until the data is durable; syncs run one at a time, and
-                              later writes wait for the next */
-    struct dist disk_read; /* time for each piece that a running node reads, in addition to the time for its bytes */
+    /* Time from the start of a sync until the data is durable. Syncs run one at a time, so later writes wait for the
+     * next sync. */
+    struct dist disk_sync;
+    struct dist disk_read; /* time to read one piece on a running node, in addition to the time to transfer its bytes */
     double disk_bits_per_second; /* bandwidth for syncs and reads; 0: unlimited */
     /* How long the operating system may cache a write before it syncs; such a write counts as done at once. 0: every
      * write requests a sync, and is done when the sync ends. */
@@ -57,7 +60,7 @@ struct system_config {
     double port_bits_per_second; /* speed of each node's port, in each direction; 0: the network's base speed */
 
     uint32_t cores;
-    struct dist service;              /* default service time, for inputs that have no specific one */
+    struct dist service;              /* default service time, for inputs without a service time of their own */
     const struct dist *type_services; /* one per message type of the model; NULL: `service` for all */
     const bool *type_has_service;     /* by message type: whether its entry in `type_services` applies */
     /* Service times of requests, and of replies from other systems. */
@@ -97,23 +100,24 @@ struct path_config {
     uint32_t given;         /* PATH_* bits */
     struct dist latency;    /* one way */
     double loss, duplicate; /* probability per message */
-    /* For a link or message type, 0 means the speed of the ports. In the base, this is the speed of the ports, and 0
-     * means unlimited. */
+    /* For a link or message type, 0 means the speed of the ports. In the network's base settings, this is the speed of
+     * the ports, and 0 means unlimited. */
     double bits_per_second;
-    bool ordered;      /* first in, first out, for each pair of endpoints */
+    bool ordered;      /* messages between each pair of endpoints arrive in the order in which they were sent */
     int32_t transport; /* enum transport: whether lost messages are retransmitted */
 };
 
 enum selector_kind {
     SELECT_NODE,       /* index: node id */
     SELECT_SYSTEM,     /* index: system */
-    SELECT_REGION,     /* index: region; its nodes and its clients */
+    SELECT_REGION,     /* the nodes and clients of region `index` */
     SELECT_CLIENTS,    /* all clients of all workloads */
     SELECT_CLIENTS_OF, /* clients whose requests are routed to node `index` at that moment */
-    SELECT_LEADER, /* nodes of system `system`, or of any if UINT32_MAX, that claim to be leader in the highest term */
+    /* Nodes that claim to be leader in the highest term, in system `system` (UINT32_MAX: in any system). */
+    SELECT_LEADER,
     SELECT_FOLLOWERS, /* live nodes of the system(s) that are not the leader */
-    SELECT_MINORITY,  /* a random largest minority of a system's nodes */
-    SELECT_MAJORITY,  /* a random smallest majority of a system's nodes */
+    SELECT_MINORITY,  /* the largest possible minority of a system's nodes, chosen at random */
+    SELECT_MAJORITY,  /* the smallest possible majority of a system's nodes, chosen at random */
     SELECT_RANDOM,    /* `index` distinct random nodes */
     SELECT_ALL        /* every node */
 };
@@ -121,12 +125,13 @@ enum selector_kind {
 struct selector {
     enum selector_kind kind;
     uint32_t index;
-    /* For kinds that refer to one system; UINT32_MAX: the first system, or any system for leader and followers. */
+    /* The system, for kinds that refer to one. UINT32_MAX means the first system; for leader and followers, it means
+     * any system. */
     uint32_t system;
 };
 
 struct link_config {
-    struct selector from, to; /* SELECT_NODE, _SYSTEM, _REGION or _CLIENTS; one direction */
+    struct selector from, to; /* one direction of a link; each end is SELECT_NODE, _SYSTEM, _REGION or _CLIENTS */
     struct path_config path;
 };
 
@@ -139,7 +144,8 @@ struct network_config {
     struct path_config base; /* has all properties set */
     const char *const *regions;
     uint32_t region_count;
-    const sim_time *round_trip;      /* matrix of region_count by region_count, row by row; one way takes half */
+    /* Round-trip times, a region_count by region_count matrix stored row by row; one direction takes half. */
+    const sim_time *round_trip;
     struct dist region_jitter;       /* added to each one-way latency between regions or within one */
     const struct link_config *links; /* later links override earlier ones */
     uint32_t link_count;
@@ -169,18 +175,18 @@ struct selector_group {
 enum fault_schedule { FAULT_ONCE, FAULT_EVERY, FAULT_RANDOM };
 
 struct fault_config {
-    const char *name; /* unique; the reader names partitions without a name "partition-1" and so on */
+    const char *name; /* unique name; the reader calls unnamed partitions "partition-1" and so on */
     enum fault_kind kind;
 
     enum fault_schedule schedule;
     sim_time at;            /* first start for FAULT_ONCE and FAULT_EVERY; earliest start for FAULT_RANDOM */
-    sim_time length;        /* SIM_NEVER: until the end (crash: until a restart) */
+    sim_time length;        /* duration; SIM_NEVER: until the end of the run or, for a crash, until a restart */
     sim_time every, jitter; /* each start is delayed by a uniform draw of 0..jitter */
     uint32_t count;         /* maximum occurrences of FAULT_EVERY; 0: no limit */
     /* Distributions that replace the fixed times; NULL: the fixed time applies. */
     const struct dist *drawn_length, *drawn_every, *drawn_jitter;
     bool waits_first;               /* with drawn_every: the first start is one drawn interval after `at` */
-    bool is_each;                   /* each node that it hits has its own occurrence, and so its own length */
+    bool is_each;                   /* each node that the fault hits has its own occurrence, and so its own length */
     sim_time mean_gap, mean_length; /* for FAULT_RANDOM; both are exponential */
     uint32_t most;                  /* FAULT_RANDOM: maximum concurrent occurrences; 0 means 1 */
 
@@ -196,9 +202,9 @@ struct fault_config {
     sim_time by;                   /* clock-jump */
     double loss, duplicate;        /* degrade: probabilities that combine with the link's own, as independent events */
     struct dist delay;             /* degrade, added to the latency */
-    struct dist replay_after;      /* degrade, added to the latency of a second copy */
+    struct dist replay_after;      /* degrade: delay added to the latency of a message's second copy */
     bool is_detected;              /* corrupt-disk: reads report the corruption */
-    uint32_t records;              /* corrupt-disk: number of records on each disk */
+    uint32_t records;              /* corrupt-disk: number of records to corrupt on each disk */
     const char *message;           /* drop-messages: type; NULL: all */
     double probability;            /* drop-messages */
     const char *timer;             /* fire-timer: its name; NULL: all */
@@ -209,6 +215,6 @@ struct fault_config {
  * in their row. */
 const char *fault_story(const struct fault_config *fault);
 
-bool fault_is_random(const struct fault_config *fault); /* whether any of its times is random */
+bool fault_is_random(const struct fault_config *fault); /* whether any of the fault's times is random */
 
 #endif

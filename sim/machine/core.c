@@ -1,6 +1,6 @@
-/* Cores: an input of a node waits, first come first served, until a core is free, and is served for its service time.
- * Then the model's handler runs, and its effects leave at that same moment. A node without service times handles every
- * input on arrival. The queue is bounded: messages that find it full are dropped, or refused. */
+/* Cores. A node's inputs wait for a free core, first come first served. Each input then occupies the core for its
+ * service time. After that, the model's handler runs, and takes effect at that same instant. A node without service
+ * times handles every input on arrival. The queue is bounded: messages that find it full are dropped, or refused. */
 #include "sim/machine/internal.h"
 
 static bool has_no_service(const struct system_config *system) {
@@ -429,7 +429,7 @@ static void put_timers_first(struct node *node) {
     size_t room = timers * sizeof(struct input);
     struct input *first = arena_alloc(node->cluster->arena, room);
     uint32_t to = cores->count, taken = timers;
-    for (uint32_t i = cores->count; i-- > 0;) { /* from the end, so that all keep their order */
+    for (uint32_t i = cores->count; i-- > 0;) { /* iterates backwards, so that all inputs keep their order */
         struct input input = cores->waiting[(cores->head + i) & mask];
         if (input.kind == INPUT_TIMER || input.kind == INPUT_CALL) {
             first[--taken] = input;

@@ -40,7 +40,7 @@ static uint64_t digest_call(const struct cluster *cluster, node_id node, uint64_
     return call_hooks->digest_call != NULL ? call_hooks->digest_call(call_hooks->context, node, call) : call;
 }
 
-/* The packet's receiver is left out. */
+/* The hash does not include the packet's receiver. */
 static bool digest_packet(const struct cluster *cluster, const struct packet *packet, node_id to, uint64_t *hash) {
     bool is_known = true;
     uint64_t body = 0;

@@ -1,10 +1,10 @@
 /* Disk: an append log and named records. Writes wait in order until a sync covers them; a crash drops the rest.
  *
- * One sync runs at a time, and covers everything that was written before it began. It begins at the end of the handler
- * that wrote, or when the previous sync ends: all writes until then share it (group commit). It waits for earlier
- * reads, and then takes the sync time plus the time to write its bytes. A write to a full disk is queued like any
- * other, and fails when the sync that covers it ends. disk_cache.c handles disks that delay their syncs, and
- * disk_read.c handles reads. */
+ * One sync runs at a time, and covers everything that was written before it began. A sync begins at the end of the
+ * handler that wrote, or when the previous sync ends. All writes up to that point share the sync (group commit). The
+ * sync waits for earlier reads, and then takes the sync time plus the time to write its bytes. A write to a full disk
+ * is queued like any other, and fails when the sync that covers it ends. disk_cache.c handles disks that delay their
+ * syncs, and disk_read.c handles reads. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -320,7 +320,7 @@ void disk_release_held(struct node *node) {
 
 /* ---- The end of a sync ---- */
 
-/* Calls the model once for each failed write, and once for each run of other writes between them. */
+/* Calls the model once for each failed write, and once for each series of successful writes between them. */
 static void tell_model(struct node *node, disk_ticket from, disk_ticket upto) {
     struct disk *disk = disk_of(node);
     if (node->system->model->disk_done == NULL) {

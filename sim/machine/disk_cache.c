@@ -1,11 +1,11 @@
 /* Disks with delayed syncs: the operating system caches writes, and syncs them later.
  *
- * A write counts as done as soon as its handler has ended. The first write that is not on disk starts the delay; when
- * the delay ends, one sync makes all earlier writes durable. A crash of the machine loses the rest. The cache has no
- * size limit, so a disk that is too slow never delays a writer. */
+ * A write counts as done as soon as its handler has ended. The first unsynced write starts the delay; when the delay
+ * ends, one sync makes all earlier writes durable. A crash of the machine loses the rest. The cache has no size limit,
+ * so a disk that is too slow never delays a writer. */
 #include "sim/machine/internal.h"
 
-enum { TIMER_OF_CACHE = 1 }; /* the field `small` of the cache's timer events */
+enum { TIMER_OF_CACHE = 1 }; /* value of the field `small` in the cache's timer events */
 
 void disk_cache_init(struct disk *disk, node_id node) {
     timer_init(&disk->flush, EVENT_SYNCED, node, TIMER_OF_CACHE, 0);

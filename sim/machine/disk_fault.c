@@ -3,7 +3,7 @@
  * A torn write follows SQLite's test6.c: when the power fails, each write since the last sync may or may not have
  * reached the disk, in any order, and the oldest record is cut short. Our model is simpler in two ways. A named record
  * is replaced atomically, like a renamed file: it is the old or the new one, never a mixture. And if a truncation or
- * trimming did not reach the disk, no later write to the log did, as in a file system that has a journal. Corruption
+ * trimming did not reach the disk, neither did any later write to the log, as in a journalling file system. Corruption
  * hits whole records; there are no sectors that two records share. */
 #include "sim/machine/internal.h"
 
@@ -73,7 +73,7 @@ void disk_end_full(struct node *node) {
 /* ---- A crash in the middle of writing ---- */
 
 struct tear {
-    uint64_t end;      /* the end of the log, if every write so far had been done */
+    uint64_t end;      /* where the log would end if every write so far had reached the disk */
     bool is_cut;       /* a truncation or trimming did not reach the disk, so no later write to the log did */
     bool is_first;     /* this is the oldest write in progress */
     struct draw *draw; /* random draws for the current write */
@@ -184,7 +184,7 @@ uint32_t disk_corrupt(struct node *node, uint64_t key, uint32_t wanted, bool is_
         }
     }
     uint32_t hit = 0;
-    for (; hit < wanted && hit < count; hit++) { /* each hit is a different record */
+    for (; hit < wanted && hit < count; hit++) { /* each iteration hits a different record */
         uint32_t at = hit + (uint32_t)draw_below(&draw, count - hit);
         struct disk_block *block = sound[at];
         sound[at] = sound[hit];

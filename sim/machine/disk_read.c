@@ -1,7 +1,7 @@
 /* Disk reads of a running node. They queue with the syncs, because a disk does one thing at a time.
  *
- * A read begins when all earlier work of the disk is done, so its end is known when it is requested; only faults move
- * it. The model handles the content: the disk only adds the time that the read takes. */
+ * A read begins when all earlier work of the disk is done, so its end is known when it is requested; only faults can
+ * change that time. The model handles the content: the disk only adds the time that the read takes. */
 #include "sim/machine/internal.h"
 
 void disk_read_init(struct node *node, struct disk *disk) {
@@ -99,7 +99,7 @@ void disk_read_done(struct node *node) {
     core_submit(node, (struct input){.kind = INPUT_READ, .word = read.name});
 }
 
-/* Resumes reads after a stall. Reads behind the stalled one are delayed by as long as it was. */
+/* Resumes reads after a stall. Reads that are queued behind the stalled read get the same delay. */
 void disk_reads_go_on(struct node *node) {
     struct disk *disk = node->disk;
     if (disk->is_stalled_read) {

@@ -113,7 +113,7 @@ void durable_log_append(struct node *node, struct durable_log *log, const void *
 void durable_log_truncate(struct node *node, struct durable_log *log, uint64_t index) {
     assert(index >= log->first); /* entries that a snapshot has replaced cannot return */
     uint64_t record = durable_log_record(log, index);
-    if (record < log->next_record) { /* otherwise, none of it was written */
+    if (record < log->next_record) { /* otherwise, none of the removed entries was written */
         node_log_truncate(node, record);
         log->next_record = record;
     }

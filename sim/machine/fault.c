@@ -1,7 +1,7 @@
-/* Faults: how they begin and end, what they do, and what they have affected. Their times are in fault_schedule.c.
+/* Faults: how they begin and end, what they do, and what they have affected. fault_schedule.c decides their times.
  *
- * A configured fault has occurrences. Each resolves its targets when it begins, keeps them until it ends, and counts
- * what it changed: a test whose faults touch nothing proves nothing. */
+ * A configured fault has occurrences. Each occurrence resolves its targets when it begins, and keeps them until it
+ * ends. It also counts what it changed, because a test whose faults touch nothing proves nothing. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -113,8 +113,8 @@ static void strike(struct cluster *cluster, struct active_fault *active) {
     }
 }
 
-/* Begins an occurrence whose targets are chosen. `node`: the only node that it hits, if the fault has an occurrence for
- * each node; else NODE_NONE. */
+/* Begins an occurrence whose targets are chosen. If the fault has one occurrence per node, `node` is this occurrence's
+ * node. Otherwise it is NODE_NONE. */
 static void begin_occurrence(struct cluster *cluster, struct active_fault *active, uint64_t number, node_id node) {
     keep_targets(cluster, active);
     notify_observers(cluster, active->occurrence, true);
@@ -122,7 +122,7 @@ static void begin_occurrence(struct cluster *cluster, struct active_fault *activ
     fault_schedule_end(cluster, active, number, node);
 }
 
-/* If the fault hits no node, it gets a single occurrence, which reports that. */
+/* A fault that hits no node still gets one occurrence, which records that nothing was hit. */
 static void begin_for_each(struct cluster *cluster, struct active_fault *active, uint32_t fault, uint64_t number) {
     uint8_t *hit = arena_alloc(cluster->arena, cluster->node_count);
     memcpy(hit, active->from, cluster->node_count);
@@ -154,8 +154,8 @@ static void begin(struct cluster *cluster, uint32_t fault, uint64_t number) {
 
 enum { IS_LAST = 1 }; /* event flag: all other events due at this instant have happened */
 
-/* Events due at the moment at which a fault begins happen first: a node that sends a request every second, and is
- * paused at a full second, has sent that request. */
+/* If an event is due at the instant a fault begins, the event happens first. For example, a node that sends a request
+ * every second and is paused at exactly 3 s has already sent its request for 3 s. */
 void fault_begin(struct cluster *cluster, const struct event *event) {
     if (event->flags != IS_LAST) {
         struct event again = *event;

@@ -64,7 +64,7 @@ bool effect_replace(struct cluster *cluster, const struct active_fault *active, 
     effect_lose_disk(cluster, active, id);
     node->is_newcomer = node->is_awaited = true;
     node->out_since = SIM_NEVER;
-    return false; /* counted later, when the node is a member again */
+    return false; /* the node is counted later, when it is a member again */
 }
 
 bool effect_tear_write(struct cluster *cluster, const struct active_fault *active, node_id id) {

@@ -1,5 +1,5 @@
-/* The effects of faults, for the rows of fault_kind.c: their `begin` and `end`, `touches` and `stops`. Not for other
- * folders. */
+/* The effects of faults, for the rows of fault_kind.c: their `begin` and `end`, `touches` and `stops`. Private to this
+ * folder. */
 #ifndef SIM_MACHINE_FAULT_EFFECT_H
 #define SIM_MACHINE_FAULT_EFFECT_H
 

@@ -46,9 +46,9 @@ enum fault_object {
     FAULT_ON_NODES,
     FAULT_ON_DISKS,
     FAULT_ON_CLOCKS,
-    FAULT_ON_LINKS,   /* messages between endpoints: `touches` and `stops` say which */
+    FAULT_ON_LINKS,   /* affects messages between endpoints; `touches` and `stops` select them */
     FAULT_ON_MEMBERS, /* a leader is asked to add or remove nodes */
-    FAULT_ON_LEADERS  /* a leader is asked to hand over */
+    FAULT_ON_LEADERS  /* a leader is asked to transfer its leadership */
 };
 
 enum fault_span {
@@ -63,10 +63,10 @@ enum fault_harm {
     HARM_PAUSE = 2,          /* nodes are paused, with their memory intact */
     HARM_PARTITION = 4,      /* the network splits into sides that cannot reach each other */
     HARM_DISK = 8,           /* disks lose, corrupt or refuse data, or acknowledge it falsely */
-    HARM_UNTIL_RESTART = 16, /* only a restart repairs its damage */
+    HARM_UNTIL_RESTART = 16, /* only a restart repairs the damage */
     HARM_SPEED = 32,         /* something runs slower or faster; systems can tolerate this permanently */
     HARM_CHANCE = 64,        /* each message is affected at random; systems can tolerate this permanently, too */
-    HARM_COMMON = 128        /* can happen to any machine; these faults are assumed if a model makes no claims */
+    HARM_COMMON = 128 /* the fault can happen to any machine; these faults are assumed if a model makes no claims */
 };
 
 enum argument_type {
@@ -89,8 +89,8 @@ struct fault_argument {
     size_t offset;      /* offset in struct fault_config */
     double low, high;   /* allowed range; both 0: the type's full range */
     double least, most; /* range that hunts draw from, durations in milliseconds */
-    /* Default, in the scenario language. NULL: the argument is required, except for messages and timers, where it means
-     * all. */
+    /* The default, in the scenario language. NULL means that the argument is required; for messages and timers, NULL
+     * means all of them. */
     const char *preset;
     const char *meaning;
 };
@@ -100,23 +100,27 @@ struct active_fault;
 struct packet;
 
 struct fault_description {
-    const char *name;    /* its name in scenarios and in the claims of models */
-    const char *meaning; /* a sentence without its full stop, for the schema */
+    const char *name;    /* the kind's name in scenarios and in the claims of models */
+    const char *meaning; /* description for the schema: a sentence without its full stop */
     enum fault_object acts_on;
     enum fault_span span;
     const struct fault_argument *arguments; /* ends with a NULL name; NULL: the only argument is the target nodes */
     const char *expected; /* for error messages about a kind with arguments: "an object with \"of\" and \"times\"" */
     bool may_be_bare;     /* the first argument may be given alone */
 
-    const char *story; /* "crashes {}": {} becomes the targets, or the message type if that is the first argument */
-    uint32_t harm;     /* bits of enum fault_harm */
-    const char *milder_than; /* a kind that is at least as severe: a system that tolerates that one tolerates this one,
-                                too; NULL: none */
-    const char *write, *writes; /* the effect on writes or records, for one and for several: "write lost" */
+    /* Text for stories, such as "crashes {}"; {} becomes the targets, or the message type if that is the first
+     * argument. */
+    const char *story;
+    uint32_t harm; /* bits of enum fault_harm */
+    /* Another kind that is at least as severe; a system that tolerates that kind also tolerates this kind; NULL:
+     * none. */
+    const char *milder_than;
+    /* Words for the effect on writes or records, in the singular and the plural: "write lost". */
+    const char *write, *writes;
     /* Maximum number of faults of this kind that a hunt draws at once. If it is above 0, hunts nearly always draw at
      * least one; 0 means at most one. */
     uint32_t hunted;
-    bool is_never_hunted; /* hunts never draw it; only scenarios can request it */
+    bool is_never_hunted; /* hunts never draw this kind; only scenarios can request it */
 
     enum admin_kind request; /* for members and leaders: the request to the leader */
 
@@ -125,8 +129,8 @@ struct fault_description {
     bool (*begin)(struct cluster *cluster, const struct active_fault *active, node_id node);
     void (*end)(struct cluster *cluster, const struct active_fault *active, node_id node);
 
-    /* For links: whether the fault acts on messages in this direction, and whether it stops this message, `at_send` or
-     * on arrival. `stops` may be NULL. */
+    /* For faults on links. `touches` says whether the fault acts on messages in this direction. `stops` says whether it
+     * stops this message, either when it is sent (`at_send`) or when it arrives. `stops` may be NULL. */
     bool (*touches)(const struct active_fault *active, node_id from, node_id to);
     bool (*stops)(struct cluster *cluster, struct active_fault *active, const struct packet *packet, node_id to,
                   bool at_send);
@@ -144,7 +148,7 @@ bool fault_asks_leader(enum fault_kind kind);      /* the fault is a request to 
 bool fault_is_named(const char *names, enum fault_kind kind);
 /* Whether a claim with that list tolerates the kind: the list has the kind itself, or a more severe one. */
 bool fault_is_borne(const char *names, enum fault_kind kind);
-bool fault_harms(enum fault_kind kind, uint32_t harm); /* whether it does any of these kinds of harm */
+bool fault_harms(enum fault_kind kind, uint32_t harm); /* whether the fault does any of these kinds of harm */
 /* Whether the model supports the fault: not every model accepts operators' requests. */
 bool fault_is_understood(const struct model *model, enum fault_kind kind);
 

@@ -134,7 +134,7 @@ static void redraw_jitter(struct cluster *cluster, uint32_t fault) {
     }
 }
 
-/* Redraws the end of a duration that began at `since`, among the durations that have not ended yet. If these are too
+/* Redraws the end of a duration that began at `since`, given that it has not ended yet. If such long durations are too
  * rare to be drawn, the planned end stays. */
 static sim_time redraw_end(struct cluster *cluster, const struct dist *dist, struct draw draw, sim_time since,
                            sim_time planned) {
@@ -168,7 +168,7 @@ static void redraw_start(struct cluster *cluster, uint32_t fault) {
 }
 
 void faults_redraw(struct cluster *cluster) {
-    const uint64_t later = UINT64_C(1) << 32; /* offset for draw numbers, beyond those that occurrences use */
+    const uint64_t later = UINT64_C(1) << 32; /* offset that keeps these draw numbers above those of occurrences */
     sim_time now = world_now(cluster->world);
     for (uint32_t i = 0; i < cluster->config->fault_count; i++) {
         if (!fault_is_random(&cluster->config->faults[i])) {

@@ -1,4 +1,4 @@
-/* Shared by the modules of this folder: the cluster, its nodes, and which module calls which. Not for other folders.
+/* Shared by the modules of this folder: the cluster, its nodes, and which module calls which. Private to this folder.
  *
  * The path of a message: node_send (node.c) -> net_send (net.c: partition, degrade, loss, latency) -> the event queue
  * -> net_deliver -> core_submit (core.c: waits for a core, is served) -> node_run (node.c: calls the model). */
@@ -33,7 +33,7 @@ struct packet {
     uint32_t type; /* type number, unique across all systems */
     uint32_t encoded_bytes;
     uint32_t body_bytes;
-    uint32_t system; /* system that the message belongs to; known once it is sent */
+    uint32_t system; /* system that the message belongs to; set when the message is sent */
     uint64_t body[]; /* the model's struct, or a struct request or reply */
 };
 
@@ -53,21 +53,21 @@ struct input {
     uint64_t word;
     struct packet *packet; /* INPUT_PACKET: owned */
     sim_time arrived;
-    uint64_t cause; /* the recorder's id for its cause */
+    uint64_t cause; /* the recorder's id for the input's cause */
 };
 
 struct cores {
     struct input *waiting;                         /* a ring */
     uint32_t head, count, capacity, message_count; /* message_count: inputs that count towards the limit */
     uint32_t busy;
-    struct input *in_service; /* one per core, valid if its timer is armed or paused */
-    struct timer *timers;     /* one per core: when its service ends */
+    struct input *in_service; /* the input in service at each core; valid if the core's timer is armed or paused */
+    struct timer *timers;     /* one timer per core, which fires when the core's service ends */
     sim_time *left;           /* while the node is paused: remaining service time; -1: idle */
     uint64_t draw_key, draws;
     double slow; /* slowdown factor from slow-node faults */
     /* Metrics. */
     sim_time since;
-    unsigned __int128 area_waiting, area_busy, sum_wait, sum_sojourn; /* areas: inputs times ns; sums: ns */
+    unsigned __int128 area_waiting, area_busy, sum_wait, sum_sojourn; /* areas are in inputs times ns; sums are in ns */
     uint64_t busy_before; /* total busy time of all cores before the last reset, ns */
     /* Total time that departed inputs spent in the queue, and at the node, whatever their reason for leaving. Time
      * before the last reset is excluded. For Little's law. */
@@ -83,8 +83,8 @@ enum write_kind { WRITE_APPEND, WRITE_TRUNCATE, WRITE_TRIM, WRITE_PUT };
 struct disk_block {
     void *bytes;
     size_t size;
-    size_t extra;       /* bytes that it represents in addition to `size` */
-    bool is_unreadable; /* the disk reports an error for it, and its content is lost */
+    size_t extra;       /* number of bytes that the block represents in addition to `size` */
+    bool is_unreadable; /* the disk reports an error for this block, and its content is lost */
 };
 
 struct disk_write {
@@ -98,13 +98,13 @@ struct held_send {
     disk_ticket ticket;
     node_id to;
     struct packet *packet;
-    uint64_t cause; /* the recorder's id for its cause */
+    uint64_t cause; /* the recorder's id for the cause of this work */
 };
 
 struct disk_read {
     uint64_t name;
     sim_time until;
-    uint64_t cause; /* the recorder's id for its cause */
+    uint64_t cause; /* the recorder's id for the cause of this work */
 };
 
 struct ticket_range {
@@ -116,8 +116,9 @@ struct disk {
     sim_time boot_began;        /* when the last boot began, before the disk was read */
     struct disk_write *pending; /* a ring buffer of the writes durable+1 .. last */
     uint32_t head, count, capacity;
-    disk_ticket last, done, durable; /* done: as reported to the model; ahead of `durable` only if a disk lied */
-    disk_ticket syncing;             /* the current sync covers tickets up to it; 0: no sync */
+    /* `done` is the ticket reported to the model; it is ahead of `durable` only if the disk lied. */
+    disk_ticket last, done, durable;
+    disk_ticket syncing; /* the current sync covers tickets up to this one; 0: no sync is running */
     struct timer sync;
     uint64_t unsynced_bytes;     /* size of writes that no sync covers yet */
     uint64_t syncs;              /* number of syncs begun since the start of the run */
@@ -132,7 +133,7 @@ struct disk {
     uint32_t untold;             /* failed writes not yet reported to the model */
     struct ticket_range *failed; /* tickets that failed since the boot, ascending */
     uint32_t failed_count, failed_capacity;
-    bool is_lost; /* emptied by a lose-disk fault, and nothing has become durable since */
+    bool is_lost; /* a lose-disk fault emptied the disk, and nothing has become durable since */
     double slow;  /* slowdown factor from slow-disk faults */
     uint64_t draw_key, draws;
     size_t extra;
@@ -157,15 +158,15 @@ struct disk {
 
 struct clock {
     sim_time base_true, base_local; /* the monotonic clock showed base_local at base_true */
-    int64_t rate_ppb;               /* since then, it runs this much faster than true time */
-    int64_t own_ppb;                /* its rate when no fault changes it */
-    sim_time wall_offset;           /* wall clock minus monotonic clock */
-    const struct clock_past *past;  /* its state before the last change; NULL: it never changed */
+    int64_t rate_ppb;     /* how much faster than true time the clock has run since base_true, in parts per billion */
+    int64_t own_ppb;      /* the clock's rate when no fault changes it */
+    sim_time wall_offset; /* wall clock minus monotonic clock */
+    const struct clock_past *past; /* the clock's state before its last change; NULL: it never changed */
     /* Deadlines of the node's timers, on its monotonic clock; valid only while that clock drifts. */
     sim_time deadlines[];
 };
 
-/* A clock as it was until it was changed. */
+/* The state of a clock before a change. */
 struct clock_past {
     const struct clock_past *before;
     sim_time until; /* in true time */
@@ -188,7 +189,8 @@ struct node_draws {
 /* 64 bytes: one cache line. */
 struct node_timer {
     struct timer timer;
-    uint64_t generation; /* incremented at each arm and cancel, so that a queued firing can tell that it is stale */
+    /* Incremented whenever the timer is armed or cancelled, so that stale firings can be recognised. */
+    uint64_t generation;
 };
 
 /* The first cache line of 64 bytes holds what every message and timer needs; the second holds the rest. Data that many
@@ -206,9 +208,9 @@ struct node {
     uint16_t timer_count; /* number of the model's timers */
     uint16_t type_count;  /* number of the model's message types */
     bool is_up : 1;
-    bool has_service : 1; /* false: handling takes no time, and only inputs that arrived during a pause wait */
-    bool is_drifting : 1; /* its clock runs faster or slower than true time */
-    bool is_dark : 1;     /* its machine has no power: callers get no reply */
+    bool has_service : 1; /* false: handling takes no time, so inputs wait only if they arrive during a pause */
+    bool is_drifting : 1; /* the node's clock runs faster or slower than true time */
+    bool is_dark : 1;     /* the node's machine has no power, so callers get no reply */
     bool is_newcomer : 1; /* a new machine with an empty disk that replaces a member */
     bool is_awaited : 1;  /* the new machine has not arrived yet, so nothing boots the node */
 
@@ -229,13 +231,14 @@ _Static_assert(sizeof(struct node) <= 128, "a node fits into two cache lines: ru
 /* ---- Network ---- */
 
 struct port_side {
-    /* When the last queued bit will have passed: for all messages, and for messages that fit into one packet. */
+    /* When the last queued bit will have passed. `until` covers all messages, and `short_until` covers messages that
+     * fit in one packet. */
     sim_time until, short_until;
 };
 
 struct port {
     struct port_side out, in;
-    uint8_t epoch; /* incremented whenever its machine loses power */
+    uint8_t epoch; /* incremented whenever the port's machine loses power */
 };
 
 /* 64 bytes: one cache line. */
@@ -258,7 +261,7 @@ struct sender {
 
 struct net {
     struct sender *senders;                /* by endpoint */
-    const struct path_config **type_paths; /* by message type; NULL: no settings of its own */
+    const struct path_config **type_paths; /* paths by message type; NULL: the type has no settings of its own */
     struct path_config *region_paths;      /* region_count squared */
     struct path_config plain_path;         /* for links with an endpoint outside all regions */
 };
@@ -276,27 +279,27 @@ struct active_fault {
     /* For degrade, drop-messages and one-way: the senders and the receivers. For other kinds, `from` holds the targets.
      * An operator's request keeps its targets in `from` until it is done, and their outcomes in `to` (admin.c). */
     uint8_t *from, *to;
-    int32_t *groups; /* partition: group of each endpoint, -1: none; ring: position on it */
-    /* ring: number of nodes on each endpoint's ring, 0 if it is on none; NULL: the partition is not a ring. */
+    int32_t *groups; /* by endpoint: its group in a partition (-1: none), or its position on a ring */
+    /* By endpoint: the number of nodes on its ring, or 0 if it is on no ring. NULL: the partition is not a ring. */
     uint32_t *ring_sizes;
-    uint32_t *rings; /* the ring of each endpoint: its system */
+    uint32_t *rings; /* by endpoint: its ring, which is identified by the index of its system */
 };
 
 struct fault_state {
-    uint64_t started; /* number of starts so far, including skipped ones; also the counter for its draws */
+    uint64_t started; /* number of starts so far, including skipped ones; also the counter for the fault's draws */
     sim_time next;    /* next start; SIM_NEVER: none */
     sim_time since;   /* start of the gap before `next`, if `every` is drawn */
     uint32_t active;  /* occurrences in progress */
-    uint16_t redraws; /* how often its schedule was redrawn; events from an older schedule are ignored */
+    uint16_t redraws; /* how often the fault's schedule was redrawn; events from an older schedule are ignored */
 };
 
 /* Requests that a process has received but not replied to (process.c). They are in order of arrival, except that the
- * last one takes the place of a removed one. */
+ * last request moves into a removed request's slot. */
 struct open_calls {
     struct open_call *entries;
     uint32_t *places; /* hash table with open addressing: entry numbers plus 1 */
     uint32_t count, capacity, place_count;
-    uint32_t most; /* number of entries at which old ones are removed */
+    uint32_t most; /* old entries are removed when the count reaches this number */
 };
 
 /* The running handler; `node` is NULL when none runs. */
@@ -342,7 +345,7 @@ struct cluster {
     uint64_t *name_hashes;
     uint32_t *regions;
     node_id *routes;          /* by client: the node that its requests go to */
-    bool *has_client_crashed; /* by client; true until it restarts */
+    bool *has_client_crashed; /* by client: true from its crash until it restarts */
     uint32_t node_count, endpoint_count;
     const char **type_names; /* names of the message types of all systems */
     /* Descriptions of event kinds that higher layers define; NULL: unknown. */
@@ -361,7 +364,7 @@ struct cluster {
     struct active_fault *active;
     uint32_t active_count, active_capacity;
     bool *acts_at_client;    /* by system */
-    bool any_acts_at_client; /* some system's model runs in its clients (acts_at_client) */
+    bool any_acts_at_client; /* true if the model of any system runs in its clients (acts_at_client) */
     struct fault_occurrence *occurrences;
     uint32_t occurrence_count, occurrence_capacity;
     struct cluster_observer observers[10];
@@ -392,8 +395,8 @@ static inline bool node_is_free(const struct node *node) {
            (node->cores == NULL || (node->cores->count == 0 && node->cores->busy == 0));
 }
 
-/* Adds times and saturates at the greatest time, because a scenario's draws, factors and bandwidths could overflow it.
- * Neither argument may be negative. */
+/* Adds times and saturates at the greatest time, because a scenario's draws, factors and bandwidths could overflow the
+ * sum. Neither argument may be negative. */
 static inline sim_time time_add(sim_time a, sim_time b) {
     return a < SIM_NEVER - 1 - b ? a + b : SIM_NEVER - 1;
 }
@@ -421,7 +424,7 @@ void node_timer_fired(struct node *node, uint32_t timer);
 /* process.c */
 void node_boot(struct node *node);
 void node_booted(struct node *node);         /* called when the node has read its disk */
-bool node_is_alive(const struct node *node); /* whether it is up or booting */
+bool node_is_alive(const struct node *node); /* true if the node is up or booting */
 uint32_t node_crash(struct node *node);      /* call it only if the node is up; returns how many writes were lost */
 void node_lose_power(struct node *node);     /* part of a crash; a node without power no longer replies */
 void node_kill(struct node *node);           /* the process ends, but its machine stays up */
@@ -439,10 +442,11 @@ bool process_is_refusing(struct node *node, const struct packet *request);
 
 /* clock.c */
 void clock_init(struct node *node);
-struct clock *clock_of(struct node *node);                               /* creates it if necessary */
-void node_set_clock_rate(struct node *node, int64_t ppb);                /* also moves the armed timers */
-void node_jump_clock(struct node *node, sim_time by);                    /* moves only the wall clock */
-void node_arm_locally(struct node *node, uint32_t timer, sim_time left); /* left: on the node's monotonic clock */
+struct clock *clock_of(struct node *node);                /* creates it if necessary */
+void node_set_clock_rate(struct node *node, int64_t ppb); /* also moves the armed timers */
+void node_jump_clock(struct node *node, sim_time by);     /* moves only the wall clock */
+/* `left` is measured on the node's monotonic clock. */
+void node_arm_locally(struct node *node, uint32_t timer, sim_time left);
 
 /* core.c */
 void cores_init(struct node *node);                      /* call it again after the system's configuration changes */
@@ -470,11 +474,12 @@ void disk_synced(struct node *node);
 void disk_send_after(struct node *node, disk_ticket ticket, node_id to, struct packet *packet);
 /* Sends whatever waited for tickets that are now done, unless the node is paused. */
 void disk_release_held(struct node *node);
-uint32_t disk_crash(struct node *node); /* drops everything that is not durable; returns how many writes */
+uint32_t disk_crash(struct node *node); /* drops everything that is not durable; returns the number of dropped writes */
 bool disk_has_failed(const struct disk *disk, disk_ticket ticket);
 /* Number of writes that wait for a sync, whether or not they count as done. */
 uint64_t disk_writes_waiting(const struct node *node);
-sim_time disk_begin_sync(struct node *node); /* covers everything written so far; returns how long it takes */
+/* Starts a sync that covers everything written so far; returns its duration. */
+sim_time disk_begin_sync(struct node *node);
 void disk_make_durable(struct node *node, disk_ticket upto);
 sim_time disk_reading_time(const struct node *node); /* time to read all durable data */
 /* `number` must be at least the log's first record; skipped records become unreadable. */
@@ -518,8 +523,8 @@ uint32_t disk_empty(struct node *node);          /* only for nodes that are down
 uint32_t disk_corrupt(struct node *node, uint64_t key, uint32_t wanted, bool is_detected);
 
 /* port.c */
-/* The time at which a message's last bit has left its sender, after passing the port and a link of the given speed (0:
- * as fast as the port). */
+/* The time at which a message's last bit has left its sender. The message passes the port, and then a link of the given
+ * speed (0: as fast as the port). */
 sim_time port_leave(struct cluster *cluster, node_id from, struct link *link, double link_speed, uint32_t bytes);
 /* The time at which a message that starts to arrive now has passed the receiver's port. */
 sim_time port_enter(struct cluster *cluster, node_id to, uint32_t bytes);
@@ -559,8 +564,8 @@ void tcp_send(struct cluster *cluster, struct link *link, const struct path_conf
 void tcp_arrive(struct cluster *cluster, const struct event *event);
 void tcp_resend(struct cluster *cluster, const struct event *event);
 
-/* fault_targets.c: the endpoints that a group of selectors matches, one byte each; random choices depend on the
- * fault's name and its use. */
+/* fault_targets.c: marks the endpoints that a group of selectors matches, in one byte per endpoint. Random choices
+ * depend on the fault's name and on what the targets are used for. */
 uint32_t fault_targets_resolve(struct cluster *cluster, const struct selector_group *group, uint64_t fault_hash,
                                uint64_t use, uint8_t *members);
 void fault_targets_shuffle(struct cluster *cluster, uint64_t fault_hash, uint64_t use, node_id *nodes, uint32_t count);
@@ -578,10 +583,10 @@ void faults_start(struct cluster *cluster);
 void faults_redraw(struct cluster *cluster);
 /* Schedules faults that were added to the configuration, from `first` on. */
 void faults_add(struct cluster *cluster, uint32_t first);
-/* Schedules start `number`, given the time of the start before it. */
+/* Schedules the start of occurrence `number`, given the time of the previous start. */
 void fault_schedule_next(struct cluster *cluster, uint32_t fault, sim_time before, uint64_t number);
-/* Schedules the end of an occurrence that begins now. `node`: the only node that it hits, if the fault has an
- * occurrence for each node; or NODE_NONE. */
+/* Schedules the end of an occurrence that begins now. If the fault has one occurrence per node, `node` is this
+ * occurrence's node. Otherwise it is NODE_NONE. */
 void fault_schedule_end(struct cluster *cluster, struct active_fault *active, uint64_t number, node_id node);
 
 /* admin.c: sends the fault's request to the leaders, and repeats the request until it is done. */
@@ -593,7 +598,7 @@ bool admin_is_busy(const struct cluster *cluster, const struct active_fault *act
 void admin_end(struct cluster *cluster, struct active_fault *active);
 void admin_note_leader(struct cluster *cluster, const struct node *node); /* call it when the node has become leader */
 
-/* True if an active partition or filter stops this message; counts that for the fault. */
+/* True if an active partition or filter stops this message. The message then counts towards that fault. */
 bool faults_stop_message(struct cluster *cluster, const struct packet *packet, node_id to, bool at_send);
 /* The effects of degrading faults on a message in flight. */
 struct degradation {
@@ -603,7 +608,7 @@ struct degradation {
     bool is_any;
 };
 struct degradation faults_degrade(struct cluster *cluster, node_id from, node_id to);
-/* Counts the outcome of that message for the faults that caused it. */
+/* Counts the outcome of a degraded message towards the faults that caused that outcome. */
 void faults_count_degraded(struct cluster *cluster, node_id from, node_id to, bool is_lost, bool is_doubled);
 /* Counts writes for all active faults of this kind on the node. */
 void faults_count_writes(struct cluster *cluster, node_id node, enum fault_kind kind, uint64_t writes);

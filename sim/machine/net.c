@@ -1,10 +1,10 @@
 /* The network: what happens to a packet between its send and its delivery.
  *
- * In this order: a partition or filter may stop it; it waits for the sender's port and the link (port.c) and leaves; it
- * may be lost; it travels with a random latency, and on an ordered link does not overtake the packet before it; a
- * duplicate travels independently; a partition that is active when it arrives also stops it; it passes the receiver's
- * port. A packet from a node to itself does not use the network. Over TCP, stopped and lost packets are sent again
- * (tcp.c). */
+ * First, a partition or filter may stop the packet. Otherwise it waits for the sender's port and the link (port.c), and
+ * leaves. It may then be lost. If not, it travels with a random latency; on an ordered link, it does not overtake the
+ * previous packet. A duplicate travels independently. A partition that is active on arrival also stops the packet.
+ * Finally, the packet passes the receiver's port. A packet from a node to itself does not use the network. Over TCP,
+ * stopped and lost packets are sent again (tcp.c). */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 #include "sim/machine/operation.h"
@@ -110,7 +110,7 @@ struct link *net_link(struct cluster *cluster, node_id from, node_id to) {
     return link != NULL && (node_id)link->key == to ? link : link_new(cluster, from, to);
 }
 
-/* Messages in flight arrive as planned; links keep what they are sending and their positions in the draws. */
+/* Messages in flight arrive as planned. Links keep the messages that they are sending, and their draw counters. */
 void net_change(struct cluster *cluster) {
     paths_init(cluster);
     for (node_id from = 0; from < cluster->endpoint_count; from++) {
@@ -126,8 +126,8 @@ void net_change(struct cluster *cluster) {
 
 /* ---- Sending ---- */
 
-/* Whether the message bypasses the network. A node whose model runs in its clients counts as located there: its
- * messages to them are local, and its messages to itself are not. */
+/* Whether the message bypasses the network. A node whose model runs in its clients counts as located at the clients. So
+ * its messages to them are local, but its messages to itself are not. */
 static bool is_local(const struct cluster *cluster, const struct packet *packet, node_id to) {
     if (!cluster->any_acts_at_client) {
         return to == packet->from;
@@ -357,7 +357,7 @@ void net_send(struct cluster *cluster, node_id to, struct packet *packet) {
 
 void net_leave(struct cluster *cluster, const struct event *event) {
     struct packet *packet = event->payload;
-    if (cluster->ports[packet->from].epoch != event->flags) { /* lost when its sender lost power */
+    if (cluster->ports[packet->from].epoch != event->flags) { /* the message was lost when its sender lost power */
         lose(cluster, packet, event->node);
         return;
     }

@@ -226,7 +226,7 @@ static struct packet *reply_packet(struct node *node, const struct request *requ
     reply.from = node->id;
     reply.call = request->call;
     reply.is_asked = request->is_asked;
-    reply.is_disconnected = false; /* it may be a forwarded reply from another node */
+    reply.is_disconnected = false; /* the reply may have been forwarded from another node */
     reply.request = NULL;
     reply.failed = 0;
     node->served += reply.status == REPLY_OK;

@@ -102,8 +102,8 @@ void operation_print(enum operation_kind kind, uint64_t key, char *text, size_t 
 
 /* ---- Effects of operations on data ---- */
 
-/* The value is mixed before it is combined with the list's digest: small values differ in few bits, and without the
- * mixing two lists whose digests differ in just those bits would collide. */
+/* The value is mixed before it is combined with the list's digest. Small values differ in few bits. Without the mixing,
+ * two lists whose digests differ in just those bits would collide. */
 static uint64_t append_salt(int64_t value) {
     return hash_mix((uint64_t)value + UINT64_C(0x9e3779b97f4a7c15));
 }
@@ -142,7 +142,7 @@ struct operation_effect operation_apply(enum operation_kind kind, int64_t before
 }
 
 /* The inverse of hash_mix. An xor with the number's own upper bits is undone by repeating it. A multiplication is
- * undone by multiplying with the inverse of the odd factor modulo 2^64. */
+ * undone by multiplying by the inverse of the odd factor modulo 2^64. */
 static uint64_t unmix(uint64_t x) {
     x = x ^ (x >> 31) ^ (x >> 62);
     x *= UINT64_C(0x319642b2d24d8ec3);

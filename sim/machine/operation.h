@@ -34,16 +34,16 @@ enum operation_value {
 };
 
 struct operation_description {
-    const char *name;   /* in scenarios, metrics and files: "read" */
+    const char *name;   /* the name in scenarios, metrics and files: "read" */
     const char *plural; /* "reads" */
     const char *title;  /* the plural in pictures; NULL: `plural` */
     enum operation_family family;
     enum operation_value value;
-    bool reads;         /* it changes nothing; pictures show it among the reads */
-    bool writes;        /* it may change the value of its key */
-    bool accumulates;   /* it computes the new value from the old one, and returns it */
+    bool reads;         /* the operation changes nothing; pictures show it among the reads */
+    bool writes;        /* the operation may change the value of its key */
+    bool accumulates;   /* the operation computes the new value from the old one, and returns it */
     bool is_sized;      /* clients specify how many bytes the value represents */
-    bool carries_value; /* these bytes travel with the request */
+    bool carries_value; /* the value's bytes travel with the request */
     /* The operation is a consumer's wait for messages, or its work on one. The system cannot succeed or fail at it, so
      * availability, latency and rates exclude it. */
     bool is_of_consumer;
@@ -52,14 +52,14 @@ struct operation_description {
 extern const struct operation_description operation_kinds[OPERATION_COUNT]; /* the row of OP_KIND_COUNT is empty */
 
 const char *operation_plural(enum operation_kind kind); /* "reads"; NULL: none */
-/* Prints an operation, as in "write of key 4"; only its name if it has no key of its own. */
+/* Prints an operation, as in "write of key 4". If the operation has no key of its own, prints only its name. */
 void operation_print(enum operation_kind kind, uint64_t key, char *text, size_t size);
 
 /* Whether an operation may change data; `expected` comes from its request. */
 bool operation_changes(enum operation_kind kind, int64_t expected);
 
-/* The inverse of operation_append: the list that gives the digest `list` when `value` is appended. With it, a checker
- * knows which list an acknowledged append found. */
+/* The inverse of operation_append: the list that gives the digest `list` when `value` is appended. A checker uses it to
+ * find the list as it was before an acknowledged append. */
 int64_t operation_unappend(int64_t list, int64_t value);
 
 #endif

@@ -2,8 +2,8 @@
  *
  * Most forms give each endpoint a group, and cut messages from one group to another; an endpoint in no group keeps
  * every link. A majorities ring gives each node a place on a ring instead, and cuts links between nodes that are not
- * close. One-way cuts messages from one set to another. A client with a region joins the group that holds all nodes of
- * its region, if there is one, and is cut off with them. */
+ * close. A one-way partition cuts messages from one set to another. A client with a region joins the group that holds
+ * all nodes of its region, if there is one, and is cut off with them. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 

@@ -1,8 +1,8 @@
 /* Parts of operations, and lists: stored once, and identified by numbers.
  *
  * Equal parts share a number, so that replicas that do the same work get the same result. A list is identified by its
- * digest (operation_append). Its last element, and the list to which that was appended, are noted here, so that readers
- * of a list can find its elements. */
+ * digest (operation_append). This file records each list's last element and the list before that append, so that
+ * readers of a list can find its elements. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -56,7 +56,7 @@ static uint32_t *make_places(struct cluster *cluster, uint32_t *places, uint32_t
     return grown;
 }
 
-/* ---- Lent parts: a ring, in which each span has a header, and none wraps around the end ---- */
+/* ---- Lent parts: a ring buffer of spans; each span has a header and never wraps around ---- */
 
 /* The first number of a lent part. */
 #define LENT ((int64_t)1 << 48)
@@ -105,7 +105,7 @@ int64_t node_parts_lend(struct node *node, const struct operation_part *parts, u
         lend_more(node->cluster);
     }
     uint32_t left = lent->capacity - lent_place(lent, lent->end);
-    if (left < count + 1) { /* an empty span fills the end */
+    if (left < count + 1) { /* fills the rest of the ring with an empty span */
         lent->items[lent_place(lent, lent->end)] = (struct operation_part){.value = left - 1, .expected = now};
         lent->end += left;
     }

@@ -49,7 +49,7 @@ static const struct path_config *region_path(struct cluster *cluster, node_id fr
     return &cluster->net.region_paths[a * config->region_count + b];
 }
 
-/* The path of one link. It has its own copy only if "links" contains settings for it. */
+/* The path of one link. The link gets its own copy only if "links" contains settings for that link. */
 const struct path_config *path_resolve(struct cluster *cluster, node_id from, node_id to) {
     const struct network_config *config = cluster->config->network;
     const struct path_config *path = region_path(cluster, from, to);
@@ -72,7 +72,7 @@ static void init_region_paths(struct cluster *cluster) {
     uint32_t count = config->region_count;
     struct net *net = &cluster->net;
     net->plain_path = config->base;
-    net->plain_path.bits_per_second = 0; /* the base's bandwidth is that of the ports */
+    net->plain_path.bits_per_second = 0; /* the bandwidth in the base settings applies to ports, not links */
     net->region_paths = arena_alloc(cluster->arena, (size_t)count * count * sizeof *net->region_paths);
     for (uint32_t i = 0; i < count * count; i++) {
         net->region_paths[i] = net->plain_path;

@@ -5,8 +5,8 @@
  * one after the other. Without contention, a message's size delays it once, not twice: its first bits come in while its
  * last ones are still leaving.
  *
- * A message that fits into a packet does not wait for long ones of other connections: it is sent between their packets,
- * as in fair queueing (RFC 8290), and delays them by its own transmission time. */
+ * A message that fits in one packet does not wait behind long messages on other connections: it is sent between their
+ * packets, as in fair queueing (RFC 8290), and delays them by its own transmission time. */
 #include "sim/machine/internal.h"
 
 enum { PACKET_BYTES = 1500 }; /* of Ethernet */

@@ -1,5 +1,5 @@
-/* Processes and their machines: how they boot, crash and pause, which callers wait for a reply from a node, and how
- * they learn that none will come.
+/* Processes and their machines: how they boot, crash and pause. This file also tracks the callers that wait for a
+ * node's reply, and notifies them if no reply will come.
  *
  * When a process crashes but its machine stays up, the operating system closes its connections. Each request without a
  * reply is reset, which leaves its outcome unknown; each later request is refused, so it was certainly not done. A
@@ -40,7 +40,7 @@ static uint32_t place_of(const struct open_calls *calls, node_id from, uint64_t 
     return at;
 }
 
-/* Fills a freed slot of the hash table with later entries, as long as lookups can still find them there. */
+/* Moves later entries into a freed slot of the hash table, but only entries that a lookup can still find there. */
 static void close_gap(struct open_calls *calls, uint32_t gap) {
     uint32_t mask = calls->place_count - 1;
     for (uint32_t at = (gap + 1) & mask; calls->places[at] != 0; at = (at + 1) & mask) {
@@ -80,7 +80,7 @@ static void make_room(struct cluster *cluster) {
 static void forget_old(struct cluster *cluster) {
     struct open_calls *calls = &cluster->calls;
     sim_time now = world_now(cluster->world);
-    for (uint32_t i = calls->count; i-- > 0;) { /* the last call takes the place of a removed one */
+    for (uint32_t i = calls->count; i-- > 0;) { /* the last call moves into a removed call's slot */
         const struct open_call *open = &calls->entries[i];
         if (now - open->since > longest_wait) {
             remove_call(calls, place_of(calls, open->from, open->call));

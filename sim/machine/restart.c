@@ -16,7 +16,7 @@ bool node_restart(struct node *node, node_id server, sim_time pause) {
     return true;
 }
 
-/* If a fault keeps the process down by then, it starts when the fault ends. */
+/* If a fault is keeping the process down at the end of the pause, the process starts when the fault ends. */
 void process_restart(struct cluster *cluster, const struct event *event) {
     struct node *node = &cluster->nodes[event->node];
     if (event->flags == KILL && node->is_up) {

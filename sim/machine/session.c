@@ -1,4 +1,4 @@
-/* Which operations of a client were done, and with what result. */
+/* Client sessions: records which of a client's operations were done, and their results. */
 #include "sim/spacelike.h"
 
 enum session_answer session_find(const struct client_session *session, uint64_t sequence, int64_t *value) {

@@ -5,8 +5,9 @@
 /* A saved replica: the numbers of values and sessions, followed by their words. */
 struct saved {
     uint64_t value_count, session_count;
-    uint64_t words[]; /* values: key, value, version and value_bytes, lifetime, lived_since; sessions: id, settled,
-                         highest, number of results, then sequence and value of each */
+    /* For each value: key, value, version and value_bytes, lifetime, lived_since. For each session: id, settled,
+     * highest, the number of results, then the sequence and value of each result. */
+    uint64_t words[];
 };
 
 enum { VALUE_WORDS = 5, SESSION_WORDS = 4, RESULT_WORDS = 2 };

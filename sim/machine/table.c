@@ -60,7 +60,7 @@ void *node_table_add(struct node *node, struct node_table *table, uint64_t key, 
     return entry;
 }
 
-/* Entries that follow the removed one in the index are reinserted. */
+/* The entries that follow the removed entry in the index are reinserted. */
 void node_table_remove(struct node *node, struct node_table *table, void *entry) {
     (void)node;
     uint32_t mask = table->place_count - 1, last = table->count - 1;

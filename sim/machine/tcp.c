@@ -1,10 +1,10 @@
 /* Connections that behave like TCP: loss becomes delay, messages arrive in order, and none arrives twice.
  *
- * Lost messages are retransmitted. After a timeout, which adapts to the measured round trips (RFC 6298, with the
- * minimum of 200 ms that Linux has, unless the scenario gives another), the first missing segment is sent again, and
- * the timeout doubles. It is sent sooner if three later segments arrived: their acknowledgements tell the sender what
- * is missing (RFC 5681, with selective ones as in RFC 6675). Segments that arrived behind a missing one wait for it.
- * After MOST_TIMEOUTS timeouts in a row the connection is closed, and everything that waits in it is lost.
+ * Lost messages are retransmitted. After a timeout, the first missing segment is sent again, and the timeout doubles.
+ * The timeout adapts to the measured round trips (RFC 6298). Its minimum is 200 ms, as in Linux, unless the scenario
+ * sets another. A segment is resent sooner if three later segments arrived: their acknowledgements tell the sender what
+ * is missing (RFC 5681, with selective acknowledgements as in RFC 6675). Segments that arrived behind a missing one
+ * wait for it. After MOST_TIMEOUTS timeouts in a row the connection is closed, and everything that waits in it is lost.
  *
  * Not modelled: the handshake (a connection exists when it is needed), windows (no sender is told to send less),
  * segments (each message is one segment, whatever its length), port time for retransmissions, and unnecessary copies of
@@ -19,22 +19,22 @@ static const sim_time usual_least_timeout = 200 * SIM_MILLISECOND, most_timeout 
 
 struct segment {
     struct segment *next;
-    struct packet *packet; /* NULL: its connection is gone, and nothing waits for it */
-    uint32_t number;       /* draw number of its first attempt */
+    struct packet *packet; /* NULL: the segment's connection is gone, and nothing waits for the segment */
+    uint32_t number;       /* draw number of the segment's first attempt */
     uint32_t attempts;
     sim_time sent, arrives; /* the last time */
     bool is_lost, is_received;
-    uint64_t cause; /* the recorder's id for its cause */
+    uint64_t cause; /* the recorder's id for the segment's cause */
 };
 
 /* One direction of a connection between two endpoints. */
 struct connection {
-    struct segment *first, *last;   /* sent, but not yet passed on to the receiver */
+    struct segment *first, *last;   /* segments that were sent, but not yet passed on to the receiver */
     sim_time round_trip, deviation; /* SRTT and RTTVAR of RFC 6298 */
     bool is_measured;               /* a message has been acknowledged since the connection was made */
     sim_time known_until;           /* the sender knows which of the segments sent up to this time are missing */
     uint32_t timeouts;              /* in a row */
-    uint32_t later;                 /* segments that arrived while the first one was missing */
+    uint32_t later;                 /* number of segments that arrived while the first segment was missing */
     uint16_t turn;                  /* number of the newest scheduled retransmission; older ones are ignored */
     uint8_t from_epoch, to_epoch;   /* epochs of the sender's port and of the receiver */
 };
@@ -208,7 +208,8 @@ void tcp_arrive(struct cluster *cluster, const struct event *event) {
     sim_time sent = segment->sent;
     if (connection->to_epoch != receiver_epoch(cluster, event->node) ||
         (event->node < cluster->node_count && !cluster->nodes[event->node].is_up)) {
-        segment->is_lost = true; /* makes end_connection free it: it has arrived, so no later event will */
+        /* Makes end_connection free the segment; it has arrived, so no later event would free it. */
+        segment->is_lost = true;
         end_connection(cluster, link);
         return;
     }

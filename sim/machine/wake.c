@@ -1,5 +1,5 @@
-/* When entries of a table need attention: a binary heap of times and keys. Items that no longer apply stay in it until
- * they reach its top. */
+/* A binary heap of times and keys, which says when the entries of a table are due. Outdated items stay in the heap
+ * until they reach the top. */
 #include "sim/spacelike.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* The system calls that would let a program notice real time, other programs, or the order in which the kernel runs its
- * threads. Each is answered from the simulation, or delayed until it would no longer block and then passed to the
- * kernel. */
+ * threads. The simulation either answers such a call itself, or delays the call until it would no longer block and then
+ * passes it to the kernel. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 
@@ -47,7 +47,7 @@ long syscall_make(const struct thread *thread, const struct user_regs_struct *ch
     return (long)after.rax;
 }
 
-/* Makes the call with one argument changed. */
+/* Makes the system call with one argument changed. */
 static long make_changed(const struct thread *thread, int word, uint64_t value) {
     struct user_regs_struct registers = thread->registers;
     unsigned long long *places[] = {&registers.rdi, &registers.rsi, &registers.rdx, &registers.r10};
@@ -664,7 +664,7 @@ bool syscall_is_ready(struct process *process, const struct thread *thread) {
            (waits_for_files(thread) && is_any_file_ready(process, thread));
 }
 
-/* Calls that wait for files report which files are ready; after a timeout, none are. */
+/* Calls that wait for files report which files are ready. After a timeout, they report that no file is ready. */
 static bool time_out(const struct process *process, const struct thread *thread) {
     if (thread->call == SYS_select || thread->call == SYS_pselect6) {
         const uint8_t none[sizeof(fd_set)] = {0};
@@ -715,7 +715,7 @@ static void interrupt(struct process *process, const struct thread *thread) {
         return;
     }
     struct user_regs_struct registers = thread->registers;
-    registers.orig_rax = UINT64_MAX; /* the return from a call, not a new call */
+    registers.orig_rax = UINT64_MAX; /* marks this as a return from a call, not a new call */
     syscall_make(thread, &registers);
     registers.rax = (uint64_t)-RESTART;
     registers.orig_rax = (uint64_t)thread->call;

@@ -1,4 +1,4 @@
-/* Clocks that programs read without a system call. Linux maps a small library, the vDSO, into every process, whose
+/* Clocks that programs read without a system call. Linux maps a small library, the vDSO, into every process. Its
  * functions return the time. This file overwrites them with code that returns the simulated time and advances the clock
  * slightly on each read. So a busy wait ends, and two reads in a row differ.
  *
@@ -22,7 +22,7 @@ struct clock_page {
     int64_t monotonic; /* the clock, without the advance caused by reads */
     int64_t wall;      /* the wall clock minus the monotonic one */
     int64_t moved;     /* advance caused by reads of the clock */
-    int64_t most;      /* limit on `moved`; beyond it, a read needs the system call, which may wait */
+    int64_t most;      /* limit on `moved`; beyond this limit, a read needs the system call, which may wait */
 };
 
 /* The replacement functions, preceded by a struct clock_page. They use the C calling convention. Clocks that are not
@@ -105,7 +105,7 @@ __asm__(".pushsection .rodata\n"
         "  je 1f\n"
         "  movq %rax, (%rdi)\n"
         "1: ret\n"
-        /* long getcpu(unsigned *cpu, unsigned *node, void *unused): always the first one */
+        /* long getcpu(unsigned *cpu, unsigned *node, void *unused): always reports the first processor */
         "clock_code_getcpu:\n"
         "  testq %rdi, %rdi\n"
         "  je 1f\n"
@@ -282,8 +282,8 @@ bool clock_install(struct process *process, struct thread *thread, struct addres
     if (library == 0 || vdso.symbol_count == 0) {
         return true;
     }
-    /* The code goes to the end of the last page: after the library's content, or over its list of sections, which only
-     * debuggers read. */
+    /* The code goes at the end of the last page. It either follows the library's content, or overwrites the list of
+     * sections, which only debuggers read. */
     uint64_t place = library + (vdso.size - size) / 8 * 8;
     return make_call(process, thread, SYS_mprotect,
                      (const uint64_t[6]){library, vdso.size, PROT_READ | PROT_WRITE | PROT_EXEC}) == 0 &&

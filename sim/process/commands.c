@@ -24,8 +24,8 @@ static struct {
     bool are_needed;
 } known;
 
-/* The next word of a command line, without its quotes; NULL at the end, or after an unclosed quote (`*line` then stays
- * at it). */
+/* The next word of a command line, without its quotes. Returns NULL at the end of the line, or at an unclosed quote;
+ * `*line` then stays at that quote. */
 static char *next_word(const char **line) {
     const char *at = *line + strspn(*line, " \t");
     struct text word = {0};

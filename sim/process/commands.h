@@ -9,9 +9,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Sets the program of a system ("": of all systems without their own). `line` is split into arguments as a shell would
- * split it. Names of existing files become absolute, because the program starts in another folder. On failure, returns
- * false with a sentence in `error`. */
+/* Sets the program of a system. The name "" sets the default for all systems. `line` is split into arguments as a shell
+ * would split it. Names of existing files become absolute, because the program starts in another folder. On failure,
+ * returns false with a sentence in `error`. */
 bool commands_set(const char *system, const char *line, char *error, size_t size);
 const struct command_line *commands_of(const char *system); /* NULL: none was given */
 
@@ -22,13 +22,15 @@ void commands_are_needed(bool are_needed);
 const char *command_lacks(const char *system);
 extern const char command_lack[]; /* the beginning of that message */
 
-/* Maps a text to a number: the same in every run, and never 0. A number from 1 to 2^53 maps to itself. */
+/* Maps a text to a number that is the same in every run, and never 0. A text that spells a number from 1 to 2^53 maps
+ * to that number. */
 int64_t word_number(const char *text, size_t length);
 /* The text of a number from word_number; for other numbers, their digits. Valid until the next call. */
 const char *word_text(int64_t number);
 
-/* Messages about the user's programs, to print with the results. Only a few are kept, and no two with the same first
- * line. program_take_notes clears them; its text is valid until the next program_note. */
+/* Adds a note about the user's programs, to be printed with the results. Only a few notes are kept, and no two with the
+ * same first line. program_take_notes clears the notes, and returns a text that is valid until the next
+ * program_note. */
 void program_note(const char *text);
 const char *program_take_notes(void); /* lines; "": none */
 

@@ -1,8 +1,8 @@
 /* The processor's own counter, which programs read with an instruction instead of a system call: Go derives random
  * numbers from it. Here it shows the simulated time, as if the processor counted nanoseconds.
  *
- * Linux can forbid the instruction, so that it raises a signal, but some virtual machines do not enforce that. So it is
- * also replaced by a breakpoint wherever the program's own code has it in one of its usual forms.
+ * Linux can forbid the instruction, so that it raises a signal, but some virtual machines do not enforce that. So we
+ * also replace the instruction with a breakpoint wherever one of its usual forms appears in the program's own code.
  *
  * Linux cannot forbid the instructions for random numbers. They are replaced in the C++ library, whose
  * std::random_device uses them. */
@@ -51,7 +51,7 @@ struct places {
     dev_t device;
     ino_t file;
     struct timespec changed;
-    uint64_t from; /* offset of its code in the file */
+    uint64_t from; /* offset of the program's code in its file */
     uint64_t offsets[MOST_PLACES];
     uint32_t count;
 };
@@ -147,7 +147,7 @@ static bool give_random(struct process *process, const struct thread *thread, st
     const unsigned long long results = 0x8d5, carry = 1; /* flags: only the carry is set, for success */
     *((operand & 7) == 0 ? &registers->rax : &registers->rdx) = (uint32_t)draw_u64(&process->random);
     registers->eflags = (registers->eflags & ~results) | carry;
-    registers->rip += 2; /* the breakpoint was the first byte of three */
+    registers->rip += 2; /* the breakpoint replaced the first of the instruction's three bytes */
     return ptrace(PTRACE_SETREGS, thread->id, NULL, registers) == 0;
 }
 

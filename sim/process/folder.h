@@ -2,8 +2,8 @@
 #ifndef SIM_PROCESS_FOLDER_H
 #define SIM_PROCESS_FOLDER_H
 
-void folder_make(const char *path);    /* creates it if it does not exist */
-void folder_remove(const char *path);  /* removes it with all its contents */
-void folder_release(const char *path); /* removes it if it is empty */
+void folder_make(const char *path);    /* creates the folder if it does not exist */
+void folder_remove(const char *path);  /* removes the folder with all its contents */
+void folder_release(const char *path); /* removes the folder if it is empty */
 
 #endif

@@ -20,26 +20,26 @@ enum thread_state {
 };
 
 struct thread {
-    pid_t id, group; /* group: the process that it belongs to; a program may start others */
+    pid_t id, group; /* `group` is the process that the thread belongs to; a program may start other processes */
     enum thread_state state;
     int signal;        /* signal to deliver when the thread continues; 0: none */
     uint64_t turn;     /* scheduling order: among threads in the same state, the lowest runs next */
     long call;         /* the system call for which the thread waits */
     uint64_t words[6]; /* its arguments */
-    sim_time until;    /* on the process's clock; SIM_NEVER: no timeout */
+    sim_time until;    /* when the wait times out, on the process's clock; SIM_NEVER: no timeout */
     sim_time lead;     /* how far clock reads had moved the clock ahead of simulated time when the wait began */
     bool is_woken;     /* another thread has made this waiting thread's condition true */
     bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
     bool is_signalled; /* a signal has arrived during the call */
-    struct user_regs_struct registers; /* at the beginning of the call */
+    struct user_regs_struct registers; /* the registers at the beginning of the call */
 };
 
-/* A process of the program, which has its own memory: the first one, or one that it started. */
+/* One of the program's processes, each of which has its own memory. It is either the first process or a descendant. */
 struct address_space {
     pid_t group;
-    pid_t parent;         /* the process that started it; 0: not one of the program's processes */
-    int memory;           /* /proc/PID/mem */
-    uint64_t arguments;   /* address of ARGUMENT_BYTES of scratch memory, for system call arguments that we supply */
+    pid_t parent;       /* the process that started this process; 0: the parent is not one of the program's processes */
+    int memory;         /* /proc/PID/mem */
+    uint64_t arguments; /* address of ARGUMENT_BYTES of scratch memory, for system call arguments that we supply */
     uint64_t clock_place; /* address of its struct clock_page; 0: its clock needs system calls */
 };
 
@@ -52,13 +52,14 @@ enum timer_kind {
 struct timer {
     enum timer_kind kind;
     pid_t group;
-    int number;               /* number of the file or timer, as the program knows it */
-    int file;                 /* our own handle for the file; -1: none */
-    uint64_t clock;           /* CLOCK_REALTIME, ... */
-    sim_time until, interval; /* on the process's clock; SIM_NEVER: not set; interval 0: it fires once */
-    int signal;               /* 0: none */
-    pid_t thread;             /* the thread that gets the signal; 0: any */
-    uint64_t value;           /* the value sent with the signal */
+    int number;     /* number of the file or timer, as the program knows it */
+    int file;       /* our own handle for the file; -1: none */
+    uint64_t clock; /* CLOCK_REALTIME, ... */
+    /* Expiry time on the process's clock (SIM_NEVER: not set), and repeat interval (0: the timer fires once). */
+    sim_time until, interval;
+    int signal;     /* 0: none */
+    pid_t thread;   /* the thread that gets the signal; 0: any */
+    uint64_t value; /* the value sent with the signal */
 };
 
 struct process {
@@ -68,7 +69,7 @@ struct process {
     uint32_t timer_count, timer_capacity;
     struct address_space *spaces;
     uint32_t space_count, space_capacity;
-    pid_t first; /* the program itself: when it ends, all end */
+    pid_t first; /* the program's first process; when it ends, all its other processes end too */
     int input, input_end, output;
     uint64_t turns;
     sim_time now, wall;  /* as given to process_run */
@@ -83,13 +84,14 @@ struct process {
     char *folder;
     uint64_t memory_bytes;
     uint32_t seconds;
-    uint32_t exits;           /* child processes that have ended but have not been waited for */
-    uint32_t idle_calls;      /* calls that found nothing to do since the last input or output */
-    sim_time idle_slept;      /* length of the last sleep after such calls; 0: there was input or output since */
-    uint64_t idle_turn;       /* `turns` when that sleep began */
-    bool is_polling;          /* it polls instead of blocking */
-    bool has_blocked_signals; /* all threads block a pending signal, so only a call that waits for signals gets it */
-    bool loads_library;       /* the last file that it opened is the C++ library */
+    uint32_t exits;      /* child processes that have ended but have not been waited for */
+    uint32_t idle_calls; /* calls that found nothing to do since the last input or output */
+    sim_time idle_slept; /* length of the last sleep after such calls; 0: there was input or output since */
+    uint64_t idle_turn;  /* `turns` when that sleep began */
+    bool is_polling;     /* it polls instead of blocking */
+    /* Every thread blocks some pending signal, so only a call that waits for signals can receive it. */
+    bool has_blocked_signals;
+    bool loads_library; /* the last file that the process opened is the C++ library */
     uint32_t runs;
     unsigned doubts;
     char reason[160]; /* why the process ended; "": it is still running */
@@ -109,7 +111,7 @@ bool thread_await_stop(pid_t id, int *status); /* for stops that happen at once;
 struct thread *thread_add(struct process *process, pid_t id, pid_t group);
 void threads_run(struct process *process);
 bool threads_are_outside(const struct process *process); /* whether a thread is blocked in the kernel */
-void threads_kill(struct process *process);              /* also waits until they are gone */
+void threads_kill(struct process *process);              /* also waits until the threads are gone */
 void process_stop(struct process *process, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* calls.c */
@@ -121,10 +123,10 @@ sim_time clocks_after(struct process *process, sim_time delay);
 enum call_result {
     CALL_GOES_ON, /* the thread continues at once, with or without the real call */
     CALL_WAITS,   /* it waits until syscall_is_ready */
-    CALL_YIELDS,  /* it continues after the other threads that are ready */
+    CALL_YIELDS,  /* the thread continues after the other threads that are ready */
     CALL_LEAVES   /* it has ended */
 };
-/* Ends the call of a stopped thread with this result, without making it. */
+/* Ends the system call of a stopped thread with this result, without executing the call. */
 enum call_result syscall_answer(const struct thread *thread, long result);
 /* Makes the call of a stopped thread with these registers instead of its own, and returns the result. The original
  * argument registers are restored, because programs rely on that. */
@@ -139,7 +141,7 @@ bool syscall_end(struct process *process, struct thread *thread);
 /* Wakes threads that may wait for the thread `id`, which has ended. */
 void syscalls_notice_exit(struct process *process, pid_t id, pid_t group);
 
-/* Our own handle for a file that the process has open; -1: it has none with this number. */
+/* Our own handle for a file that the process has open; -1 if the process has no file with this number. */
 int file_borrow(pid_t group, int file);
 
 /* signals.c */
@@ -155,16 +157,16 @@ bool signal_is_deadly(pid_t group, int signal); /* whether the process ends if t
 
 /* timers.c */
 enum call_result timers_handle(struct process *process, const struct thread *thread);
-bool timers_end(struct process *process);                 /* fires those that are due; false: none */
-sim_time timers_next(const struct process *process);      /* when the next timer fires */
+bool timers_end(struct process *process);            /* fires the timers that are due; returns false if none was due */
+sim_time timers_next(const struct process *process); /* when the next timer fires */
 void timers_forget(struct process *process, pid_t group); /* removes the timers of a process that has ended */
 
 /* clock.c */
 bool clock_install(struct process *process, struct thread *thread, struct address_space *space);
 void clocks_set(struct process *process);   /* call it before threads run */
 void clocks_fetch(struct process *process); /* updates `moved`, if a thread has run */
-/* The value of `moved` after one more clock read. A read adds a nanosecond at first, and much more after thousands of
- * reads, so that a loop that waits for a time soon reaches it. */
+/* The value of `moved` after one more clock read. Each read adds a nanosecond at first, and much more after thousands
+ * of reads, so that a loop that polls the clock soon reaches its deadline. */
 sim_time clock_after_look(sim_time moved);
 
 /* counter.c */

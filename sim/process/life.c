@@ -88,7 +88,7 @@ static void start_process(struct life *life, const struct moment *moment) {
     plan.errors = life->errors;
     plan.monotonic = moment->monotonic;
     plan.wall = moment->wall;
-    plan.seed += moment->starts; /* each start has different random numbers */
+    plan.seed += moment->starts; /* each start of the program gets different random numbers */
     process_end(life->process);
     life->process = process_start(&plan, life->error, sizeof life->error);
 }
@@ -113,7 +113,7 @@ static void skip_output(const struct life *life) {
     }
 }
 
-/* Brings the process to this moment, unless it is already there. */
+/* Brings the process to the state that it had at this moment, unless it is already in that state. */
 static void return_to(struct life *life, const struct moment *moment) {
     if (life->owner != getpid()) {
         life->process = NULL; /* the process belongs to the simulator from which this one was forked */
@@ -202,7 +202,7 @@ void life_free(struct life *life) {
         unlink(life->errors);
         char *end = strrchr(life->folder, '/');
         *end = '\0';
-        folder_release(life->folder); /* if no other program is left */
+        folder_release(life->folder); /* removes the folder if no other program is left in it */
     }
     for (size_t i = 0; i < life->count; i++) {
         free(life->moments[i]);

@@ -17,8 +17,8 @@
 
 /* ---- Start ---- */
 
-/* Whether programs inherit this environment variable. They get what they need to find their files, and nothing that
- * differs between two runs. A command that begins with "env" can set more. */
+/* Whether programs inherit this environment variable. Programs inherit the variables that they need to find their
+ * files, but none that differ between two runs. A command that begins with "env" can set more. */
 static bool is_passed_on(const char *variable) {
     static const char *const beginnings[] = {
         "PATH=", "HOME=",   "LD_LIBRARY_PATH=", "PYTHON", "PYENV_",  "JAVA_", "GO",      "NODE_", "NVM_", "RUBY",
@@ -265,7 +265,8 @@ void process_run(struct process *process, sim_time monotonic, sim_time wall) {
     for (uint32_t i = 0; i < process->thread_count; i++) {
         const struct thread *thread = &process->threads[i];
         if (wake_time(thread) <= monotonic && thread->until - monotonic > process->moved) {
-            process->moved = thread->until - monotonic; /* its clock shows the time that it waited for */
+            /* The process's clock now shows the time that the thread waited for. */
+            process->moved = thread->until - monotonic;
         }
     }
     clocks_set(process);

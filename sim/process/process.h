@@ -15,14 +15,15 @@
 struct process;
 
 struct process_plan {
-    const char *const *command;     /* the program and its arguments; ends with NULL */
-    const char *const *environment; /* its variables, such as "LANG=C"; ends with NULL; NULL: the usual ones */
-    const char *folder;             /* the process starts there, and may write only there */
-    const char *errors;             /* file for its standard error; appended to */
-    uint64_t seed;                  /* seed of its random numbers */
-    sim_time monotonic, wall;       /* its clocks at the start */
-    uint64_t memory_bytes;          /* it is killed if it uses more */
-    uint32_t seconds;               /* processor time limit for one process_run; it is killed after that */
+    const char *const *command; /* the program and its arguments; ends with NULL */
+    /* The program's environment variables, such as "LANG=C"; ends with NULL; NULL: the usual variables. */
+    const char *const *environment;
+    const char *folder;       /* the process starts in this folder, and may write only there */
+    const char *errors;       /* file to which the process's standard error is appended */
+    uint64_t seed;            /* seed of its random numbers */
+    sim_time monotonic, wall; /* its clocks at the start */
+    uint64_t memory_bytes;    /* memory limit; the process is killed if it uses more */
+    uint32_t seconds;         /* processor time limit for one process_run; the process is killed if it uses more */
 };
 
 /* Reasons why a program may behave differently in another run: bits of process_doubts. */
@@ -42,9 +43,9 @@ void process_write(struct process *process, const char *line, size_t length);
 void process_run(struct process *process, sim_time monotonic, sim_time wall);
 /* The next line of its standard output, without its newline, valid until the next call for this process; NULL: none. */
 const char *process_read(struct process *process, size_t *length);
-/* When it next wakes without input, on its monotonic clock; SIM_NEVER: only input wakes it. */
+/* When the process next wakes without input, on its monotonic clock; SIM_NEVER: only input wakes it. */
 sim_time process_wakes_at(const struct process *process);
-/* Why the process has ended, as a sentence without its subject: "exited with status 1"; NULL: it has not. */
+/* Why the process has ended, as a sentence without its subject: "exited with status 1"; NULL: it is still running. */
 const char *process_end_reason(const struct process *process);
 /* What the process is running now, which may not be what was started: a script may have replaced itself with another
  * program. Free each text; words are separated by NUL bytes. Returns false if this cannot be determined. */

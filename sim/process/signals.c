@@ -1,5 +1,5 @@
-/* Signals between the program's own threads and processes, and those of its timers. The kernel delivers them; this file
- * finds the thread that receives a signal, and ends the call in which that thread waits. */
+/* Signals between the program's own threads and processes, and signals from its timers. The kernel delivers them; this
+ * file finds the thread that receives a signal, and ends the call in which that thread waits. */
 #define _GNU_SOURCE
 #include "sim/process/internal.h"
 

@@ -84,7 +84,7 @@ static void on_look(int number) {
     (void)number; /* it only interrupts waitpid */
 }
 
-/* While a program runs, periodically interrupts our wait for it, with a signal that nothing else uses. */
+/* While a program runs, a signal periodically interrupts our wait for the program. Nothing else uses that signal. */
 static void look(bool is_running) {
     static struct {
         pid_t owner; /* a forked process has no timer yet */
@@ -116,7 +116,7 @@ bool thread_await_stop(pid_t id, int *status) {
 /* What the kernel reports about a thread. */
 struct report {
     char state;            /* 'R' runs, 'S' sleeps, 'Z' has ended */
-    uint64_t milliseconds; /* processor time that it has used */
+    uint64_t milliseconds; /* processor time that the thread has used */
 };
 
 static struct report report_of(const struct thread *thread) {
@@ -302,7 +302,7 @@ static bool handle_stop(struct process *process, pid_t id, int status) {
     default:
         take_signal(process, thread, WSTOPSIG(status));
         if (WSTOPSIG(status) == SIGSTOP) {
-            thread->turn = process->turns++; /* moves it to the back of the queue */
+            thread->turn = process->turns++; /* moves the thread to the back of the queue */
             return false;
         }
         return true;

@@ -72,7 +72,7 @@ void wrapper_skip(struct command_line *command) {
                                                                    .memory_bytes = UINT64_C(1) << 40,
                                                                    .seconds = 60},
                                             error, sizeof error);
-    /* A program that was called by a path may use that path to find its files, so it keeps that name. */
+    /* A program that was called by a path may use that path to find its files, so the path is kept. */
     if (process != NULL && process_end_reason(process) == NULL && process_identify(process, &found) &&
         !is_shell(found.program)) {
         bool is_path = found.words[0] == '/';

@@ -23,7 +23,7 @@ HOST_DOES(cores) uint32_t host_cores(void);
 HOST_DOES(columns) uint32_t host_columns(int stream); /* terminal width; 0: not a terminal; UINT32_MAX: unknown */
 HOST_DOES(print) void host_print(int stream, const char *at, size_t bytes); /* writes to a terminal, unchanged */
 
-/* Return NUL-terminated paths; 0: there is none, or it does not fit. */
+/* These functions return NUL-terminated paths. The result is 0 if there is no path, or if it does not fit. */
 HOST_DOES(program_file) int host_program_file(char *out, size_t room);
 HOST_DOES(working_folder) int host_working_folder(char *out, size_t room);
 HOST_DOES(real_path) int host_real_path(const char *path, size_t length, char *out, size_t room);
@@ -33,14 +33,14 @@ HOST_DOES(inflate) int32_t host_inflate(const void *packed, size_t length, void 
 
 /* ---- Requests to stop ---- */
 
-HOST_DOES(watch_signals) void host_watch_signals(int is_watching); /* if not watched, they end the program */
+HOST_DOES(watch_signals) void host_watch_signals(int is_watching); /* signals that are not watched end the program */
 HOST_DOES(signal) int host_signal(void);                           /* the signal received; 0: none */
 HOST_DOES(end_by) _Noreturn void host_end_by(int signal);
 
 /* ---- Workers: threads with a copy of this module and its memory ---- */
 
-/* The copy calls work_in_copy with the same stack and job, and ends with what that returns. `untouched`: a byte for
- * each page of 64 KiB, 1 if it is zero. */
+/* The worker calls work_in_copy with the same stack and job, and exits with the result. `untouched` has one byte per 64
+ * KiB page, which is 1 if the page is all zero. */
 HOST_DOES(start_worker)
 void host_start_worker(uint32_t worker, const void *stack, const void *job, const uint8_t *untouched);
 HOST_DOES(end_worker) void host_end_worker(uint32_t worker); /* takes effect at once */

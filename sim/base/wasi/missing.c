@@ -15,7 +15,7 @@ char *realpath(const char *restrict path, char *restrict resolved) {
     return resolved != NULL ? strcpy(resolved, found) : strdup(found);
 }
 
-/* A run that never ends is left to the user, who can press Ctrl-C. */
+/* Sets no alarm. If a run never ends, the user can press Ctrl-C. */
 unsigned alarm(unsigned seconds) {
     (void)seconds;
     return 0;

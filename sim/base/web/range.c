@@ -1,6 +1,6 @@
 /* The memory of a module: 4 GiB of addresses at most. It only grows. Released ranges are kept
- * in a list, by address, and neighbours are joined. Nothing is cleared here: the code that releases a range has done
- * so. */
+ * in a list, by address, and neighbours are joined. Nothing is cleared here: the code that releases a range has already
+ * cleared it. */
 #include "sim/base/web/range.h"
 
 #include "sim/base/range.h"
@@ -18,7 +18,7 @@ struct gap {
 };
 static struct gap gaps[MOST_GAPS];
 static uint32_t gap_count;
-static uint32_t share = 128;           /* what others have, divided by this, fits into a page with some runs */
+static uint32_t share = 128;           /* divisor for the sizes of ranges, so that several runs fit into a web page */
 static uint8_t untouched[RANGE_PAGES]; /* one per page: 1 if it was never handed out, or was cleared since */
 
 const uint8_t *range_untouched(void) {
@@ -47,7 +47,7 @@ static void remove_gap(uint32_t index) {
     memmove(&gaps[index], &gaps[index + 1], (gap_count - index) * sizeof *gaps);
 }
 
-/* The smallest gap of at least that size, so that large ones stay; MOST_GAPS: there is none. */
+/* Finds the smallest gap of at least `bytes`, so that large gaps stay whole. Returns MOST_GAPS if there is none. */
 static uint32_t find_gap(size_t bytes) {
     uint32_t best = MOST_GAPS;
     for (uint32_t i = 0; i < gap_count; i++) {

@@ -6,11 +6,12 @@
 
 enum { RANGE_PAGES = 1 << 16 }; /* pages of 64 KiB that a module can have */
 
-/* 1 for each page that is still zero, so that a copy of the module can leave it out; the others may be zero, too. */
+/* Returns one byte per page. 1 means that the page is still zero, so a copy of the module can leave it out. Other pages
+ * may be zero, too. */
 const uint8_t *range_untouched(void);
 
-/* Call it before anything is reserved. A web page holds several runs, but a command holds only one, which can therefore
- * be larger. */
+/* Call it before anything is reserved. A web page holds several runs, but a command holds only one. That run can
+ * therefore be larger. */
 void range_expect_one_run(void);
 
 #endif

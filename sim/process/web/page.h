@@ -12,13 +12,14 @@
 #define PAGE_RUNS(name)
 #endif
 
-/* 0: the page has no program. `folder`: where its files are, which also names its node; `errors`: a file. */
+/* Returns 0 if the page has no program. `folder` holds the program's files, and also identifies its node. `errors` is
+ * the file for its standard error. */
 PAGE_RUNS(start)
 uint32_t page_program_start(const char *folder, size_t folder_length, const char *errors, size_t errors_length,
                             uint32_t seed);
 PAGE_RUNS(end) void page_program_end(uint32_t program);
 
-/* Passes a line to its standard input, when it runs next. */
+/* Passes a line to the program's standard input. The program gets the line when it next runs. */
 PAGE_RUNS(write) void page_program_write(uint32_t program, const char *line, size_t length);
 /* Runs the program; the first call starts it. Returns the number of bytes that it has written, which `read` copies.
  * `wall` counts from the start of a run. */
@@ -26,7 +27,7 @@ PAGE_RUNS(run) size_t page_program_run(uint32_t program, double monotonic, doubl
 PAGE_RUNS(read) void page_program_read(uint32_t program, char *out);
 
 PAGE_RUNS(wakes_at) double page_program_wakes_at(uint32_t program); /* negative: only input wakes it */
-/* The length of the sentence that says why it has ended; 0: it has not. */
+/* The length of the sentence that says why the program has ended; 0: it is still running. */
 PAGE_RUNS(end_reason) size_t page_program_end_reason(uint32_t program, char *out, size_t room);
 
 PAGE_RUNS(remove_folder) void page_program_remove_folder(const char *path, size_t length);

@@ -1,5 +1,5 @@
-/* Programs in a web page are JavaScript. The page's worker calls them, and answers what they ask of Node.js: the time,
- * timers, random numbers and files are those of the simulation. All nodes run the program that the page holds, whatever
+/* Programs in a web page are JavaScript. The page's worker runs them, and handles their calls to Node.js. The time,
+ * timers, random numbers and files come from the simulation. All nodes run the program that the page holds, whatever
  * the command. */
 #include "sim/process/process.h"
 
@@ -12,9 +12,9 @@
 
 struct process {
     uint32_t number;  /* the page's */
-    struct text said; /* what it wrote, from `said_at` on */
+    struct text said; /* the program's unread output, from `said_at` on */
     size_t said_at;
-    char reason[400]; /* why it ended; "": it has not */
+    char reason[400]; /* why the program ended; "": it is still running */
 };
 
 struct process *process_start(const struct process_plan *plan, char *error, size_t size) {
