@@ -218,7 +218,7 @@ static bool is_late(const struct calls *calls, const struct call *call) {
     return call->has_deadline && call->deadline.deadline <= world_now(calls->world);
 }
 
-/* Ends an attempt: the breaker records the outcome, and the call that has waited longest gets its connection. */
+/* Ends an attempt: the breaker records the outcome, and the connection passes to the call that has waited longest. */
 static void end_try(struct calls *calls, struct call *call, bool has_failed) {
     struct limits *limits = call->caller->limits;
     const struct call_policy *policy = call->caller->policy;
@@ -279,8 +279,9 @@ bool call_is_overtaken(const struct call *call, sim_time since) {
     return call->state == CALL_ASKING && route_has_succeeded(&call->caller->route, call->asked, changes(call), since);
 }
 
-/* Whether a missing reply counts against the node: there was time for a reply, and in the second half of that time the
- * node served no other call. A node that crashed soon after the request may have served others right before. */
+/* Whether a missing reply counts against the node. It does if the node had time to reply, and served no other call in
+ * the second half of that time. The first half is ignored: the node may have served other calls just before it
+ * crashed. */
 static bool discredits(const struct calls *calls, const struct call *call) {
     sim_time waited = world_now(calls->world) - call->sent;
     return waited >= call->caller->route.fastest && !call_is_overtaken(call, call->sent + waited / 2);

@@ -30,7 +30,7 @@ struct call_owner {
 struct caller {
     const struct call_owner *owner;
     const struct call_policy *policy;
-    struct limits *limits; /* the owner decides which callers share them */
+    struct limits *limits; /* the owner decides which callers share these limits */
     struct route route;
     node_id endpoint;
     uint32_t oldest_named; /* first open call with `is_named`, by slot; UINT32_MAX: none */
@@ -46,13 +46,14 @@ enum call_state {
     CALL_FREE,
     CALL_PLANNED, /* begins later */
     CALL_QUEUED,  /* waits for a connection */
-    CALL_REFUSED, /* rejected by an open breaker: ends at once */
+    CALL_REFUSED, /* an open breaker rejected the call, which ends at once */
     CALL_ASKING,
     CALL_WAITING /* waits for a backoff to end */
 };
 
 struct call {
-    /* The attempt's timer: for its timeout, a hedge, the end of a backoff, or the start of a planned call. */
+    /* `attempt` fires at the attempt's timeout, at a hedge, at the end of a backoff, or at the start of a planned
+     * call. */
     struct timer deadline, attempt;
     struct caller *caller;
     struct request request; /* without `from` and `call`, which each attempt fills in */
@@ -61,7 +62,8 @@ struct call {
     uint32_t tries, hops;   /* attempts that count against retries.attempts; redirects followed in this attempt */
     uint32_t attempts;      /* requests sent */
     enum call_state state;
-    bool is_named; /* true: identified by its caller's session; false: by the request on whose behalf it was made */
+    /* True: the call is identified by its caller's session; false: by the request on whose behalf it was made. */
+    bool is_named;
     bool may_be_done, is_probe, is_hedged, has_deadline;
     bool is_disconnected;        /* the last reply came from a machine whose process is down */
     node_id failed;              /* the first node that refused or did not reply; NODE_NONE: none */
@@ -76,7 +78,7 @@ struct call {
 struct calls;
 
 struct calls *calls_new(struct cluster *cluster);
-void calls_change(struct calls *calls); /* after a change of the cluster's configuration */
+void calls_change(struct calls *calls); /* call it after the cluster's configuration has changed */
 struct cluster *calls_cluster(const struct calls *calls);
 uint32_t calls_count(const struct calls *calls);                 /* number of slots, free ones included */
 struct call *calls_at(const struct calls *calls, uint32_t slot); /* its address never changes */
@@ -108,7 +110,8 @@ void call_answered(struct calls *calls, node_id endpoint, const struct reply *re
  * changes data, only calls that change data count. */
 bool call_is_overtaken(const struct call *call, sim_time since);
 
-/* Hash the state that matters: of one call, and of a caller with its open calls and its route. */
+/* These functions hash the state that can still affect the run: call_digest for one call, and caller_digest for a
+ * caller with its open calls and its route. */
 uint64_t call_digest(const struct call *call);
 uint64_t caller_digest(const struct calls *calls, const struct caller *caller);
 

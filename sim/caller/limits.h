@@ -1,5 +1,5 @@
-/* Limits that all calls of one caller share: a retry budget, a circuit breaker and a connection pool. The caller is a
- * workload's clients together, or a node that calls one dependency. */
+/* Limits that all calls of one caller share: a retry budget, a circuit breaker and a connection pool. Here a caller is
+ * either all clients of a workload, or one node that calls one dependency. */
 #ifndef SIM_CALLER_LIMITS_H
 #define SIM_CALLER_LIMITS_H
 
@@ -20,7 +20,7 @@ struct limits {
     uint32_t first_waiting, last_waiting; /* queue of calls that wait for a connection, by slot; UINT32_MAX: none */
 };
 
-/* `limits` must be all zero, or previously initialised; in that case it is reset. */
+/* `limits` must be all zero or already initialised. If it is already initialised, this resets it. */
 void limits_init(struct limits *limits, struct arena *arena, const struct call_policy *policy);
 
 void limits_note_call(struct limits *limits, const struct call_policy *policy);  /* counts a first attempt */

@@ -23,13 +23,14 @@ struct user {
     struct limits limits;
     struct node_call_counts counts;
     struct call_index index;
-    uint64_t session, sequence; /* identify calls for the node's own work, since its last start */
+    /* These identify the calls that the node has made for its own work since it last started. */
+    uint64_t session, sequence;
 };
 
 struct node_calls {
     struct calls *calls;
     struct call_owner owner;
-    struct user **users; /* by node, one for each dependency; NULL: it has none */
+    struct user **users; /* by node: an array with one element per dependency; NULL: the node has no dependencies */
     uint32_t serial;
 };
 
@@ -55,7 +56,7 @@ static void init_user(struct node_calls *node_calls, node_id node, uint32_t use)
         return;
     }
     limits_init(&user->limits, world_state(cluster_world(cluster)), config->policy);
-    /* Kept, so that a restart does not repeat the same draws. */
+    /* The draw counters are kept, so that a restart does not repeat the same draws. */
     uint64_t draws[2] = {user->caller.route_draws, user->caller.backoffs};
     user->caller = (struct caller){.owner = &node_calls->owner, .limits = &user->limits};
     caller_init(&user->caller, cluster, config->policy, config->system, node, node - system->first_node);

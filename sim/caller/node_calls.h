@@ -4,13 +4,13 @@
 
 #include "sim/caller/caller.h"
 
-/* Calls from the nodes of one system to another, since the start. Only `open` counts calls that have not ended. */
+/* Calls from the nodes of one system to another, since the start. Calls that have not ended count only in `open`. */
 struct node_call_counts {
     uint64_t calls, attempts;
     uint64_t changes;         /* calls that change data */
     uint64_t failed, unknown; /* the other calls succeeded, or were dropped */
     uint64_t unasked;         /* failed calls that sent no request: the breaker was open, or no connection was free */
-    uint64_t open;            /* calls that have not ended; not included in the others */
+    uint64_t open;            /* calls that have not ended; the other counters exclude them */
 };
 struct node_call_counts node_calls_counts(const struct cluster *cluster, uint32_t system, uint32_t use);
 

@@ -1,5 +1,5 @@
-/* How a caller retries and limits its calls: the same for clients and for nodes with dependencies. Filled by the
- * scenario reader, read-only during a run. */
+/* How a caller retries and limits its calls. Clients and nodes with dependencies use the same policy type. The scenario
+ * reader fills it in, and it is read-only during a run. */
 #ifndef SIM_CALLER_POLICY_H
 #define SIM_CALLER_POLICY_H
 
@@ -12,7 +12,7 @@ struct retries_config {
     uint32_t attempts;   /* in total; 1: no retry */
     struct dist backoff; /* wait before the second attempt */
     double multiplier;   /* factor on the backoff for each further attempt */
-    bool full_jitter;    /* the wait is uniform in 0..backoff, else the backoff itself */
+    bool full_jitter;    /* true: the wait is uniform in 0..backoff; false: it equals the backoff */
     double budget;       /* long-run limit on retries, as a share of first attempts (token bucket of 10); 0: no limit */
     sim_time timeout;    /* how long an attempt waits for a reply; SIM_NEVER: until the deadline */
 };
@@ -27,7 +27,8 @@ struct breaker_config {
 
 struct call_policy {
     enum route_kind route;
-    /* Time from the start of the call; SIM_NEVER: a node uses only the deadline of the request that it is serving. */
+    /* Time limit for the whole call, from its start. With SIM_NEVER, a node uses only the deadline of the request that
+     * it is serving. */
     sim_time deadline;
     struct retries_config retries;
     sim_time hedge; /* how long to wait for a reply before also calling a second node; 0: never */

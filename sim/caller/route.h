@@ -12,11 +12,12 @@ struct route {
     uint32_t count;
     node_id preferred; /* the presumed leader, the nearest node, or the caller's sticky node */
     uint32_t turn;     /* round-robin position */
-    node_id *servers;  /* for "key", by node: the node believed to serve its keys; NULL: each serves its own */
-    sim_time fastest;  /* shortest round trip of a successful request so far; 0: none yet */
+    /* For the route "key", by node: the node believed to serve that node's keys; NULL: each node serves its own. */
+    node_id *servers;
+    sim_time fastest; /* shortest round trip of a successful request so far; 0: none yet */
     struct last_success {
         sim_time change, any;
-    } * successes; /* by node, while several calls are open; NULL: none so far */
+    } * successes; /* successes by node, recorded while several calls are open; NULL: none so far */
 };
 
 /* A route from `endpoint` to a system. `index` is the caller's number. Initially the route prefers the node with that
@@ -24,9 +25,10 @@ struct route {
 void route_init(struct route *route, const struct cluster *cluster, enum route_kind kind, uint32_t system,
                 node_id endpoint, uint32_t index);
 
-node_id route_first(struct route *route, uint64_t key, struct draw *draw); /* for a new operation on that key */
-node_id route_again(const struct route *route, node_id asked);             /* for a retry after `asked` */
-node_id route_redirect(struct route *route, node_id asked, node_id hint);  /* after a redirect */
+/* The first node to call for a new operation on this key. */
+node_id route_first(struct route *route, uint64_t key, struct draw *draw);
+node_id route_again(const struct route *route, node_id asked);            /* for a retry after `asked` */
+node_id route_redirect(struct route *route, node_id asked, node_id hint); /* after a redirect */
 /* `key`: the operation's key. The arena holds what a route by "key" learns. */
 void route_served(struct route *route, struct arena *arena, uint64_t key, node_id by);
 void route_unanswered(struct route *route, struct arena *arena, uint64_t key, node_id asked);

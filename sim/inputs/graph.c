@@ -19,7 +19,7 @@ struct graph {
     const struct graph_config *config;
     uint32_t users;
     struct side followers, followees;
-    uint32_t *given; /* by user: their number in the given edges; NULL: the graph is generated */
+    uint32_t *given; /* by user: the user's number in the given edges; NULL: the graph is generated */
 };
 
 /* ---- Reading ---- */

@@ -9,9 +9,9 @@ enum { GRAPH_MOST_USERS = 1 << 26 };
 
 /* The distribution of the number of followers. */
 enum graph_law {
-    GRAPH_POWER,    /* the probability of k followers is proportional to k^-exponent, from `least` to `most` */
-    GRAPH_LOGNORMAL /* around `median`, with the standard deviation `sigma` of the logarithm; limited to `least` and
-                       `most` */
+    GRAPH_POWER, /* the probability of k followers is proportional to k^-exponent, from `least` to `most` */
+    /* Log-normal around `median`, limited to `least`..`most`; `sigma` is the standard deviation of the logarithm. */
+    GRAPH_LOGNORMAL
 };
 
 struct graph_edge {
@@ -29,7 +29,7 @@ struct graph_config {
     uint64_t seed; /* the graph's own seed, so that all seeds of a sweep have the same graph */
 
     const struct graph_edge *edges; /* the given edges; NULL: the graph is generated */
-    uint64_t edge_count, left_out;  /* edges left out: duplicates and self-loops */
+    uint64_t edge_count, left_out;  /* left_out counts the duplicates and self-loops that were dropped */
     const char *file;               /* the file with the edges; NULL: none */
     const char *const *names;       /* names of the users in the edges; NULL: their numbers */
     struct graph **built;           /* shared by all copies of the configuration */

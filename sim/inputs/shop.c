@@ -29,7 +29,8 @@ int64_t shop_price(uint64_t product) {
     return 100 + (int64_t)(drawn(OF_PRICES, product, 0) % 10000);
 }
 
-/* Combines the post's position among those of the author, random bits, and the author, so that no two are equal. */
+/* Combines the post's position among the author's posts, random bits, and the author, so that no two posts are
+ * equal. */
 int64_t shop_post(uint64_t user, uint32_t number) {
     uint64_t turn = SHOP_POSTS - number;
     return (int64_t)((turn << 24 | drawn(OF_POSTS, user, number) >> 40) << 27 | user);

@@ -1,12 +1,12 @@
 /* The history as checkers need it, with changes that no client made. A key with a lifetime expires at some time after
- * that lifetime. To a checker that is one more operation, by a client of its own, which may or may not have happened.
- * This operation has no sequence number. A compare-and-set that was refused because of the key's version says nothing
- * about the key's value. */
+ * that lifetime. A checker sees the expiry as an extra operation by a separate client, which may or may not have
+ * happened. This operation has no sequence number. A compare-and-set that was refused because of the key's version says
+ * nothing about the key's value. */
 #include "sim/load/internal.h"
 
 #include <stdlib.h>
 
-/* A value, and the earliest time at which its key may have lost it. */
+/* A value, and the earliest time at which it may have expired. */
 struct lease {
     uint64_t key;
     int64_t value;
@@ -41,8 +41,8 @@ static int compare(int64_t a, int64_t b) {
     return (a > b) - (a < b);
 }
 
-/* Orders leases so that, among those with the same value, the relevant one comes first: the last certain one, or else
- * the earliest. */
+/* Orders leases so that, among those with the same value, the relevant lease comes first. That is the last lease that
+ * certainly began or, if there is none, the earliest lease. */
 static int compare_leases(const void *left, const void *right) {
     const struct lease *a = left, *b = right;
     int order = compare((int64_t)a->key, (int64_t)b->key);

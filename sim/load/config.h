@@ -1,4 +1,4 @@
-/* What the clients do: filled by the scenario reader, read-only during a run. */
+/* What the clients do. The scenario reader fills this in, and it is read-only during a run. */
 #ifndef SIM_LOAD_CONFIG_H
 #define SIM_LOAD_CONFIG_H
 
@@ -11,7 +11,7 @@ enum acknowledge {
     ACKNOWLEDGE_AFTER_WORK,
     ACKNOWLEDGE_BEFORE_WORK,
     ACKNOWLEDGE_NEVER,
-    ACKNOWLEDGE_WITH_OUTCOME /* in one transaction with the outcomes of the messages */
+    ACKNOWLEDGE_WITH_OUTCOME /* acknowledges messages in the same transaction that sends their outcomes */
 };
 
 /* Consumers of the messages that a workload's clients send (consume.c). */
@@ -23,7 +23,7 @@ struct consumers_config {
     struct dist work;       /* time to process a message */
     struct dist lives;      /* time until a consumer crashes; the constant 0: never */
     sim_time absence;       /* time that a consumer is down after a crash */
-    uint64_t outcome_topic; /* where consumers send the outcome of each message; 0: nowhere */
+    uint64_t outcome_topic; /* topic to which consumers send the outcome of each message; 0: they send no outcomes */
 };
 
 enum arrivals_kind { ARRIVALS_POISSON, ARRIVALS_UNIFORM, ARRIVALS_CLOSED, ARRIVALS_TRACE };
@@ -45,10 +45,12 @@ struct keys_config {
 
 /* What users of a feed do (feed.c). Counters and sets also use the quiet period. */
 struct feed_config {
-    struct keys_config posters; /* users who post; the workload's `keys` are the users of all other operations */
-    uint32_t page;              /* posts per page */
-    double judged;              /* share of the loaded pages that are kept for checkers */
-    uint32_t audited; /* users whose pages are loaded once more at the end, after a quiet period, and checked */
+    /* Distribution of the users who post; for all other operations, users come from the workload's `keys`. */
+    struct keys_config posters;
+    uint32_t page; /* posts per page */
+    double judged; /* share of the loaded pages that are kept for checkers */
+    /* Number of users whose pages are loaded and checked once more at the end, after a quiet period. */
+    uint32_t audited;
     sim_time settles; /* length of that quiet period */
 };
 
@@ -76,8 +78,8 @@ struct workload_config {
     const uint32_t *client_regions; /* by client, then by consumer; NULL or CONFIG_NO_REGION: none */
 
     enum arrivals_kind arrivals;
-    double rate;           /* per second, for the whole workload; unused if closed */
-    struct dist think;     /* closed: time that each client waits between a reply and its next operation */
+    double rate;       /* operations per second for the whole workload; unused in a closed workload */
+    struct dist think; /* in a closed workload: time that each client waits between a reply and its next operation */
     const sim_time *trace; /* arrival times, ascending */
     uint32_t trace_count;
     const struct ramp_point *ramp;
@@ -86,15 +88,16 @@ struct workload_config {
     uint32_t besides_count;
     sim_time from, until; /* operations are invoked in from <= t < until */
 
-    double mix[OPERATION_COUNT]; /* probabilities, sum 1; for transactions: those of their parts */
-    double deletions;            /* share of all operations; included in the share of writes */
+    /* Probability of each operation kind, summing to 1; for transactions, they apply to the parts. */
+    double mix[OPERATION_COUNT];
+    double deletions;            /* deletions as a share of all operations; included in the share of writes */
     double insertions, renewals; /* shares of all operations; included in the share of compare-and-sets */
     uint32_t parts;              /* maximum parts of a transaction; for message workloads, 0 means no transactions */
     uint32_t least_parts;        /* minimum parts of a transaction without messages */
     bool has_distinct_keys;      /* no key occurs twice in a transaction */
     bool has_lasting_keys;       /* keys are not replaced after a number of changes */
     int32_t compare;             /* enum compared_by */
-    sim_time lifetime;           /* how long a written value lasts; 0: forever */
+    sim_time lifetime;           /* lifetime of a written value; 0: unlimited */
     bool read_modify_write;      /* YCSB F: a write is a read, then a cas of what was read */
     double negative;             /* share of the additions to counters that are negative */
     struct keys_config keys;
@@ -120,8 +123,8 @@ static inline bool workload_has_transactions(const struct workload_config *workl
     return workload_kinds[workload->kind].family == FAMILY_TRANSACTIONS;
 }
 
-/* How long an order may still be in flight. A node that finishes orders which another node began waits this long
- * first. */
+/* How long an order may still be in flight. A node waits this long before it finishes an order that another node
+ * began. */
 #define ORDERS_PATIENCE (10 * SIM_SECOND)
 
 /* When clients stop by default. */
@@ -134,7 +137,7 @@ static inline uint32_t workload_endpoints(const struct workload_config *workload
 struct phase_config {
     const char *name;
     sim_time at, length;
-    double rate; /* factor on the arrivals while the phase lasts; 1: the phase is only a window */
+    double rate; /* factor on the arrival rate during the phase; with 1, the phase only defines a window for metrics */
 };
 
 #endif

@@ -1,6 +1,6 @@
 /* Consumers of queues and topics. A consumer waits for messages, works on each, and acknowledges them before or after
- * the work. In the history, each message that it receives is an operation of its own (OP_HANDLE), from its arrival
- * until the work on it ends.
+ * the work. In the history, each message that it receives is a separate operation (OP_HANDLE), which lasts from the
+ * message's arrival until the work ends.
  *
  * A consumer may send an outcome for each message. Then the work ends when the outcome is acknowledged, or is committed
  * together with the acknowledgement of the message. A consumer that crashes loses its state, and restarts with a new
@@ -11,18 +11,18 @@
 
 struct consumer {
     struct timer crash;
-    uint64_t key, draws; /* key and counter of its random draws */
+    uint64_t key, draws; /* key and counter of the consumer's random draws */
     int64_t group;
-    int64_t messages; /* the batch: parts that it received and has not finished; 0: none */
+    int64_t messages; /* the current batch: the parts that the consumer has received and not finished; 0: none */
     uint32_t count;   /* messages in the batch */
     uint32_t at;      /* index of the current message */
     uint32_t first;   /* index in the history of the first message's operation; the others follow */
     uint32_t lives;   /* number of crashes so far */
     bool is_away;     /* down after a crash */
     bool is_working;
-    bool is_told;     /* it has sent the acknowledgement of the batch */
+    bool is_told;     /* the consumer has sent the acknowledgement of the batch */
     uint32_t sending; /* outcomes in flight */
-    uint64_t token;   /* its session token before it received the batch */
+    uint64_t token;   /* the consumer's session token from before it received the batch */
 };
 
 static const struct consumers_config *config_of(const struct load *load, uint32_t client) {
@@ -89,8 +89,8 @@ void load_consumer_start(struct load *load, uint32_t client) {
     arrange(load, client, from);
 }
 
-/* Ends an unfinished batch. If work was in progress, or its outcome was in flight, it is unknown whether it took
- * effect; the other messages were not handled. If outcomes are committed with the acknowledgement, all messages share
+/* Ends an unfinished batch. If work was in progress, or its outcome was in flight, that work may or may not have taken
+ * effect. The other messages were not handled. If outcomes are committed with the acknowledgement, all messages share
  * one result: unknown or not handled. */
 static void drop(struct load *load, uint32_t client) {
     struct consumer *consumer = load->clients[client].consumer;
@@ -190,7 +190,7 @@ static void finish_work(struct load *load, uint32_t client, uint32_t number) {
     world_fold(load->world, hash_add(client, (uint64_t)work->value));
 }
 
-/* Sends the outcome with the value of its message as key, so that a reader can match the two. */
+/* Sends the outcome of a message. The outcome's key is the message's value, so that a reader can match the two. */
 static void send_outcome(struct load *load, uint32_t client, uint32_t number) {
     struct consumer *consumer = load->clients[client].consumer;
     struct plan plan = {.kind = OP_SEND,
@@ -286,11 +286,13 @@ void load_consumer_answered(struct load *load, uint32_t client, uint32_t index) 
         } else {
             work(load, client);
         }
-    } else { /* after a rejection or an empty reply it waits briefly, or it would poll forever at one instant */
+    } else {
+        /* After a rejection or an empty reply the consumer waits briefly, or it would poll forever at one instant. */
         for (uint32_t i = 0; i < consumer->count && operation.kind == OP_TRANSACTION && is_good; i++) {
             finish_work(load, client, i);
         }
-        if (operation.kind == OP_TRANSACTION && !is_good) { /* with its old token, it gets the same messages again */
+        /* With its old token, the consumer gets the same messages again. */
+        if (operation.kind == OP_TRANSACTION && !is_good) {
             load->clients[client].caller.token = consumer->token;
         }
         consumer->is_told = consumer->is_told && operation.outcome == OUTCOME_INFO;

@@ -13,8 +13,8 @@ struct feed {
         uint64_t author;
         int64_t value, number;
     } posts[KNOWN_POSTS];
-    uint32_t post_count; /* posts so far; `posts` holds the last ones */
-    uint64_t key, draws; /* key and counter of its random draws */
+    uint32_t post_count; /* number of posts so far; `posts` holds the most recent ones */
+    uint64_t key, draws; /* key and counter of the feed's random draws */
 };
 
 void load_feed_init(struct load *load, uint32_t workload) {
@@ -91,7 +91,7 @@ void load_feed_succeeded(struct load *load, const struct client *client, struct 
         struct feed *feed = load->states[client->workload].feed;
         feed->posts[feed->post_count++ % KNOWN_POSTS] =
             (struct known_post){operation->key, operation->value, operation->result};
-    } else if (operation->kind == OP_LOAD && operation->sequence > 0) { /* otherwise it is not in the history */
+    } else if (operation->kind == OP_LOAD && operation->sequence > 0) { /* other page loads are not in the history */
         uint32_t count = 0;
         const struct operation_part *parts = cluster_parts(load->cluster, operation->result, &count);
         bool is_lost = operation->result != 0 && count == 0; /* the reply arrived after its parts had expired */

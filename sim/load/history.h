@@ -10,13 +10,13 @@
 enum outcome {
     OUTCOME_OK,   /* done, with a result */
     OUTCOME_FAIL, /* certainly did not happen */
-    OUTCOME_INFO  /* may or may not have happened, at any time after the invocation */
+    OUTCOME_INFO  /* the operation may or may not have happened, at any time after its invocation */
 };
 
 /* What the history records about a page that a user loaded. Final reads of counters and sets have PAGE_AUDITED, too. */
 enum page_fate {
-    PAGE_DROPPED, /* its contents are unknown: `result` is 0 */
-    PAGE_KEPT,    /* `result` holds its parts for the rest of the run */
+    PAGE_DROPPED, /* the page's contents are unknown: `result` is 0 */
+    PAGE_KEPT,    /* `result` refers to the page's parts for the rest of the run */
     PAGE_AUDITED  /* like PAGE_KEPT, for a page loaded after the quiet period */
 };
 
@@ -24,13 +24,14 @@ struct operation {
     sim_time invoked;
     sim_time completed; /* for OUTCOME_INFO: the deadline if the operation timed out, or SIM_NEVER if it never ended */
     uint64_t key;
-    int64_t value;    /* argument of write, increment, append; new value of cas; parts of a transaction */
+    /* The argument of a write, increment or append; the new value of a cas; the parts of a transaction. */
+    int64_t value;
     int64_t expected; /* for cas */
     int64_t result; /* result of an OK operation, as spacelike.h defines it for each kind; for OP_HANDLE: the partition
                        or queue of the message */
     uint32_t process;  /* the client; one client may have several operations open */
     uint32_t sequence; /* number within the client's session, from 1 */
-    node_id served_by; /* node whose reply completed it, or NODE_NONE */
+    node_id served_by; /* node whose reply completed the operation, or NODE_NONE */
     uint8_t kind;      /* enum operation_kind */
     uint8_t outcome;   /* enum outcome */
     uint16_t attempts; /* requests sent, redirects included; 65535: that many or more */

@@ -18,9 +18,9 @@ struct plan {
     int64_t expected; /* for a cas */
     /* For a staleness workload: index in `after`, from 1; a write holds the index for the read that follows. */
     uint16_t offset;
-    bool is_half;     /* a read that a cas will follow */
+    bool is_half;     /* a read that will be followed by a cas */
     bool deletes;     /* a write of the value 0 */
-    bool renews;      /* a cas to the value that it expects */
+    bool renews;      /* a cas that writes the same value that it expects */
     uint32_t version; /* the version that a cas expects, if it compares versions; else 0 */
     /* The parts of a transaction or of an acknowledgement; for a receive: the maximum number of messages; for an order:
      * its amount. */
@@ -96,7 +96,7 @@ enum operation_kind load_choose_kind(const struct workload_config *workload, str
 uint64_t load_draw_key(struct load *load, const struct client *client, struct draw *draw, bool is_insert);
 /* Remembers the value and version that the client saw for a key. */
 void load_remember(struct client *client, const struct operation *operation, uint32_t version);
-/* Planners for the rows in workload_kind.c. */
+/* Functions that plan operations; the rows in workload_kind.c refer to them. */
 void load_plan_on_keys(struct load *load, struct client *client, struct draw *draw, struct plan *plan); /* by the mix */
 void load_plan_request(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
 void load_plan_counted(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
@@ -134,7 +134,8 @@ void load_end_messages(struct load *load, uint32_t transaction);
 void load_feed_init(struct load *load, uint32_t workload);
 void load_feed_start(struct load *load, uint32_t workload); /* plans the audit */
 void load_feed_plan(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
-/* Whether the history keeps an operation. It keeps a sample of the loads, each of which represents several. */
+/* Whether the history keeps an operation. It keeps only a sample of the page loads, and each kept load represents
+ * several. */
 bool load_feed_keeps(struct load *load, const struct client *client, struct operation *operation);
 void load_feed_succeeded(struct load *load, const struct client *client, struct operation *operation);
 

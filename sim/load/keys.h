@@ -5,7 +5,7 @@
 #include "sim/base/draw.h"
 #include "sim/load/config.h"
 
-/* Chooses keys: prepared once, it then returns a key for each draw. */
+/* A key chooser. It is prepared once, and then returns a key for each draw. */
 struct keys {
     const struct keys_config *config;
     double zipf_low, zipf_high, zipf_squeeze; /* constants for the rejection-inversion */

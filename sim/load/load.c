@@ -28,7 +28,7 @@ static void arrange_next(struct load *load, uint32_t index, sim_time before) {
     }
 }
 
-enum { IS_BESIDES = 1 }; /* flag of an event: an additional arrival, which does not schedule the next one */
+enum { IS_BESIDES = 1 }; /* event flag: this is an additional arrival, which does not schedule the next one */
 
 static void on_arrival(void *context, const struct event *event) {
     struct load *load = context;
@@ -208,7 +208,7 @@ static bool arrives_alike(const struct workload_config *a, const struct workload
     return is_same;
 }
 
-/* Schedules the next arrival by the new configuration. */
+/* Schedules the next arrival according to the new configuration. */
 static void reschedule(struct load *load, uint32_t index) {
     struct client *client = &load->clients[index];
     const struct workload_config *workload = load_workload_of(load, client);

@@ -13,7 +13,7 @@ struct load_config {
     uint32_t workload_count;
     const struct phase_config *phases;
     uint32_t phase_count;
-    sim_time duration; /* no operation is invoked at or after it */
+    sim_time duration; /* no operation is invoked at or after this time */
 };
 
 struct load *load_new(struct calls *calls, const struct load_config *config);
@@ -51,14 +51,15 @@ sim_time load_settles(const struct workload_config *workload, sim_time duration)
 /* The session of a client's requests. A consumer gets a new one after each crash. */
 uint64_t load_session_of(const struct load *load, uint32_t client);
 
-/* The number of open client operations. Also counts each in `asked`, under the node that got its last request. */
+/* The number of open client operations. Also counts each operation in `asked`, at the index of the node that received
+ * its latest request. */
 uint32_t load_under_way(const struct load *load, uint32_t *asked);
 
 /* For exploring every order of events: a hash of what clients are waiting for. If they may begin more operations, the
  * hash also covers their past requests and replies. */
 uint64_t load_digest(const struct load *load, bool may_begin);
 
-/* The time that a consumer was down after a crash. */
+/* A period in which a consumer was down after a crash. */
 struct absence {
     sim_time from, until;
     node_id consumer; /* endpoint */

@@ -60,7 +60,7 @@ static uint32_t value_bytes(const struct workload_config *workload, const struct
     return bytes < UINT32_MAX ? (uint32_t)bytes : UINT32_MAX;
 }
 
-/* Marks the index of an operation that the history does not keep; such an index only tells calls apart. */
+/* Marks the index of an operation that the history does not keep; such an index only serves to distinguish calls. */
 enum { UNWRITTEN = 1u << 31 };
 
 static uint32_t write_down(struct load *load, uint32_t client, struct operation operation) {

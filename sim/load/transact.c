@@ -1,6 +1,6 @@
-/* Transactions. Some read lists and append to them. This is the workload with which Elle finds the most anomalies
- * (Kingsbury and Alvaro, VLDB 2020), because a list shows the order of all appends before the read. Others read and
- * write rows, and scan ranges of them, so that rows may appear during a scan. Still others send messages. */
+/* Transactions. Some read lists and append to them. Elle finds the most anomalies with this workload (Kingsbury and
+ * Alvaro, VLDB 2020), because a list shows the order of all appends before the read. Others read and write rows, and
+ * scan ranges of them, so that rows may appear during a scan. Still others send messages. */
 #include "sim/load/internal.h"
 
 /* After MOST_APPENDS appends to a list, a new key replaces it, because each read returns the whole list. All rows are

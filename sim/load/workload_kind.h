@@ -47,10 +47,10 @@ struct workload_description {
     const char *meaning; /* description for the schema, which groups adjacent kinds with the same description */
 
     /* The scenario's fields. */
-    const char *const *fields; /* scenario keys that are allowed only for the kinds that list them; ends with NULL */
-    uint32_t operations;       /* operations that "mix" may contain: bit 1 << kind for each */
+    const char *const *fields;            /* keys allowed only for the kinds that list them; ends with NULL */
+    uint32_t operations;                  /* operations that "mix" may contain: bit 1 << kind for each */
     struct operation_share mix[MIX_MOST]; /* default mix; ends with a share of 0 */
-    const char *fixed_mix;                /* why the scenario may not set a mix; NULL: it may */
+    const char *fixed_mix;                /* the reason why the scenario must not set a mix; NULL: a mix is allowed */
     uint32_t needs;                       /* operations that the system must support, whatever the mix */
     uint32_t keys;                        /* default number of keys */
     bool has_users;                       /* keys are users, and the scenario says who follows whom */
@@ -58,13 +58,13 @@ struct workload_description {
 
     /* Selects the checks and metrics that apply, in addition to those for all families. */
     enum operation_family family;
-    bool is_apart;     /* no other workload reads or changes what it writes */
-    bool has_own_data; /* only workloads of the same kind read or change what it writes */
+    bool is_apart;     /* no other workload reads or changes this workload's data */
+    bool has_own_data; /* only workloads of the same kind read or change this workload's data */
 
-    /* The behaviour of its clients. All but `plan` may be NULL. */
+    /* These functions define how the kind's clients behave. All except `plan` may be NULL. */
     void (*plan)(struct load *load, struct client *client, struct draw *draw, struct plan *plan); /* `plan` is zeroed */
     /* Plans the operation that follows `done`, which succeeded; false: none follows. `plan` already has the key.
-     * `*wait`, initially 0, is the time until then. */
+     * `*wait`, initially 0, is the delay before that operation. */
     bool (*follow_up)(const struct workload_config *workload, const struct plan *done,
                       const struct operation *operation, struct plan *plan, sim_time *wait);
     void (*init)(struct load *load, uint32_t workload);

@@ -30,8 +30,9 @@ static int compare_admissions(const void *a, const void *b) {
                : (one->operation > other->operation) - (one->operation < other->operation);
 }
 
-/* `admitted` is in the order of invocations, and no request took as long as the limit's window. So the requests that
- * lie within a window are those that had ended when it ended, minus those that began before it began. */
+/* `admitted` is in the order of invocations, and no request took as long as the limit's window. So to count the
+ * requests within a window, take those that ended by the window's end, and subtract those that began before its
+ * start. */
 static void see_admissions(struct admitted_requests *seen, const struct limit_config *limit,
                            const struct admission *admitted, uint32_t count) {
     struct admission *ended = checked_alloc(count, sizeof *ended);

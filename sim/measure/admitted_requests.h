@@ -7,8 +7,8 @@
 
 struct admitted_requests {
     uint32_t asked, let_in;
-    uint32_t over;    /* admitted, although the user had certainly reached the limit */
-    uint32_t refused; /* rejected, although the user was below the limit */
+    uint32_t over;    /* requests that were admitted although the user had certainly reached the limit */
+    uint32_t refused; /* requests that were rejected although the user was below the limit */
     uint32_t most;    /* maximum requests admitted for one user within the limit's window */
     uint32_t first;   /* index in the history of the first request over the limit */
 };

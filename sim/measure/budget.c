@@ -131,7 +131,7 @@ static void find_incidents(struct budget *budget, const struct answers *answers,
 
 /* ---- Alarms ---- */
 
-/* The operations in a sliding window that ends at one of them. */
+/* The operations in a sliding window, which always ends at an operation. */
 struct sliding {
     sim_time length;
     uint32_t first, bad;

@@ -4,9 +4,9 @@
  * An operation is good if it succeeded, within the objective's time if there is one. The budget is the share of a
  * period's operations that may be bad: 1 minus the objective. The burn rate is the share of bad operations divided by
  * the share that may be bad; at 1 the budget lasts exactly for the period. The alarms are those of Beyer and others,
- * The Site Reliability Workbook, 2018, chapter 5: for a period of 30 days they fire if the budget burned 14.4 times too
- * fast in the last hour and the last 5 minutes, 6 times in 6 hours and 30 minutes, or once in 3 days and 6 hours. Their
- * windows scale with the period. */
+ * The Site Reliability Workbook, 2018, chapter 5: each alarm needs a burn rate in both a long and a short window. For a
+ * period of 30 days, the rates are 14.4 (1 hour and 5 minutes), 6 (6 hours and 30 minutes) and 1 (3 days and 6 hours).
+ * The windows scale with the period. */
 #ifndef SIM_MEASURE_BUDGET_H
 #define SIM_MEASURE_BUDGET_H
 
@@ -18,9 +18,9 @@ enum { BUDGET_ALARMS = 3 };
  * "Soon" means within the fastest alarm's short window, ten typical gaps between replies, or the scenario's
  * "outage_after". */
 struct budget_incident {
-    sim_time from, until; /* end of the first and of the last bad operation */
-    double spent;         /* share of a period's budget that it used */
-    sim_time noticed;     /* when an alarm fired for it; SIM_NEVER: none did */
+    sim_time from, until; /* end times of the first and the last bad operation */
+    double spent;         /* share of a period's budget that the incident used */
+    sim_time noticed;     /* when an alarm fired for the incident; SIM_NEVER: no alarm fired */
 };
 
 struct budget_alarm {

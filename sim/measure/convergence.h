@@ -1,10 +1,10 @@
 /* Convergence of replicas that publish no applied index: measured by comparing their data.
  *
- * When a partition ends, the watch notes the keys for which live nodes hold different values. The replicas of a key
- * have converged when all nodes that still hold their value from then agree: the others have taken a newer one. The
- * watch compares them every millisecond at first, and later at intervals of 2% of the elapsed time. So the measured
- * time is at most 2% or a millisecond too long. A node that holds nothing for a key does not count: it may not be a
- * replica of it. */
+ * When a partition ends, the watch notes the keys for which live nodes hold different values. A key has converged when
+ * all nodes that still hold their noted value agree; the other nodes have taken a newer value. The watch compares the
+ * replicas every millisecond at first, and later at intervals of 2% of the elapsed time. So the measured time is at
+ * most 2% or a millisecond too long. A node that holds nothing for a key does not count: it may not be a replica of
+ * it. */
 #ifndef SIM_MEASURE_CONVERGENCE_H
 #define SIM_MEASURE_CONVERGENCE_H
 
@@ -13,14 +13,15 @@
 struct convergence_value {
     uint64_t key;
     node_id node;
-    int64_t value; /* its value when the partition ended */
+    int64_t value; /* the node's value when the partition ended */
 };
 
 /* Lives in the world's state arena. */
 struct convergence_watch {
     uint32_t system;
-    sim_time began, next, converged;  /* next: time of the next comparison; converged: SIM_NEVER: not yet */
-    struct convergence_value *values; /* for keys that differ, ordered by key */
+    /* `next` is the time of the next comparison; `converged` is SIM_NEVER until the replicas converge. */
+    sim_time began, next, converged;
+    struct convergence_value *values; /* values of the keys that differ, ordered by key */
     uint32_t count;
     size_t bytes;
 };
@@ -30,7 +31,7 @@ struct convergence_watch convergence_begin(struct arena *arena, const struct clu
                                            const struct history *history, const struct workload_config *workloads,
                                            uint32_t workload_count, uint32_t system);
 
-/* Drops keys that no longer differ; true if none differ. */
+/* Drops the keys that no longer differ. Returns true if no keys are left. */
 bool convergence_poll(struct convergence_watch *watch, const struct cluster *cluster);
 
 #endif

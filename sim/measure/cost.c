@@ -48,8 +48,8 @@ bool cost_traffic(const struct query *query, double *value) {
     return has_any;
 }
 
-/* The mean over all nodes; for counts of inputs, the sum. Times are weighted by the number of inputs that each node
- * served. */
+/* Returns the mean over all nodes, or the sum for counts of inputs. Times are weighted by the number of inputs that
+ * each node served. */
 bool cost_queue(const struct query *query, double *value) {
     const struct cluster *cluster = query->measures->cluster;
     double sum = 0, weight = 0;

@@ -1,5 +1,5 @@
-/* Messages that consumers sent as the outcome of other messages. The key of such a message is the message that it was
- * made from. */
+/* Messages that consumers sent as the outcome of other messages. The key of an outcome is the value of the original
+ * message. */
 #ifndef SIM_MEASURE_DERIVED_MESSAGES_H
 #define SIM_MEASURE_DERIVED_MESSAGES_H
 

@@ -8,10 +8,10 @@
 /* A crash, and how the other nodes noticed it. */
 struct detection {
     sim_time down;
-    sim_time first; /* first time that a node suspected it or considered it failed; SIM_NEVER: none did */
-    sim_time all;   /* when every other live node of the system considered it failed; SIM_NEVER: never */
+    sim_time first; /* when a node first suspected the crashed node or considered it failed; SIM_NEVER: no node did */
+    sim_time all;   /* when all other live nodes of the system considered the crashed node failed; SIM_NEVER: never */
     uint32_t system;
-    uint32_t knowing; /* number of nodes that considered it failed */
+    uint32_t knowing; /* number of nodes that considered the crashed node failed */
 };
 
 struct false_alarm {
@@ -34,7 +34,7 @@ struct detections {
     sim_time *booted;           /* by node: time of the last start */
     struct false_alarm *alarms; /* nodes that were up, but considered failed */
     uint32_t alarm_count, alarm_capacity;
-    struct failure_belief *failure_beliefs; /* current beliefs: neither revised nor lost in a crash */
+    struct failure_belief *failure_beliefs; /* current beliefs: those that have not been revised or lost in a crash */
     uint32_t failure_belief_count, failure_belief_capacity;
     bool *judges; /* by system: its nodes monitor one another */
 };

@@ -14,7 +14,7 @@ struct dissemination {
     uint32_t count;
     struct dissemination_point {
         sim_time at;
-        uint64_t have; /* readers that have the item by then */
+        uint64_t have; /* number of readers that have the item by this time */
     } points[DISSEMINATION_POINTS];
 };
 
@@ -26,7 +26,8 @@ struct disseminations {
         sim_time at;
     } births[DISSEMINATION_BIRTHS]; /* ring buffer of the newest items */
     uint64_t born;
-    struct dissemination *kept[DISSEMINATION_CLASSES]; /* DISSEMINATION_KEPT in each class; NULL: none yet */
+    /* Up to DISSEMINATION_KEPT items for each class; NULL: none yet. */
+    struct dissemination *kept[DISSEMINATION_CLASSES];
     uint32_t counts[DISSEMINATION_CLASSES];
 };
 

@@ -1,4 +1,4 @@
-/* From the loss of one leader to the first commit of the next. */
+/* Measures the time from the loss of one leader to the first commit of the next. */
 #include "sim/measure/election.h"
 
 #include "sim/measure/checked_alloc.h"
@@ -7,8 +7,8 @@ static bool has_committed(const struct tenure *tenure) {
     return tenure->first_commit != SIM_NEVER;
 }
 
-/* The next leader of the system in a higher term; with `working`, the next one that committed. Returns tenure_count if
- * there is none. */
+/* Finds the system's next leader in a higher term. With `working`, finds the next leader that committed. Returns
+ * tenure_count if there is none. */
 static uint32_t find_next(const struct tenure *tenures, uint32_t tenure_count, uint32_t index, bool working) {
     uint32_t next = index + 1;
     while (next < tenure_count &&
@@ -43,7 +43,7 @@ static sim_time cut_off_at(const struct evidence *evidence, const struct tenure 
     return first;
 }
 
-/* When the leader was lost, given the next one; SIM_NEVER: it was not lost. */
+/* When the leader was lost, given its successor; SIM_NEVER: it was not lost. */
 static sim_time lost_at(const struct evidence *evidence, const struct tenure *tenure, const struct tenure *next) {
     bool is_replaced = next->seen.from < tenure->seen.until;
     if (tenure->has_crashed && !is_replaced) {

@@ -7,7 +7,7 @@
 
 struct succession {
     sim_time lost;       /* when the previous leader was lost */
-    sim_time time;       /* until the next leader's first commit in its own term */
+    sim_time time;       /* time until the next leader's first commit in its own term */
     sim_time leaderless; /* time until the next leader has its votes */
     uint32_t system;
 };

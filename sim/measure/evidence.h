@@ -10,8 +10,9 @@ struct evidence {
     const struct measures_config *config;
     const struct fault_occurrence *occurrences;
     uint32_t occurrence_count;
-    sim_time ended;          /* end of the run */
-    const uint32_t *keepers; /* by workload: the system that stores its data; NULL: the one that it calls */
+    sim_time ended; /* end of the run */
+    /* By workload: the system that stores its data; NULL: each workload's data is in the system that it calls. */
+    const uint32_t *keepers;
 };
 
 #define FILTER_ANY UINT32_MAX
@@ -20,7 +21,8 @@ struct evidence {
 struct filter {
     const struct evidence *evidence;
     const struct window *window;
-    uint32_t kind, workload, system; /* FILTER_ANY: all; for `kind`, all kinds that evidence_is_asked accepts */
+    /* FILTER_ANY matches all values; for `kind`, it matches all kinds that evidence_is_asked accepts. */
+    uint32_t kind, workload, system;
 };
 
 /* These functions run for every operation and every metric. They are inline, so that such loops need no calls. */
@@ -29,7 +31,7 @@ static inline uint32_t evidence_system_of(const struct evidence *evidence, uint3
     return workload < config->workload_count ? config->workloads[workload].target : 0;
 }
 
-/* The system that stores a workload's data. Workloads that use the same such system share keys. */
+/* The system that stores a workload's data. Workloads whose data is in the same system share keys. */
 static inline uint32_t evidence_keeper_of(const struct evidence *evidence, uint32_t workload) {
     bool is_known = evidence->keepers != NULL && workload < evidence->config->workload_count;
     return is_known ? evidence->keepers[workload] : evidence_system_of(evidence, workload);

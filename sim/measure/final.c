@@ -16,7 +16,7 @@ static node_id authority_of(const struct measures *measures, uint32_t system) {
     return tenure->first_commit != SIM_NEVER || !recorder->commits[system] ? leader : NODE_NONE;
 }
 
-enum { MOST_SIBLINGS = 16 }; /* values of a key at one node */
+enum { MOST_SIBLINGS = 16 }; /* maximum number of values of a key at one node */
 
 static uint32_t values_of_node(const struct measures *measures, node_id node, uint64_t key, bool with_siblings,
                                int64_t *values) {

@@ -4,8 +4,8 @@
 
 #include <stdlib.h>
 
-/* Packs session and sequence into one number. Clients' values are small enough for that. Nodes' values are not, but
- * they are never looked up. */
+/* Packs session and sequence into one number. The sessions and sequences of clients are small enough to fit. Those of
+ * nodes are not, but they are never looked up. */
 static uint64_t name_of(uint64_t session, uint64_t sequence) {
     return session <= UINT32_MAX && sequence <= UINT32_MAX ? session << 32 | sequence : 0;
 }

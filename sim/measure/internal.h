@@ -1,4 +1,4 @@
-/* Definitions that the files of this folder share about a run. Not for other folders. */
+/* Definitions that the files of this folder share about a run. Private to this folder. */
 #ifndef SIM_MEASURE_INTERNAL_H
 #define SIM_MEASURE_INTERNAL_H
 
@@ -24,8 +24,8 @@ struct side_table {
     uint32_t count;
 };
 
-/* Caches the last selection from these samples for each window of the run, because metrics request one quantile for
- * all windows, and then the next quantile. The last element is for any other window. */
+/* Caches the last selection from these samples for each window of the run. This helps because metrics request one
+ * quantile for all windows before the next quantile. The last element is for any other window. */
 struct choices {
     struct filter filter; /* its window is unused */
     const struct samples *samples;
@@ -38,11 +38,12 @@ struct uptime {
     struct filter filter;
     struct outage_walk walk;
     struct outages *items;
-    bool *are_made, *were_asked; /* by window: the result is cached; an operation was open */
+    /* By window: whether the result is cached (are_made), and whether an operation was open (were_asked). */
+    bool *are_made, *were_asked;
 };
 
-/* Results that need a pass over the whole history. Each is computed on its first use, because many are never used. On
- * the C heap. */
+/* Results that need a pass over the whole history. Each is computed on its first use, because many are never used. They
+ * are stored on the C heap. */
 struct lazy_results {
     bool has_histories, has_latency, has_completions, has_staleness, has_trials, has_sides, has_names, has_messages,
         has_deliveries;
@@ -55,10 +56,10 @@ struct lazy_results {
     struct messages messages;
     struct side_table sides;
     struct names names;
-    struct windows *windows;                    /* by system; without items: not computed yet */
+    struct windows *windows;                    /* by system; an element without items is not computed yet */
     struct budget **budgets;                    /* by workload; NULL: not computed yet */
     struct held_writes *held;                   /* by system; NULL: not computed yet */
-    struct model_metrics_answer *model_metrics; /* by window; the last place is for any other window */
+    struct model_metrics_answer *model_metrics; /* by window; the last element is for any other window */
 };
 
 struct measures {

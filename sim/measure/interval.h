@@ -1,4 +1,4 @@
-/* Sets of time intervals, which windows consist of. */
+/* Sets of time intervals. Each window is such a set. */
 #ifndef SIM_MEASURE_INTERVAL_H
 #define SIM_MEASURE_INTERVAL_H
 
@@ -11,7 +11,8 @@ struct intervals {
     uint32_t count, capacity;
 };
 
-void intervals_add(struct intervals *set, sim_time from, sim_time until); /* in any order; empty ones are ignored */
+/* Intervals may be added in any order; empty ones are ignored. */
+void intervals_add(struct intervals *set, sim_time from, sim_time until);
 void intervals_tidy(struct intervals *set); /* sorts, and merges intervals that overlap or touch */
 void intervals_clip(struct intervals *set, sim_time from, sim_time until);
 struct intervals intervals_minus(const struct intervals *set, const struct intervals *without);
@@ -19,7 +20,7 @@ void intervals_free(struct intervals *set);
 
 /* Runs for every operation and every metric. It is inline, so that such loops need no calls. */
 static inline bool window_has(const struct window *window, sim_time at) {
-    uint32_t low = 0, high = window->count; /* the first interval that ends after `at` */
+    uint32_t low = 0, high = window->count; /* searches for the first interval that ends after `at` */
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (window->intervals[middle].until <= at) {
@@ -31,7 +32,7 @@ static inline bool window_has(const struct window *window, sim_time at) {
     return low < window->count && window->intervals[low].from <= at;
 }
 
-/* Whether it contains the whole interval. */
+/* Whether the window contains the whole interval. */
 bool window_has_all(const struct window *window, sim_time from, sim_time until);
 sim_time window_length(const struct window *window); /* total length of its intervals */
 

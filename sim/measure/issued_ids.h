@@ -14,12 +14,15 @@ struct issued_id {
 struct issued_ids {
     struct issued_id *ids; /* ascending; equal ids in the order of their operations */
     uint32_t count;
-    uint32_t doubled;   /* ids that had already been issued */
-    uint32_t late;      /* ids that are smaller than an id that some client had received before they were requested */
+    uint32_t doubled; /* number of ids that were issued again */
+    /* Number of ids that are out of order: some client had received a greater id before they were requested. */
+    uint32_t late;
     sim_time late_most; /* longest time from receiving the greater id to requesting the smaller one */
-    uint32_t far;       /* ids on an index page (100 neighbours) that none of the previous 100 ids touched */
-    double missing;     /* share of the numbers between the smallest and the greatest id that were never issued */
-    bool is_long;       /* some ids have more than 64 bits */
+    /* Number of ids that land on an index page that none of the previous 100 ids touched. A page holds 100 consecutive
+     * ids. */
+    uint32_t far;
+    double missing; /* share of the numbers between the smallest and the greatest id that were never issued */
+    bool is_long;   /* some ids have more than 64 bits */
 };
 
 /* Collects the ids of the operations that the filter selects. */

@@ -1,8 +1,8 @@
 /* The history of each key: its operations, its kind of data, and which operation wrote a value.
  *
  * A key is judged if its versions can be told apart. In a register, each version has its own value: that of a write or
- * cas, or the result of an increment or append. (An increment can produce the same value as a write; then the one
- * acknowledged later counts.) A counter that has only positive increments grows with each version. Keys with other
+ * cas, or the result of an increment or append. (If an increment and a write produce the same value, the operation that
+ * was acknowledged later counts.) A counter that has only positive increments grows with each version. Keys with other
  * increments are not judged. Workloads whose data is in different systems do not share keys. */
 #ifndef SIM_MEASURE_KEY_HISTORY_H
 #define SIM_MEASURE_KEY_HISTORY_H
@@ -16,7 +16,7 @@ struct version {
     int64_t value; /* the value that a read returns */
     uint32_t operation;
     bool is_acked;
-    sim_time acked_at; /* valid only if it was acknowledged */
+    sim_time acked_at; /* time of the acknowledgement; valid only if the write was acknowledged */
     uint32_t place;    /* index among the key's acknowledged writes, in order of invocation */
 };
 
@@ -48,8 +48,8 @@ struct key_histories
 key_histories_make(const struct evidence *evidence); /* free with key_histories_free; the history must not change */
 void key_histories_free(struct key_histories *key_histories);
 
-/* The version with a value; NULL if its writer is unknown. The value 0 means that the key is empty: deleted, or not
- * written yet. */
+/* Finds the version that has this value; NULL if its writer is unknown. The value 0 means that the key is empty:
+ * deleted, or not written yet. */
 const struct version *key_history_find_version(const struct key_history *key_history, int64_t value);
 
 /* The first acknowledged write (index in `acked`) that is certainly newer than the version, that is, invoked after the

@@ -20,8 +20,9 @@ static uint64_t lost_of_counter(const struct evidence *evidence, const struct ke
     return sum > best ? (uint64_t)((sum - best + least - 1) / least) : 0;
 }
 
-/* The first acknowledged write that is missing whichever of the values wins in the end. If the writer of a value is
- * unknown, no write counts as missing. A list has an unknown writer if one of its elements was never acknowledged. */
+/* The first acknowledged write that is missing, no matter which of the values wins in the end. If the writer of a value
+ * is unknown, no write counts as missing. A list has an unknown writer if one of its elements was never
+ * acknowledged. */
 static uint32_t first_lost(const struct evidence *evidence, const struct key_history *key_history,
                            const int64_t *values, uint32_t count, bool *is_known) {
     uint32_t first = 0;
@@ -59,7 +60,7 @@ static bool is_asked(const struct filter *filter, const struct key_history *key_
     return false;
 }
 
-/* For a register: checks each write by itself. */
+/* For a register: checks each write separately. */
 static void judge_writes(const struct filter *filter, const struct key_history *key_history,
                          const struct finals *finals, uint32_t first, int64_t value, struct remains *remains) {
     for (uint32_t i = 0; i < key_history->acked_count; i++) {
@@ -111,7 +112,8 @@ bool lost_writes(const struct filter *filter, const struct key_histories *key_hi
 
 /* ---- Replicas that differ ---- */
 
-/* When the last write that may have happened ended: SIM_NEVER if it is still open, -1 if there was none. */
+/* The end time of the last write that may have happened: SIM_NEVER if that write is still open, -1 if there is no such
+ * write. */
 static sim_time last_write_end(const struct evidence *evidence, const struct key_history *key_history) {
     sim_time last = -1;
     for (uint32_t i = 0; i < key_history->count; i++) {
@@ -149,8 +151,8 @@ static void judge_difference(const struct evidence *evidence, const struct key_h
     note_wrong(remains, is_wrong, key_history, 0, values[0]);
 }
 
-/* A key with a lifetime expires at a time that clients do not know. A replica that is already empty does not differ; it
- * was only faster. */
+/* A key with a lifetime expires at a time that clients do not know. So a replica that is already empty does not count
+ * as different: the key merely expired there first. */
 static bool is_different(const struct evidence *evidence, const struct key_history *key_history, const int64_t *values,
                          uint32_t count) {
     const struct operation *first = &evidence->history->operations[key_history->operations[0]];

@@ -9,7 +9,7 @@ struct finals {
     const void *context;
     uint32_t most; /* maximum number of values that `of` returns for one key */
     /* Fills `values` and returns how many; 0: unknown. With `authority`, it returns only the leader's value if that
-     * value decides. */
+     * value is authoritative. */
     uint32_t (*of)(const void *context, uint32_t system, uint64_t key, bool authority, int64_t *values);
     /* Whether this acknowledged write is gone from all live nodes, even as an overwritten version; false if unknown.
      * NULL: no write is discarded. */
@@ -26,10 +26,10 @@ struct finals {
 bool lost_writes(const struct filter *filter, const struct key_histories *key_histories, const struct finals *finals,
                  struct remains *remains);
 
-/* Keys of the filter's clients for which live nodes hold different values, except keys with a write still in flight.
- * Replication may take up to `patience`. So a key that differs counts as `wrong` if its last write ended at least that
- * long ago, or if a node lacks a write that is that old. Otherwise it counts as `fresh`. False if no node holds
- * anything. */
+/* Among the keys that the filter's clients used, finds those for which live nodes hold different values. Keys with a
+ * write still in flight are skipped. Replication may take up to `patience`. So a key that differs counts as `wrong` if
+ * its last write ended at least that long ago, or if a node lacks a write that is that old. Otherwise it counts as
+ * `fresh`. False if no node holds anything. */
 bool lost_divergent_keys(const struct filter *filter, const struct key_histories *key_histories,
                          const struct finals *finals, sim_time patience, struct remains *remains);
 

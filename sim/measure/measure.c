@@ -177,7 +177,8 @@ struct stalest_read measures_stalest_read(const struct measures *measures, const
         if (samples_is_chosen(&ages->items[i], &filter)) {
             stalest.judged++;
             stalest.outdated += ages->items[i].value >= least;
-            stalest.operation = ages->items[i].operation; /* ascending: the last one is the stalest */
+            /* The samples are ascending, so the last one is the stalest. */
+            stalest.operation = ages->items[i].operation;
             stalest.age = ages->items[i].value;
         }
     }

@@ -9,7 +9,7 @@
 #include "sim/load/load.h"
 #include "sim/measure/metric.h"
 
-/* Time intervals, ascending and disjoint: a window may have several. */
+/* A time interval. A window may have several, which are ascending and disjoint. */
 struct interval {
     sim_time from, until; /* from <= t < until */
 };
@@ -52,7 +52,7 @@ struct measures *measures_new(struct cluster *cluster, const struct load *load, 
 
 /* The next time at which the run must pause, after all events of that instant, to call measures_mark. That function
  * reads counters where windows begin and end, and compares replicas after a partition. After the first call, the end of
- * a partition interrupts world_run. SIM_NEVER: none. */
+ * a partition interrupts world_run. Returns SIM_NEVER if no pause is needed. */
 sim_time measures_next_mark(struct measures *measures);
 void measures_mark(struct measures *measures);
 
@@ -60,8 +60,8 @@ void measures_mark(struct measures *measures);
 void measures_note(struct measures *measures);
 
 /* Call it once, after the run and load_finish. It computes the windows; the rest is computed on first use. If the run
- * was stopped early, the run and its windows end at the world's current time. The functions below need this call
- * first. */
+ * was stopped early, the run and its windows end at the world's current time. Call it before any of the functions
+ * below. */
 void measures_finish(struct measures *measures);
 
 /* Frees the results of measures_finish, which are outside the world's arenas. Call it before world_free. */
@@ -79,7 +79,8 @@ const char *measures_window_words(const char *name, char *text, size_t size);
 
 /* The value of metric `name` ("read.latency.p99", "shop/write.availability") in a window; false if it has no samples or
  * does not apply to that window. The caller builds a `from`/`until` window itself; its name may be NULL. A prefix names
- * a workload or, if there is none of that name, a system: its operations, queues or elections. */
+ * a workload or, if no workload has that name, a system. The metric then covers only its operations, queues or
+ * elections. */
 bool measures_value(const struct measures *measures, const char *name, const struct window *window, double *value);
 
 /* Like measures_value, but for the clients, nodes and dependencies of one system, whatever the workloads are called.
@@ -97,11 +98,13 @@ struct partition_side {
     uint32_t system;
     const node_id *nodes; /* ascending; valid as long as the run */
     uint32_t node_count;
-    bool lives;       /* one of its nodes was up at some point */
+    bool lives;       /* at least one of the side's nodes was up at some point */
     uint32_t clients; /* clients that invoked an operation */
-    /* asked: invoked while a node was up; served: succeeded within the deadline. */
+    /* `asked` counts operations invoked while a node was up; `served` counts operations that succeeded within the
+     * deadline. */
     uint64_t asked[OPERATION_COUNT], served[OPERATION_COUNT];
-    double latency_p50[OPERATION_COUNT], latency_p99[OPERATION_COUNT]; /* seconds, of successful operations; -1: none */
+    /* Latencies of successful operations, in seconds; -1: none succeeded. */
+    double latency_p50[OPERATION_COUNT], latency_p99[OPERATION_COUNT];
     uint64_t reads, stale_reads; /* reads that can be judged, and the stale ones among them */
 };
 /* Sides in the order of their first appearance. `measures_side_other` is for the clients of a system that were on no
@@ -118,10 +121,10 @@ struct stale_reads measures_stale_reads(const struct measures *measures, const s
 
 /* The read of one workload in a window that returned the oldest data. */
 struct stalest_read {
-    uint64_t judged;    /* reads in the window that can be judged; 0: there is no stalest one */
+    uint64_t judged;    /* number of reads in the window that can be judged; 0: there is no stalest read */
     uint64_t outdated;  /* reads whose data had been outdated for at least `least` */
     uint32_t operation; /* index in the history */
-    sim_time age;       /* how long its data had certainly been outdated; 0: it was not outdated */
+    sim_time age;       /* how long the read's data had certainly been outdated; 0: it was not outdated */
 };
 struct stalest_read measures_stalest_read(const struct measures *measures, const struct window *window,
                                           uint32_t workload, sim_time least);
@@ -146,7 +149,8 @@ bool measures_lost(const struct measures *measures, struct remains *remains);
 bool measures_divergent(const struct measures *measures, sim_time patience, struct remains *remains);
 /* Keys that still have a value long after their lifetime (lost_outlived_keys). False if no key can be judged. */
 bool measures_outlived(const struct measures *measures, sim_time since, sim_time patience, struct remains *remains);
-/* The final value of a counter: the largest of the values that may count. False if it is unknown. */
+/* The final value of a counter. If several values may count, it is the largest. Returns false if the value is
+ * unknown. */
 bool measures_counter(const struct measures *measures, uint32_t system, uint64_t key, int64_t *value);
 
 /* Message outcomes (messages.h), computed on first use. */
@@ -168,20 +172,20 @@ const struct disseminations *measures_disseminations(const struct measures *meas
 struct leadership {
     node_id leader;
     uint64_t term;
-    sim_time from, until; /* until the node lost the role or crashed, or the run ended */
+    sim_time from, until; /* `until` is when the node lost the role or crashed, or the run ended */
 };
 uint32_t measures_leadership_count(const struct measures *measures);
 const struct leadership *measures_leadership(const struct measures *measures, uint32_t index);
 
-/* The samples of a model metric that a system reported, after the run: ascending by value. */
+/* After the run: the samples that a system reported for a model metric, in ascending order of value. */
 const struct model_metrics_series *measures_own(const struct measures *measures, uint32_t system, uint32_t metric);
 
 /* For a system whose nodes monitor one another: the number of cases in which a node currently considers a live node
  * failed. `*by` and `*about` are an example. False if no node has suspected another so far. */
 bool measures_false_suspicions(const struct measures *measures, uint32_t system, uint32_t *count, node_id *by,
                                node_id *about);
-/* How many of a system's nodes have been down for at least `least` while another one was up. `*unnoticed` is one of
- * them that no node has suspected, or NODE_NONE. */
+/* How many of a system's nodes have been down for at least `least` while another node was up. `*unnoticed` is one such
+ * node that no node has suspected, or NODE_NONE. */
 uint32_t measures_gone(const struct measures *measures, uint32_t system, sim_time least, node_id *unnoticed);
 
 /* Time series of the operations, in equal buckets: for plots and series.csv. */

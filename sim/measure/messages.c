@@ -236,9 +236,9 @@ static int compare_steps(const void *a, const void *b) {
     return one->fate < other->fate ? -1 : 1;
 }
 
-/* Finds messages handled out of order. Two messages that were in flight at the same time may arrive in any order, and
- * one without a reply may be in flight for long. It is unknown when interrupted work took effect. An outcome may also
- * take effect some time before its consumer gets the reply. */
+/* Finds messages handled out of order. Two messages that were in flight at the same time may arrive in any order, and a
+ * message without a reply may stay in flight for a long time. It is unknown when interrupted work took effect. An
+ * outcome may also take effect some time before its consumer gets the reply. */
 static void find_late(struct tracing *tracing) {
     struct messages *messages = &tracing->messages;
     struct step *steps = checked_alloc(messages->count, sizeof *steps);

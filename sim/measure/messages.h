@@ -7,21 +7,22 @@
 
 enum message_state {
     MESSAGE_HANDLED,
-    MESSAGE_WAITS,   /* the system still has it, or its outcome; or a consumer is working on it */
-    MESSAGE_LOST,    /* it was acknowledged, and is gone */
-    MESSAGE_TORN,    /* it was never acknowledged and is gone, but other messages of its transaction were received */
+    MESSAGE_WAITS, /* the system still has the message or its outcome, or a consumer is working on the message */
+    MESSAGE_LOST,  /* the message was acknowledged, and is gone */
+    /* The message was never acknowledged and is gone, but other messages of its transaction were received. */
+    MESSAGE_TORN,
     MESSAGE_UNCLEAR, /* no node could report it */
     MESSAGE_NOT_OWED /* the group joined later, or the message was never acknowledged to its sender */
 };
 
 /* The outcome of one message for one group. */
 struct message_fate {
-    uint32_t sent;     /* index of its send in the history */
+    uint32_t sent;     /* index in the history of the operation that sent the message */
     uint32_t group;    /* index */
-    uint32_t handled;  /* how often the work on it was completed */
-    uint32_t cut;      /* how often a crash interrupted that work, which may still have taken effect */
-    uint32_t received; /* how often a consumer got it */
-    uint32_t at;       /* index in the history of the first work on it */
+    uint32_t handled;  /* how often a consumer completed the work on the message */
+    uint32_t cut;      /* how often a crash interrupted the work; interrupted work may still have taken effect */
+    uint32_t received; /* how often a consumer received the message */
+    uint32_t at;       /* index in the history of the first work on the message */
     bool is_late;      /* a later message from the same client, for the same key, was handled first */
     uint8_t state;     /* enum message_state */
 };
@@ -32,10 +33,11 @@ struct message_group {
     uint32_t workload; /* workload of the first consumer in the group that requested messages */
     sim_time since;    /* time of the group's first reply; the system knew the group by then */
     bool is_alone;     /* the topic has no other group */
-    uint32_t first;    /* index of its first message; they are in send order */
+    uint32_t first;    /* index of the group's first message; messages are in the order in which they were sent */
     uint32_t count;
-    uint32_t strangers; /* messages that it handled, but that no client sent, or whose sending certainly failed */
-    uint32_t stranger;  /* index in the history of the work on the first such message */
+    /* Number of messages that the group handled, but that no client sent, or whose sending certainly failed. */
+    uint32_t strangers;
+    uint32_t stranger; /* index in the history of the work on the first message counted in `strangers` */
 };
 
 struct messages {

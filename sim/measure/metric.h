@@ -43,11 +43,12 @@ enum metric_group {
     GROUP_COST
 };
 
-enum { SCOPE_WORKLOAD = 1, SCOPE_SYSTEM = 2 }; /* prefixes that a metric may have */
+enum { SCOPE_WORKLOAD = 1, SCOPE_SYSTEM = 2 }; /* kinds of prefix that a metric's name may have */
 
 struct query;
 struct metric {
-    /* For a per-operation metric: the part after "OP."; a name that ends with a dot takes an offset. */
+    /* The metric's name. For a per-operation metric, it is the part after "OP.". A name that ends with a dot is
+     * followed by an offset. */
     const char *name;
     enum unit unit;
     enum better better;
@@ -73,29 +74,31 @@ bool metric_is_known(const char *name);
 const char *metric_released_name(const char *name, struct arena *arena);
 const char *metric_alias(const struct metric *metric); /* NULL: none */
 
-bool metric_needs_objective(const char *name); /* it belongs to an error budget */
+bool metric_needs_objective(const char *name); /* whether the metric belongs to an error budget */
 
 /* Names for suggestions, with the kinds of operations and common offsets spelled out; free() only the list, not the
  * names. */
 const char **metric_list(size_t *count);
 
-/* These accept any name: with or without a workload's prefix, from the table or of a model metric. */
+/* These functions accept any name from the table or of a model metric, with or without a workload's prefix. */
 enum unit metric_unit(const char *name);
 const char *metric_label(const char *name);   /* for a model metric, the name itself */
 bool metric_more_is_better(const char *name); /* a metric without a direction counts as a cost: less is better */
 /* Whether it is known which direction is better; false for model metrics. */
 bool metric_has_direction(const char *name);
-bool metric_is_usual(const char *name); /* shown by default, because most questions are about it */
+/* Whether the metric is shown by default, because most questions are about it. */
+bool metric_is_usual(const char *name);
 /* Metrics that clients notice come before those of systems. */
 enum metric_importance { METRIC_OF_CLIENTS, METRIC_OF_SYSTEMS, METRIC_UNUSUAL };
 enum metric_importance metric_importance(const char *name);
-/* "3.2 ms", or "-" for NaN; returns `text`. */
+/* Prints a value of the metric, such as "3.2 ms", or "-" for NaN. Returns `text`. */
 char *metric_print(char *text, size_t size, const char *name, double value);
 
 /* Whether `name` is a model metric with a statistic, such as "gossip.rounds.p99". Returns its index in the model's
- * table in `*metric`, and that of the statistic in model_metrics_statistics. */
+ * table in `*metric`, and the statistic's index in model_metrics_statistics. */
 bool metric_find_own(const char *name, const struct model *model, uint32_t *metric, uint32_t *statistic);
-/* Whether `name` is such a metric, or one that a run counts on request (counted.h): "raft.append.bytes". */
+/* Whether `name` is a model metric, or a metric that a run counts on request (counted.h), such as
+ * "raft.append.bytes". */
 bool metric_is_of_model(const char *name, const struct model *model);
 bool metric_is_scaled(const char *name); /* for model metrics: samples are billionths of the unit */
 

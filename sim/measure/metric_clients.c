@@ -136,7 +136,7 @@ bool value_uptime(const struct query *query, double *value) {
     }
 }
 
-/* The smallest share of a kind of operation that any side of a partition served. */
+/* The lowest share of operations of one kind that any side of a partition served. */
 bool value_side(const struct query *query, double *value) {
     const struct side_table *sides = lazy_sides(query->measures);
     const char *window = query->filter.window->name;

@@ -1,6 +1,6 @@
 /* Metrics of messages: how many were lost, duplicated or out of order, and how long they took. For a workload with
- * consumers, they cover the messages that its consumers should get. For one without, they cover the messages that it
- * sent. */
+ * consumers, they cover the messages that its consumers should get. For a workload without consumers, they cover the
+ * messages that it sent. */
 #include "sim/measure/checked_alloc.h"
 #include "sim/measure/value.h"
 

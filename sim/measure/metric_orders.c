@@ -2,7 +2,7 @@
 #include "sim/measure/orders.h"
 #include "sim/measure/value.h"
 
-/* Orders with this outcome per million; those with an unknown outcome do not count. */
+/* The number of orders with this outcome per million orders. Orders with an unknown outcome do not count. */
 bool value_orders(const struct query *query, double *value) {
     const uint8_t *fates = measures_orders(query->measures);
     uint32_t judged = 0, wanted = 0;

@@ -42,8 +42,8 @@ static bool touches(const struct window *window, sim_time at) {
     return false;
 }
 
-/* The longest convergence of a system and its dependencies. If one had not converged when the run ended, the time until
- * then counts, as a lower bound. */
+/* The longest convergence time among a system and its dependencies. If a system had not converged when the run ended,
+ * the time until then counts, as a lower bound. */
 bool value_convergence(const struct query *query, double *value) {
     const struct measures *measures = query->measures;
     sim_time longest = -1;

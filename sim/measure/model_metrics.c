@@ -4,15 +4,16 @@
 #include <stdlib.h>
 
 /* Values up to LINEAR have a bucket each. Above that, each doubling is divided into HALF buckets of equal width, and a
- * value counts as the middle of its bucket. That causes the error MODEL_METRICS_ERROR. */
+ * value counts as the middle of its bucket. MODEL_METRICS_ERROR bounds the resulting error. */
 enum { LINEAR = 256, HALF = LINEAR / 2, BITS = 8, SIDE = LINEAR + (64 - BITS) * HALF };
 
 struct model_metrics_slice {
     sim_time from; /* the window boundary after which the slice begins */
     int64_t least, greatest;
     uint64_t total;
-    uint32_t counts[2 * SIDE]; /* values below zero first, from the greatest down; then the others */
-    double sums[];             /* by node of the system */
+    /* Buckets of negative values first, from the greatest down; then the buckets of the other values. */
+    uint32_t counts[2 * SIDE];
+    double sums[]; /* by node of the system */
 };
 
 /* ---- Buckets ---- */

@@ -2,10 +2,10 @@
  * percentile of what the model "gossip" calls "rounds".
  *
  * The first MODEL_METRICS_EXACT samples of a metric are kept exactly; equal samples that a node reports together count
- * as one. For further samples, a run keeps only what its windows need: for the time between two window boundaries, a
- * histogram with an error of at most MODEL_METRICS_ERROR, the smallest and the greatest value, and each node's sum. So
- * counts, sums, means, extremes and variation stay exact, however long a run is, and only p50 and p99 may be
- * inexact. */
+ * as one. For further samples, a run keeps only what its windows need. For each period between two window boundaries,
+ * it keeps a histogram, the smallest and the greatest value, and each node's sum. The histogram's error is at most
+ * MODEL_METRICS_ERROR. So counts, sums, means, extremes and variation stay exact, however long a run is, and only p50
+ * and p99 may be inexact. */
 #ifndef SIM_MEASURE_MODEL_METRICS_H
 #define SIM_MEASURE_MODEL_METRICS_H
 
@@ -18,7 +18,7 @@ enum { MODEL_METRICS_EXACT = 1 << 19, MODEL_METRICS_STATISTICS = 8 };
 struct model_metrics_sample {
     int64_t value;
     sim_time at;    /* for a histogram: the window boundary after which it begins */
-    node_id node;   /* NODE_NONE: a histogram, whose values by node are in `sums` */
+    node_id node;   /* NODE_NONE: the sample belongs to a histogram, and the sums by node are in `sums` */
     uint32_t count; /* number of equal samples */
 };
 

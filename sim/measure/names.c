@@ -165,7 +165,7 @@ static void add_group(const struct measures *measures, struct names *names, enum
     }
 }
 
-/* If there are several systems, adds the queues and majority of each. */
+/* If there are several systems, adds the queue and majority metrics of each. */
 static void add_systems(const struct measures *measures, struct names *names) {
     const struct cluster_config *config = cluster_configuration(measures->cluster);
     for (uint32_t i = 0; config->system_count > 1 && i < config->system_count; i++) {

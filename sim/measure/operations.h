@@ -11,13 +11,14 @@ struct samples operations_latency(const struct evidence *evidence);
  * time left, are not counted. */
 bool operations_availability(const struct filter *filter, double *share);
 
-/* How one operation counts towards that share. */
+/* How one operation counts towards availability. */
 enum operation_answer { ANSWER_OPEN, ANSWER_NONE, ANSWER_SERVED }; /* open: not counted */
 enum operation_answer operations_answer(const struct evidence *evidence, const struct operation *operation);
 
 uint32_t operations_ok(const struct filter *filter);
 
-/* Successes per second of the window; false if the window is empty or no such operation was invoked in the whole run.
+/* Successful operations per second in the window. Returns false if the window is empty, or if no matching operation was
+ * invoked in the whole run.
  */
 bool operations_throughput(const struct filter *filter, double *per_second);
 

@@ -5,13 +5,13 @@
 
 #include "sim/measure/measure.h"
 
-enum { ORDER_PARTS_MOST = 32 }; /* systems involved in an order; scenarios with more are rejected */
+enum { ORDER_PARTS_MOST = 32 }; /* maximum number of systems involved in an order; scenarios with more are rejected */
 
 /* The part of an order that one system holds. */
 struct order_part {
     const char *name; /* "charge" */
     uint32_t system;  /* the system that holds it */
-    bool is_known;    /* false: no node could report it */
+    bool is_known;    /* false: no node could report this part */
     int64_t amount;   /* 0: the system holds nothing */
 };
 
@@ -26,11 +26,11 @@ enum order_fate {
     ORDER_IS_DOUBLED, /* a part exists more than once: for example, charged twice */
     ORDER_IS_LOST,    /* the order succeeded, but a part is missing: a write without its event */
     ORDER_IS_STUCK,   /* the order did not succeed, but a part exists: a charge without an order */
-    ORDER_IS_FRESH,   /* only some parts exist, but it may still be in flight (ORDERS_PATIENCE) */
+    ORDER_IS_FRESH,   /* only some parts exist, but the order may still be in flight (ORDERS_PATIENCE) */
     ORDER_IS_UNKNOWN  /* a system could not report its part */
 };
 
-/* The outcome of each operation of the history, as an enum order_fate; free(). */
+/* Returns the outcome of each operation of the history, as an enum order_fate. free() the result. */
 uint8_t *orders_trace(const struct measures *measures);
 
 #endif

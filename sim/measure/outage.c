@@ -65,7 +65,7 @@ static sim_time first_waiting(struct outage_walk *walk, sim_time at) {
     return walk->begun < walk->invoked_count ? walk->invoked[walk->begun] : SIM_NEVER;
 }
 
-/* Checks the time between two successes, or between a success and an end of the interval, for an outage. */
+/* Checks for an outage between two successes, or between a success and either end of the interval. */
 static void judge_gap(const struct outage_walk *walk, sim_time from, sim_time until, sim_time waiting,
                       bool after_success, struct outages *outages) {
     if (waiting >= until || until - waiting < walk->outage_after) {

@@ -7,10 +7,10 @@
 /* All operations that completed, with a reply or by timeout, ordered by time. */
 struct samples outages_completions(const struct evidence *evidence);
 
-/* When the operations of a filter were invoked and completed, in any window. On the C heap. */
+/* When the operations of a filter were invoked and completed, in any window. It is stored on the C heap. */
 struct outage_walk {
     sim_time *invoked;   /* ascending */
-    sim_time *completed; /* ascending, for operations with a reply or a timeout */
+    sim_time *completed; /* completion times of operations with a reply or a timeout, ascending */
     bool *is_ok;         /* for the completed operations */
     uint32_t invoked_count, completed_count;
     uint32_t begun, ended; /* number of operations that began and ended by the time that outages_measure has reached */
@@ -27,9 +27,10 @@ struct outages {
 };
 
 /* Finds the outages in one window. An outage lasts from the last success until the next one, or until the end of the
- * window. If the window has no earlier success, it begins at the start of the window, or at the first invocation. It
- * counts only if operations waited without success for at least `outage_after` of that time. A pause of that length
- * without requests is not part of it. False if no operation was invoked or in flight in the window. */
+ * window. If the window has no earlier success, the outage begins at the start of the window, or at the first
+ * invocation. An outage counts only if operations waited without success for at least `outage_after` during it. A pause
+ * of that length without requests is not part of an outage. False if no operation was invoked or in flight in the
+ * window. */
 bool outages_measure(struct outage_walk *walk, const struct window *window, struct outages *outages);
 
 #endif

@@ -2,7 +2,7 @@
  *
  * A side is a set of a system's nodes that can exchange messages in both directions, directly or through each other. A
  * client is on a side if it can reach nodes of that side only. A client that reaches several sides, or no node, is on
- * none. Sides with the same nodes are the same side, however often a partition cuts them off. */
+ * no side. Sides with the same nodes are the same side, however often a partition cuts them off. */
 #ifndef SIM_MEASURE_PARTITION_SIDES_H
 #define SIM_MEASURE_PARTITION_SIDES_H
 
@@ -13,7 +13,7 @@ enum { SIDE_NONE = UINT16_MAX };
 /* A period in which the same partitions were active. */
 struct side_stretch {
     sim_time from, until;
-    const uint16_t *side_of; /* by endpoint; NULL: there were too many endpoints to store */
+    const uint16_t *side_of; /* side of each endpoint; NULL: there were too many endpoints to store */
     uint8_t *lives;          /* by side: one of its nodes was up at some point */
     uint32_t side_count;     /* number of sides known in this period */
 };

@@ -85,7 +85,8 @@ static void count_clients(struct asker *askers, uint32_t count, struct partition
     }
 }
 
-/* The index of its side; for an operation on no side, that of its system, after all sides. */
+/* The index of an operation's side. An operation on no side gets the index of its system's entry, which comes after all
+ * sides. */
 static uint32_t place_of(const struct partition_sides *sides, const struct evidence *evidence,
                          const struct operation *operation) {
     uint16_t side = partition_sides_of_operation(sides, operation);

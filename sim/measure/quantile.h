@@ -42,7 +42,8 @@ bool chosen_mean(const struct chosen *chosen, double *mean);
  * the rank is at least 1. False if there are none. */
 bool chosen_quantile(const struct chosen *chosen, uint32_t permille, int64_t *value);
 
-/* Rank, from 1, of a quantile among `count` samples; in integers, because 0.07 * 100 is above 7 in floating point. */
+/* The rank, from 1, of a quantile among `count` samples. It is computed in integers, because 0.07 * 100 is above 7 in
+ * floating point. */
 uint64_t quantile_rank(uint64_t count, uint32_t permille);
 
 /* The quantile of plain numbers; sorts `values` in place. `count` must not be 0. */

@@ -1,5 +1,5 @@
-/* The observer of a cluster. It records only what cannot be read from the cluster later, and nothing that grows with
- * every message: leaderships, and the time of convergence after each heal. */
+/* The observer of a cluster. It records leaderships, and the time of convergence after each heal, because these cannot
+ * be read from the cluster later. It records nothing that grows with every message. */
 #include "sim/measure/recorder.h"
 
 /* ---- Leadership ---- */
@@ -212,7 +212,7 @@ static void on_crashed(void *context, node_id node) {
     takeovers_crashed(&recorder->takeovers, recorder->arena, system, node, now_of(recorder));
     count_majority(recorder, system);
     close_tenure(recorder, node, now_of(recorder), true);
-    settle_heals(recorder, system); /* the other nodes no longer wait for it */
+    settle_heals(recorder, system); /* the other nodes no longer wait for this node */
 }
 
 /* Called before the node's own code runs, so that the entries it had applied before the crash still count towards the

@@ -12,8 +12,9 @@
 struct tenure {
     struct leadership seen; /* until: SIM_NEVER while it leads */
     uint32_t system;
-    bool has_crashed;                   /* it ended in a crash */
-    sim_time first_commit, last_commit; /* when it reported a commit index as leader; SIM_NEVER: it did not */
+    bool has_crashed; /* it ended in a crash */
+    /* When the node first and last reported a commit index as leader; SIM_NEVER: it never did. */
+    sim_time first_commit, last_commit;
 };
 
 /* The end of the last active partition, or a restart. From then on the replicas of a system can catch up. */
@@ -22,8 +23,9 @@ struct heal {
     uint32_t system;
     bool is_partition;
     uint64_t target;    /* highest index that any node of the system had applied */
-    sim_time converged; /* when all live nodes of the system had applied it; SIM_NEVER: not yet */
-    /* Earlier than `at` if a machine first had to read its disk; the heal counts in that fault's window. */
+    sim_time converged; /* when all live nodes of the system had applied `target`; SIM_NEVER: not yet */
+    /* When the fault ended. This is earlier than `at` if a machine first had to read its disk. The heal counts in that
+     * fault's window. */
     sim_time fault_ended;
 };
 
@@ -64,7 +66,8 @@ struct recorder {
     struct detections detections;
     struct disseminations disseminations;
     struct takeovers takeovers;
-    struct traffic_notes *notes; /* gets a reading of the counters when a partition has healed; NULL: none */
+    /* Receives a reading of the counters when a partition has healed; NULL: no readings are taken. */
+    struct traffic_notes *notes;
 };
 
 struct recorder *recorder_new(struct cluster *cluster); /* observes it */

@@ -7,7 +7,7 @@
 #include <string.h>
 
 static const double overloaded = 0.98; /* core utilisation at which a node counts as overloaded */
-static const double fits = 0.9;        /* highest core utilisation of a load that the node can serve */
+static const double fits = 0.9;        /* highest core utilisation at which a node can still serve its load */
 static const double least_repeats = 1.5;
 
 /* ---- While the run goes on ---- */

@@ -8,7 +8,8 @@
 #include "sim/caller/node_calls.h"
 #include "sim/measure/measure.h"
 
-#define RETRY_STORM_LASTS (10 * SIM_SECOND) /* in a shorter time, the load may just be the backlog from an outage */
+/* An overload that is shorter than this may just be the backlog from an outage. */
+#define RETRY_STORM_LASTS (10 * SIM_SECOND)
 
 /* Lives in the world's state arena, and is restored with it. */
 struct retry_storm_watch {
@@ -16,7 +17,8 @@ struct retry_storm_watch {
     sim_time began, ended; /* start of the first cause, end of the last; SIM_NEVER: none */
     double *busy_before;   /* by node: core utilisation from the end of the warm-up until `began` */
     sim_time *core_times;  /* by node: busy time of all its cores, from the start until `ended` */
-    struct node_call_counts **calls_before, **calls; /* by system and use: from the start until `began` and `ended` */
+    /* Call counts by system and dependency, from the start of the run until `began` and until `ended`. */
+    struct node_call_counts **calls_before, **calls;
 };
 
 struct retry_storm_watch *retry_storm_watch_new(const struct cluster *cluster);
@@ -24,10 +26,11 @@ struct retry_storm_watch *retry_storm_watch_new(const struct cluster *cluster);
 void retry_storm_note(struct retry_storm_watch *watch, const struct cluster *cluster, int change);
 
 struct retry_storm {
-    sim_time since;           /* end of the last cause */
-    node_id node;             /* the busiest node of the system */
-    double busy_before, busy; /* core utilisation: of the busiest node before the cause, and of `node` */
-    double repeats;           /* attempts per request that reach the system, relative to the time before the cause */
+    sim_time since; /* end of the last cause */
+    node_id node;   /* the busiest node of the system */
+    /* Core utilisation of the busiest node before the cause (busy_before), and of `node` after it (busy). */
+    double busy_before, busy;
+    double repeats; /* attempts per request that reach the system, relative to the time before the cause */
 };
 
 /* Call it after the run. True if retries have kept a node of the system overloaded since the last cause ended, although

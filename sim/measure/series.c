@@ -1,5 +1,5 @@
-/* Counts and exact quantiles per bucket. The latencies come in ascending order, so that a bucket's quantile is the
- * sample at which its own counter reaches the rank: one pass serves all buckets. */
+/* Counts and exact quantiles per bucket. The latencies come in ascending order. So a bucket's quantile is the sample at
+ * which the bucket's counter reaches the rank, and one pass serves all buckets. */
 #include "sim/measure/series.h"
 
 #include "sim/measure/checked_alloc.h"

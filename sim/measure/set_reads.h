@@ -10,19 +10,20 @@
 struct set_element {
     uint64_t key;
     int64_t value;
-    uint32_t put;          /* index in the history */
-    sim_time known;        /* when it was acknowledged; SIM_NEVER: it was not */
-    sim_time hidden_until; /* start of the last read that lacks it after it was acknowledged; -1: no such read */
-    bool is_read;          /* a read began after it was acknowledged */
-    bool is_lost;          /* a final read lacks it, although it was acknowledged a quiet period earlier */
+    uint32_t put;   /* index in the history */
+    sim_time known; /* when the element was acknowledged; SIM_NEVER: it never was */
+    /* Start of the last read that lacks the element after its acknowledgement; -1: no such read. */
+    sim_time hidden_until;
+    bool is_read; /* a read began after the element was acknowledged */
+    bool is_lost; /* a final read lacks the element, although the element was acknowledged a quiet period earlier */
 };
 
 enum set_error {
     SET_LACKS,    /* a final read lacks an element */
-    SET_MADE_UP,  /* no client put it into the set */
-    SET_TOO_SOON, /* the read returned it before the request to add it was sent */
-    SET_REJECTED, /* the system rejected the request to add it */
-    SET_REPEATED, /* the same element twice, or not in ascending order */
+    SET_MADE_UP,  /* a read returned an element that no client put into the set */
+    SET_TOO_SOON, /* a read returned an element before the request to add it was sent */
+    SET_REJECTED, /* a read returned an element whose addition the system rejected */
+    SET_REPEATED, /* a read returned an element twice, or its elements were not in ascending order */
     SET_ERROR_COUNT
 };
 
@@ -32,9 +33,10 @@ struct set_reads {
     uint32_t reads, stale;        /* stale: reads that lack an element that was acknowledged before they began */
     uint32_t final_reads;
     struct set_wrong {
-        uint32_t count; /* for SET_LACKS, the number of elements; otherwise reads and the elements in them */
-        uint32_t read;  /* the first such read: index in the history */
-        uint32_t put;   /* index of the OP_PUT that added the element; UINT32_MAX: none */
+        /* Number of errors: for SET_LACKS one per element, otherwise one per wrong element in each read. */
+        uint32_t count;
+        uint32_t read; /* index in the history of the first read with this error */
+        uint32_t put;  /* index of the OP_PUT that added the element; UINT32_MAX: none */
         int64_t value;
     } wrong[SET_ERROR_COUNT];
 };

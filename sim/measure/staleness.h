@@ -20,19 +20,19 @@ struct staleness {
 struct staleness staleness_measure(const struct evidence *evidence, const struct key_histories *key_histories);
 void staleness_free(struct staleness *staleness);
 
-/* For reads of staleness workloads, by offset: 1 if the read returned the value that had just been acknowledged to its
- * client, or one that is not certainly older; else 0. */
+/* For reads of staleness workloads, by offset: a sample is 1 if the read returned the value that had just been
+ * acknowledged to its client, or a value that is not certainly older. Otherwise the sample is 0. */
 struct samples staleness_trials(const struct evidence *evidence, const struct key_histories *key_histories);
 
 /* The share of trials at an offset that were not stale. */
 bool staleness_consistent_at(const struct samples *trials, const struct filter *filter, sim_time offset, double *share);
 
-/* The offsets that were tested, ascending, each once; free() them. */
+/* Returns the distinct offsets that were tested, in ascending order. free() the result. */
 uint32_t staleness_offsets(const struct evidence *evidence, sim_time **offsets);
 
 /* The smallest offset at which 99.9% of the reads are not stale. If that share happens to fall at a longer offset, the
- * two offsets are pooled. Between two tested offsets the result is interpolated; if the longer one had no stale read,
- * it counts as having half a stale read. False if no offset that was tested is long enough. */
+ * two offsets are pooled. Between two tested offsets the result is interpolated. If the longer offset had no stale
+ * read, it counts as having half a stale read. False if no offset that was tested is long enough. */
 bool staleness_visibility(const struct samples *trials, const struct filter *filter, sim_time *offset);
 
 #endif

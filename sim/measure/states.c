@@ -125,7 +125,7 @@ struct states {
     uint64_t lasting; /* bits of the states that hold now */
     struct node_state *nodes;
     struct system_state *systems;
-    uint32_t leaderless, led_twice, candidates, down; /* the first two count systems, the others nodes */
+    uint32_t leaderless, led_twice, candidates, down; /* the first two fields count systems; the others count nodes */
     uint32_t faults[FAULT_KIND_COUNT], fault_count;   /* in progress */
     uint64_t queue_drops;                             /* known of */
     /* Bits of the non-fault states that held during recoveries since the last fault change. */

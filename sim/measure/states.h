@@ -13,10 +13,10 @@ enum { STATES_MOST = 48 };
 /* The number of states. Lasting states come first, then momentary ones, then the fault kinds in their order. */
 uint32_t states_count(void);
 const char *states_name(uint32_t state);
-const char *states_meaning(uint32_t state); /* a sentence without its full stop */
+const char *states_meaning(uint32_t state); /* describes the state in a sentence without its full stop */
 bool states_lasts(uint32_t state);          /* whether it may follow "while" */
-bool states_is_of_leaders(uint32_t state);  /* only systems that elect leaders can reach it */
-bool states_is_fault(uint32_t state);       /* whether it is a fault kind, or the state "fault" */
+bool states_is_of_leaders(uint32_t state);  /* whether only systems that elect leaders can reach the state */
+bool states_is_fault(uint32_t state);       /* whether the state is a fault kind, or the state "fault" */
 
 /* A pair such as "crash while partition". For a single state such as "crash", `during` is UINT32_MAX. */
 struct state_pair {

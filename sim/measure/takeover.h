@@ -1,5 +1,5 @@
-/* Takeover times: when a node crashes during work that only one node may do, how long until another one continues
- * it. */
+/* Takeover times. If a node crashes during work that only one node may do, the takeover time is how long it takes
+ * another node to continue that work. */
 #ifndef SIM_MEASURE_TAKEOVER_H
 #define SIM_MEASURE_TAKEOVER_H
 
@@ -8,7 +8,7 @@
 struct takeover {
     uint64_t on; /* the resource: number a of PROBE_ENTER */
     uint32_t system;
-    sim_time left, taken; /* taken: SIM_NEVER until another node continues the work */
+    sim_time left, taken; /* `taken` is SIM_NEVER until another node continues the work */
 };
 
 /* Lives in the world's state arena. */

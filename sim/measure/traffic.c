@@ -63,7 +63,7 @@ bool traffic_of_window(const struct traffic_notes *notes, const struct cluster *
     return window->count > 0;
 }
 
-/* Unlike the cluster's counters, these count from the start of the run. */
+/* Unlike the cluster's counters, these counts begin at the start of the run. */
 bool traffic_counted(const struct traffic_notes *notes, const char *name, const struct window *window, sim_time warmup,
                      sim_time ended, double *value) {
     uint32_t which = 0, count = notes->counted != NULL ? notes->counted->count : 0;

@@ -23,8 +23,8 @@ struct traffic_notes {
 void traffic_note(struct traffic_notes *notes, const struct cluster *cluster);
 
 /* What was counted in a window of a run that ended at `ended`; the counters start at the end of the warm-up. False if
- * the counters were not read at one of the window's boundaries. `systems` has a flag for each system that counts; NULL:
- * all do. */
+ * the counters were not read at one of the window's boundaries. `systems` has a flag for each system that counts; NULL
+ * means that all systems count. */
 bool traffic_of_window(const struct traffic_notes *notes, const struct cluster *cluster, const struct window *window,
                        sim_time warmup, sim_time ended, const bool *systems, struct traffic *traffic);
 

@@ -1,5 +1,5 @@
-/* The functions that compute metrics, which the table in metric.c names, and what their arguments mean. Not for other
- * folders. Each function returns false if the metric has no value. */
+/* The functions that compute metrics, which the table in metric.c names, and what their arguments mean. Private to this
+ * folder. Each function returns false if the metric has no value. */
 #ifndef SIM_MEASURE_VALUE_H
 #define SIM_MEASURE_VALUE_H
 
@@ -8,9 +8,9 @@
 /* A requested metric, with the prefix of its name resolved. */
 struct query {
     const struct measures *measures;
-    struct filter filter; /* its window, workload and system; for OP metrics also the kind */
+    struct filter filter; /* the query's window, workload and system; for per-operation metrics, also the kind */
     uint32_t argument;    /* from the metric's row */
-    const char *offset;   /* "5ms", for metrics that take one */
+    const char *offset;   /* the offset, such as "5ms", for metrics that take one */
     bool is_all;          /* the window is "all" */
 };
 

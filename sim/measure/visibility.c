@@ -16,7 +16,7 @@ static sim_time offset_of(const struct evidence *evidence, const struct operatio
     return config->workloads[read->workload].after[read->offset - 1];
 }
 
-/* Finds the write that the read at index `at` of the key's history follows: the same client's write, acknowledged
+/* Finds the write that the read at index `at` of the key's history follows. It is the same client's write, acknowledged
  * exactly one offset earlier. Returns its index among the acknowledged writes, or UINT32_MAX if there is none. */
 static uint32_t write_before(const struct evidence *evidence, const struct key_history *key_history, uint32_t at,
                              uint32_t place) {

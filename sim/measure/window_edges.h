@@ -33,7 +33,8 @@ sim_time window_edges_next(struct window_edges *edges);           /* SIM_NEVER: 
 void window_edges_read(struct window_edges *edges);
 
 /* The heals of all systems whose convergence can be observed, in order of time. The recorder covers systems that
- * publish what they apply, and watches cover the others. `sees` has one flag per system. free() the result. */
+ * publish what they apply, and convergence watches cover the other systems. `sees` has one flag per system. free() the
+ * result. */
 struct heal *window_edges_heals(const struct window_edges *edges, uint32_t *count, bool *sees);
 
 #endif

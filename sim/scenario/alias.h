@@ -1,5 +1,5 @@
-/* Alternative names of keys: the column `alias` of struct field. They are replaced while a scenario is read, so that
- * everything after that, including its hash and its stored text, uses released names only. */
+/* Alternative names of keys: the column `alias` of struct field. Aliases are replaced while a scenario is read. So all
+ * later steps see only released names, and so do the scenario's hash and its stored text. */
 #ifndef SIM_SCENARIO_ALIAS_H
 #define SIM_SCENARIO_ALIAS_H
 

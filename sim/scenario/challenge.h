@@ -27,10 +27,10 @@ struct challenge_choice {
     const struct challenge_option *options;
     uint32_t option_count;
     uint32_t start;  /* the option of the starting design */
-    bool has_prices; /* one of its options has a price */
+    bool has_prices; /* at least one option has a price */
 };
 
-/* One option of each choice, by index. */
+/* A design: the index of the selected option for each choice. */
 struct challenge_design {
     uint32_t options[CHALLENGE_MOST_CHOICES];
     const char *why; /* what this design shows; NULL unless it is a solution or a trap */
@@ -42,7 +42,7 @@ struct challenge {
     bool has_budget;
     double budget;
     const char *unit; /* unit of prices; NULL: dollars a month */
-    const char *runs; /* what its runs are called, in the plural: "sales" */
+    const char *runs; /* what the challenge's runs are called, in the plural: "sales" */
     const struct challenge_choice *choices;
     uint32_t choice_count;
     struct challenge_design start;

@@ -15,7 +15,7 @@ struct description {
 /* Wraps words into lines, each indented by `indent` spaces. A word that is too long gets its own line. */
 void describe_words(const struct description *to, size_t indent, const char *words);
 
-/* "  TERM    its meaning", with the meaning from DESCRIBE_COLUMN on; below the term if the term is too long. */
+/* Prints a term and its meaning. The meaning starts at DESCRIBE_COLUMN, or on the next line if the term is too long. */
 void describe_term(const struct description *to, const char *term, const char *words);
 
 #endif

@@ -47,15 +47,17 @@ typedef const char *field_row(uint32_t index, const char **meaning);
 
 struct field {
     const char *name;
-    const char *alias; /* a better name, added later and accepted wherever `name` is (alias.h); for optional keys */
+    /* For optional keys: a better name that was added later, and is accepted wherever `name` is (alias.h). */
+    const char *alias;
     enum field_type type;
     size_t offset;
-    /* Range of a number, durations in seconds; both 0: the type's full range; high < low: no upper limit. */
+    /* The allowed range of a number, with durations in seconds. If both are 0, the type's full range is allowed. If
+     * high < low, there is no upper limit. */
     double low, high;
     const char *preset; /* JSON text of the default; NULL: the struct keeps its value */
     bool is_required;
-    bool is_note;               /* does not affect runs: stored results stay comparable without it (identity.h) */
-    bool is_alternative;        /* an object has exactly one of its alternatives */
+    bool is_note; /* the key does not affect runs, so stored results stay comparable if it changes (identity.h) */
+    bool is_alternative;        /* the key is an alternative: an object must have exactly one such key */
     const char *const *choices; /* for FIELD_CHOICE; ends with NULL */
     /* Parallel to `choices`, or NULL. A name in parentheses at the end of a meaning is an alias for the choice:
      * "write-back" for "back". */
@@ -64,17 +66,17 @@ struct field {
     const struct object_type *object; /* for FIELD_OBJECT; for FIELD_CUSTOM: what the schema refers to, or NULL */
     field_reader read;                /* for FIELD_CUSTOM */
     const char *schema;               /* JSON Schema, for FIELD_CUSTOM without `object` */
-    const char *expected;             /* for messages about FIELD_CUSTOM: "a target" */
-    const char *meaning;              /* a sentence without its full stop, for the schema */
+    const char *expected;             /* for FIELD_CUSTOM: what error messages say was expected, such as "a target" */
+    const char *meaning;              /* description for the schema: a sentence without its full stop */
 };
 
 struct object_type {
-    const char *name;               /* its name in the schema's $defs */
+    const char *name;               /* the type's name in the schema's $defs */
     const char *what;               /* for messages: "a fault" */
     const struct field *fields;     /* ends with a NULL name */
     const struct object_type *also; /* another type whose fields are in the same object, at also_offset */
     size_t also_offset;
-    bool is_whole; /* "extends" never merges it with another object, so the schema can enforce its required keys */
+    bool is_whole; /* "extends" never merges such an object with another, so the schema can enforce its required keys */
     /* JSON Schema of a short form that is accepted instead (a bare duration, a name); or NULL. */
     const char *short_schema;
 };
@@ -91,8 +93,8 @@ const char *field_expectation(const struct field *field, char *text, size_t size
 /* Types whose values have one of several kinds; ends with NULL. */
 extern const struct object_type *const field_unions[];
 
-/* Call it before `key` is added to `object`. If the object has another kind of the same value, such as another
- * distribution, this removes it. */
+/* Call it before `key` is added to `object`. Removes any key that selects a different kind of the same value, such as a
+ * different distribution. */
 void fields_drop_other_kinds(cJSON *object, const char *key);
 
 bool field_has_range(const struct field *field); /* low or high is given */

@@ -25,11 +25,12 @@ struct json_places {
     struct arena *arena;
     struct json_place *items;
     uint32_t count, capacity;
-    bool is_stored; /* a program wrote the text: it may be large, and the first of two equal keys counts */
+    /* A program wrote the text, so it may be large; if a key occurs twice, the first occurrence counts. */
+    bool is_stored;
 };
 
 /* The tree of `text` (free with cJSON_Delete), or NULL with a problem added to `problems`. `file` is its index in
- * `problems`. Each item's `valueint`, which nothing else here uses, is its index in `places`: it survives
+ * `problems`. Each item's index in `places` is stored in its `valueint`, which is otherwise unused and survives
  * cJSON_Duplicate. */
 cJSON *json_parse(const char *text, size_t length, uint32_t file, struct json_places *places,
                   struct problems *problems);
@@ -44,10 +45,11 @@ struct json_place json_place_of(const struct json_places *places, const cJSON *i
 void json_set_place(struct json_places *places, cJSON *item, struct json_place place);
 
 const cJSON *json_get(const cJSON *object, const char *key); /* NULL: no such key; keys are case-sensitive */
-bool json_read_time(const cJSON *item, int64_t *time); /* "150ms"; false, without a change, if it is not a duration */
+/* Reads a duration such as "150ms"; for anything else, returns false and leaves the result unchanged. */
+bool json_read_time(const cJSON *item, int64_t *time);
 void json_set_time(cJSON *object, const char *key, int64_t time); /* replaces the value, or adds it at the end */
 
-/* The text of a tree; numbers in the shortest form that reads back the same. */
+/* Prints a tree as text. Each number gets the shortest form that parses back to the same value. */
 void json_print(const cJSON *item, struct text *out);
 
 /* A value as a message shows it: `"text"`, 12, true, an array, an object; truncated if long. Returns `text`. */

@@ -33,8 +33,8 @@ bool json_pull_more(struct json_pull *pull);
 /* The first character of the next value; 0 at the end. */
 char json_pull_peek(struct json_pull *pull);
 
-/* True if the value is an object ('{') or an array ('['), whose first member or element is next. False if it is
- * something else, which is skipped. */
+/* True if the value is an object ('{') or an array ('['); its first member or element comes next. Otherwise skips the
+ * value and returns false. */
 bool json_pull_enter(struct json_pull *pull, char open);
 
 /* The next member's key, truncated to `size` bytes including the NUL; false after the last member. */

@@ -13,7 +13,7 @@
 
 enum { LATENCIES_MOST = 100000000, LATENCIES_KEPT = 10000 };
 
-/* What the scenario says about the file; each may be NULL. */
+/* What the scenario says about the file. Each field may be NULL. */
 struct latencies_wish {
     const char *column; /* name of a table's column */
     const char *metric; /* name of a k6 metric; default http_req_duration */
@@ -63,7 +63,7 @@ bool latencies_fail(struct latencies_reading *reading, uint32_t line, const char
 /* Parses a number in the given unit, or a duration with its own unit. Returns false, without a message, if the text is
  * neither, or is negative. */
 bool latencies_time(const char *text, double unit_ns, double *ns);
-double latencies_unit(const char *name); /* in ns; 0: there is no such unit */
+double latencies_unit(const char *name); /* length of the unit in ns; 0: there is no such unit */
 void latencies_add_value(struct latencies_reading *reading, double ns);
 void latencies_add_point(struct latencies_reading *reading, double share, double ns);
 

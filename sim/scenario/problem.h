@@ -17,7 +17,7 @@ struct problem {
 
 struct problem_file {
     const char *name;
-    bool is_option; /* in a "--set" on the command line, not in a file */
+    bool is_option; /* the problem is in a "--set" on the command line, not in a file */
 };
 
 /* A struct that is zero except for `arena` is empty. Beyond PROBLEMS_MOST, problems are counted but not stored. */
@@ -34,7 +34,8 @@ uint32_t problems_add_file(struct problems *problems, const char *name, bool is_
 void problems_add(struct problems *problems, uint32_t file, uint32_t line, uint32_t column, const char *format, ...)
     __attribute__((format(printf, 5, 6), nonnull(5)));
 
-/* One line each, "file:line:column: message", sorted by file and position, at most PROBLEMS_PER_FILE for each file. */
+/* Prints one line per problem, "file:line:column: message", sorted by file and position. Prints at most
+ * PROBLEMS_PER_FILE problems for each file. */
 void problems_print(struct problems *problems, struct text *out);
 
 #endif

@@ -37,8 +37,8 @@ bool reader_fail_unknown(struct reader *reader, const cJSON *at, bool at_key, co
                          const char *const *names, size_t count);
 /* Whether the item comes from --set rather than from a file. */
 bool reader_is_set(const struct reader *reader, const cJSON *item);
-/* Whether a member of `map` exists only because of a wrong path in --set: it lacks the key that every member needs. If
- * so, adds a problem that names the other members. */
+/* Whether a member of `map` exists only because of a wrong path in --set. Such a member lacks the key that every member
+ * needs. If so, adds a problem that names the other members. */
 bool reader_fail_set_name(struct reader *reader, const cJSON *map, const cJSON *member, const char *what,
                           const char *needed);
 
@@ -62,14 +62,14 @@ bool reader_times(struct reader *reader, const struct field *field, const cJSON 
 /* Returns a text in the arena; NULL if there was a problem. */
 const char *reader_text(struct reader *reader, const cJSON *item, const char *expected);
 
-/* The text of the file that `item` names, relative to the scenario's folder, and the file's number for problems; the
- * caller frees the text. NULL if there was a problem. */
+/* Reads the file that `item` names, relative to the scenario's folder. Returns its text, which the caller frees, or
+ * NULL if there was a problem. Also provides the file's number, for reporting problems. */
 char *reader_file(struct reader *reader, const cJSON *item, const char *expected, uint32_t *file);
 
 /* The length of an array, which must have `low` to `high` elements; UINT32_MAX if there was a problem. */
 uint32_t reader_array(struct reader *reader, const cJSON *item, uint32_t low, uint32_t high, const char *expected);
 
-/* Memory for `count` elements, at least one; part of the scenario. */
+/* Allocates memory for `count` elements, or for one if `count` is 0. The memory belongs to the scenario. */
 void *reader_alloc(struct reader *reader, uint64_t count, size_t element);
 
 /* Checks a name that targets, windows and metrics refer to: letters, digits, '-', '_' and '.', and none of the words in
@@ -81,7 +81,8 @@ extern const char *const reader_window_words[];
 
 bool reader_sum_is_one(double sum); /* within 1e-9 */
 
-/* "1-20" or "7": digits only, and no more than 64 bits. */
+/* Parses a range of seeds such as "1-20", or a single seed such as "7". Each number has only digits, and must fit in 64
+ * bits. */
 bool reader_parse_seeds(const char *text, uint64_t *first, uint64_t *last);
 
 /* Reads the scenario once more with these settings ("path=value" each). Adds a problem at `at` if the result is not
@@ -130,7 +131,7 @@ void find_warnings(struct reader *reader); /* for a scenario without problems */
 
 /* Number of trace arrivals before the workload starts or after it ends. */
 uint32_t workload_arrivals_outside(const struct workload_config *workload);
-bool system_is_placed(const struct system_config *system); /* whether one of its nodes is in a region */
+bool system_is_placed(const struct system_config *system); /* whether any of the system's nodes is in a region */
 
 /* The region called `name`; CONFIG_NO_REGION if there was a problem. */
 uint32_t reader_region(struct reader *reader, const cJSON *at, bool at_key, const char *name);
@@ -154,7 +155,7 @@ extern const struct object_type dist_type, network_type, path_type, link_type, m
     random_faults_type, expectation_type, bounds_type, target_type, scenario_type, mix_type, prices_type, inputs_type,
     graph_type, followers_type, limit_type, objective_type, chance_type, challenge_type, challenge_choice_type,
     challenge_option_type, challenge_design_type, pods_type;
-extern const struct object_type *const scenario_object_types[]; /* all of them; ends with NULL */
+extern const struct object_type *const scenario_object_types[]; /* all object types; ends with NULL */
 /* The object type of the field's value, or of the values in it; NULL: none. */
 const struct object_type *field_part(const struct field *field);
 

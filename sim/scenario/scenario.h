@@ -22,11 +22,12 @@ enum expectation_kind { EXPECT_CHECK, EXPECT_METRIC, EXPECT_FAULT, EXPECT_PACELC
 
 struct expectation {
     enum expectation_kind kind;
-    const char *subject;  /* name of the check, metric or fault; or a PACELC label; or "A while B" */
-    bool is_violated;     /* check: the violation is expected */
-    bool is_effect;       /* it demonstrates the scenario's point, so a changed scenario need not meet it */
-    const char *window;   /* metric: "all", "partition", the name of a fault or phase; NULL: "all", or from..until */
-    sim_time from, until; /* for a metric, if window is NULL and until is not 0 */
+    const char *subject; /* name of the check, metric or fault; or a PACELC label; or "A while B" */
+    bool is_violated;    /* check: the violation is expected */
+    bool is_effect;      /* the expectation demonstrates the scenario's point, so a changed scenario need not meet it */
+    /* A metric's window: "all", "partition", or the name of a fault or phase; NULL: "all", or from..until. */
+    const char *window;
+    sim_time from, until; /* a metric's custom window; used if `window` is NULL and `until` is not 0 */
     bool has_low, has_high, has_equal;
     double low, high, equal;        /* at_least, at_most, equals; durations in seconds; for a fault: touched.total */
     uint64_t seed_first, seed_last; /* for a check over seeds; both 0: this run only */
@@ -35,13 +36,13 @@ struct expectation {
     uint32_t line, column; /* position in the file */
 };
 
-/* Different randomness from a given moment on; the past is unchanged. */
+/* Changes the randomness from a given moment on. The run before that moment is unchanged. */
 struct chance_config {
     sim_time from;
     uint64_t seed; /* 0: the run keeps its own seed */
 };
 
-/* ---- Where systems run in reality ---- */
+/* ---- Where the real systems run ---- */
 
 struct pod_label {
     const char *name, *value;
@@ -53,7 +54,7 @@ struct pods_config {
     uint32_t label_count;
     const char *stateful_set; /* NULL: not given */
     uint32_t count;           /* number of pods with these labels; 0: as many as the system has nodes */
-    uint32_t balancer;        /* the system that models their Service; UINT32_MAX: none */
+    uint32_t balancer;        /* the system that models the pods' Service; UINT32_MAX: none */
 };
 
 /* ---- The whole scenario ---- */
@@ -65,9 +66,9 @@ struct scenario {
     uint64_t tie_salt; /* reorders events at the same instant; 0: the order in which they were scheduled */
     struct chance_config chance;
     sim_time duration, warmup, outage_after;
-    double pacelc_available; /* share that every side of a partition must serve to count as available */
-    bool is_large;           /* "size": "large": not in quick tests */
-    bool is_changed;         /* `sets` made it differ from what its author wrote */
+    double pacelc_available; /* share of operations that every side of a partition must serve to count as available */
+    bool is_large;           /* set by "size": "large"; quick tests skip the scenario */
+    bool is_changed;         /* `sets` made the scenario differ from what its author wrote */
 
     struct graph_config graph;
     struct network_config network;
@@ -84,7 +85,7 @@ struct scenario {
     uint32_t expectation_count;
     const struct price *prices;
     uint32_t price_count;
-    const struct challenge *challenge; /* NULL: it is not a challenge */
+    const struct challenge *challenge; /* NULL: the scenario is not a challenge */
 
     uint32_t node_count;     /* nodes of all systems */
     uint32_t endpoint_count; /* nodes and clients */
@@ -116,9 +117,9 @@ struct scenario_options {
     uint64_t seed;
 };
 
-/* Reads the file `path`; NULL on any error, with messages (each "file:line:column: ...\n", for `sets` "--set 1:column:
- * ...") added to `errors`. Reports as many errors at once as make sense, at most twenty for each file, sorted by
- * position. Free with scenario_free. */
+/* Reads the file `path`. On any error, returns NULL and adds messages to `errors`. Each message has the form
+ * "file:line:column: ...\n", or "--set 1:column: ..." for `sets`. Reports as many errors at once as make sense, at most
+ * twenty for each file, sorted by position. Free with scenario_free. */
 struct scenario *scenario_read(const char *path, const struct scenario_options *options, struct text *errors);
 
 /* Like scenario_read, but from memory; `path` is used in messages, and its folder for "extends". */
@@ -138,12 +139,12 @@ bool model_check(const struct model *model, struct text *error);
 void scenario_schema(const struct model_list *models, struct text *out);
 
 /* The description of a model, with every parameter, unit, default and range: for `explain`. No line has more than
- * `width` characters, except for longer words. */
+ * `width` characters, unless a single word is longer. */
 void scenario_explain(const struct model *model, size_t width, struct text *out);
 /* Like scenario_explain, for a part of the language ("network", "faults"), a kind of fault, a check or a key. False if
  * the name is unknown. */
 bool scenario_explain_topic(const char *name, size_t width, struct text *out);
-/* The names that scenario_explain_topic knows, some of them twice; returns how many, at most `most`. */
+/* Lists up to `most` names that scenario_explain_topic knows, and returns how many. Some names appear twice. */
 size_t scenario_topics(const char **names, size_t most);
 void scenario_explain_json(const struct model *model, struct text *out);
 

@@ -14,7 +14,7 @@ struct source {
     struct arena arena; /* for data that is needed only while reading */
     struct problems problems;
     struct json_places places;
-    cJSON *tree; /* without "extends"; after source_apply_let without "let" */
+    cJSON *tree; /* the merged tree, without "extends"; source_apply_let also removes "let" */
 };
 
 void source_init(struct source *source);
@@ -30,8 +30,8 @@ const char *source_path(struct source *source, const char *file, const char *pat
 /* Each function returns false if it added problems. */
 bool source_load(struct source *source, const char *path, const char *text, size_t length);
 bool source_apply_set(struct source *source, const char *option, const char *setting); /* "--set", "path=value" */
-/* "path=value" for a setting that may change in the middle of a run, at `from`; "faults=[...]" adds to the existing
- * faults. */
+/* Applies "path=value" from the time `from` on. The setting must be one that may change during a run. "faults=[...]"
+ * adds to the existing faults. */
 bool source_apply_change(struct source *source, const char *change, sim_time from);
 bool source_apply_let(struct source *source);
 

@@ -15,8 +15,8 @@ struct stored_json {
     cJSON *tree;
 };
 
-/* On failure, each function returns false with messages in `error`; free the result in either case. Messages call the
- * text `name`, and say that `expected` was expected if a file cannot be read. */
+/* On failure, each function returns false with messages in `error`; free the result in either case. Messages refer to
+ * the text as `name`. If a file cannot be read, the message gives `expected` as what was expected. */
 bool stored_json_read(struct stored_json *stored, const char *path, const char *expected, struct text *error);
 bool stored_json_parse(struct stored_json *stored, const char *name, const char *text, size_t length,
                        struct text *error);
@@ -30,7 +30,8 @@ bool stored_json_fail(struct stored_json *stored, const cJSON *parent, const cJS
 bool stored_json_check_format(struct stored_json *stored, const cJSON *object, const char *key, const char *kind,
                               uint32_t newest);
 
-/* A whole number from 0 to 2^64 - 1, exact to the last digit: cJSON keeps 53 bits. False if it is something else. */
+/* Reads a whole number from 0 to 2^64 - 1 exactly, although cJSON keeps only 53 bits. Returns false if the value is
+ * anything else. */
 bool stored_json_whole(const struct stored_json *stored, const cJSON *item, uint64_t *to);
 
 /* Moves the problems found to `error`; returns true if there were none. */

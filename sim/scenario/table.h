@@ -17,8 +17,8 @@ bool table_is_empty(const char *line);
 /* The separator of a line's fields: a comma, a semicolon, a tab, or else white space. */
 char table_separator(const char *line);
 
-/* The fields of a line without their quotes and the spaces around them; NULL after the last one. Returns how many there
- * are; more than TABLE_MOST_COLUMNS are left out. */
+/* Splits a line into fields, without their quotes and surrounding spaces. The list ends with NULL. Returns the number
+ * of fields; fields beyond TABLE_MOST_COLUMNS are left out. */
 uint32_t table_fields(char *line, char separator, const char *fields[TABLE_MOST_COLUMNS]);
 
 #endif
