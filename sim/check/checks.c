@@ -455,7 +455,7 @@ const struct check checks[] = {
      .variant = CONSISTENCY_CAUSAL,
      OF_HISTORY},
     {.name = "causal-memory",
-     .meaning = "For each client, one order that keeps causes before effects explains its reads",
+     .meaning = "Each client's reads are consistent with a single order of operations that respects causality",
      .judge = judge_consistency,
      .variant = CONSISTENCY_CAUSAL_MEMORY,
      OF_HISTORY},

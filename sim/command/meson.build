@@ -24,6 +24,7 @@ command_sources = [
   'base/folders.c',
   'base/link.c',
   'base/options.c',
+  'base/lack.c',
   'base/page.c',
   'base/paths.c',
   'base/playable.c',

@@ -1,9 +1,9 @@
 /* spacelike test: runs every scenario under the given paths and checks its expectations; TAP on stdout. */
-#include "models/registry.h"
 #include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
+#include "sim/command/base/lack.h"
 #include "sim/command/base/page.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/base/playable.h"
@@ -13,7 +13,6 @@
 #include "sim/command/check/junit.h"
 #include "sim/command/check/test_design.h"
 #include "sim/command/run/report.h"
-#include "sim/process/commands.h"
 #include "sim/study/run/expectation.h"
 #include "sim/study/run/output.h"
 #include "sim/study/run/summary.h"
@@ -77,18 +76,6 @@ static struct scenario *read_scenario(const char *path, bool has_seed, uint64_t 
     return scenario_read(path, &options, errors);
 }
 
-/* If a valid scenario cannot run, returns what is missing: the user's program, or a library that this build lacks. */
-static const char *find_lack(const struct text *errors) {
-    const char *found = errors->bytes != NULL && strstr(errors->bytes, command_lack) != NULL
-                            ? "needs your program: --program COMMAND"
-                            : NULL;
-    for (uint32_t i = 0; i < model_registry_count && errors->bytes != NULL; i++) {
-        const char *lack = model_lacks(model_registry[i]);
-        found = lack != NULL && strstr(errors->bytes, lack) != NULL ? lack : found;
-    }
-    return found;
-}
-
 struct adding {
     struct test *test;
     const char *path;
@@ -115,7 +102,7 @@ static void add_points(struct test *test, const char *path, bool has_seeds, uint
         about->question = scenario->question != NULL ? strdup(scenario->question) : NULL;
     }
     bool is_large = scenario != NULL && scenario->is_large && !test->with_large;
-    const char *skipped = is_large ? "large; --large runs it" : scenario == NULL ? find_lack(&errors) : NULL;
+    const char *skipped = is_large ? "large; --large runs it" : scenario == NULL ? lack_in_errors(&errors) : NULL;
     if (scenario != NULL && skipped == NULL && scenario->challenge != NULL) {
         struct adding adding = {test, path, scenario->challenge};
         test_designs_list(scenario->challenge, test->with_all_designs, add_design, &adding);

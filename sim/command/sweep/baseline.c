@@ -1,5 +1,6 @@
 /* spacelike baseline: saves the metrics of scenarios, and compares them with later ones. */
 #include "sim/study/sweep/baseline.h"
+#include "sim/command/base/lack.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/sweep/points_show.h"
@@ -164,7 +165,21 @@ static enum exit_status save_or_compare(struct arguments *arguments, struct swee
     return status;
 }
 
+static const char *find_lack(const char *path) {
+    struct text errors = {0};
+    struct scenario *scenario = scenario_read(path, &(struct scenario_options){.models = built_in_models()}, &errors);
+    const char *lack = scenario == NULL ? lack_in_errors(&errors) : NULL;
+    scenario_free(scenario);
+    text_free(&errors);
+    return lack;
+}
+
 static enum exit_status take_scenario(struct arguments *arguments, const char *path) {
+    const char *lack = find_lack(path);
+    if (lack != NULL) {
+        fprintf(stderr, "%s: skipped: %s\n", path, lack);
+        return EXIT_HELD;
+    }
     struct sweeping sweeping = {0};
     enum exit_status status = sweeping_open(&sweeping, arguments->plan, path, false);
     if (status == EXIT_HELD && sweeping.scenario->is_large && !arguments->large) {

@@ -1,0 +1,17 @@
+#include "sim/command/base/lack.h"
+
+#include "models/registry.h"
+#include "sim/process/commands.h"
+
+#include <string.h>
+
+const char *lack_in_errors(const struct text *errors) {
+    const char *found = errors->bytes != NULL && strstr(errors->bytes, command_lack) != NULL
+                            ? "needs your program: --program COMMAND"
+                            : NULL;
+    for (uint32_t i = 0; i < model_registry_count && errors->bytes != NULL; i++) {
+        const char *lack = model_lacks(model_registry[i]);
+        found = lack != NULL && strstr(errors->bytes, lack) != NULL ? lack : found;
+    }
+    return found;
+}
