@@ -371,7 +371,7 @@ void hunt_goal_words(const struct hunt_options *options, const struct hunt_resul
     struct scenario *scenario = swarm_draw(options->swarm, options->seed_first, &errors);
     if (scenario != NULL) {
         uint32_t first = scenario->expectation_count - result->goal_count;
-        expectation_words(&scenario->expectations[first + goal], words);
+        expectation_name(&scenario->expectations[first + goal], words);
     }
     scenario_free(scenario);
     text_free(&errors);

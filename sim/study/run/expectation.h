@@ -7,7 +7,7 @@
 /* "write.availability in cut at least 90%" */
 void expectation_words(const struct expectation *expectation, struct text *out);
 
-/* Like expectation_words, but writes the name that stored sweeps and fingerprints use. It keeps the spelling of
+/* Like expectation_words, but writes the name that stored sweeps and hunts use. It keeps the spelling of
  * released versions, with a space before each percent sign. */
 void expectation_name(const struct expectation *expectation, struct text *out);
 

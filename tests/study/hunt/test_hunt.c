@@ -138,7 +138,7 @@ START_TEST(goals_are_counted_each_for_itself) {
     struct hunt_result *result = hunt_for("[{\"metric\": \"write.availability\", \"at_least\": 0.5},"
                                           "{\"sometimes\": \"fault\"}]",
                                           "", (struct hunt_options){.seed_first = 1, .seed_last = 20}, &words);
-    ck_assert_str_eq(words.bytes, "write.availability at least 50%\nsometimes fault\n");
+    ck_assert_str_eq(words.bytes, "write.availability at least 50 %\nsometimes fault\n");
     ck_assert_uint_eq(result->goal_count, 2);
     ck_assert(!result->goals[0].is_state && result->goals[1].is_state);
     ck_assert_uint_eq(result->goals[0].runs, 0); /* nobody writes */
