@@ -265,7 +265,9 @@ struct budget budget_measure(const struct evidence *evidence, uint32_t workload)
     for (uint32_t kind = 0; kind < BUDGET_ALARMS; kind++) {
         ring(&budget, &answers, objective, kind, &capacity);
     }
-    qsort(budget.alarms, budget.alarm_count, sizeof *budget.alarms, by_beginning);
+    if (budget.alarm_count > 0) {
+        qsort(budget.alarms, budget.alarm_count, sizeof *budget.alarms, by_beginning);
+    }
     match(&budget);
     find_causes(&budget, evidence, &answers, gap);
     free(answers.items);
