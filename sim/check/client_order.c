@@ -1,6 +1,7 @@
 #include "sim/check/client_order.h"
 
 #include "sim/base/sort.h"
+#include "sim/check/compare.h"
 
 #include <stdlib.h>
 
@@ -38,18 +39,17 @@ bool *client_order_find(const struct history *history) {
     return takes_turns;
 }
 
+static int compare_invocation(const void *operation, const void *time) {
+    return compare_signed(((const struct operation *)operation)->invoked, *(const sim_time *)time);
+}
+
 bool client_order_has_ties(const struct history *history) {
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *earlier = &history->operations[i];
-        uint32_t low = i + 1, high = history->count;
-        while (low < high) {
-            uint32_t middle = low + (high - low) / 2;
-            if (history->operations[middle].invoked < earlier->completed) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
+        const struct operation *later = earlier + 1;
+        uint32_t low =
+            i + 1 +
+            compare_find_first(&earlier->completed, later, history->count - i - 1, sizeof *later, compare_invocation);
         for (; low < history->count && history->operations[low].invoked == earlier->completed; low++) {
             if (history->operations[low].process == earlier->process) {
                 return true;

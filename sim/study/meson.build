@@ -53,6 +53,7 @@ study_sources = [
   'hunt/visited_states.c',
   'incident/alarms.c',
   'incident/telemetry.c',
+  'learn/bursts.c',
   'learn/calls.c',
   'learn/capacity.c',
   'learn/choices.c',

@@ -8,12 +8,13 @@
  * time. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
+#include "sim/study/learn/bursts.h"
 #include "sim/study/learn/durations.h"
 #include "sim/study/learn/parts.h"
 
 #include <stdlib.h>
 
-enum { PERIODS = 10, LEAST_WAITS = 100, MOST_BATCHED = 2000000 /* limit on the calls added to one service */ };
+enum { LEAST_WAITS = 100, MOST_BATCHED = 2000000 /* limit on the calls added to one service */ };
 
 struct hidden {     /* during one wait */
     sim_time takes; /* time during which some core did no visible work */
@@ -21,7 +22,8 @@ struct hidden {     /* during one wait */
 };
 
 struct hiding { /* at one service */
-    double work[PERIODS], sum, seen_work;
+    struct amounts_by_period work;
+    double seen_work;
     uint32_t waits, visits, cores;
     bool has_calls;
     double owed; /* fraction of a call left over from the last batch */
@@ -136,27 +138,23 @@ static void find_hidden(const struct visits *visits, const struct sort_entry *ev
 }
 
 static void sum_by_service(const struct visits *visits, const struct hidden *hidden, struct hiding *services) {
-    sim_time first = INT64_MAX, last = 0;
+    struct traced_time traced = bursts_traced_time(visits);
     for (uint32_t i = 0; i < visits->count; i++) {
         const struct visit *visit = &visits->items[i];
-        first = visit->from < first ? visit->from : first;
-        last = visit->until > last ? visit->until : last;
         services[visit->service].seen_work += (double)visit->work;
         services[visit->service].visits++;
         services[visit->service].has_calls |= visit->calls > 0;
     }
     for (uint32_t i = 0; i < visits->wait_count; i++) {
         struct hiding *service = &services[visits->items[visits->waits[i].visit].service];
-        double period = (double)(visits->waits[i].from - first) / ((double)(last - first) + 1) * PERIODS;
-        service->work[period < 0 ? 0 : period < PERIODS ? (int)period : PERIODS - 1] += (double)hidden[i].work;
-        service->sum += (double)hidden[i].work;
+        bursts_add(&service->work, bursts_period_at(traced, visits->waits[i].from), hidden[i].work);
         service->waits += hidden[i].work > 0;
     }
 }
 
 static bool is_steady(const struct hiding *service) {
-    for (uint32_t i = 0; i < PERIODS; i++) {
-        if (service->work[i] > 3 * service->sum / PERIODS) {
+    for (uint32_t i = 0; i < BURST_PERIODS; i++) {
+        if (bursts_is_burst(&service->work, i)) {
             return false;
         }
     }
@@ -208,7 +206,7 @@ static void count_hidden(struct visits *visits, const struct hidden *hidden, str
             continue;
         }
         if (service->cores > 1 && !service->has_calls &&
-            service->sum / service->seen_work * service->visits < MOST_BATCHED) {
+            service->work.sum / service->seen_work * service->visits < MOST_BATCHED) {
             add_batch(visits, i, service, work[i]);
         } else {
             visit->work += work[i];
