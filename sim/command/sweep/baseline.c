@@ -1,6 +1,5 @@
 /* spacelike baseline: saves the metrics of scenarios, and compares them with later ones. */
 #include "sim/study/sweep/baseline.h"
-#include "sim/command/base/lack.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/sweep/points_show.h"
@@ -165,26 +164,13 @@ static enum exit_status save_or_compare(struct arguments *arguments, struct swee
     return status;
 }
 
-static const char *find_lack(const char *path) {
-    struct text errors = {0};
-    struct scenario *scenario = scenario_read(path, &(struct scenario_options){.models = built_in_models()}, &errors);
-    const char *lack = scenario == NULL ? lack_in_errors(&errors) : NULL;
-    scenario_free(scenario);
-    text_free(&errors);
-    return lack;
-}
-
 static enum exit_status take_scenario(struct arguments *arguments, const char *path) {
-    const char *lack = find_lack(path);
-    if (lack != NULL) {
-        fprintf(stderr, "%s: skipped: %s\n", path, lack);
-        return EXIT_HELD;
-    }
     struct sweeping sweeping = {0};
     enum exit_status status = sweeping_open(&sweeping, arguments->plan, path, false);
-    if (status == EXIT_HELD && sweeping.scenario->is_large && !arguments->large) {
+    bool is_read = status == EXIT_HELD && sweeping.scenario != NULL;
+    if (is_read && sweeping.scenario->is_large && !arguments->large) {
         fprintf(stderr, "%s: skipped, because it is large; --large includes it\n", path);
-    } else if (status == EXIT_HELD) {
+    } else if (is_read) {
         sweeping.shows_part = sweeping.takes_more = true;
         status = sweeping_run(&sweeping, SWEEP_UNKEPT);
         status = status == EXIT_HELD ? save_or_compare(arguments, &sweeping) : status;
@@ -315,6 +301,7 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
 static enum exit_status run_baseline(int argc, char **argv) {
     struct sweep_plan plan;
     sweep_plan_init(&plan, argc, argv[0]);
+    plan.skips_lacking = true;
     struct arguments arguments = {.command = argv[0], .plan = &plan};
     const struct option_spec specs[] = {
         {.name = "--file", .takes_value = true, .value = &arguments.file},

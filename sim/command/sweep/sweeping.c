@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/command/base/lack.h"
 #include "sim/command/base/stopped.h"
 #include "sim/measure/counted.h"
 #include "sim/scenario/alias.h"
@@ -191,7 +192,11 @@ enum exit_status sweeping_open(struct sweeping *sweeping, const struct sweep_pla
     sweeping->scenario = sweep_read(&sweeping->options, 0, &errors);
     sweeping->options.grid = &sweeping->grid;
     enum exit_status status = EXIT_INPUT;
-    if (sweeping->scenario == NULL) {
+    const char *lack = sweeping->scenario == NULL && plan->skips_lacking ? lack_in_errors(&errors) : NULL;
+    if (lack != NULL) {
+        fprintf(stderr, "%s: skipped: %s\n", path, lack);
+        status = EXIT_HELD;
+    } else if (sweeping->scenario == NULL) {
         fprintf(stderr, "%s", errors.bytes != NULL ? errors.bytes : "cannot read the scenario\n");
     } else if (plan->window != NULL && !is_window(sweeping->scenario, plan->window)) {
         usage_error(plan->command, "--window %s: expected all, partition, healing, connected, a fault or a phase",

@@ -13,6 +13,8 @@ struct sweep_plan {
     uint32_t counted_count;
     uint32_t vary_count, set_count, metric_count;
     struct sweep_options options; /* seeds, jobs and shard; filled in by sweep_plan_check */
+    /* If the scenario cannot run here (lack.h), sweeping_open says so and succeeds, with `scenario` NULL. */
+    bool skips_lacking;
 };
 
 /* allocates room for argc values in each list */
