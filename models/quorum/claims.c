@@ -118,7 +118,7 @@ const struct boundary quorum_boundaries[] = {
     {"linearizable", NULL, "r=2 w=2 read_repair=write_back handoff=sloppy scope=global " BY_CLIENTS,
      "The write is on stand-ins, which a read does not ask."},
     {"linearizable", NULL, "r=2 w=2 read_repair=write_back versions=siblings timestamps=client " STRICT,
-     "Of two concurrent writes, a read returns the one with the later timestamp."},
+     "If two writes are concurrent, a read returns the one with the later timestamp."},
     {"linearizable", "pause degrade", "r=2 w=2 read_repair=write_back versions=last_write timestamps=query " STRICT,
      "A retry is a new write, which overwrites what others have written since."},
     {"no-lost-writes", NULL, "r=2 w=2 read_repair=write_back versions=last_write timestamps=coordinator " STRICT,
