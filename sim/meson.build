@@ -1,5 +1,6 @@
 # Each folder may include only the folders listed before it.
 subdir('base')
+subdir('format')
 subdir('inputs')
 subdir('process')
 subdir('engine')
@@ -9,7 +10,18 @@ subdir('load')
 subdir('measure')
 subdir('check')
 subdir('scenario')
+subdir('statistics')
+subdir('run')
+subdir('host')
+subdir('export')
+subdir('learn')
 subdir('study')
+subdir('search')
+
+# All layers below the command line, highest first.
+simulator = declare_dependency(dependencies: [searches, studies, learning])
+sim_libs = [search_lib, study_lib, learn_lib, export_lib, run_lib, statistics_lib, scenario_lib, check_lib, measure_lib, load_lib,
+  caller_lib, machine_lib, engine_lib, process_lib, inputs_lib, format_lib, base_lib]
 
 # Files needed to build a model outside this tree.
 install_headers('spacelike.h')

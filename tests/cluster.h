@@ -6,7 +6,7 @@
 #ifndef TESTS_CLUSTER_H
 #define TESTS_CLUSTER_H
 
-#include "sim/check/invariant.h"
+#include "sim/check/invariant/invariant.h"
 #include "sim/machine/cluster.h"
 
 enum { TEST_CLIENTS = 8 };

@@ -13,8 +13,8 @@ ended_lib = static_library('ended', ['check/ended.c', 'check/random_messages.c',
   dependencies: [checks, check_dep])
 ended = declare_dependency(link_with: ended_lib, dependencies: checks)
 # Random histories as files, and a strict malloc and qsort. With less optimisation they compile faster.
-recorded_drawn_lib = static_library('recorded_drawn', ['check/recorded_drawn.c', 'check/recorded_drawn_files.c',
-  'check/recorded_drawn_models.c', 'check/recorded_strict.c'], include_directories: root_includes, override_options: ['optimization=1'])
+recorded_drawn_lib = static_library('recorded_drawn', ['check/recorded/recorded_drawn.c', 'check/recorded/recorded_drawn_files.c',
+  'check/recorded/recorded_drawn_models.c', 'check/recorded/recorded_strict.c'], include_directories: root_includes, override_options: ['optimization=1'])
 recorded_drawn = declare_dependency(link_whole: recorded_drawn_lib, dependencies: checks,
   link_args: '-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free,--wrap=qsort')
 # Random inputs for checks, and their stored results.
@@ -38,17 +38,17 @@ lab_lib = static_library('lab', 'machine/lab.c', include_directories: root_inclu
 lab = declare_dependency(link_with: lab_lib, dependencies: machine)
 
 # A model that violates the rules it is told to violate. The models of the registry are included.
-toy_lib = static_library('toy', ['study/toy.c', 'study/toy_feed.c', 'study/toy_giver.c', 'study/toy_queue.c'], include_directories: root_includes, dependencies: [study, models, check_dep])
-toy = declare_dependency(link_with: toy_lib, dependencies: [study, models])
+toy_lib = static_library('toy', ['runs/toy.c', 'runs/toy_feed.c', 'runs/toy_giver.c', 'runs/toy_queue.c'], include_directories: root_includes, dependencies: [simulator, models, check_dep])
+toy = declare_dependency(link_with: toy_lib, dependencies: [simulator, models])
 
 # Models for which random scenarios are drawn, and a table of the results.
-drawn_lib = static_library('drawn', ['study/hunt/drawn_models.c', 'study/hunt/drawn_table.c'],
-  include_directories: root_includes, dependencies: study)
-drawn = declare_dependency(link_with: drawn_lib, dependencies: [study, models])
+drawn_lib = static_library('drawn', ['search/hunt/drawn_models.c', 'search/hunt/drawn_table.c'],
+  include_directories: root_includes, dependencies: simulator)
+drawn = declare_dependency(link_with: drawn_lib, dependencies: [simulator, models])
 
 # A model that fails for one known reason.
-brittle_lib = static_library('brittle', 'study/hunt/brittle.c', include_directories: root_includes, dependencies: [study, check_dep])
-brittle = declare_dependency(link_with: brittle_lib, dependencies: study)
+brittle_lib = static_library('brittle', 'search/trial/brittle.c', include_directories: root_includes, dependencies: [simulator, check_dep])
+brittle = declare_dependency(link_with: brittle_lib, dependencies: simulator)
 
 # Clients in front of a scripted server.
 rig_lib = static_library('rig', 'load/rig.c', include_directories: root_includes, dependencies: load)
@@ -60,11 +60,11 @@ stepped = declare_dependency(link_with: stepped_lib, dependencies: [models, chec
 
 quorum_lab_lib = static_library('quorum_lab', 'models/quorum_lab.c', include_directories: root_includes,
   dependencies: stepped)
-quorum_lab = declare_dependency(link_with: quorum_lab_lib, dependencies: [stepped, study])
+quorum_lab = declare_dependency(link_with: quorum_lab_lib, dependencies: [stepped, simulator])
 
 whole_run_lib = static_library('whole_run', 'models/whole_run.c', include_directories: root_includes,
-  dependencies: [study, models, check_dep])
-whole_run = declare_dependency(link_with: whole_run_lib, dependencies: [study, models])
+  dependencies: [simulator, models, check_dep])
+whole_run = declare_dependency(link_with: whole_run_lib, dependencies: [simulator, models])
 leader_lab_lib = static_library('leader_lab', 'models/leader_lab.c', include_directories: root_includes,
   dependencies: [stepped, check_dep])
 leader_lab = declare_dependency(link_with: leader_lab_lib, dependencies: stepped)
@@ -122,33 +122,33 @@ foreach name, dependencies : {
   'load/test_keys': [load, fit],
   'load/test_arrivals': [load, fit],
   'load/test_clients': [rig, fit],
-  'load/test_ycsb': [study, models],
-  'check/test_answers': [stored],
+  'load/test_ycsb': [simulator, models],
+  'check/data/test_answers': [stored],
   'check/test_checks': [histories, lab],
-  'check/test_consistency': [histories],
-  'check/test_delivery': [ended],
+  'check/consistency/test_consistency': [histories],
+  'check/message/test_delivery': [ended],
   'check/test_ended': [ended],
   'check/test_replicated': [ended],
-  'check/test_formats': [checks],
-  'check/test_invariant': [checks],
-  'check/test_linear': [histories],
-  'check/test_linear_random': [histories],
-  'check/test_final_reads': [ended],
-  'check/test_progress': [histories],
-  'check/test_recorded': [checks],
-  'check/test_recorded_drawn': [recorded_drawn],
-  'check/test_transaction_orders': [checks],
-  'check/test_session': [histories],
-  'check/test_state_machine': [stored],
+  'check/history/test_formats': [checks],
+  'check/invariant/test_invariant': [checks],
+  'check/linear/test_linear': [histories],
+  'check/linear/test_linear_random': [histories],
+  'check/data/test_final_reads': [ended],
+  'check/progress/test_progress': [histories],
+  'check/recorded/test_recorded': [checks],
+  'check/recorded/test_recorded_drawn': [recorded_drawn],
+  'check/transaction/test_transaction_orders': [checks],
+  'check/consistency/test_session': [histories],
+  'check/linear/test_state_machine': [stored],
   'check/test_stored_ends': [stored],
   'check/test_stored_probes': [stored],
   'check/test_stored_registers': [stored],
-  'check/test_stuck_messages': [ended],
-  'check/test_timelines': [ended],
+  'check/message/test_stuck_messages': [ended],
+  'check/data/test_timelines': [ended],
   'check/test_two_systems': [ended],
-  'check/test_judges': [checks],
-  'check/test_level': [histories],
-  'check/test_pacelc': [stored],
+  'check/invariant/test_judges': [checks],
+  'check/consistency/test_strongest_level': [histories],
+  'check/consistency/test_pacelc': [stored],
   'measure/test_windows': [made],
   'measure/test_budget': [made],
   'measure/test_quantile': [made],
@@ -167,11 +167,11 @@ foreach name, dependencies : {
   'models/test_quorum': [quorum_lab],
   'models/test_quorum_large': [quorum_lab],
   'models/test_quorum_members': [quorum_lab],
-  'models/test_quorum_regions': [study, models],
+  'models/test_quorum_regions': [simulator, models],
   'models/test_quorum_repair': [quorum_lab],
   'models/test_quorum_ring': [quorum_lab],
   'models/test_quorum_versions': [quorum_lab],
-  'models/test_pbs': [wars, study, models],
+  'models/test_pbs': [wars, simulator, models],
   'measure/test_partition_sides': [lab, measure],
   'measure/test_convergence': [measure],
   'models/test_ballot': [lab, models],
@@ -195,7 +195,7 @@ foreach name, dependencies : {
   'models/test_lock': [whole_run],
   'models/test_outbox': [whole_run],
   'models/test_payments': [stepped, whole_run],
-  'models/test_service': [whole_run],
+  'models/test_maelstrom': [whole_run],
   'models/test_shards': [whole_run],
   'models/test_multileader': [stepped],
   'models/test_cache': [whole_run],
@@ -228,71 +228,71 @@ foreach name, dependencies : {
   'models/test_raft_operators': [stepped],
   'models/test_raft_random_faults': [stepped],
   'models/test_raft_changes': [stepped],
-  'study/statistics/test_draw_gsl': [draw_gsl, fit],
-  'study/run/test_crash': [lab, study],
-  'study/run/test_run': [toy],
-  'study/run/test_model_story': [toy],
-  'study/run/test_probes': [toy],
-  'study/run/test_snapshot': [toy],
-  'study/run/test_judge': [toy],
-  'study/run/test_states': [toy],
-  'study/run/test_feed': [toy],
-  'study/run/test_futures': [toy],
-  'study/run/test_given': [toy],
-  'study/run/test_messages': [toy],
-  'study/run/test_evidence': [toy],
-  'study/run/test_queueing': [toy],
-  'study/run/test_retry_storm': [toy],
-  'study/run/test_output': [study],
-  'study/incident/test_telemetry': [toy],
-  'study/trace/test_sampling': [toy],
-  'study/trace/test_side_calls': [toy],
-  'study/trace/test_critical_paths': [toy],
-  'study/sweep/test_workers': [study],
-  'study/statistics/test_statistics': [statistics],
-  'study/sweep/test_grid': [study],
-  'study/sweep/test_sweep': [study],
-  'study/sweep/test_baseline_judge': [study],
-  'study/sweep/test_compare': [study],
-  'study/statistics/test_theory': [study],
-  'study/run/test_pacelc': [toy],
-  'models/test_balancer': [study, models],
+  'statistics/test_draw_gsl': [draw_gsl, fit],
+  'runs/test_crash': [lab, simulator],
+  'runs/test_run': [toy],
+  'runs/test_model_story': [toy],
+  'runs/test_probes': [toy],
+  'runs/test_snapshot': [toy],
+  'runs/test_judge': [toy],
+  'runs/test_states': [toy],
+  'runs/test_feed': [toy],
+  'runs/test_futures': [toy],
+  'runs/test_given': [toy],
+  'runs/test_messages': [toy],
+  'runs/test_evidence': [toy],
+  'runs/test_queueing': [toy],
+  'runs/test_retry_storm': [toy],
+  'format/test_output': [simulator],
+  'export/detection/test_telemetry': [toy],
+  'export/trace/test_sampling': [toy],
+  'export/trace/test_side_calls': [toy],
+  'export/trace/test_critical_paths': [toy],
+  'host/test_workers': [simulator],
+  'statistics/test_statistics': [statistics],
+  'study/sweep/test_grid': [simulator],
+  'study/sweep/test_sweep': [simulator],
+  'study/baseline/test_baseline_judge': [simulator],
+  'study/sweep/test_compare': [simulator],
+  'statistics/test_theory': [simulator],
+  'runs/test_pacelc': [toy],
+  'models/test_balancer': [simulator, models],
   'models/test_balancer_service': [whole_run],
   'models/test_balancer_upgrade': [whole_run],
   'models/test_balancer_dns': [whole_run],
   'models/test_without': [whole_run],
-  'models/test_tables': [study, models],
+  'models/test_tables': [simulator, models],
   'models/test_plans': [whole_run],
-  'study/hunt/test_swarm': [drawn],
-  'study/hunt/test_goals': [toy],
-  'study/hunt/test_shrink': [study],
-  'study/hunt/test_shrink_steps': [brittle],
-  'study/hunt/test_pin_faults': [brittle],
-  'study/hunt/test_gameday': [brittle],
-  'study/hunt/test_explore_parts': [brittle],
-  'study/hunt/test_explore_choices': [brittle],
-  'study/hunt/test_turning_point': [brittle],
-  'study/hunt/test_hunt': [brittle],
-  'study/hunt/test_claimed': [study],
-  'study/hunt/test_decisions': [study],
-  'study/hunt/test_fingerprint': [study],
-  'study/hunt/test_trial': [brittle],
+  'search/hunt/test_swarm': [drawn],
+  'search/hunt/test_goals': [toy],
+  'search/shrink/test_shrink': [simulator],
+  'search/shrink/test_shrink_steps': [brittle],
+  'search/trial/test_pin_faults': [brittle],
+  'search/gameday/test_gameday': [brittle],
+  'search/explore/test_explore_parts': [brittle],
+  'search/explore/test_explore_choices': [brittle],
+  'search/why/test_turning_point': [brittle],
+  'search/hunt/test_hunt': [brittle],
+  'search/trial/test_claimed': [simulator],
+  'search/trial/test_decisions': [simulator],
+  'search/trial/test_fingerprint': [simulator],
+  'search/trial/test_trial': [brittle],
   'measure/test_messages': [measure],
   'measure/test_metric': [viz],
-  'scenario/test_json': [scenarios],
+  'format/test_json': [scenarios],
   'scenario/test_scenario': [fake_model],
   'scenario/test_workload_kinds': [scenarios],
   'scenario/test_challenge': [fake_model],
   'scenario/test_compose': [fake_model],
   'scenario/test_controls': [fake_model],
-  'scenario/test_steps': [scenarios],
+  'scenario/test_slider': [scenarios],
   'scenario/test_data_files': [fake_model],
   'scenario/test_bad_scenario': [fake_model],
   'viz/canvas/test_axis': [viz],
   'viz/canvas/test_canvas': [made_facts],
   'viz/run/test_message_causes': [viz, models],
   'viz/run/test_playback': [viz, models],
-  'viz/charts/test_before_after': [viz, study, models],
+  'viz/charts/test_before_after': [viz, simulator, models],
   'viz/charts/test_architecture': [made_facts, models],
   'viz/charts/test_honest': [made_facts],
   'viz/many/test_many': [made_facts],
@@ -362,24 +362,24 @@ test('check-test_little',
   protocol: 'tap', suite: 'quick', timeout: 120)
 
 # Parameters and dependencies that users may set.
-test_inputs = executable('models_test_inputs', 'models/test_inputs.c', dependencies: [study, models])
+test_inputs = executable('models_test_inputs', 'models/test_inputs.c', dependencies: [simulator, models])
 scenarios_folder = meson.project_source_root() / 'scenarios'
 test('models-test_inputs', test_inputs, args: scenarios_folder, protocol: 'tap', suite: 'quick', timeout: 120,
   env: {'INPUTS_ONE_OF': '40'})
 test('models-test_inputs-all', test_inputs, args: scenarios_folder, protocol: 'tap', suite: 'full', timeout: 3600)
 
-drawn_runs = executable('study_hunt_drawn_runs', 'study/hunt/drawn_runs.c', dependencies: [study, models])
-test('study-hunt-drawn_results', find_program('study/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: 'quick', timeout: 120)
+drawn_runs = executable('search_drawn_runs', 'search/hunt/drawn_runs.c', dependencies: [simulator, models])
+test('search-hunt-drawn_results', find_program('search/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: 'quick', timeout: 120)
 
 # The claims of models; the long run tries many seeds for each.
-test_claims = executable('study_hunt_test_claims', 'study/hunt/test_claims.c', dependencies: [study, models, check_dep])
-test('study-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', timeout: 300)
-test('study-hunt-test_claims-long', test_claims, protocol: 'tap', suite: 'full', timeout: 3600, env: {'CLAIMS_SEEDS': '200'})
+test_claims = executable('search_test_claims', 'search/hunt/test_claims.c', dependencies: [simulator, models, check_dep])
+test('search-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', timeout: 300)
+test('search-hunt-test_claims-long', test_claims, protocol: 'tap', suite: 'full', timeout: 3600, env: {'CLAIMS_SEEDS': '200'})
 
 # Exploration of all event orders: its shortcuts must not miss any state. The full suite also has larger limits.
-test_explore = executable('study_hunt_test_explore', 'study/hunt/test_explore.c', dependencies: [study, models, check_dep])
-test('study-hunt-test_explore', test_explore, protocol: 'tap', suite: 'quick', timeout: 120)
-test('study-hunt-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', timeout: 1200, env: {'EXPLORE_ALL': '1'})
+test_explore = executable('search_test_explore', 'search/explore/test_explore.c', dependencies: [simulator, models, check_dep])
+test('search-explore-test_explore', test_explore, protocol: 'tap', suite: 'quick', timeout: 120)
+test('search-explore-test_explore-wide', test_explore, protocol: 'tap', suite: 'full', timeout: 1200, env: {'EXPLORE_ALL': '1'})
 
 # Computes the reference figures of results/pbs again.
 test_pbs_table = executable('models_test_pbs_table', 'models/test_pbs_table.c', dependencies: [wars, scenarios, check_dep])
@@ -397,37 +397,37 @@ test('viz-scenarios-all', test_scenarios, args: [scenarios_folder, '--all-pages'
   suite: 'full', timeout: 3600)
 
 # The event queue compared with its reference.
-test_queue_reference = executable('study_run_test_queue_reference', 'study/run/test_queue_reference.c',
-  dependencies: [study, models])
-test('study-run-test_queue_reference', test_queue_reference, args: meson.project_source_root() / 'scenarios', protocol: 'tap',
+test_queue_reference = executable('runs_test_queue_reference', 'runs/test_queue_reference.c',
+  dependencies: [simulator, models])
+test('runs-test_queue_reference', test_queue_reference, args: meson.project_source_root() / 'scenarios', protocol: 'tap',
   suite: 'full', timeout: 1800)
 
 # Scripts that print TAP.
-foreach name : ['tidy', 'prose', 'fault_names', 'include_direction', 'format', 'launcher', 'counting', 'mutate/selftest']
+foreach name : ['tidy', 'prose', 'fault_names', 'include_direction', 'formatting', 'launcher', 'counting', 'mutate/selftest']
   test(name.replace('/', '-'), find_program(name), protocol: 'tap', suite: 'quick', timeout: 120)
 endforeach
 
 # Scripts that run the program.
 foreach name : [
   'readme',
-  'check/recorded_evidence',
-  'check/recorded_histories',
-  'check/recorded_levels',
-  'check/recorded_objects',
-  'check/recorded_random',
-  'check/recorded_rules',
-  'check/shared_histories',
+  'check/recorded/recorded_evidence',
+  'check/recorded/recorded_histories',
+  'check/recorded/recorded_levels',
+  'check/recorded/recorded_objects',
+  'check/recorded/recorded_random',
+  'check/recorded/recorded_rules',
+  'check/recorded/shared_histories',
   'command/about/completion',
   'command/about/explaining',
   'command/bench/figures',
-  'command/check/pipelines',
+  'command/test/pipelines',
   'command/mcp/talking',
   'command/run/faults_as',
   'command/run/links',
   'command/run/aliases',
   'command/run/branches',
-  'command/practice/practice',
-  'command/run/course',
+  'command/teach/practice',
+  'command/teach/course',
   'command/run/operators',
   'command/learn/learning',
   'command/learn/manifests',
@@ -442,7 +442,7 @@ foreach name : [
   'command/leaks',
   'command/hunt/hunting',
   'command/hunt/explore',
-  'study/hunt/explore_counts',
+  'search/explore/explore_counts',
   'command/hunt/gameday',
   'command/hunt/goals',
   'command/hunt/why',
@@ -453,14 +453,15 @@ foreach name : [
   'scenario/measured',
   'scenario/schema',
   'study/released',
-  'study/learn/findings',
-  'study/learn/way_back',
-  'study/sweep/baseline',
-  'study/hunt/found_bugs',
-  'study/run/stored_runs',
+  'study/released_scripts',
+  'learn/traces/findings',
+  'learn/traces/way_back',
+  'study/baseline/baseline',
+  'search/hunt/found_bugs',
+  'runs/stored_runs',
   'study/sweep/sweeping',
   'study/sweep/tasks',
-  'viz/page/pages',
+  'viz/report/pages',
 ]
   test(name.replace('/', '-'), find_program(name), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 endforeach
@@ -484,11 +485,11 @@ test('command-interrupted-often', find_program('command/interrupted'), args: [sp
 # Waits for the messages of a slow run, which appear after some seconds.
 test('command-run-slow_run', find_program('command/run/slow_run'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 600)
 
-test('study-learn-way_back-all', find_program('study/learn/way_back'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 3600)
+test('learn-traces-way_back-all', find_program('learn/traces/way_back'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 3600)
 test('command-learn-walk', find_program('command/learn/walk'), args: [spacelike], protocol: 'tap', suite: 'full', timeout: 1800)
-test('study-hunt-explore_counts-all', find_program('study/hunt/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
+test('search-explore-explore_counts-all', find_program('search/explore/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
   suite: 'full', timeout: 600)
-test('command-run-course-all', find_program('command/run/course'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 1800)
+test('command-teach-course-all', find_program('command/teach/course'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 1800)
 # Every design that solves a challenge must be explained by the challenge's solutions.
 test('scenarios-all-designs', spacelike, args: ['test', meson.project_source_root() / 'scenarios/practice', '--all-designs'],
   protocol: 'tap', suite: 'full', timeout: 3600)
@@ -504,7 +505,7 @@ endforeach
 
 # The same tests of random histories, with many more rounds.
 foreach name : ['evidence', 'levels', 'objects', 'random', 'rules']
-  test('check-recorded_' + name + '-long', find_program('check/recorded_' + name), args: [spacelike, '5000'], protocol: 'tap',
+  test('check-recorded_' + name + '-long', find_program('check/recorded/recorded_' + name), args: [spacelike, '5000'], protocol: 'tap',
     suite: 'full', timeout: 3600)
 endforeach
 
@@ -513,7 +514,7 @@ test('viz-window', find_program('viz/window/real'), args: [spacelike, '--few'], 
 test('viz-window-all', find_program('viz/window/real'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 300)
 
 # The pages in Debian's Chromium; playwright-core comes from npm's registry into the build folder.
-test('viz-browser', find_program('viz/page/browser'), args: [spacelike, meson.current_build_dir()], protocol: 'tap', suite: 'full',
+test('viz-browser', find_program('viz/report/browser'), args: [spacelike, meson.current_build_dir()], protocol: 'tap', suite: 'full',
   timeout: 1800)
 
 # The module that runs in web pages.
@@ -543,16 +544,16 @@ foreach name : ['study/sweep/parallel', 'slurm/run']
 endforeach
 
 # How often a comparison with a baseline is wrong. You can pass other scenarios by hand; each takes a minute or two.
-baseline_rates = executable('study_sweep_baseline_rates', 'study/sweep/baseline_rates.c', dependencies: [study, models])
+baseline_rates = executable('study_baseline_rates', 'study/baseline/baseline_rates.c', dependencies: [simulator, models])
 test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full', timeout: 3600,
   args: files('../scenarios/balancer/fork-join.json', '../scenarios/quorum/slow-replica.json',
     '../scenarios/raft/disruptive-server.json'))
 
-test('study-stored_baseline', find_program('study/sweep/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
+test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
-test('scenarios', find_program('study/run/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
-test('scenarios-seeds', find_program('study/run/other_seeds'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 7200)
+test('scenarios', find_program('runs/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+test('scenarios-seeds', find_program('runs/other_seeds'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 7200)
 
 # The core alone. Its trace must be the same everywhere; the script also compiles it in other ways.
 core = executable('portability_core', 'portability/core.c', dependencies: [models, checks, load])
@@ -572,11 +573,11 @@ seeds = files('data/scenario/everything.json', 'data/scenario/over.json', 'data/
 test('fuzz-scenario', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'quick', timeout: 120)
 test('fuzz-scenario-long', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'full', timeout: 1200,
   env: {'FUZZ_ROUNDS': '100000'})
-fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, study, models, gsl])
+fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, simulator, models, gsl])
 samples = [meson.current_source_dir() / 'data/released', meson.current_source_dir() / 'data/inputs']
 test('fuzz-stored', fuzz_stored, args: samples, protocol: 'tap', suite: 'quick', timeout: 300)
 test('fuzz-stored-long', fuzz_stored, args: samples, protocol: 'tap', suite: 'full', timeout: 3600, env: {'FUZZ_ROUNDS': '20000'})
-fuzz_measured = executable('fuzz_measured', ['fuzz/fuzz_measured.c', 'fuzz/mutate.c'], dependencies: [study, models])
+fuzz_measured = executable('fuzz_measured', ['fuzz/fuzz_measured.c', 'fuzz/mutate.c'], dependencies: [simulator, models])
 measurements = []
 foreach name : ['learned/jaeger.json', 'learned/otlp.json', 'learned/own-lines.json', 'measured/k6.csv', 'measured/k6.json',
                 'measured/latencies.hlog', 'measured/percentiles.hgrm', 'measured/prometheus-buckets.json',
@@ -586,7 +587,7 @@ endforeach
 test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite: 'quick', timeout: 120)
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full', timeout: 1200,
   env: {'FUZZ_ROUNDS': '20000'})
-fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', 'fuzz/mutate.c'], dependencies: [study, models])
+fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', 'fuzz/mutate.c'], dependencies: [simulator, models])
 manifests = files('data/manifests/compose.yaml', 'data/manifests/kubectl.json', 'data/manifests/shop.yaml')
 test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'quick', timeout: 120)
 test('fuzz-manifests-long', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'full', timeout: 1200,

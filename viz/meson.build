@@ -17,11 +17,11 @@ viz_sources = [
   'charts/before_after.c',
   'charts/budget.c',
   'charts/chart.c',
-  'charts/cluster_view.c',
-  'charts/cluster_view_heat.c',
-  'charts/cluster_view_layout.c',
-  'charts/cluster_view_nodes.c',
-  'charts/cluster_view_walls.c',
+  'charts/cluster/cluster_view.c',
+  'charts/cluster/cluster_view_heat.c',
+  'charts/cluster/cluster_view_layout.c',
+  'charts/cluster/cluster_view_nodes.c',
+  'charts/cluster/cluster_view_walls.c',
   'charts/elections.c',
   'charts/lanes.c',
   'charts/latency.c',
@@ -38,21 +38,21 @@ viz_sources = [
   'charts/reproduced.c',
   'charts/ribbon.c',
   'charts/service.c',
-  'charts/space_time.c',
-  'charts/space_time_events.c',
-  'charts/space_time_frame.c',
+  'charts/space_time/space_time.c',
+  'charts/space_time/space_time_events.c',
+  'charts/space_time/space_time_frame.c',
   'charts/timeline.c',
   'charts/timeline_lanes.c',
   'charts/turning.c',
   'charts/waterfall.c',
   'charts/witness.c',
-  'page/html.c',
-  'page/html_cases.c',
-  'page/html_figures.c',
-  'page/html_page.c',
-  'page/html_player.c',
-  'page/html_parameters.c',
   'pictures/pictures.c',
+  'report/html.c',
+  'report/html_cases.c',
+  'report/html_figures.c',
+  'report/html_page.c',
+  'report/html_parameters.c',
+  'report/html_player.c',
   'run/architecture.c',
   'run/causal_past.c',
   'run/excerpt.c',
@@ -106,18 +106,18 @@ viz_many_sources = [
   'many/many.c',
   'many/many_compare.c',
   'many/many_read.c',
-  'page/html_many.c',
   'pictures/pictures_many.c',
+  'report/html_many.c',
 ]
 if is_web
   viz_page_lib = static_library('viz_page', ['web/drawing.c', 'web/why_worker.c'], include_directories: root_includes,
-    dependencies: [cjson, study])
+    dependencies: [cjson, simulator])
   viz_package_lib = static_library('viz_package', viz_many_sources + ['wasi/device.c'], include_directories: root_includes,
-    dependencies: [cjson, study], build_by_default: false)
+    dependencies: [cjson, simulator], build_by_default: false)
 else
   viz_sources += viz_many_sources + ['canvas/cairo.c', 'window/why_worker.c']
 endif
 viz_lib = static_library('viz', viz_sources,
-  include_directories: root_includes, dependencies: [cairo, cjson, pangocairo, study])
-viz = declare_dependency(link_with: viz_lib, include_directories: root_includes, dependencies: [cairo, pangocairo, study])
+  include_directories: root_includes, dependencies: [cairo, cjson, pangocairo, simulator])
+viz = declare_dependency(link_with: viz_lib, include_directories: root_includes, dependencies: [cairo, pangocairo, simulator])
 subdir('window')

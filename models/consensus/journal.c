@@ -1,4 +1,4 @@
-#include "models/service/journal.h"
+#include "models/consensus/journal.h"
 
 #include <string.h>
 

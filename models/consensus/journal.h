@@ -3,8 +3,8 @@
  *
  * This is anti-entropy with acknowledged positions, as in Almeida and others, Delta State Replicated Data Types, 2018,
  * algorithm 2. Not modelled: removing changes that all nodes have. */
-#ifndef MODELS_SERVICE_JOURNAL_H
-#define MODELS_SERVICE_JOURNAL_H
+#ifndef MODELS_CONSENSUS_JOURNAL_H
+#define MODELS_CONSENSUS_JOURNAL_H
 
 #include "sim/spacelike.h"
 

@@ -4,7 +4,7 @@
  *
  * Sources: Shapiro and others, Conflict-free Replicated Data Types, 2011; journal.h. Not modelled: removing elements.
  */
-#include "models/service/crdt.h"
+#include "models/crdt/crdt.h"
 
 #include <string.h>
 

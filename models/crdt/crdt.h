@@ -1,8 +1,8 @@
 /* Counters and sets that every node may change, and that converge. */
-#ifndef MODELS_SERVICE_CRDT_H
-#define MODELS_SERVICE_CRDT_H
+#ifndef MODELS_CRDT_CRDT_H
+#define MODELS_CRDT_CRDT_H
 
-#include "models/service/journal.h"
+#include "models/consensus/journal.h"
 
 enum crdt_bug { CRDT_BUG_NONE, CRDT_BUG_C01, CRDT_BUG_C02, CRDT_BUG_C03 };
 

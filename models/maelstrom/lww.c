@@ -1,5 +1,5 @@
 /* The kind lww-kv: each node has a copy, and of two concurrent writes the one with the greater timestamp wins. */
-#include "models/service/service.h"
+#include "models/maelstrom/maelstrom.h"
 
 static bool is_newer(const struct change *change, const struct service_value *known) {
     return known == NULL || change->stamp > known->stamp ||

@@ -3,7 +3,7 @@
  * lin-kv and lin-tso: the first node has the data. seq-kv: the first node takes all writes, and the others follow it. A
  * client's `token` says how many changes it has seen, and a node that has fewer redirects it to the first node. lww-kv:
  * lww.c. */
-#include "models/service/service.h"
+#include "models/maelstrom/maelstrom.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* Small storage services, such as those that Maelstrom offers to the programs that it tests. */
-#ifndef MODELS_SERVICE_SERVICE_H
-#define MODELS_SERVICE_SERVICE_H
+#ifndef MODELS_MAELSTROM_MAELSTROM_H
+#define MODELS_MAELSTROM_MAELSTROM_H
 
-#include "models/service/journal.h"
+#include "models/consensus/journal.h"
 
 enum service_kind { SERVICE_LIN_KV, SERVICE_SEQ_KV, SERVICE_LWW_KV, SERVICE_LIN_TSO };
 enum service_bug { SERVICE_BUG_NONE, SERVICE_BUG_S01, SERVICE_BUG_S02, SERVICE_BUG_S03 };

@@ -3,8 +3,8 @@
 #include "models/program/model.h"
 
 #include "sim/process/commands.h"
-#include "sim/process/life.h"
-#include "sim/process/twins.h"
+#include "sim/process/determinism.h"
+#include "sim/process/input_log.h"
 
 #include <inttypes.h>
 #include <stdio.h>

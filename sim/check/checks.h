@@ -5,9 +5,9 @@
 #ifndef SIM_CHECK_CHECKS_H
 #define SIM_CHECK_CHECKS_H
 
-#include "sim/check/consistency.h"
-#include "sim/check/invariant.h"
-#include "sim/check/session.h"
+#include "sim/check/consistency/consistency.h"
+#include "sim/check/consistency/session.h"
+#include "sim/check/invariant/invariant.h"
 #include "sim/load/load.h"
 #include "sim/measure/measure.h"
 

@@ -1,7 +1,7 @@
 #include "sim/check/isolation.h"
 
 #include "sim/base/memory.h"
-#include "sim/check/recorded/anomaly.h"
+#include "sim/check/transaction/anomaly.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-#include "sim/check/data.h"
+#include "sim/check/shared_history.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* Which workloads form one history: those whose data is in the same system, whatever other systems lie between it and
  * the clients (cluster_keeper). A workload reads values that the others wrote, so none of them can be judged alone. */
-#ifndef SIM_CHECK_DATA_H
-#define SIM_CHECK_DATA_H
+#ifndef SIM_CHECK_SHARED_HISTORY_H
+#define SIM_CHECK_SHARED_HISTORY_H
 
 #include "sim/load/load.h"
 

@@ -1,4 +1,4 @@
-#include "sim/scenario/table.h"
+#include "sim/format/csv.h"
 
 #include <string.h>
 

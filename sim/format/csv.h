@@ -1,7 +1,7 @@
 /* Text files of lines with fields, as spreadsheets, databases and logs write them. Lines and fields are split in
  * place. */
-#ifndef SIM_SCENARIO_TABLE_H
-#define SIM_SCENARIO_TABLE_H
+#ifndef SIM_FORMAT_CSV_H
+#define SIM_FORMAT_CSV_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,4 +1,4 @@
-#include "sim/scenario/describe.h"
+#include "sim/format/describe.h"
 
 #include <string.h>
 

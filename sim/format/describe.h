@@ -1,6 +1,6 @@
 /* Human-readable descriptions: text in lines of limited width, and terms with their meaning beside them. */
-#ifndef SIM_SCENARIO_DESCRIBE_H
-#define SIM_SCENARIO_DESCRIBE_H
+#ifndef SIM_FORMAT_DESCRIBE_H
+#define SIM_FORMAT_DESCRIBE_H
 
 #include "sim/base/text.h"
 

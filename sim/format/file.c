@@ -1,4 +1,4 @@
-#include "sim/scenario/file.h"
+#include "sim/format/file.h"
 
 #include "sim/base/text.h"
 

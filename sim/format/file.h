@@ -1,6 +1,6 @@
 /* Reads whole files, in common encodings and with optional gzip compression. */
-#ifndef SIM_SCENARIO_FILE_H
-#define SIM_SCENARIO_FILE_H
+#ifndef SIM_FORMAT_FILE_H
+#define SIM_FORMAT_FILE_H
 
 #include <stddef.h>
 

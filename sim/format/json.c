@@ -1,4 +1,4 @@
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 
 #include "sim/base/units.h"
 

@@ -5,10 +5,10 @@
  * builds the tree from valid text.
  *
  * Text that people write may have comments, as in C, and a comma before a closing bracket. */
-#ifndef SIM_SCENARIO_JSON_H
-#define SIM_SCENARIO_JSON_H
+#ifndef SIM_FORMAT_JSON_H
+#define SIM_FORMAT_JSON_H
 
-#include "sim/scenario/problem.h"
+#include "sim/format/problem.h"
 
 #include <cjson/cJSON.h>
 

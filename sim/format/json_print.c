@@ -1,5 +1,5 @@
 /* Values as text: whole trees, and short forms of values for messages. */
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "sim/scenario/json_pull.h"
+#include "sim/format/json_pull.h"
 
 #include <stdlib.h>
 #include <string.h>

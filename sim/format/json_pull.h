@@ -11,8 +11,8 @@
  *
  * After the first error in the text, `problem` says what was expected, and everything else returns false, so loops
  * end. */
-#ifndef SIM_SCENARIO_JSON_PULL_H
-#define SIM_SCENARIO_JSON_PULL_H
+#ifndef SIM_FORMAT_JSON_PULL_H
+#define SIM_FORMAT_JSON_PULL_H
 
 #include <stdbool.h>
 #include <stddef.h>

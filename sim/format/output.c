@@ -1,4 +1,4 @@
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 
 #include <errno.h>
 #include <stdio.h>

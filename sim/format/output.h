@@ -1,6 +1,6 @@
 /* Writes results atomically: whole files or nothing. */
-#ifndef SIM_STUDY_RUN_OUTPUT_H
-#define SIM_STUDY_RUN_OUTPUT_H
+#ifndef SIM_FORMAT_OUTPUT_H
+#define SIM_FORMAT_OUTPUT_H
 
 #include "sim/base/text.h"
 

@@ -1,4 +1,4 @@
-#include "sim/scenario/problem.h"
+#include "sim/format/problem.h"
 
 #include "sim/base/visible.h"
 

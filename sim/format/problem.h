@@ -1,6 +1,6 @@
 /* Problems of a scenario: collected while it is read, then sorted by position and printed. */
-#ifndef SIM_SCENARIO_PROBLEM_H
-#define SIM_SCENARIO_PROBLEM_H
+#ifndef SIM_FORMAT_PROBLEM_H
+#define SIM_FORMAT_PROBLEM_H
 
 #include "sim/base/arena.h"
 #include "sim/base/text.h"

@@ -1,4 +1,4 @@
-#include "sim/scenario/stored_json.h"
+#include "sim/format/stored_json.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -2,10 +2,10 @@
  *
  * Problems in such a file are reported with file, line and column, as for a scenario. Each kind has the version of its
  * format, so that a file in a newer format is rejected rather than misread. */
-#ifndef SIM_SCENARIO_STORED_JSON_H
-#define SIM_SCENARIO_STORED_JSON_H
+#ifndef SIM_FORMAT_STORED_JSON_H
+#define SIM_FORMAT_STORED_JSON_H
 
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 
 struct stored_json {
     struct arena arena;

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* sched_getaffinity */
-#include "sim/study/sweep/cores.h"
+#include "sim/host/cores.h"
 
 #include "sim/base/text.h"
 

@@ -1,6 +1,6 @@
 /* How many processes can work at the same time: the cores available to this task, not those of the machine. */
-#ifndef SIM_STUDY_SWEEP_CORES_H
-#define SIM_STUDY_SWEEP_CORES_H
+#ifndef SIM_HOST_CORES_H
+#define SIM_HOST_CORES_H
 
 #include <stdint.h>
 

@@ -1,4 +1,4 @@
-#include "sim/study/sweep/stop.h"
+#include "sim/host/stop.h"
 
 #include <signal.h>
 #include <stdio.h>

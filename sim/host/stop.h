@@ -1,7 +1,7 @@
 /* Handles requests to stop while many runs are in progress: from a scheduler at a task's time limit, or from the
  * keyboard. */
-#ifndef SIM_STUDY_SWEEP_STOP_H
-#define SIM_STUDY_SWEEP_STOP_H
+#ifndef SIM_HOST_STOP_H
+#define SIM_HOST_STOP_H
 
 #include <stdbool.h>
 

@@ -1,8 +1,8 @@
-#include "sim/study/sweep/worker_process.h"
+#include "sim/host/worker_process.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/run/crash.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/host/stop.h"
+#include "sim/run/crash.h"
 
 #include <errno.h>
 #include <poll.h>

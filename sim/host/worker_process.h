@@ -1,7 +1,7 @@
 /* A worker process, which starts with a copy of this process's memory. worker_process.c forks; wasi/worker_process.c
  * copies the memory of a module into another thread. The build chooses one. */
-#ifndef SIM_STUDY_SWEEP_WORKER_PROCESS_H
-#define SIM_STUDY_SWEEP_WORKER_PROCESS_H
+#ifndef SIM_HOST_WORKER_PROCESS_H
+#define SIM_HOST_WORKER_PROCESS_H
 
 #include "sim/base/text.h"
 

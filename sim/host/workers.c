@@ -1,8 +1,8 @@
-#include "sim/study/sweep/workers.h"
+#include "sim/host/workers.h"
 
-#include "sim/study/sweep/cores.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/worker_process.h"
+#include "sim/host/cores.h"
+#include "sim/host/stop.h"
+#include "sim/host/worker_process.h"
 
 #include <signal.h>
 #include <stdlib.h>

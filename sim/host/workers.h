@@ -1,7 +1,7 @@
 /* Runs many independent tasks in worker processes, forked from this one, so that a crash affects only one task.
  * Short tasks run in the same process one after the other. */
-#ifndef SIM_STUDY_SWEEP_WORKERS_H
-#define SIM_STUDY_SWEEP_WORKERS_H
+#ifndef SIM_HOST_WORKERS_H
+#define SIM_HOST_WORKERS_H
 
 #include "sim/base/text.h"
 

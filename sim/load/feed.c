@@ -1,6 +1,6 @@
 /* The users of a feed. They load their pages, post, retract posts, follow and unfollow others. A client acts for a
  * different user each time. After a quiet period at the end, some users load their pages once more: a post that is
- * missing then is permanently lost (sim/check/timelines.c). */
+ * missing then is permanently lost (sim/check/data/timelines.c). */
 #include "sim/load/internal.h"
 
 #include "sim/base/hash.h"

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE
-#include "sim/process/twins.h"
+#include "sim/process/determinism.h"
 
 #include "sim/base/text.h"
 #include "sim/process/commands.h"

@@ -1,7 +1,7 @@
 /* Two runs of the same seed, side by side (`run --check-determinism`): compares what their programs write, line by
  * line, and notes the first difference with its probable cause (program_note). */
-#ifndef SIM_PROCESS_TWINS_H
-#define SIM_PROCESS_TWINS_H
+#ifndef SIM_PROCESS_DETERMINISM_H
+#define SIM_PROCESS_DETERMINISM_H
 
 #include "sim/process/process.h"
 

@@ -1,4 +1,4 @@
-#include "sim/process/life.h"
+#include "sim/process/input_log.h"
 
 #include "sim/base/hash.h"
 #include "sim/process/folder.h"

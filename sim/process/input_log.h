@@ -3,8 +3,8 @@
  * A process cannot be copied, but the same inputs make it behave the same. So the program can restart in an empty
  * folder and have its inputs replayed. This lets a run go back to an earlier moment, or branch from one, even in a copy
  * of the simulator's own process. */
-#ifndef SIM_PROCESS_LIFE_H
-#define SIM_PROCESS_LIFE_H
+#ifndef SIM_PROCESS_INPUT_LOG_H
+#define SIM_PROCESS_INPUT_LOG_H
 
 #include "sim/base/text.h"
 #include "sim/process/process.h"

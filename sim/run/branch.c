@@ -1,4 +1,4 @@
-#include "sim/study/run/branch.h"
+#include "sim/run/branch.h"
 
 #include <string.h>
 

@@ -2,10 +2,10 @@
  *
  * Each branch begins with exactly the same state and randomness: draws are addressed, so a message that is sent in two
  * branches takes the same time in both. run_choose_future gives a branch different randomness. */
-#ifndef SIM_STUDY_RUN_BRANCH_H
-#define SIM_STUDY_RUN_BRANCH_H
+#ifndef SIM_RUN_BRANCH_H
+#define SIM_RUN_BRANCH_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* Gives the run different randomness from now on, chosen by `number`, from 1. Call it between two calls of run_advance
  * and before the conclusion. Random events that are already scheduled are drawn again, given the time that has

@@ -1,7 +1,7 @@
-#include "sim/study/run/crash.h"
+#include "sim/run/crash.h"
 
 #include "sim/machine/cluster.h"
-#include "sim/study/run/crash_report.h"
+#include "sim/run/crash_report.h"
 
 #include <errno.h>
 #include <signal.h>

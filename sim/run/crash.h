@@ -4,8 +4,8 @@
  * Models and plug-ins are C code in this process, so damage by wild pointers cannot be prevented, only reported. The
  * report names the code that was running, which may not be the cause: one handler may corrupt memory that another one
  * uses. */
-#ifndef SIM_STUDY_RUN_CRASH_H
-#define SIM_STUDY_RUN_CRASH_H
+#ifndef SIM_RUN_CRASH_H
+#define SIM_RUN_CRASH_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,4 +1,4 @@
-#include "sim/study/run/crash_report.h"
+#include "sim/run/crash_report.h"
 
 #include "sim/machine/cluster.h"
 

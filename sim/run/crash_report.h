@@ -1,8 +1,8 @@
 /* The text of a crash report, built from what callers registered (crash.h). All of this is safe in a signal handler. */
-#ifndef SIM_STUDY_RUN_CRASH_REPORT_H
-#define SIM_STUDY_RUN_CRASH_REPORT_H
+#ifndef SIM_RUN_CRASH_REPORT_H
+#define SIM_RUN_CRASH_REPORT_H
 
-#include "sim/study/run/crash.h"
+#include "sim/run/crash.h"
 
 struct crash_text {
     char bytes[CRASH_NOTE_BYTES];

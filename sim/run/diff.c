@@ -1,4 +1,4 @@
-#include "sim/study/run/diff.h"
+#include "sim/run/diff.h"
 
 #include "sim/base/memory.h"
 

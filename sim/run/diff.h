@@ -1,8 +1,8 @@
 /* Where two runs diverge: the first event that differs, its consequences, and the metrics that changed. */
-#ifndef SIM_STUDY_RUN_DIFF_H
-#define SIM_STUDY_RUN_DIFF_H
+#ifndef SIM_RUN_DIFF_H
+#define SIM_RUN_DIFF_H
 
-#include "sim/study/run/moved_metrics.h"
+#include "sim/run/moved_metrics.h"
 
 enum { DIFF_FOLLOWING = 5, DIFF_LINE = 240 };
 

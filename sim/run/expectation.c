@@ -1,4 +1,4 @@
-#include "sim/study/run/expectation.h"
+#include "sim/run/expectation.h"
 
 #include "sim/measure/metric.h"
 

@@ -1,8 +1,8 @@
 /* Expectations in words, worded the same everywhere: on the terminal, on pages, in the tables of a sweep. */
-#ifndef SIM_STUDY_RUN_EXPECTATION_H
-#define SIM_STUDY_RUN_EXPECTATION_H
+#ifndef SIM_RUN_EXPECTATION_H
+#define SIM_RUN_EXPECTATION_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* "write.availability in cut at least 90%" */
 void expectation_words(const struct expectation *expectation, struct text *out);

@@ -1,9 +1,9 @@
 /* Computes the verdict of a run: which checks are judged, and whether checks, metrics and faults met their
  * expectations. */
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include "sim/check/checks.h"
-#include "sim/study/run/pacelc.h"
+#include "sim/run/pacelc.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "sim/study/run/lagging_nodes.h"
+#include "sim/run/lagging_nodes.h"
 
 #include "sim/base/memory.h"
 

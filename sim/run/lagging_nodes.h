@@ -1,8 +1,8 @@
 /* Nodes that lag permanently: they run, but their logs do not grow while the others' do. */
-#ifndef SIM_STUDY_RUN_LAGGING_NODES_H
-#define SIM_STUDY_RUN_LAGGING_NODES_H
+#ifndef SIM_RUN_LAGGING_NODES_H
+#define SIM_RUN_LAGGING_NODES_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* Returns, for each node, the time since which it has lagged behind the most advanced node of its system, up to the end
  * of the run. The time is SIM_NEVER if the node does not lag, or has lagged for only a few seconds. Nodes that are

@@ -1,4 +1,4 @@
-#include "sim/study/run/model_story.h"
+#include "sim/run/model_story.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"

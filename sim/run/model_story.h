@@ -1,8 +1,8 @@
 /* What models add to the story of a run: the samples of their metrics, in words (struct metric_story). */
-#ifndef SIM_STUDY_RUN_MODEL_STORY_H
-#define SIM_STUDY_RUN_MODEL_STORY_H
+#ifndef SIM_RUN_MODEL_STORY_H
+#define SIM_RUN_MODEL_STORY_H
 
-#include "sim/study/run/story.h"
+#include "sim/run/story.h"
 
 /* Returns the lines in no particular order; free() them. */
 struct story_line *model_story(const struct run *run, uint32_t *count);

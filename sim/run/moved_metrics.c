@@ -1,4 +1,4 @@
-#include "sim/study/run/moved_metrics.h"
+#include "sim/run/moved_metrics.h"
 
 #include "sim/measure/metric.h"
 

@@ -1,8 +1,8 @@
 /* The metrics that differ between two runs, the most important first. */
-#ifndef SIM_STUDY_RUN_MOVED_METRICS_H
-#define SIM_STUDY_RUN_MOVED_METRICS_H
+#ifndef SIM_RUN_MOVED_METRICS_H
+#define SIM_RUN_MOVED_METRICS_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { MOVED_METRICS = 12 };
 

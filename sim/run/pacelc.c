@@ -1,7 +1,7 @@
 /* Collects the evidence for a run's PACELC label. */
-#include "sim/study/run/pacelc.h"
+#include "sim/run/pacelc.h"
 
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include <math.h>
 #include <stdio.h>

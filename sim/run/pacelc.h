@@ -1,9 +1,9 @@
 /* PACELC of a run: its numbers by window and by side, the label that they support, and that label over many runs. */
-#ifndef SIM_STUDY_RUN_PACELC_H
-#define SIM_STUDY_RUN_PACELC_H
+#ifndef SIM_RUN_PACELC_H
+#define SIM_RUN_PACELC_H
 
-#include "sim/check/pacelc.h"
-#include "sim/study/run/run.h"
+#include "sim/check/consistency/pacelc.h"
+#include "sim/run/run.h"
 
 enum { PACELC_PARTITION, PACELC_HEALING, PACELC_CONNECTED, PACELC_WINDOW_COUNT }; /* P, H, E */
 extern const char *const pacelc_windows[];                                        /* their names; ends with NULL */

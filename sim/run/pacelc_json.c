@@ -1,8 +1,8 @@
 /* The numbers of PACELC as a summary shows them. */
-#include "sim/study/run/pacelc.h"
+#include "sim/run/pacelc.h"
 
 #include "sim/check/checks.h"
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include <math.h>
 #include <stdio.h>

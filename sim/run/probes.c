@@ -1,4 +1,4 @@
-#include "sim/study/run/probes.h"
+#include "sim/run/probes.h"
 
 #include "sim/base/memory.h"
 

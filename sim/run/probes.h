@@ -6,8 +6,8 @@
  * next entry that the node had published before, or as an equal sample. Readers still get each probe as it was
  * published, whatever the disk contained after the restart: an entry that differs from the known one starts a record of
  * its own. */
-#ifndef SIM_STUDY_RUN_PROBES_H
-#define SIM_STUDY_RUN_PROBES_H
+#ifndef SIM_RUN_PROBES_H
+#define SIM_RUN_PROBES_H
 
 #include "sim/base/arena.h"
 #include "sim/spacelike.h"

@@ -1,9 +1,9 @@
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include "sim/caller/node_calls.h"
-#include "sim/study/run/branch.h"
-#include "sim/study/run/crash.h"
-#include "sim/study/run/slow_run.h"
+#include "sim/run/branch.h"
+#include "sim/run/crash.h"
+#include "sim/run/slow_run.h"
 
 #include <assert.h>
 #include <stdio.h>

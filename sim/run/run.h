@@ -1,16 +1,16 @@
 /* One run: a scenario with a seed, from the first event to the verdict. */
-#ifndef SIM_STUDY_RUN_RUN_H
-#define SIM_STUDY_RUN_RUN_H
+#ifndef SIM_RUN_RUN_H
+#define SIM_RUN_RUN_H
 
-#include "sim/check/data.h"
-#include "sim/check/invariant.h"
-#include "sim/check/linear.h"
+#include "sim/check/invariant/invariant.h"
+#include "sim/check/linear/linear.h"
+#include "sim/check/shared_history.h"
 #include "sim/engine/snapshot.h"
 #include "sim/load/load.h"
 #include "sim/measure/measure.h"
 #include "sim/measure/states.h"
+#include "sim/run/probes.h"
 #include "sim/scenario/scenario.h"
-#include "sim/study/run/probes.h"
 
 struct run_check {
     const char *name;  /* its name in the table of checks: "linearizable", "election-safety" */

@@ -1,4 +1,4 @@
-#include "sim/study/run/slow_run.h"
+#include "sim/run/slow_run.h"
 
 #include "sim/base/text.h"
 #include "sim/base/units.h"

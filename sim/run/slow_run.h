@@ -1,8 +1,8 @@
 /* Explains a very slow run: how long it will take, and which events keep it busy, such as a timer of nanoseconds. */
-#ifndef SIM_STUDY_RUN_SLOW_RUN_H
-#define SIM_STUDY_RUN_SLOW_RUN_H
+#ifndef SIM_RUN_SLOW_RUN_H
+#define SIM_RUN_SLOW_RUN_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* From now on `say` gets a line about the first run that is slow, in this process or in its workers. Later ones are not
  * reported, so that a thousand slow runs give only one line. */

@@ -1,9 +1,9 @@
-#include "sim/study/run/story.h"
+#include "sim/run/story.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/study/run/lagging_nodes.h"
-#include "sim/study/run/model_story.h"
+#include "sim/run/lagging_nodes.h"
+#include "sim/run/model_story.h"
 
 #include <stdio.h>
 #include <stdlib.h>

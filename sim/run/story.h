@@ -1,8 +1,8 @@
 /* The story of a run: what happened, in a dozen lines at most, from probes, faults and verdicts. */
-#ifndef SIM_STUDY_RUN_STORY_H
-#define SIM_STUDY_RUN_STORY_H
+#ifndef SIM_RUN_STORY_H
+#define SIM_RUN_STORY_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { STORY_LINES = 12 };
 

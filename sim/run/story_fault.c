@@ -1,6 +1,6 @@
 /* Describes what faults do, and what they affected. */
 #include "sim/base/units.h"
-#include "sim/study/run/story.h"
+#include "sim/run/story.h"
 
 #include <stdio.h>
 #include <string.h>

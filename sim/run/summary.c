@@ -1,10 +1,10 @@
-#include "sim/study/run/summary.h"
+#include "sim/run/summary.h"
 
 #include "sim/caller/node_calls.h"
-#include "sim/scenario/alias.h"
+#include "sim/scenario/read/alias.h"
 
-#include "sim/study/run/pacelc.h"
-#include "sim/study/run/summary_budget.h"
+#include "sim/run/pacelc.h"
+#include "sim/run/summary_budget.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* The machine-readable results of a run: the summary in JSON, operations and series in CSV. */
-#ifndef SIM_STUDY_RUN_SUMMARY_H
-#define SIM_STUDY_RUN_SUMMARY_H
+#ifndef SIM_RUN_SUMMARY_H
+#define SIM_RUN_SUMMARY_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* Results that differ between machines. */
 struct summary_host {

@@ -1,4 +1,4 @@
-#include "sim/study/run/summary_budget.h"
+#include "sim/run/summary_budget.h"
 
 #include "sim/measure/budget.h"
 

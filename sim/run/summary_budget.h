@@ -1,8 +1,8 @@
 /* The error budgets of a run as JSON. */
-#ifndef SIM_STUDY_RUN_SUMMARY_BUDGET_H
-#define SIM_STUDY_RUN_SUMMARY_BUDGET_H
+#ifndef SIM_RUN_SUMMARY_BUDGET_H
+#define SIM_RUN_SUMMARY_BUDGET_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* Adds the member "error_budgets" and a comma, or nothing if no workload has an objective. */
 void summary_add_budgets(const struct run *run, struct text *out);

@@ -1,7 +1,7 @@
 #include "sim/scenario/identity.h"
 
 #include "sim/base/hash.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

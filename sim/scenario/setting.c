@@ -1,5 +1,5 @@
 /* Values set on the command line: "systems.store.nodes=3", "faults.0.at=5s". */
-#include "sim/scenario/field.h"
+#include "sim/scenario/read/field.h"
 #include "sim/scenario/source.h"
 
 #include <stdlib.h>

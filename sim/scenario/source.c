@@ -1,8 +1,8 @@
 #include "sim/scenario/source.h"
 
-#include "sim/scenario/alias.h"
-#include "sim/scenario/field.h"
-#include "sim/scenario/file.h"
+#include "sim/format/file.h"
+#include "sim/scenario/read/alias.h"
+#include "sim/scenario/read/field.h"
 
 #include <errno.h>
 #include <limits.h>

@@ -5,7 +5,7 @@
 #ifndef SIM_SCENARIO_SOURCE_H
 #define SIM_SCENARIO_SOURCE_H
 
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 #include "sim/spacelike.h"
 
 enum { SOURCE_MOST_FILES = 32 };

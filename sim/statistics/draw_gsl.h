@@ -3,8 +3,8 @@
  * Use it only with GSL samplers whose results are the same on every machine (uniform, uniform_int, gaussian_ziggurat,
  * gaussian_ratio, poisson, binomial, geometric), and never inside a run: the others call the C library's log and
  * exp. */
-#ifndef SIM_STUDY_STATISTICS_DRAW_GSL_H
-#define SIM_STUDY_STATISTICS_DRAW_GSL_H
+#ifndef SIM_STATISTICS_DRAW_GSL_H
+#define SIM_STATISTICS_DRAW_GSL_H
 
 #include "sim/base/draw.h"
 

@@ -1,4 +1,4 @@
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include "sim/base/memory.h"
 

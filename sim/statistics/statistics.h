@@ -3,9 +3,9 @@
  * Runs with different seeds are independent, so intervals over seeds assume only what each function says. Observations
  * within one run are not independent: for those, use batch means and warm-up detection. Sources: Law, Simulation
  * Modeling and Analysis (5th edition, 2015), chapter 9, unless another is named.
- * tests/study/statistics/test_statistics.c measures how often each interval covers the true value. */
-#ifndef SIM_STUDY_STATISTICS_STATISTICS_H
-#define SIM_STUDY_STATISTICS_STATISTICS_H
+ * tests/statistics/test_statistics.c measures how often each interval covers the true value. */
+#ifndef SIM_STATISTICS_STATISTICS_H
+#define SIM_STATISTICS_STATISTICS_H
 
 #include "sim/base/draw.h"
 

@@ -1,6 +1,6 @@
-#include "sim/study/statistics/theory.h"
+#include "sim/statistics/theory.h"
 
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_errno.h>

@@ -1,8 +1,8 @@
 /* Closed forms that measured figures are compared with: they are computed here, never hard-coded, and each has its
  * formula and source.
  */
-#ifndef SIM_STUDY_STATISTICS_THEORY_H
-#define SIM_STUDY_STATISTICS_THEORY_H
+#ifndef SIM_STATISTICS_THEORY_H
+#define SIM_STATISTICS_THEORY_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* The valid arguments of closed forms. A name has the same meaning in every form. */
-#include "sim/study/statistics/theory.h"
+#include "sim/statistics/theory.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -2,8 +2,8 @@
  * some verdicts. */
 #include "sim/check/checks.h"
 #include "sim/check/isolation.h"
-#include "sim/check/progress.h"
-#include "sim/check/stability.h"
+#include "sim/check/progress/progress.h"
+#include "sim/check/progress/stability.h"
 #include "tests/check/histories.h"
 #include "tests/machine/lab.h"
 

@@ -1,10 +1,10 @@
 /* Checks of counters, orders, rate limits and ids on small random histories. For comparison, plain rules count
  * everything again. Verdicts, counts and texts must agree. Two systems have histories at the same time, and each
  * must be judged by its own. */
-#include "sim/check/exactly_once.h"
-#include "sim/check/orders.h"
-#include "sim/check/rate_limit.h"
-#include "sim/check/unique_ids.h"
+#include "sim/check/data/exactly_once.h"
+#include "sim/check/data/orders.h"
+#include "sim/check/data/rate_limit.h"
+#include "sim/check/data/unique_ids.h"
 #include "tests/check/ended.h"
 #include "tests/check/wanted.h"
 

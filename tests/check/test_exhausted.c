@@ -1,9 +1,9 @@
 /* Checks on a machine without free memory: they must not decide, and must not crash. Linked with --wrap for malloc
  * and its relatives, so that the test can make any one allocation fail. */
-#include "sim/check/consistency.h"
-#include "sim/check/linear.h"
-#include "sim/check/session.h"
-#include "sim/check/witness.h"
+#include "sim/check/consistency/consistency.h"
+#include "sim/check/consistency/session.h"
+#include "sim/check/linear/linear.h"
+#include "sim/check/linear/witness.h"
 
 #include "sim/check/checks.h"
 #include "tests/check/histories.h"

@@ -1,10 +1,10 @@
 /* Runs the checks of finished runs on random runs and histories, and compares the complete results with stored ones
  * (stored.h). Each check is called through its row in the table, for both systems of the run. */
 #include "sim/check/checks.h"
-#include "sim/check/data.h"
-#include "sim/check/final.h"
+#include "sim/check/data/final.h"
 #include "sim/check/isolation.h"
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
+#include "sim/check/shared_history.h"
 
 #include "sim/inputs/graph.h"
 #include "tests/check/ended.h"

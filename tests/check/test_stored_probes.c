@@ -1,7 +1,7 @@
 /* Runs the invariants on random probes, and compares the complete results with stored ones (stored.h). The nodes keep a
  * replicated log, decide slots and hold locks; now and then one of them makes a mistake. */
 #include "sim/check/checks.h"
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 #include "tests/check/stored.h"
 
 #include "tests/check_main.h"

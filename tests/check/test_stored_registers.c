@@ -1,13 +1,13 @@
 /* Runs the register checks on random histories, and compares the complete results with stored ones (stored.h). The
  * steps and bytes of the searches are compared too, because they determine which histories get a verdict within a
  * budget. */
-#include "sim/check/client_order.h"
-#include "sim/check/consistency.h"
-#include "sim/check/level.h"
-#include "sim/check/linear.h"
-#include "sim/check/linear_search.h"
-#include "sim/check/session.h"
-#include "sim/check/witness.h"
+#include "sim/check/consistency/client_order.h"
+#include "sim/check/consistency/consistency.h"
+#include "sim/check/consistency/session.h"
+#include "sim/check/consistency/strongest_level.h"
+#include "sim/check/linear/linear.h"
+#include "sim/check/linear/linear_search.h"
+#include "sim/check/linear/witness.h"
 
 #include "sim/check/checks.h"
 #include "tests/check/random_registers.h"

@@ -1,13 +1,13 @@
 /* Checks at the end of a run with two systems, of which only one is faulty. The other must not be reported, and the
  * texts must name the right nodes, keys and clients. */
 #include "sim/base/draw.h"
-#include "sim/check/final.h"
-#include "sim/check/fresh_reads.h"
-#include "sim/check/members.h"
-#include "sim/check/message_transactions.h"
-#include "sim/check/missed_messages.h"
-#include "sim/check/progress.h"
-#include "sim/check/returning_values.h"
+#include "sim/check/data/final.h"
+#include "sim/check/data/fresh_reads.h"
+#include "sim/check/data/returning_values.h"
+#include "sim/check/message/message_transactions.h"
+#include "sim/check/message/missed_messages.h"
+#include "sim/check/progress/members.h"
+#include "sim/check/progress/progress.h"
 #include "tests/check/ended.h"
 #include "tests/check/wanted.h"
 

@@ -1,5 +1,5 @@
 /* The strict layer over cJSON: what it rejects, where it reports that, and what it preserves. */
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Files are written completely or not at all. */
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 
 #include <dirent.h>
 #include <errno.h>

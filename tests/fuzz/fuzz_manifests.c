@@ -5,7 +5,7 @@
  * files given as arguments, in the same way in every run, and prints TAP. The environment variable FUZZ_ROUNDS sets the
  * number of rounds. */
 #include "models/registry.h"
-#include "sim/study/manifests/deploy.h"
+#include "sim/learn/manifests/deploy.h"
 #include "tests/fuzz/mutate.h"
 
 #include <stdio.h>

@@ -5,9 +5,9 @@
  * files given as arguments, in the same way in every run, and prints TAP. The environment variable FUZZ_ROUNDS sets the
  * number of rounds. */
 #include "models/registry.h"
-#include "sim/scenario/latencies.h"
+#include "sim/learn/traces/learn.h"
+#include "sim/scenario/measured/latencies.h"
 #include "sim/scenario/scenario.h"
-#include "sim/study/learn/learn.h"
 #include "tests/fuzz/mutate.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
-#include "sim/study/sweep/cores.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/host/cores.h"
+#include "sim/host/workers.h"
 
 #include <signal.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* The YCSB workloads, from the scenario's letter to the operations of a run. */
 #include "models/registry.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <math.h>
 #include <string.h>

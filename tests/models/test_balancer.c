@@ -1,6 +1,6 @@
 /* The load balancer in front of stations, in whole runs of small scenarios. */
 #include "models/registry.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <stdio.h>
 #include <string.h>

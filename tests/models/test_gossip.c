@@ -2,7 +2,7 @@
  * together; and whole runs compared with theory and papers. */
 #include "models/gossip/gossip.h"
 #include "sim/base/draw.h"
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -11,7 +11,7 @@
 #include "sim/base/draw.h"
 #include "sim/base/hash.h"
 #include "sim/base/units.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <glob.h>
 #include <stdio.h>

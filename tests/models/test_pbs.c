@@ -2,7 +2,7 @@
  * (wars.h): latencies of reads and writes, and how often a read is consistent at an offset from the acknowledgement,
  * for columns of the paper's table 4. Also compares k-staleness of quorums without delays with its closed form. */
 #include "models/registry.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 #include "tests/models/wars.h"
 
 #include <math.h>

@@ -1,7 +1,7 @@
 /* The leaderless store over regions with fixed round trips: which replicas each consistency level waits for, how
  * often a write crosses the ocean, and that distant nodes do not count as down. */
 #include "models/registry.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SWIM: step by step at exact virtual times, with messages of 1 ms and periods of 1 s that begin together; and whole
  * runs compared with theory. */
 #include "models/gossip/swim.h"
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include <math.h>
 

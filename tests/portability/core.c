@@ -4,8 +4,8 @@
  *
  * usage: core [SECONDS] [SEEDS] */
 #include "models/raft/raft.h"
-#include "sim/check/invariant.h"
-#include "sim/check/linear.h"
+#include "sim/check/invariant/invariant.h"
+#include "sim/check/linear/linear.h"
 #include "sim/load/load.h"
 
 #include <stdio.h>

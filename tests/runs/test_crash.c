@@ -1,5 +1,5 @@
 /* A handler that never returns ends its process; one that is merely slow does not. */
-#include "sim/study/run/crash.h"
+#include "sim/run/crash.h"
 
 #include <signal.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Verdicts on whole systems: some must be reported, some must not, and some cannot be decided. */
-#include "sim/study/run/run.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "tests/runs/toy.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* Users of a feed: their actions, and checks that distinguish a correct feed from faulty ones. */
-#include "sim/study/run/run.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "tests/runs/toy.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Branches of a run: they start from the same state, and continue with randomness as good as that of another seed. */
-#include "sim/study/run/branch.h"
-#include "tests/study/toy.h"
+#include "sim/run/branch.h"
+#include "tests/runs/toy.h"
 
 #include <math.h>
 #include <string.h>

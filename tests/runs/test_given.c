@@ -1,6 +1,6 @@
 /* Ids and rate limits: what the run reports about them, and that violations are detected. */
-#include "sim/study/run/run.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "tests/runs/toy.h"
 
 #include <stdio.h>
 #include <string.h>

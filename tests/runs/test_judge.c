@@ -1,6 +1,6 @@
 /* Verdicts: expectations, measured values, and results. */
-#include "sim/study/run/run.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "tests/runs/toy.h"
 
 #include <string.h>
 

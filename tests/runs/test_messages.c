@@ -1,9 +1,9 @@
 /* Workloads of messages: what consumers do and when, and that each guarantee is judged by the outcomes of the
  * messages. */
 #include "sim/measure/messages.h"
-#include "sim/study/run/run.h"
-#include "sim/study/run/story.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "sim/run/story.h"
+#include "tests/runs/toy.h"
 
 #include <stdio.h>
 #include <string.h>

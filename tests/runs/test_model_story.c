@@ -1,8 +1,8 @@
 /* Lines that models add to the story of a run: exact texts from whole runs. */
 #include "models/registry.h"
-#include "sim/study/run/run.h"
-#include "sim/study/run/story.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "sim/run/story.h"
+#include "tests/runs/toy.h"
 
 #include <stdio.h>
 #include <string.h>

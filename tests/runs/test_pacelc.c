@@ -1,7 +1,7 @@
 /* PACELC labels of whole runs: Raft over two partitioned regions, with clients in both. */
-#include "sim/study/run/pacelc.h"
+#include "sim/run/pacelc.h"
 #include "sim/study/sweep/record.h"
-#include "tests/study/toy.h"
+#include "tests/runs/toy.h"
 
 #include <string.h>
 

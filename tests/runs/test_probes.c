@@ -1,8 +1,8 @@
 /* Recorded probes can be read as they were published, and restarts cost almost no memory. */
 #include "sim/base/draw.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
-#include "tests/study/toy.h"
+#include "tests/runs/toy.h"
 
 #include "tests/check_main.h"
 

@@ -2,7 +2,7 @@
  * scenarios below the folders named on the command line to their end. */
 #define _GNU_SOURCE /* nftw */
 #include "models/registry.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <ftw.h>
 #include <inttypes.h>

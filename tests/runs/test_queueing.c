@@ -1,7 +1,7 @@
 /* The station agrees with queueing theory (Kleinrock, Queueing Systems I, 1975): the formula lies in the 99.9%
  * confidence interval of the mean over independent runs, and the interval is narrow enough to be meaningful. */
-#include "sim/study/run/run.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "tests/runs/toy.h"
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>

@@ -1,8 +1,8 @@
 /* Retry storms: retries keep a database overloaded after its fault has ended. Also tests the shop in which such a storm
  * was found, whose normal load can be calculated from its parameters. */
 #include "sim/measure/retry_storm.h"
-#include "sim/study/run/run.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "tests/runs/toy.h"
 
 #include <math.h>
 

@@ -1,8 +1,8 @@
 /* Whole runs: exact times, steps, determinism, the story and the summary. */
-#include "sim/study/run/run.h"
-#include "sim/study/run/story.h"
-#include "sim/study/run/summary.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "sim/run/story.h"
+#include "sim/run/summary.h"
+#include "tests/runs/toy.h"
 
 #include <cjson/cJSON.h>
 #include <stdio.h>

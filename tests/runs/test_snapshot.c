@@ -1,9 +1,9 @@
 /* Snapshots of whole runs: whatever the fault, the run continues after a restore exactly as it did after the save,
  * to the last bit of the history, the probes and the summary. */
-#include "sim/study/run/run.h"
-#include "sim/study/run/story.h"
-#include "sim/study/run/summary.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "sim/run/story.h"
+#include "sim/run/summary.h"
+#include "tests/runs/toy.h"
 
 #include <stdio.h>
 #include <string.h>

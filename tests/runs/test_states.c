@@ -1,8 +1,8 @@
 /* States reached by a run that a test may want to see: states of nodes, faults, and faults during other faults. */
 #include "sim/measure/states.h"
 
-#include "sim/study/run/run.h"
-#include "tests/study/toy.h"
+#include "sim/run/run.h"
+#include "tests/runs/toy.h"
 
 #include <stdio.h>
 

@@ -1,9 +1,9 @@
-#include "tests/study/toy.h"
+#include "tests/runs/toy.h"
 
 #include "models/registry.h"
-#include "tests/study/toy_feed.h"
-#include "tests/study/toy_giver.h"
-#include "tests/study/toy_queue.h"
+#include "tests/runs/toy_feed.h"
+#include "tests/runs/toy_giver.h"
+#include "tests/runs/toy_queue.h"
 
 #include <check.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* A model for tests of runs and verdicts. It violates invariants at given times, and its behaviour may depend on its
  * address in memory, which is forbidden for real models. */
-#ifndef TESTS_STUDY_TOY_H
-#define TESTS_STUDY_TOY_H
+#ifndef TESTS_RUNS_TOY_H
+#define TESTS_RUNS_TOY_H
 
 #include "sim/scenario/scenario.h"
 

@@ -1,4 +1,4 @@
-#include "tests/study/toy_feed.h"
+#include "tests/runs/toy_feed.h"
 
 enum { MOST = 4096 };
 enum wrong { NOTHING, LOSES, DOUBLES, TURNS, INVENTS, KEEPS, CLINGS };

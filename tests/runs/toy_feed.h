@@ -1,6 +1,6 @@
 /* A feed for tests: one node that remembers everything, and builds each page when it is loaded. */
-#ifndef TESTS_STUDY_TOY_FEED_H
-#define TESTS_STUDY_TOY_FEED_H
+#ifndef TESTS_RUNS_TOY_FEED_H
+#define TESTS_RUNS_TOY_FEED_H
 
 #include "sim/spacelike.h"
 

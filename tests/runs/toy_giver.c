@@ -1,4 +1,4 @@
-#include "tests/study/toy_giver.h"
+#include "tests/runs/toy_giver.h"
 
 enum { MOST = 10 };
 enum ids { COUNTED, DOUBLED, FALLING, SCATTERED, LONG };

@@ -1,6 +1,6 @@
 /* One node that issues ids and limits rates, for tests of how both are judged. */
-#ifndef TESTS_STUDY_TOY_GIVER_H
-#define TESTS_STUDY_TOY_GIVER_H
+#ifndef TESTS_RUNS_TOY_GIVER_H
+#define TESTS_RUNS_TOY_GIVER_H
 
 #include "sim/spacelike.h"
 

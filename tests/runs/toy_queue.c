@@ -1,4 +1,4 @@
-#include "tests/study/toy_queue.h"
+#include "tests/runs/toy_queue.h"
 
 enum breaks { BREAKS_NOTHING, LOSES, DOUBLES, SWAPS, INVENTS, MISPLACES, TEARS, KEEPS, FORGETS, HIDES };
 

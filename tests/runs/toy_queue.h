@@ -1,6 +1,6 @@
 /* A queue of one node for tests of messages. It violates the guarantee that its parameter names. */
-#ifndef TESTS_STUDY_TOY_QUEUE_H
-#define TESTS_STUDY_TOY_QUEUE_H
+#ifndef TESTS_RUNS_TOY_QUEUE_H
+#define TESTS_RUNS_TOY_QUEUE_H
 
 #include "sim/spacelike.h"
 

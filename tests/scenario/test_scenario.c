@@ -1,9 +1,9 @@
 /* A file that uses every key, compared field by field; defaults; the schema and the explanation of a model. */
 #include "tests/scenario/fake_model.h"
 
+#include "sim/format/json.h"
 #include "sim/scenario/identity.h"
-#include "sim/scenario/json.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
 #include <string.h>

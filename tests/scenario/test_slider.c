@@ -1,5 +1,5 @@
 /* Slider positions are round numbers near the current value, within the limits, and formatted as in scenarios. */
-#include "sim/scenario/steps.h"
+#include "sim/scenario/explain/slider.h"
 #include "tests/check_main.h"
 
 static void expect_steps(const char *kind, const char *value, double low, double high, const char *expected) {

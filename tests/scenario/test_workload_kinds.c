@@ -1,5 +1,5 @@
 /* The table of workloads: rows are complete, a scenario can select their operations, and their keys are valid. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "sim/study/statistics/draw_gsl.h"
+#include "sim/statistics/draw_gsl.h"
 
 #include "tests/base/fit.h"
 

@@ -2,7 +2,7 @@
  * known, and counts how often the interval covers it. Seeds are fixed; the bounds of an exact method are 3.5 standard
  * deviations from the nominal level, which a correct method exceeded with a probability of 1 in 2000 when the seed was
  * chosen. */
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_randist.h>

@@ -1,5 +1,5 @@
 /* Closed forms, compared with published figures and with each other. */
-#include "sim/study/statistics/theory.h"
+#include "sim/statistics/theory.h"
 
 #include <math.h>
 

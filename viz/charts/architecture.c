@@ -5,7 +5,7 @@
 #include "viz/charts/architecture_layout.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
-#include "viz/charts/cluster_view_internal.h"
+#include "viz/charts/cluster/cluster_view_internal.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 #include "viz/charts/turning.h"
 
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 #include "viz/charts/chart.h"
 
 #include <stdio.h>

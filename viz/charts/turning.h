@@ -2,7 +2,7 @@
 #ifndef VIZ_CHARTS_TURNING_H
 #define VIZ_CHARTS_TURNING_H
 
-#include "sim/study/hunt/turning_point.h"
+#include "sim/search/why/turning_point.h"
 #include "viz/canvas/canvas.h"
 #include "viz/run/facts.h"
 

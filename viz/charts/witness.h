@@ -2,7 +2,7 @@
 #ifndef VIZ_CHARTS_WITNESS_H
 #define VIZ_CHARTS_WITNESS_H
 
-#include "sim/check/witness.h"
+#include "sim/check/linear/witness.h"
 #include "viz/canvas/canvas.h"
 
 /* If `witness` is NULL or has no bars, the picture says that no operation is impossible. */

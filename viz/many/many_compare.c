@@ -1,5 +1,5 @@
 /* Reads results of many runs from the JSON of a comparison. */
-#include "sim/scenario/stored_json.h"
+#include "sim/format/stored_json.h"
 #include "sim/study/sweep/compare.h"
 #include "viz/many/many.h"
 

@@ -1,11 +1,11 @@
 /* The sections of a run's report: the question, the events, the cost, and the violations with their causes. */
-#include "viz/page/html.h"
+#include "viz/report/html.h"
 
-#include "sim/study/run/expectation.h"
+#include "sim/run/expectation.h"
 #include "viz/canvas/axis.h"
-#include "viz/page/html_figures.h"
-#include "viz/page/html_page.h"
-#include "viz/page/html_parameters.h"
+#include "viz/report/html_figures.h"
+#include "viz/report/html_page.h"
+#include "viz/report/html_parameters.h"
 #include "viz/run/scene.h"
 #include "viz/run/witness_run.h"
 

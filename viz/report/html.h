@@ -1,10 +1,10 @@
 /* The report of a run as one HTML page: it is self-contained, has light and dark themes, and opens offline in any
  * browser. Its size is limited, however long the run was, because all data is aggregated for its pictures. */
-#ifndef VIZ_PAGE_HTML_H
-#define VIZ_PAGE_HTML_H
+#ifndef VIZ_REPORT_HTML_H
+#define VIZ_REPORT_HTML_H
 
-#include "sim/study/run/run.h"
-#include "viz/page/html_page.h"
+#include "sim/run/run.h"
+#include "viz/report/html_page.h"
 
 struct html_source {
     struct run *run;

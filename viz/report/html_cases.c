@@ -1,8 +1,8 @@
-#include "viz/page/html_cases.h"
+#include "viz/report/html_cases.h"
 
 #include "viz/canvas/axis.h"
-#include "viz/page/html.h"
-#include "viz/page/html_figures.h"
+#include "viz/report/html.h"
+#include "viz/report/html_figures.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,10 +1,10 @@
 /* Reports of many verdicts, as pages of limited size: for tested scenarios, recorded histories, and hunts. */
-#ifndef VIZ_PAGE_HTML_CASES_H
-#define VIZ_PAGE_HTML_CASES_H
+#ifndef VIZ_REPORT_HTML_CASES_H
+#define VIZ_REPORT_HTML_CASES_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 #include "viz/charts/witness.h"
-#include "viz/page/html_page.h"
+#include "viz/report/html_page.h"
 
 /* ---- Scenarios under test ---- */
 

@@ -1,7 +1,7 @@
-#include "viz/page/html_figures.h"
+#include "viz/report/html_figures.h"
 
 #include "viz/charts/witness.h"
-#include "viz/page/html_page.h"
+#include "viz/report/html_page.h"
 
 struct run_drawing {
     whole_run_chart draw;

@@ -1,8 +1,8 @@
 /* Charts of a run as figures on a page. */
-#ifndef VIZ_PAGE_HTML_FIGURES_H
-#define VIZ_PAGE_HTML_FIGURES_H
+#ifndef VIZ_REPORT_HTML_FIGURES_H
+#define VIZ_REPORT_HTML_FIGURES_H
 
-#include "sim/check/witness.h"
+#include "sim/check/linear/witness.h"
 #include "viz/charts/charts.h"
 
 typedef void (*whole_run_chart)(struct canvas *canvas, struct rect area, const struct facts *facts);

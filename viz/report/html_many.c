@@ -1,4 +1,4 @@
-#include "viz/page/html_many.h"
+#include "viz/report/html_many.h"
 
 #include "sim/measure/measure.h"
 #include "viz/charts_many/charts_many.h"

@@ -1,4 +1,4 @@
-#include "viz/page/html_page.h"
+#include "viz/report/html_page.h"
 
 #include "viz/canvas/canvas_internal.h"
 #include "viz/canvas/theme.h"

@@ -1,7 +1,7 @@
 /* The parts of a page that do not depend on its subject: styles, script, head, sections, tables, and figures. Every
  * page is self-contained, has light and dark themes, and opens offline in any browser. */
-#ifndef VIZ_PAGE_HTML_PAGE_H
-#define VIZ_PAGE_HTML_PAGE_H
+#ifndef VIZ_REPORT_HTML_PAGE_H
+#define VIZ_REPORT_HTML_PAGE_H
 
 #include "sim/check/verdict.h"
 #include "viz/canvas/canvas.h"

@@ -1,6 +1,6 @@
-#include "viz/page/html_parameters.h"
+#include "viz/report/html_parameters.h"
 
-#include "viz/page/html_page.h"
+#include "viz/report/html_page.h"
 
 #include <cjson/cJSON.h>
 #include <math.h>

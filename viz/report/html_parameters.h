@@ -1,6 +1,6 @@
 /* The parameters of a run's systems, as a section of its page. */
-#ifndef VIZ_PAGE_HTML_PARAMETERS_H
-#define VIZ_PAGE_HTML_PARAMETERS_H
+#ifndef VIZ_REPORT_HTML_PARAMETERS_H
+#define VIZ_REPORT_HTML_PARAMETERS_H
 
 #include "sim/scenario/scenario.h"
 

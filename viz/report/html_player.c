@@ -1,6 +1,6 @@
-#include "viz/page/html_player.h"
+#include "viz/report/html_player.h"
 
-#include "viz/page/html_page.h"
+#include "viz/report/html_page.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* A report in which people can play the runs that it describes. */
-#ifndef VIZ_PAGE_HTML_PLAYER_H
-#define VIZ_PAGE_HTML_PLAYER_H
+#ifndef VIZ_REPORT_HTML_PLAYER_H
+#define VIZ_REPORT_HTML_PLAYER_H
 
 #include "sim/base/text.h"
 

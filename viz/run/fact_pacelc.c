@@ -1,6 +1,6 @@
 /* A run's evidence for PACELC: each side of its partitions, and latency and staleness without one. */
-#include "sim/study/run/pacelc.h"
-#include "sim/study/statistics/statistics.h"
+#include "sim/run/pacelc.h"
+#include "sim/statistics/statistics.h"
 #include "viz/run/facts.h"
 
 #include <math.h>

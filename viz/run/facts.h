@@ -5,8 +5,8 @@
 
 #include "sim/measure/budget.h"
 #include "sim/measure/dissemination.h"
-#include "sim/study/run/run.h"
-#include "sim/study/run/story.h"
+#include "sim/run/run.h"
+#include "sim/run/story.h"
 
 #include "viz/canvas/reduce.h"
 #include "viz/canvas/theme.h"

@@ -3,7 +3,7 @@
 #ifndef VIZ_RUN_SAVED_RUN_H
 #define VIZ_RUN_SAVED_RUN_H
 
-#include "sim/scenario/stored_json.h"
+#include "sim/format/stored_json.h"
 #include "viz/run/facts.h"
 
 struct saved_run {

@@ -6,7 +6,7 @@
 #ifndef VIZ_RUN_TRACER_H
 #define VIZ_RUN_TRACER_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* ---- Recorded data ---- */
 

@@ -2,8 +2,8 @@
 #ifndef VIZ_RUN_WITNESS_RUN_H
 #define VIZ_RUN_WITNESS_RUN_H
 
-#include "sim/check/witness.h"
-#include "sim/study/run/run.h"
+#include "sim/check/linear/witness.h"
+#include "sim/run/run.h"
 
 /*
  * Finds the counterexample for one workload. Returns false, with an empty witness, if its operations are linearizable

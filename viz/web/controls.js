@@ -4,7 +4,7 @@
  */
 
 /**
- * @typedef {object} Control As defined in sim/scenario/controls.h.
+ * @typedef {object} Control As defined in sim/scenario/explain/controls.h.
  * @property {string} path
  * @property {string} group
  * @property {string} label

@@ -1,7 +1,7 @@
 #include "viz/window/loaded_run.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/run/expectation.h"
+#include "sim/run/expectation.h"
 #include "viz/run/scene.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #ifndef VIZ_WINDOW_NOTES_H
 #define VIZ_WINDOW_NOTES_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { NOTE_BYTES = 160 };
 

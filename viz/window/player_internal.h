@@ -2,7 +2,7 @@
 #ifndef VIZ_WINDOW_PLAYER_INTERNAL_H
 #define VIZ_WINDOW_PLAYER_INTERNAL_H
 
-#include "sim/study/trace/spans.h"
+#include "sim/export/trace/spans.h"
 #include "viz/run/fade.h"
 #include "viz/run/message_causes.h"
 #include "viz/window/cut.h"

@@ -1,6 +1,6 @@
 /* The runs of a player. Each user action creates another run with the same past. */
-#include "sim/study/run/crash.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
+#include "sim/run/crash.h"
 #include "viz/window/player_internal.h"
 
 #include <inttypes.h>

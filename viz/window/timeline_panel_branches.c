@@ -2,7 +2,7 @@
  * A row below the timeline on the same time axis: the share of branches that fail in the same way as the run, against
  * their start time.
  */
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 #include "viz/charts/chart.h"
 #include "viz/window/player_internal.h"
 

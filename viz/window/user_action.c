@@ -1,7 +1,7 @@
 #include "viz/window/user_action.h"
 
 #include "sim/base/units.h"
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,7 +1,7 @@
 #include "viz/window/why_worker.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/run/crash.h"
+#include "sim/run/crash.h"
 
 #include <errno.h>
 #include <fcntl.h>

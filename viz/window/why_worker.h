@@ -1,9 +1,9 @@
-/* Searches for the turning point of a failure (sim/study/hunt/turning_point.h) in separate processes, while the
+/* Searches for the turning point of a failure (sim/search/why/turning_point.h) in separate processes, while the
  * window stays usable. */
 #ifndef VIZ_WINDOW_WHY_WORKER_H
 #define VIZ_WINDOW_WHY_WORKER_H
 
-#include "sim/study/hunt/turning_point.h"
+#include "sim/search/why/turning_point.h"
 
 /* The results so far. */
 struct why_worker_news {

@@ -1,6 +1,6 @@
 /* Checks causal consistency by looking for patterns that no causally consistent history contains (Bouajjani and others
  * 2017). */
-#include "sim/check/consistency.h"
+#include "sim/check/consistency/consistency.h"
 
 #include "sim/check/compare.h"
 

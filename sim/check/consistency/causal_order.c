@@ -1,8 +1,8 @@
-#include "sim/check/causal_order.h"
+#include "sim/check/consistency/causal_order.h"
 
 #include "sim/base/sort.h"
-#include "sim/check/client_order.h"
 #include "sim/check/compare.h"
+#include "sim/check/consistency/client_order.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -8,8 +8,8 @@
  * Operations form chains, each in order: one chain per client, or several if its operations overlap. For each
  * operation, one number per chain records its predecessors, so a history of n operations on c chains takes n * c
  * words. */
-#ifndef SIM_CHECK_CAUSAL_ORDER_H
-#define SIM_CHECK_CAUSAL_ORDER_H
+#ifndef SIM_CHECK_CONSISTENCY_CAUSAL_ORDER_H
+#define SIM_CHECK_CONSISTENCY_CAUSAL_ORDER_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/history.h"

@@ -1,5 +1,5 @@
 /* Computes clocks from edges, and infers new edges from clocks. */
-#include "sim/check/causal_order.h"
+#include "sim/check/consistency/causal_order.h"
 
 #include "sim/check/compare.h"
 

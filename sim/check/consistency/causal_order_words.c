@@ -1,6 +1,6 @@
 /* Describes the contradictions of an order: a short cycle of operations, each with the reason why it follows the one
  * before it. */
-#include "sim/check/causal_order.h"
+#include "sim/check/consistency/causal_order.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,4 +1,4 @@
-#include "sim/check/client_order.h"
+#include "sim/check/consistency/client_order.h"
 
 #include "sim/base/sort.h"
 #include "sim/check/compare.h"

@@ -2,8 +2,8 @@
  * that never has two operations open at once continues as soon as it has its reply, often at the same instant. Its
  * operations are therefore ordered even if one begins at the instant at which another completes. For any other client,
  * two such operations are concurrent. */
-#ifndef SIM_CHECK_CLIENT_ORDER_H
-#define SIM_CHECK_CLIENT_ORDER_H
+#ifndef SIM_CHECK_CONSISTENCY_CLIENT_ORDER_H
+#define SIM_CHECK_CONSISTENCY_CLIENT_ORDER_H
 
 #include "sim/load/history.h"
 

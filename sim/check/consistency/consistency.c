@@ -1,8 +1,8 @@
-#include "sim/check/consistency.h"
+#include "sim/check/consistency/consistency.h"
 
-#include "sim/check/client_order.h"
 #include "sim/check/compare.h"
-#include "sim/check/linear.h"
+#include "sim/check/consistency/client_order.h"
+#include "sim/check/linear/linear.h"
 
 #include <inttypes.h>
 #include <stdio.h>

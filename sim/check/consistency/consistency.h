@@ -19,10 +19,10 @@
  *
  * A client's operation precedes another of the same client if it completed before the other began; times play no
  * other role. An unanswered operation may have happened at any time after the client's earlier ones, or never. */
-#ifndef SIM_CHECK_CONSISTENCY_H
-#define SIM_CHECK_CONSISTENCY_H
+#ifndef SIM_CHECK_CONSISTENCY_CONSISTENCY_H
+#define SIM_CHECK_CONSISTENCY_CONSISTENCY_H
 
-#include "sim/check/causal_order.h"
+#include "sim/check/consistency/causal_order.h"
 #include "sim/check/verdict.h"
 
 enum consistency_model {

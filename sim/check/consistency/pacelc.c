@@ -1,4 +1,4 @@
-#include "sim/check/pacelc.h"
+#include "sim/check/consistency/pacelc.h"
 
 #include <inttypes.h>
 #include <stdio.h>

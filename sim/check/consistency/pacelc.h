@@ -16,10 +16,10 @@
  * - L: reads are stale: the lower bound of their share is above zero.
  * - C: no read was stale, and the level is linearizable.
  * - undecided: anything else. */
-#ifndef SIM_CHECK_PACELC_H
-#define SIM_CHECK_PACELC_H
+#ifndef SIM_CHECK_CONSISTENCY_PACELC_H
+#define SIM_CHECK_CONSISTENCY_PACELC_H
 
-#include "sim/check/level.h"
+#include "sim/check/consistency/strongest_level.h"
 
 enum pacelc_partition { PACELC_PARTITION_UNDECIDED, PACELC_AVAILABLE, PACELC_CONSISTENT, PACELC_NEITHER };
 enum pacelc_else { PACELC_ELSE_UNDECIDED, PACELC_ELSE_LATENCY, PACELC_ELSE_CONSISTENT };

@@ -1,6 +1,6 @@
 /* Sequential consistency: derives which operations must precede which, until nothing new follows; then searches for an
  * order. */
-#include "sim/check/consistency.h"
+#include "sim/check/consistency/consistency.h"
 
 #include <inttypes.h>
 

@@ -4,7 +4,7 @@
  * digests of 128 bits (two different ones are confused with a probability of 2^-128). Two rules keep it small, both
  * sound: an operation that fits and changes nothing is placed at once, since no later operation depends on it; and a
  * value that only one operation made is not replaced while an operation that certainly read it is still to come. */
-#include "sim/check/consistency.h"
+#include "sim/check/consistency/consistency.h"
 
 #include "sim/base/hash.h"
 

@@ -1,11 +1,11 @@
 /* Makes one pass over each session's operations on each key. For each writing session, two times determine which of its
  * writes precede an operation: the start of its latest write that was read, and the start of its latest write
  * overall. */
-#include "sim/check/session.h"
+#include "sim/check/consistency/session.h"
 
 #include "sim/base/sort.h"
-#include "sim/check/client_order.h"
 #include "sim/check/compare.h"
+#include "sim/check/consistency/client_order.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -9,10 +9,10 @@
  *   writes-follow-reads   no session reads a write, and then a version that the writer had read before it wrote
  * The last one is transitive: if a session read a and wrote b, and another read b and wrote c, then c follows a. The
  * last two are judged by what single sessions read: what a replica holds but no client reads stays unseen. */
-#ifndef SIM_CHECK_SESSION_H
-#define SIM_CHECK_SESSION_H
+#ifndef SIM_CHECK_CONSISTENCY_SESSION_H
+#define SIM_CHECK_CONSISTENCY_SESSION_H
 
-#include "sim/check/causal_order.h"
+#include "sim/check/consistency/causal_order.h"
 #include "sim/check/verdict.h"
 #include "sim/load/history.h"
 

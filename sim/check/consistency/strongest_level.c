@@ -1,8 +1,8 @@
-#include "sim/check/level.h"
+#include "sim/check/consistency/strongest_level.h"
 
 #include "sim/base/memory.h"
-#include "sim/check/consistency.h"
-#include "sim/check/linear.h"
+#include "sim/check/consistency/consistency.h"
+#include "sim/check/linear/linear.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -10,10 +10,10 @@
  *   eventual             none of these, but the live replicas agree when the run ends
  *   divergent            the live replicas do not agree either
  * Sequential per key and causal do not imply one another; here the first counts as stronger. */
-#ifndef SIM_CHECK_LEVEL_H
-#define SIM_CHECK_LEVEL_H
+#ifndef SIM_CHECK_CONSISTENCY_STRONGEST_LEVEL_H
+#define SIM_CHECK_CONSISTENCY_STRONGEST_LEVEL_H
 
-#include "sim/check/session.h"
+#include "sim/check/consistency/session.h"
 #include "sim/measure/measure.h"
 
 enum consistency_level {

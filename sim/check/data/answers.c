@@ -1,4 +1,4 @@
-#include "sim/check/answers.h"
+#include "sim/check/data/answers.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* Whether a database answers queries correctly (FAMILY_QUESTIONS). */
-#ifndef SIM_CHECK_ANSWERS_H
-#define SIM_CHECK_ANSWERS_H
+#ifndef SIM_CHECK_DATA_ANSWERS_H
+#define SIM_CHECK_DATA_ANSWERS_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/load.h"

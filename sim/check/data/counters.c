@@ -1,7 +1,7 @@
-#include "sim/check/counters.h"
+#include "sim/check/data/counters.h"
 
-#include "sim/check/audit.h"
 #include "sim/check/compare.h"
+#include "sim/check/data/final_reads.h"
 #include "sim/measure/checked_alloc.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* Counters whose replicas may lag, but must agree in the end. */
-#ifndef SIM_CHECK_COUNTERS_H
-#define SIM_CHECK_COUNTERS_H
+#ifndef SIM_CHECK_DATA_COUNTERS_H
+#define SIM_CHECK_DATA_COUNTERS_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

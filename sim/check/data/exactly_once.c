@@ -1,4 +1,4 @@
-#include "sim/check/exactly_once.h"
+#include "sim/check/data/exactly_once.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/compare.h"

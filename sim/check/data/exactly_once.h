@@ -3,8 +3,8 @@
  * A key on which clients only read and increment is a counter. At the end of the run no node may hold a value greater
  * than the sum of all increments that may have happened, and the current value must be at least the sum of the
  * acknowledged ones. */
-#ifndef SIM_CHECK_EXACTLY_ONCE_H
-#define SIM_CHECK_EXACTLY_ONCE_H
+#ifndef SIM_CHECK_DATA_EXACTLY_ONCE_H
+#define SIM_CHECK_DATA_EXACTLY_ONCE_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

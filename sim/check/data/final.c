@@ -1,6 +1,6 @@
-#include "sim/check/final.h"
+#include "sim/check/data/final.h"
 
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 
 #include <inttypes.h>
 #include <stdio.h>

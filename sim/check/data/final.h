@@ -1,6 +1,6 @@
 /* The data at the end of a run: lost writes, and replicas that differ. */
-#ifndef SIM_CHECK_FINAL_H
-#define SIM_CHECK_FINAL_H
+#ifndef SIM_CHECK_DATA_FINAL_H
+#define SIM_CHECK_DATA_FINAL_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

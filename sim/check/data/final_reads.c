@@ -1,6 +1,6 @@
-#include "sim/check/audit.h"
+#include "sim/check/data/final_reads.h"
 
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* The final reads of counters and sets, and whether they can prove anything. */
-#ifndef SIM_CHECK_AUDIT_H
-#define SIM_CHECK_AUDIT_H
+#ifndef SIM_CHECK_DATA_FINAL_READS_H
+#define SIM_CHECK_DATA_FINAL_READS_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/history.h"

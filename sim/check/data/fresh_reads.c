@@ -1,6 +1,6 @@
-#include "sim/check/fresh_reads.h"
+#include "sim/check/data/fresh_reads.h"
 
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 
 #include <inttypes.h>
 #include <stdio.h>

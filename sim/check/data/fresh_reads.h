@@ -1,6 +1,6 @@
 /* Reads that stay stale: no data is lost, but some clients never see it. */
-#ifndef SIM_CHECK_FRESH_READS_H
-#define SIM_CHECK_FRESH_READS_H
+#ifndef SIM_CHECK_DATA_FRESH_READS_H
+#define SIM_CHECK_DATA_FRESH_READS_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

@@ -1,6 +1,6 @@
-#include "sim/check/orders.h"
+#include "sim/check/data/orders.h"
 
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 #include "sim/measure/orders.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 /* Whether each order is carried out once, and completely or not at all: judged by what the systems hold when the run
  * ends (sim/measure/orders.h). */
-#ifndef SIM_CHECK_ORDERS_H
-#define SIM_CHECK_ORDERS_H
+#ifndef SIM_CHECK_DATA_ORDERS_H
+#define SIM_CHECK_DATA_ORDERS_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

@@ -1,4 +1,4 @@
-#include "sim/check/rate_limit.h"
+#include "sim/check/data/rate_limit.h"
 
 #include "sim/measure/admitted_requests.h"
 

@@ -1,6 +1,6 @@
 /* Checks that a rate limiter admits no user more often than the limit allows. */
-#ifndef SIM_CHECK_RATE_LIMIT_H
-#define SIM_CHECK_RATE_LIMIT_H
+#ifndef SIM_CHECK_DATA_RATE_LIMIT_H
+#define SIM_CHECK_DATA_RATE_LIMIT_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

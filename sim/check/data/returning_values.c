@@ -1,4 +1,4 @@
-#include "sim/check/returning_values.h"
+#include "sim/check/data/returning_values.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/compare.h"

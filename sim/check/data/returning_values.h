@@ -1,7 +1,7 @@
 /* Whether a node returns a value after a write at the same node has replaced it. Even if clocks differ and replicas
  * exchange their values later, a write has to replace what its own node had. */
-#ifndef SIM_CHECK_RETURNING_VALUES_H
-#define SIM_CHECK_RETURNING_VALUES_H
+#ifndef SIM_CHECK_DATA_RETURNING_VALUES_H
+#define SIM_CHECK_DATA_RETURNING_VALUES_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/history.h"

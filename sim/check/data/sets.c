@@ -1,6 +1,6 @@
-#include "sim/check/sets.h"
+#include "sim/check/data/sets.h"
 
-#include "sim/check/audit.h"
+#include "sim/check/data/final_reads.h"
 #include "sim/measure/set_reads.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* Sets whose replicas may lag, but must not lose or invent anything. */
-#ifndef SIM_CHECK_SETS_H
-#define SIM_CHECK_SETS_H
+#ifndef SIM_CHECK_DATA_SETS_H
+#define SIM_CHECK_DATA_SETS_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

@@ -1,4 +1,4 @@
-#include "sim/check/timelines.h"
+#include "sim/check/data/timelines.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/compare.h"

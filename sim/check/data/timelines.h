@@ -4,8 +4,8 @@
  * follow: a missing post is lost forever, and a surplus one will stay. Events less than `settles` before the page was
  * loaded may or may not be on it. On any other page, only errors that no timing can explain count: a duplicate post,
  * posts in the wrong order, or one that no user posted. */
-#ifndef SIM_CHECK_TIMELINES_H
-#define SIM_CHECK_TIMELINES_H
+#ifndef SIM_CHECK_DATA_TIMELINES_H
+#define SIM_CHECK_DATA_TIMELINES_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/history.h"

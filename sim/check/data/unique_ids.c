@@ -1,4 +1,4 @@
-#include "sim/check/unique_ids.h"
+#include "sim/check/data/unique_ids.h"
 
 #include "sim/measure/issued_ids.h"
 

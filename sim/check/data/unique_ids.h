@@ -1,6 +1,6 @@
 /* No id is issued twice. */
-#ifndef SIM_CHECK_UNIQUE_IDS_H
-#define SIM_CHECK_UNIQUE_IDS_H
+#ifndef SIM_CHECK_DATA_UNIQUE_IDS_H
+#define SIM_CHECK_DATA_UNIQUE_IDS_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

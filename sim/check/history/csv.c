@@ -4,7 +4,7 @@
  *
  * Columns are found by name. If one operation completes in the nanosecond in which another is invoked, they count as
  * concurrent. */
-#include "sim/check/recorded/recorded.h"
+#include "sim/check/history/recorded.h"
 
 #include "sim/check/recorded/memory.h"
 

@@ -1,5 +1,5 @@
 /* Access to the data of a document. */
-#include "sim/check/recorded/datum.h"
+#include "sim/check/history/datum.h"
 
 #include "sim/base/text.h"
 #include "sim/check/recorded/memory.h"

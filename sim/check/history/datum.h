@@ -3,10 +3,10 @@
  * One reader serves both, since JSON's syntax is that of EDN except for the colon after a key and the names of a few
  * constants. Tags (#inst "...", #jepsen.history.Op{...}) and metadata are skipped, except for the tag noted in struct
  * datum; the datum after them is kept. Nesting is bounded, so that walking the data by recursion is safe. */
-#ifndef SIM_CHECK_RECORDED_DATUM_H
-#define SIM_CHECK_RECORDED_DATUM_H
+#ifndef SIM_CHECK_HISTORY_DATUM_H
+#define SIM_CHECK_HISTORY_DATUM_H
 
-#include "sim/check/recorded/value.h"
+#include "sim/check/history/value.h"
 
 enum { DATUM_MAX_DEPTH = 100 };
 

@@ -1,5 +1,5 @@
 /* Reads EDN and JSON with an explicit stack, so that deep nesting in a file cannot overflow the call stack. */
-#include "sim/check/recorded/datum.h"
+#include "sim/check/history/datum.h"
 
 #include "sim/base/text.h"
 #include "sim/check/recorded/memory.h"

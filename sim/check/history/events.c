@@ -5,7 +5,7 @@
  * A process has one operation at a time. If a file names no processes, a completion belongs to the oldest open
  * invocation of the same function and value. Only events of clients are operations, not those of `:process :nemesis`,
  * for example. */
-#include "sim/check/recorded/recorded.h"
+#include "sim/check/history/recorded.h"
 
 #include "sim/base/hash.h"
 #include "sim/check/recorded/memory.h"

@@ -6,7 +6,7 @@
  * A line has a process, an event type, a function and a value. The logger's text may precede them, and a reason or a
  * hint may follow; lines of another form are not operations. All other text is replaced by spaces, so that the EDN
  * reader sees each datum at its place in the file. */
-#include "sim/check/recorded/recorded.h"
+#include "sim/check/history/recorded.h"
 
 #include "sim/check/recorded/memory.h"
 

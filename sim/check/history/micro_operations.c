@@ -1,4 +1,4 @@
-#include "sim/check/recorded/micro.h"
+#include "sim/check/history/micro_operations.h"
 
 #include "sim/check/recorded/memory.h"
 

@@ -6,10 +6,10 @@
  * and 7 had a value.
  *
  *   [[:range [3 9] [[4 10] [7 12]]]] */
-#ifndef SIM_CHECK_RECORDED_MICRO_H
-#define SIM_CHECK_RECORDED_MICRO_H
+#ifndef SIM_CHECK_HISTORY_MICRO_OPERATIONS_H
+#define SIM_CHECK_HISTORY_MICRO_OPERATIONS_H
 
-#include "sim/check/recorded/recorded.h"
+#include "sim/check/history/recorded.h"
 
 enum micro_kind {
     MICRO_READ,

@@ -1,5 +1,5 @@
 /* Reads files of any format, and describes their operations. */
-#include "sim/check/recorded/recorded.h"
+#include "sim/check/history/recorded.h"
 
 #include "sim/check/recorded/memory.h"
 

@@ -3,10 +3,10 @@
  * Events have the order of the file: position 1 is its first event. If a file has operations with times instead of
  * events (Spacelike's own ops.csv), the times determine the positions. Values stay as written; the model that judges an
  * operation interprets them. */
-#ifndef SIM_CHECK_RECORDED_RECORDED_H
-#define SIM_CHECK_RECORDED_RECORDED_H
+#ifndef SIM_CHECK_HISTORY_RECORDED_H
+#define SIM_CHECK_HISTORY_RECORDED_H
 
-#include "sim/check/recorded/datum.h"
+#include "sim/check/history/datum.h"
 #include "sim/load/history.h"
 
 enum {

@@ -6,7 +6,7 @@
  *
  * Each transaction becomes an operation of its session. Positions follow the order of the file, which says nothing
  * about transactions of different sessions. */
-#include "sim/check/recorded/recorded.h"
+#include "sim/check/history/recorded.h"
 
 #include "sim/check/recorded/memory.h"
 

@@ -1,4 +1,4 @@
-#include "sim/check/recorded/value.h"
+#include "sim/check/history/value.h"
 
 #include "sim/base/hash.h"
 #include "sim/check/recorded/memory.h"

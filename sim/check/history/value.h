@@ -3,8 +3,8 @@
  * Histories hold integers, strings, keywords, lists and more; the judges only need to know whether two of them are
  * equal. So each value is converted to a canonical text and looked up once. Lists and vectors are equal when their
  * elements are, as in Clojure; the order within a set or map does not count. */
-#ifndef SIM_CHECK_RECORDED_VALUE_H
-#define SIM_CHECK_RECORDED_VALUE_H
+#ifndef SIM_CHECK_HISTORY_VALUE_H
+#define SIM_CHECK_HISTORY_VALUE_H
 
 #include <stdbool.h>
 #include <stddef.h>

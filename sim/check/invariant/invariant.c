@@ -1,7 +1,7 @@
 /* Passes each probe to the judges, then updates the mirrors. */
-#include "sim/check/invariant.h"
+#include "sim/check/invariant/invariant.h"
 
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 
 static void (*const judges[INVARIANT_COUNT])(struct invariants *invariants, const struct probe *probe) = {
     [INVARIANT_ELECTION_SAFETY] = judge_election_safety,

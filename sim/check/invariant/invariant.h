@@ -24,8 +24,8 @@
  * entries that the snapshot covers. State-machine-safety then also requires that the snapshot covers the committed log,
  * and that the states of two nodes at the same index are equal. Log-matching also requires that the entries kept after
  * the snapshot continue its log. */
-#ifndef SIM_CHECK_INVARIANT_H
-#define SIM_CHECK_INVARIANT_H
+#ifndef SIM_CHECK_INVARIANT_INVARIANT_H
+#define SIM_CHECK_INVARIANT_INVARIANT_H
 
 #include "sim/base/arena.h"
 #include "sim/check/verdict.h"

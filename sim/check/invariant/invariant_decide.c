@@ -1,5 +1,5 @@
 /* Agreement and validity: what consensus guarantees for each slot by itself. */
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 
 #include <inttypes.h>
 

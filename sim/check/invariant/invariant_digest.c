@@ -1,7 +1,7 @@
 /* A hash of the invariants' state: two executions with the same hash get the same verdicts from now on. Which node
  * reported something first, and when, is left out, since only the explanations use it. */
 #include "sim/base/hash.h"
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 
 /* The digest does not depend on the order of the facts, since their positions in the table are arbitrary. */
 static uint64_t digest_table(const struct fact_table *table, uint64_t (*digest)(const struct fact *fact)) {

@@ -1,6 +1,6 @@
 /* The five invariants of figure 3 of the Raft paper (Ongaro and Ousterhout 2014); each judges the probes that concern
  * it. */
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* The memory of the invariants: tables of facts, mirrors of logs, leaders. */
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 
 #include "sim/base/hash.h"
 

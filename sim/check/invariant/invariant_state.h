@@ -1,8 +1,8 @@
 /* The invariants' state for one system: mirrors of the logs, committed and applied entries, leaders. */
-#ifndef SIM_CHECK_INVARIANT_STATE_H
-#define SIM_CHECK_INVARIANT_STATE_H
+#ifndef SIM_CHECK_INVARIANT_INVARIANT_STATE_H
+#define SIM_CHECK_INVARIANT_INVARIANT_STATE_H
 
-#include "sim/check/invariant.h"
+#include "sim/check/invariant/invariant.h"
 
 /* An entry of a node's log, and the hash of the log up to and including it: equal chains mean equal logs up to
  * there. */

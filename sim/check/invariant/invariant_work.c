@@ -1,5 +1,5 @@
 /* Mutual exclusion is judged by the work that is actually done, regardless of which holder the lock reports. */
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 
 #include <inttypes.h>
 

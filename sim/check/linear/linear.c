@@ -1,9 +1,9 @@
 /* Splits the history by key, runs the keys' searches round-robin within the budget, and reports the result. */
-#include "sim/check/linear.h"
+#include "sim/check/linear/linear.h"
 
 #include "sim/base/sort.h"
-#include "sim/check/linear_explain.h"
-#include "sim/check/linear_search.h"
+#include "sim/check/linear/linear_explain.h"
+#include "sim/check/linear/linear_search.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -8,8 +8,8 @@
  * and the first refuted key ends the search, so that a hard key does not starve the easy ones. If one operation
  * completes at the very nanosecond at which another is invoked, they count as concurrent, since their order is not
  * known. */
-#ifndef SIM_CHECK_LINEAR_H
-#define SIM_CHECK_LINEAR_H
+#ifndef SIM_CHECK_LINEAR_LINEAR_H
+#define SIM_CHECK_LINEAR_LINEAR_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/history.h"

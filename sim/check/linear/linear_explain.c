@@ -1,10 +1,10 @@
 /* Finds the smallest failing prefix by bisection over completions: every prefix of a linearizable history is
  * linearizable, so once a prefix fails, all longer ones fail too. Operations that have not completed in a prefix are
  * pending. */
-#include "sim/check/linear_explain.h"
+#include "sim/check/linear/linear_explain.h"
 
 #include "sim/check/compare.h"
-#include "sim/check/linear_search.h"
+#include "sim/check/linear/linear_search.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* Why a key is not linearizable: the smallest failing prefix, its culprit, and the operations in conflict. */
-#ifndef SIM_CHECK_LINEAR_EXPLAIN_H
-#define SIM_CHECK_LINEAR_EXPLAIN_H
+#ifndef SIM_CHECK_LINEAR_LINEAR_EXPLAIN_H
+#define SIM_CHECK_LINEAR_LINEAR_EXPLAIN_H
 
-#include "sim/check/linear.h"
+#include "sim/check/linear/linear.h"
 
 /* Explains `count` operations of one key, given in order of invocation. They are known not to be linearizable, but
  * their prefix with the first `explained` completions is. Fills in witness and result (except looked_at). False when

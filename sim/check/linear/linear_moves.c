@@ -16,7 +16,7 @@
  * the continuation did not need s, so a does not affect it. Where W was, only its readers needed it. If this covers all
  * steps that need a, other writes of a make no difference. The same holds for a pending write of a that an open reader
  * needs. So that move is enough. */
-#include "sim/check/linear_search.h"
+#include "sim/check/linear/linear_search.h"
 
 #include <stdlib.h>
 

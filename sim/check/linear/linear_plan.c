@@ -1,5 +1,5 @@
 /* Builds the plan of one key in O(n log n). The result does not depend on memory addresses. */
-#include "sim/check/linear_plan.h"
+#include "sim/check/linear/linear_plan.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/sort.h"

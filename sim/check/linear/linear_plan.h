@@ -4,8 +4,8 @@
  * a successful cas, an increment, an append), avoids a specific value (a failed cas), or has no precondition (a write).
  * It either keeps the value or makes a specific new one. A write, cas, increment or append that has no result and may
  * still happen is `pending`. */
-#ifndef SIM_CHECK_LINEAR_PLAN_H
-#define SIM_CHECK_LINEAR_PLAN_H
+#ifndef SIM_CHECK_LINEAR_LINEAR_PLAN_H
+#define SIM_CHECK_LINEAR_LINEAR_PLAN_H
 
 #include "sim/load/history.h"
 

@@ -1,5 +1,5 @@
 /* Depth-first search with undo. A frame is a configuration that was reached; its moves lead to others. */
-#include "sim/check/linear_search.h"
+#include "sim/check/linear/linear_search.h"
 
 #include <stdlib.h>
 

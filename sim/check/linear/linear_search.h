@@ -7,11 +7,11 @@
  *   3. The value is not replaced permanently while a step that needs it is still to come.
  *   4. When nothing needs the value any more, a write whose readers are all open is placed at once with its readers.
  *   5. A list's contents reveal the one chain of pending appends that led to it, so no other is tried. */
-#ifndef SIM_CHECK_LINEAR_SEARCH_H
-#define SIM_CHECK_LINEAR_SEARCH_H
+#ifndef SIM_CHECK_LINEAR_LINEAR_SEARCH_H
+#define SIM_CHECK_LINEAR_LINEAR_SEARCH_H
 
-#include "sim/check/linear_plan.h"
-#include "sim/check/linear_seen.h"
+#include "sim/check/linear/linear_plan.h"
+#include "sim/check/linear/linear_seen.h"
 
 enum linear_answer { LINEAR_RUNNING, LINEAR_FOUND, LINEAR_REFUTED, LINEAR_FULL };
 

@@ -1,6 +1,6 @@
 /* An open hash table of chains; entries are words in one growing array:
  *   next | hash    value    passed | used_words    open...    used... */
-#include "sim/check/linear_seen.h"
+#include "sim/check/linear/linear_seen.h"
 
 #include "sim/base/hash.h"
 

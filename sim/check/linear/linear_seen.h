@@ -4,8 +4,8 @@
  * before the first unplaced completion are placed, so one bit for each open step is enough: an entry takes a few words
  * however long the history is. If a configuration equals a known one but used more pending operations, it can do
  * nothing that the known one cannot; so it counts as seen. */
-#ifndef SIM_CHECK_LINEAR_SEEN_H
-#define SIM_CHECK_LINEAR_SEEN_H
+#ifndef SIM_CHECK_LINEAR_LINEAR_SEEN_H
+#define SIM_CHECK_LINEAR_LINEAR_SEEN_H
 
 #include <stdbool.h>
 #include <stddef.h>

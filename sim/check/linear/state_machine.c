@@ -5,7 +5,7 @@
  *
  * Among pending operations with the same effect, only the one invoked first is tried, because it is available whenever
  * the others are. A pending operation that would leave the state unchanged is never used. */
-#include "sim/check/state_machine.h"
+#include "sim/check/linear/state_machine.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/sort.h"

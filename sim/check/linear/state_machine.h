@@ -6,8 +6,8 @@
  * dead end is undone. Digests of 128 bits identify sets of operations and states: two different ones are confused with
  * a probability of 2^-128. Registers with single writes, compare-and-set and the like have a faster search of their own
  * (linear.h). */
-#ifndef SIM_CHECK_STATE_MACHINE_H
-#define SIM_CHECK_STATE_MACHINE_H
+#ifndef SIM_CHECK_LINEAR_STATE_MACHINE_H
+#define SIM_CHECK_LINEAR_STATE_MACHINE_H
 
 #include <stdbool.h>
 #include <stddef.h>

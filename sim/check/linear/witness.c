@@ -1,4 +1,4 @@
-#include "sim/check/witness.h"
+#include "sim/check/linear/witness.h"
 
 #include "sim/check/compare.h"
 

@@ -1,9 +1,9 @@
 /* Why a history is not linearizable, as plain data for a picture: the operations around the impossible one, and the
  * longest order that explains the others. */
-#ifndef SIM_CHECK_WITNESS_H
-#define SIM_CHECK_WITNESS_H
+#ifndef SIM_CHECK_LINEAR_WITNESS_H
+#define SIM_CHECK_LINEAR_WITNESS_H
 
-#include "sim/check/linear.h"
+#include "sim/check/linear/linear.h"
 
 enum { WITNESS_LABEL_BYTES = 64, WITNESS_CLIENT_BYTES = 32, WITNESS_MOST_BARS = 28 };
 

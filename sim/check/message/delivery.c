@@ -1,4 +1,4 @@
-#include "sim/check/delivery.h"
+#include "sim/check/message/delivery.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/compare.h"

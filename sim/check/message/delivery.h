@@ -3,8 +3,8 @@
  *
  * Judged by the work that consumers did (OP_HANDLE), not by what a system says that it delivered: a message that was
  * received and forgotten in a crash is lost, and one that was received twice but handled once is not a duplicate. */
-#ifndef SIM_CHECK_DELIVERY_H
-#define SIM_CHECK_DELIVERY_H
+#ifndef SIM_CHECK_MESSAGE_DELIVERY_H
+#define SIM_CHECK_MESSAGE_DELIVERY_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

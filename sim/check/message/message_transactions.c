@@ -1,4 +1,4 @@
-#include "sim/check/message_transactions.h"
+#include "sim/check/message/message_transactions.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/compare.h"

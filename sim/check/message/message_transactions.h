@@ -1,7 +1,7 @@
 /* Guarantees of transactions on messages: a transaction's messages are received all or none, and the outcome of a
  * message counts once, however often consumers worked on it. Judged by what consumers received. */
-#ifndef SIM_CHECK_MESSAGE_TRANSACTIONS_H
-#define SIM_CHECK_MESSAGE_TRANSACTIONS_H
+#ifndef SIM_CHECK_MESSAGE_MESSAGE_TRANSACTIONS_H
+#define SIM_CHECK_MESSAGE_MESSAGE_TRANSACTIONS_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

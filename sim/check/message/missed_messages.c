@@ -1,7 +1,7 @@
-#include "sim/check/missed_messages.h"
+#include "sim/check/message/missed_messages.h"
 
 #include "sim/base/memory.h"
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 #include "sim/measure/messages.h"
 
 #include <inttypes.h>

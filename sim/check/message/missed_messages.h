@@ -1,7 +1,7 @@
 /* Whether groups of consumers miss messages that are sent while they are waiting. A subscription must deliver at least
  * these messages, even if it delivers nothing to an absent group. */
-#ifndef SIM_CHECK_MISSED_MESSAGES_H
-#define SIM_CHECK_MISSED_MESSAGES_H
+#ifndef SIM_CHECK_MESSAGE_MISSED_MESSAGES_H
+#define SIM_CHECK_MESSAGE_MISSED_MESSAGES_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/history.h"

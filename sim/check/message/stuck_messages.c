@@ -1,8 +1,8 @@
-#include "sim/check/stuck_messages.h"
+#include "sim/check/message/stuck_messages.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/compare.h"
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 #include "sim/measure/messages.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* Messages that wait forever: they are not lost, but no consumer gets them. */
-#ifndef SIM_CHECK_STUCK_MESSAGES_H
-#define SIM_CHECK_STUCK_MESSAGES_H
+#ifndef SIM_CHECK_MESSAGE_STUCK_MESSAGES_H
+#define SIM_CHECK_MESSAGE_STUCK_MESSAGES_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

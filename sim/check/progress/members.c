@@ -1,7 +1,7 @@
-#include "sim/check/members.h"
+#include "sim/check/progress/members.h"
 
 #include "sim/check/checks.h"
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 
 #include <stdio.h>
 

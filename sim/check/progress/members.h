@@ -1,6 +1,6 @@
 /* Groups whose nodes monitor one another, as in SWIM: whether they are right about which nodes are up. */
-#ifndef SIM_CHECK_MEMBERS_H
-#define SIM_CHECK_MEMBERS_H
+#ifndef SIM_CHECK_PROGRESS_MEMBERS_H
+#define SIM_CHECK_PROGRESS_MEMBERS_H
 
 #include "sim/check/verdict.h"
 #include "sim/measure/measure.h"

@@ -1,6 +1,6 @@
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 
-#include "sim/check/progress_part.h"
+#include "sim/check/progress/progress_part.h"
 #include "sim/measure/evidence.h"
 
 #include <stdio.h>

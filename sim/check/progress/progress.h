@@ -3,8 +3,8 @@
  * No finite run proves that a system would never have recovered; the verdict is fair because the bound is long compared
  * with elections and retries. The workload as a whole must continue, and so must each of its kinds of operations, keys
  * and clients that was served before (progress_part.h). */
-#ifndef SIM_CHECK_PROGRESS_H
-#define SIM_CHECK_PROGRESS_H
+#ifndef SIM_CHECK_PROGRESS_PROGRESS_H
+#define SIM_CHECK_PROGRESS_PROGRESS_H
 
 #include "sim/check/verdict.h"
 #include "sim/load/load.h"

@@ -1,9 +1,9 @@
-#include "sim/check/progress_part.h"
+#include "sim/check/progress/progress_part.h"
 
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 #include "sim/measure/evidence.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* Parts of a workload that stay stuck while others continue. A part is a kind of operation, a key, a client (which
  * represents the node that it uses), or a kind of operation on one key. */
-#ifndef SIM_CHECK_PROGRESS_PART_H
-#define SIM_CHECK_PROGRESS_PART_H
+#ifndef SIM_CHECK_PROGRESS_PROGRESS_PART_H
+#define SIM_CHECK_PROGRESS_PROGRESS_PART_H
 
 #include "sim/load/history.h"
 

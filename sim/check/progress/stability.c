@@ -1,4 +1,4 @@
-#include "sim/check/stability.h"
+#include "sim/check/progress/stability.h"
 
 #include <stdio.h>
 

@@ -4,8 +4,8 @@
  *
  * Judged in periods in which no fault begins or ends and the active ones are crashes, pauses and partitions that leave
  * a majority of the system's nodes unaffected; and only after some time in which a leader can be elected. */
-#ifndef SIM_CHECK_STABILITY_H
-#define SIM_CHECK_STABILITY_H
+#ifndef SIM_CHECK_PROGRESS_STABILITY_H
+#define SIM_CHECK_PROGRESS_STABILITY_H
 
 #include "sim/check/verdict.h"
 #include "sim/machine/cluster.h"

@@ -17,12 +17,12 @@
 #define SIM_CHECK_RECORDED_JUDGE_H
 
 #include "sim/base/text.h"
-#include "sim/check/consistency.h"
-#include "sim/check/recorded/isolation.h"
-#include "sim/check/recorded/recorded.h"
-#include "sim/check/session.h"
+#include "sim/check/consistency/consistency.h"
+#include "sim/check/consistency/session.h"
+#include "sim/check/history/recorded.h"
+#include "sim/check/linear/witness.h"
+#include "sim/check/transaction/isolation.h"
 #include "sim/check/verdict.h"
-#include "sim/check/witness.h"
 
 enum judge_model {
     JUDGE_REGISTER,

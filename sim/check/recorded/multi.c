@@ -1,8 +1,8 @@
 /* Operations that read and write several registers at once. Registers that occur together in an operation, directly or
  * through other registers, form one object; each object is judged by itself. */
+#include "sim/check/history/micro_operations.h"
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/micro.h"
 #include "sim/check/recorded/objects.h"
 #include "sim/check/recorded/registers.h"
 

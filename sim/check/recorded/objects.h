@@ -4,8 +4,8 @@
 #ifndef SIM_CHECK_RECORDED_OBJECTS_H
 #define SIM_CHECK_RECORDED_OBJECTS_H
 
+#include "sim/check/linear/state_machine.h"
 #include "sim/check/recorded/judge.h"
-#include "sim/check/state_machine.h"
 
 struct object {
     struct state_machine machine;

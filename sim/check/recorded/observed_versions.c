@@ -1,7 +1,7 @@
-#include "sim/check/recorded/sights.h"
+#include "sim/check/recorded/observed_versions.h"
 
-#include "sim/check/recorded/graph.h"
 #include "sim/check/recorded/memory.h"
+#include "sim/check/transaction/graph.h"
 
 #include <stdlib.h>
 

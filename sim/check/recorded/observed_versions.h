@@ -1,6 +1,6 @@
 /* Versions of a key as sessions saw them: each read or write of a version is called a sight. */
-#ifndef SIM_CHECK_RECORDED_SIGHTS_H
-#define SIM_CHECK_RECORDED_SIGHTS_H
+#ifndef SIM_CHECK_RECORDED_OBSERVED_VERSIONS_H
+#define SIM_CHECK_RECORDED_OBSERVED_VERSIONS_H
 
 #include "sim/load/history.h"
 

@@ -2,8 +2,8 @@
  * the values were written. session.h orders versions only by real time, so it misses this case when the two writes were
  * concurrent. */
 #include "sim/check/recorded/memory.h"
+#include "sim/check/recorded/observed_versions.h"
 #include "sim/check/recorded/registers.h"
-#include "sim/check/recorded/sights.h"
 
 #include <stdlib.h>
 

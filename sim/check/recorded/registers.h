@@ -3,7 +3,7 @@
 #ifndef SIM_CHECK_RECORDED_REGISTERS_H
 #define SIM_CHECK_RECORDED_REGISTERS_H
 
-#include "sim/check/linear.h"
+#include "sim/check/linear/linear.h"
 #include "sim/check/recorded/judge.h"
 
 struct register_list {

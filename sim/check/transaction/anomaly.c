@@ -1,4 +1,4 @@
-#include "sim/check/recorded/anomaly.h"
+#include "sim/check/transaction/anomaly.h"
 
 #include <string.h>
 #include <strings.h>

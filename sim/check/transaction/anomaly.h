@@ -1,6 +1,6 @@
 /* Explanations of transaction anomalies, by the names that Adya and others gave them. */
-#ifndef SIM_CHECK_RECORDED_ANOMALY_H
-#define SIM_CHECK_RECORDED_ANOMALY_H
+#ifndef SIM_CHECK_TRANSACTION_ANOMALY_H
+#define SIM_CHECK_TRANSACTION_ANOMALY_H
 
 #include "sim/base/text.h"
 

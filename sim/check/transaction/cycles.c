@@ -4,7 +4,7 @@
  * For the rule "no two adjacent anti-dependencies" each node is doubled: reached by an anti-dependency, or by another
  * edge. The closed walks of the doubled graph are those that the rule allows, so its components show exactly whether
  * there is one. */
-#include "sim/check/recorded/graph.h"
+#include "sim/check/transaction/graph.h"
 
 #include "sim/check/recorded/memory.h"
 

@@ -1,5 +1,5 @@
 /* Building graphs, and their strongly connected components. */
-#include "sim/check/recorded/graph.h"
+#include "sim/check/transaction/graph.h"
 
 #include "sim/check/recorded/memory.h"
 

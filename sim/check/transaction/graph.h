@@ -3,10 +3,10 @@
  * A node is either a transaction, or a helper node that represents a set of transactions. Thanks to helper nodes, the
  * relations "completed before it was invoked" and "wrote something that this one did not see" need only a linear number
  * of edges. An edge out of a transaction has a kind; an edge out of a helper node continues the edge that led to it. */
-#ifndef SIM_CHECK_RECORDED_GRAPH_H
-#define SIM_CHECK_RECORDED_GRAPH_H
+#ifndef SIM_CHECK_TRANSACTION_GRAPH_H
+#define SIM_CHECK_TRANSACTION_GRAPH_H
 
-#include "sim/check/recorded/value.h"
+#include "sim/check/history/value.h"
 
 enum edge_kind {
     EDGE_WW = 1,       /* the target overwrote (or appended after) the source's version */

@@ -1,4 +1,4 @@
-#include "sim/check/recorded/isolation.h"
+#include "sim/check/transaction/isolation.h"
 
 const char *const judge_level_names[LEVEL_COUNT] = {
     [LEVEL_READ_UNCOMMITTED] = "read-uncommitted",

@@ -4,8 +4,8 @@
  * sees its own past, and whether every transaction sees all that completed before it began. One level includes another
  * if it guarantees at least as much in all three: thus transactional causal consistency and snapshot isolation without
  * sessions are not comparable. */
-#ifndef SIM_CHECK_RECORDED_ISOLATION_H
-#define SIM_CHECK_RECORDED_ISOLATION_H
+#ifndef SIM_CHECK_TRANSACTION_ISOLATION_H
+#define SIM_CHECK_TRANSACTION_ISOLATION_H
 
 #include <stdbool.h>
 

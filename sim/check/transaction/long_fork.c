@@ -3,10 +3,10 @@
  *
  * Each key is written only once; a read covers a whole group of keys. The keys that a read found written are a set, and
  * without forks these sets form a chain: sorted by size, each is part of the next. */
+#include "sim/check/history/micro_operations.h"
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/judge.h"
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/micro.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
-#include "sim/check/recorded/polygraph.h"
+#include "sim/check/transaction/polygraph.h"
 
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/topology.h"
+#include "sim/check/transaction/topology.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -13,10 +13,10 @@
  * The solver takes an order of the nodes that agrees with all known edges, and runs it from the beginning. Where a
  * transaction does not find the version that it read, or two commits conflict, one of two nodes must move. If one
  * choice is impossible, the other must hold; otherwise the solver guesses, and undoes the guess if it fails. */
-#ifndef SIM_CHECK_RECORDED_POLYGRAPH_H
-#define SIM_CHECK_RECORDED_POLYGRAPH_H
+#ifndef SIM_CHECK_TRANSACTION_POLYGRAPH_H
+#define SIM_CHECK_TRANSACTION_POLYGRAPH_H
 
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 enum polygraph_answer { POLYGRAPH_SOLVED, POLYGRAPH_REFUTED, POLYGRAPH_FULL };
 

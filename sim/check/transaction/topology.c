@@ -1,4 +1,4 @@
-#include "sim/check/recorded/topology.h"
+#include "sim/check/transaction/topology.h"
 
 #include "sim/check/recorded/memory.h"
 

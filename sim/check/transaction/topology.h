@@ -3,8 +3,8 @@
  *
  * Each arrow has a level: the last guess on which it depends, counted from 1; 0 for none. Arrows that depend on a guess
  * can be removed again. */
-#ifndef SIM_CHECK_RECORDED_TOPOLOGY_H
-#define SIM_CHECK_RECORDED_TOPOLOGY_H
+#ifndef SIM_CHECK_TRANSACTION_TOPOLOGY_H
+#define SIM_CHECK_TRANSACTION_TOPOLOGY_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -15,8 +15,8 @@
  * The absence of such cycles proves a level only if the order of all versions is known. If part of it is open, the
  * history holds if there is an order without such cycles (polygraph.h). */
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/polygraph.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/polygraph.h"
+#include "sim/check/transaction/txn.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,12 +3,12 @@
  * A version is a key with a value: for a register, the value written; for a list, the last element appended. Version
  * VALUE_NIL is the initial one: nothing written, the empty list. Each value is written once, so a version read
  * identifies its writer (Adya, Weak consistency, 1999; Kingsbury and Alvaro, Elle, 2020). */
-#ifndef SIM_CHECK_RECORDED_TXN_H
-#define SIM_CHECK_RECORDED_TXN_H
+#ifndef SIM_CHECK_TRANSACTION_TXN_H
+#define SIM_CHECK_TRANSACTION_TXN_H
 
-#include "sim/check/recorded/graph.h"
+#include "sim/check/history/micro_operations.h"
 #include "sim/check/recorded/judge.h"
-#include "sim/check/recorded/micro.h"
+#include "sim/check/transaction/graph.h"
 
 enum { TXN_NONE = UINT32_MAX };
 

@@ -8,7 +8,7 @@
  * numbers is kept only while a direct successor is still to come. */
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Finds each transaction's contacts: its effects on keys, seen from outside. */
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* Lists that are appended to and read in full. Each read shows the order of all versions up to the one that it read, so
  * the longest list read gives the order of a key's versions (Elle, section 4). */
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include "sim/check/recorded/memory.h"
 

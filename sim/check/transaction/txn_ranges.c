@@ -2,7 +2,7 @@
  * none. So a range equals a read of each of its keys, and all rules for reads apply: if a key was missing and another
  * transaction writes it, that is an anti-dependency like any other (Adya 1999, 4.4: by predicates). */
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Reads transactions: their micro-operations, and the versions that these mention. */
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include "sim/base/hash.h"
 #include "sim/check/recorded/memory.h"

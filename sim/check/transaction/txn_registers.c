@@ -10,7 +10,7 @@
  * one. */
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
  * may have read it from any of them. If there are few possible assignments of reads to writes, each is tried: every
  * write gets a unique value, and every read gets the value of its assigned write. */
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* Transactions that vanish: once a transaction has seen a write of another one, it should see all writes of that one
  * from then on (monotonic atomic view; Bailis and others, Highly Available Transactions, VLDB 2014). */
 #include "sim/check/recorded/memory.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* spacelike completion: prints a script for tab completion in a shell. */
 #include "sim/command/about/groups.h"
 #include "sim/command/about/option_words.h"
-#include "sim/command/practice/practice_find.h"
+#include "sim/command/teach/practice_find.h"
 
 #include <string.h>
 

@@ -1,15 +1,15 @@
 /* spacelike explain: describes models and scenario settings, and writes templates for new models. */
 #include "models/templates/templates.h"
 #include "sim/base/text.h"
-#include "sim/check/recorded/anomaly.h"
+#include "sim/check/transaction/anomaly.h"
 #include "sim/command/about/formats.h"
 #include "sim/command/base/command.h"
+#include "sim/export/trace/critical_path.h"
+#include "sim/format/describe.h"
+#include "sim/format/output.h"
 #include "sim/measure/counted.h"
 #include "sim/measure/metric.h"
-#include "sim/scenario/describe.h"
-#include "sim/scenario/products.h"
-#include "sim/study/run/output.h"
-#include "sim/study/trace/critical_path.h"
+#include "sim/scenario/explain/products.h"
 
 #include <stdlib.h>
 #include <string.h>

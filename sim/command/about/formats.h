@@ -2,7 +2,7 @@
 #ifndef SIM_COMMAND_ABOUT_FORMATS_H
 #define SIM_COMMAND_ABOUT_FORMATS_H
 
-#include "sim/scenario/describe.h"
+#include "sim/format/describe.h"
 
 #include <stdbool.h>
 

@@ -1,13 +1,13 @@
 #include "sim/base/text.h"
 #include "sim/command/about/groups.h"
 #include "sim/command/base/command.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/plugin.h"
 #include "sim/command/base/program.h"
-#include "sim/command/base/single.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/base/user_programs.h"
-#include "sim/study/run/crash.h"
-#include "sim/study/run/slow_run.h"
+#include "sim/run/crash.h"
+#include "sim/run/slow_run.h"
 
 #include <gsl/gsl_errno.h>
 #include <string.h>

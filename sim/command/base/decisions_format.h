@@ -3,7 +3,7 @@
 #ifndef SIM_COMMAND_BASE_DECISIONS_FORMAT_H
 #define SIM_COMMAND_BASE_DECISIONS_FORMAT_H
 
-#include "sim/study/hunt/decisions.h"
+#include "sim/search/trial/decisions.h"
 
 /* Adds the version to the decisions of a file. */
 void decisions_add_format(struct text *decisions);

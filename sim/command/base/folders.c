@@ -1,8 +1,8 @@
 /* Finds the program's folder, and the scenarios and results that come with it. */
 #include "sim/command/base/command.h"
 #include "sim/command/base/program.h"
-#include "sim/scenario/file.h"
-#include "sim/scenario/json.h"
+#include "sim/format/file.h"
+#include "sim/format/json.h"
 
 #include <errno.h>
 #include <limits.h>

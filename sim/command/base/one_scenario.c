@@ -1,9 +1,9 @@
-#include "sim/command/base/single.h"
+#include "sim/command/base/one_scenario.h"
 
 #include "sim/base/units.h"
 #include "sim/command/base/link.h"
-#include "sim/study/run/crash.h"
-#include "sim/study/run/summary.h"
+#include "sim/run/crash.h"
+#include "sim/run/summary.h"
 
 struct scenario *single_read(const char *path, const struct scenario_options *reading) {
     struct text errors = {0};

@@ -1,10 +1,10 @@
 /* Functions shared by commands that run single scenarios. */
-#ifndef SIM_COMMAND_BASE_SINGLE_H
-#define SIM_COMMAND_BASE_SINGLE_H
+#ifndef SIM_COMMAND_BASE_ONE_SCENARIO_H
+#define SIM_COMMAND_BASE_ONE_SCENARIO_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/hunt/turning_point.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
+#include "sim/search/why/turning_point.h"
 
 /* Reads a scenario from a file or a link (link.h). On failure, prints the errors on stderr and returns NULL. */
 struct scenario *single_read(const char *path, const struct scenario_options *reading);

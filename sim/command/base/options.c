@@ -2,7 +2,7 @@
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/paths.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 
 #include <errno.h>
 #include <stdarg.h>

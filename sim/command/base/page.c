@@ -1,8 +1,8 @@
 #include "sim/command/base/page.h"
 
-#include "sim/study/run/output.h"
-#include "sim/study/run/summary.h"
-#include "viz/page/html_many.h"
+#include "sim/format/output.h"
+#include "sim/run/summary.h"
+#include "viz/report/html_many.h"
 
 #include <string.h>
 

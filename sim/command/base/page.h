@@ -5,7 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
 #include "viz/many/many.h"
-#include "viz/page/html_page.h"
+#include "viz/report/html_page.h"
 
 /*
  * Writes the command line without --report, quoted for a shell: "spacelike sweep scenarios/raft/healthy.json --seeds

@@ -1,8 +1,8 @@
 #include "sim/command/base/playable.h"
 
 #include "sim/command/base/command.h"
-#include "sim/scenario/json.h"
-#include "viz/page/html_player.h"
+#include "sim/format/json.h"
+#include "viz/report/html_player.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -26,7 +26,7 @@ bool playable_check(const char *command, bool has_player, const char *report);
  * module for web pages. */
 bool playable_page(const char *command, const struct playable *playable, struct text *page);
 
-/* Adds buttons to a report (viz/page) that play its scenarios. Without the module for web pages, it prints a message
+/* Adds buttons to a report (viz/report) that play its scenarios. Without the module for web pages, it prints a message
  * and leaves the report unchanged. */
 void playable_add_to_report(const char *command, const struct playable *playable, struct text *report);
 

@@ -3,8 +3,8 @@
 #include "models/registry.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
-#include "sim/study/run/crash.h"
-#include "sim/study/run/summary.h"
+#include "sim/run/crash.h"
+#include "sim/run/summary.h"
 
 #include <dlfcn.h>
 #include <inttypes.h>

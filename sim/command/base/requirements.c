@@ -1,4 +1,4 @@
-#include "sim/command/base/lack.h"
+#include "sim/command/base/requirements.h"
 
 #include "models/registry.h"
 #include "sim/process/commands.h"

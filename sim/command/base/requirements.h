@@ -1,6 +1,6 @@
 /* Scenarios that are valid, but cannot run here. Commands that go through whole folders skip them. */
-#ifndef SIM_COMMAND_BASE_LACK_H
-#define SIM_COMMAND_BASE_LACK_H
+#ifndef SIM_COMMAND_BASE_REQUIREMENTS_H
+#define SIM_COMMAND_BASE_REQUIREMENTS_H
 
 #include "sim/base/text.h"
 

@@ -1,9 +1,9 @@
 #include "sim/command/base/stopped.h"
 
 #include "sim/base/memory.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/page.h"
-#include "sim/command/base/single.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/host/stop.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
-/* Messages from interrupted commands (sim/study/sweep/stop.h): how far they got, and how to continue. */
+/* Messages from interrupted commands (sim/host/stop.h): how far they got, and how to continue. */
 #ifndef SIM_COMMAND_BASE_STOPPED_H
 #define SIM_COMMAND_BASE_STOPPED_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 /* Stores the command as it was typed. Call it before options_parse. */
 void stopped_remember(int argc, char *const *argv);

@@ -2,7 +2,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/process/commands.h"
-#include "sim/study/run/summary.h"
+#include "sim/run/summary.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

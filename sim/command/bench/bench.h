@@ -6,7 +6,7 @@
 #define SIM_COMMAND_BENCH_BENCH_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <cjson/cJSON.h>
 

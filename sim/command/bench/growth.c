@@ -4,9 +4,9 @@
 #include "sim/command/bench/bench.h"
 
 #include "sim/base/units.h"
-#include "sim/study/run/story.h"
-#include "sim/study/sweep/workers.h"
-#include "sim/study/trace/trace_json.h"
+#include "sim/export/trace/trace_json.h"
+#include "sim/host/workers.h"
+#include "sim/run/story.h"
 
 #include <stdlib.h>
 #include <string.h>

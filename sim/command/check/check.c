@@ -1,12 +1,12 @@
 /* spacelike check: judges histories recorded elsewhere. */
 #include "sim/check/recorded/judge.h"
 #include "sim/command/base/command.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/page.h"
-#include "sim/command/base/single.h"
 #include "sim/command/check/check_page.h"
 #include "sim/command/check/history_json.h"
-#include "sim/scenario/file.h"
-#include "sim/study/run/output.h"
+#include "sim/format/file.h"
+#include "sim/format/output.h"
 #include "viz/charts/witness.h"
 
 #include <errno.h>

@@ -1,7 +1,7 @@
 #include "sim/command/check/check_page.h"
 
 #include "sim/base/memory.h"
-#include "viz/page/html_cases.h"
+#include "viz/report/html_cases.h"
 
 #include <stdlib.h>
 #include <string.h>

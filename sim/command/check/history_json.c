@@ -1,6 +1,6 @@
 #include "sim/command/check/history_json.h"
 
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #ifndef SIM_COMMAND_CHECK_HISTORY_JSON_H
 #define SIM_COMMAND_CHECK_HISTORY_JSON_H
 
-#include "sim/check/recorded/datum.h"
+#include "sim/check/history/datum.h"
 
 /* Returns false and sets the error if the name ends in ".json", and the bytes are not a sequence of JSON values. */
 bool history_is_sound(const char *path, const char *bytes, size_t length, struct read_error *error);

@@ -1,13 +1,13 @@
 /* spacelike explore: tries every order of events of a small scenario. */
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
-#include "sim/command/base/single.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/stopped.h"
-#include "sim/command/hunt/explore_tell.h"
-#include "sim/study/run/output.h"
-#include "sim/study/sweep/cores.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/worker_process.h"
+#include "sim/command/hunt/explore_print.h"
+#include "sim/format/output.h"
+#include "sim/host/cores.h"
+#include "sim/host/stop.h"
+#include "sim/host/worker_process.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

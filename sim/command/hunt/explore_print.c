@@ -1,4 +1,4 @@
-#include "sim/command/hunt/explore_tell.h"
+#include "sim/command/hunt/explore_print.h"
 
 #include "sim/base/units.h"
 #include "sim/check/checks.h"

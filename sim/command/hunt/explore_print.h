@@ -1,8 +1,8 @@
 /* The output of `spacelike explore`. */
-#ifndef SIM_COMMAND_HUNT_EXPLORE_TELL_H
-#define SIM_COMMAND_HUNT_EXPLORE_TELL_H
+#ifndef SIM_COMMAND_HUNT_EXPLORE_PRINT_H
+#define SIM_COMMAND_HUNT_EXPLORE_PRINT_H
 
-#include "sim/study/hunt/explore_stages.h"
+#include "sim/search/explore/explore_stages.h"
 
 #include <stdio.h>
 

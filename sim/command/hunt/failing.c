@@ -1,9 +1,9 @@
 #include "sim/command/hunt/failing.h"
 
 #include "sim/command/base/command.h"
-#include "sim/command/base/single.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/trial.h"
+#include "sim/command/base/one_scenario.h"
+#include "sim/format/json.h"
+#include "sim/search/trial/trial.h"
 
 #include <stdio.h>
 

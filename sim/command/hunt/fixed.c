@@ -1,7 +1,7 @@
-#include "sim/command/hunt/proof.h"
+#include "sim/command/hunt/fixed.h"
 
 #include "sim/base/memory.h"
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 #include "sim/scenario/source.h"
 
 #include <inttypes.h>

@@ -1,9 +1,9 @@
 /* `hunt --fixed`: computes how many seeds must pass to make it likely that a bug is gone, and reports the result. */
-#ifndef SIM_COMMAND_HUNT_PROOF_H
-#define SIM_COMMAND_HUNT_PROOF_H
+#ifndef SIM_COMMAND_HUNT_FIXED_H
+#define SIM_COMMAND_HUNT_FIXED_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/hunt/hunt.h"
+#include "sim/search/hunt/hunt.h"
 
 struct proof_order {
     const char *command;

@@ -1,11 +1,11 @@
 /* spacelike gameday: which faults a system survives, alone and combined. */
-#include "sim/study/hunt/gameday.h"
+#include "sim/search/gameday/gameday.h"
 #include "sim/command/base/command.h"
-#include "sim/command/base/single.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/gameday_recovery.h"
-#include "sim/command/run/report_advice.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/command/report/report_advice.h"
+#include "sim/host/stop.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #define SIM_COMMAND_HUNT_GAMEDAY_RECOVERY_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/hunt/gameday.h"
+#include "sim/search/gameday/gameday.h"
 
 /*
  * `out`: where to write the scenario of a collapse. If it is NULL, the file goes beside the scenario, or is not written

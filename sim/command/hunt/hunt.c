@@ -1,18 +1,18 @@
 /* spacelike hunt: tries random faults from random seeds until something breaks. */
-#include "sim/study/hunt/hunt.h"
+#include "sim/search/hunt/hunt.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/decisions_format.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/playable.h"
-#include "sim/command/base/single.h"
 #include "sim/command/base/stopped.h"
+#include "sim/command/hunt/fixed.h"
 #include "sim/command/hunt/hunt_page.h"
-#include "sim/command/hunt/hunt_tell.h"
-#include "sim/command/hunt/proof.h"
-#include "sim/study/hunt/goal.h"
-#include "sim/study/run/output.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/command/hunt/hunt_print.h"
+#include "sim/format/output.h"
+#include "sim/host/stop.h"
+#include "sim/search/hunt/goal.h"
 
 #include <inttypes.h>
 #include <math.h>

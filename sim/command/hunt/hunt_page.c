@@ -1,8 +1,8 @@
 #include "sim/command/hunt/hunt_page.h"
 
 #include "sim/command/base/playable.h"
-#include "sim/study/run/summary.h"
-#include "viz/page/html_cases.h"
+#include "sim/run/summary.h"
+#include "viz/report/html_cases.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #define SIM_COMMAND_HUNT_HUNT_PAGE_H
 
 #include "sim/command/base/page.h"
-#include "sim/study/hunt/hunt.h"
+#include "sim/search/hunt/hunt.h"
 
 struct hunt_page {
     const char *operand;    /* the model or scenario that was hunted */

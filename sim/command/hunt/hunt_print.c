@@ -1,9 +1,9 @@
-#include "sim/command/hunt/hunt_tell.h"
+#include "sim/command/hunt/hunt_print.h"
 
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
-#include "sim/study/run/summary.h"
-#include "sim/study/statistics/statistics.h"
+#include "sim/run/summary.h"
+#include "sim/statistics/statistics.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,8 +1,8 @@
 /* Prints the findings of a hunt and the states that it reached on stdout, as text or as JSON. */
-#ifndef SIM_COMMAND_HUNT_HUNT_TELL_H
-#define SIM_COMMAND_HUNT_HUNT_TELL_H
+#ifndef SIM_COMMAND_HUNT_HUNT_PRINT_H
+#define SIM_COMMAND_HUNT_HUNT_PRINT_H
 
-#include "sim/study/hunt/hunt.h"
+#include "sim/search/hunt/hunt.h"
 
 /* Prints how many runs failed, how many were inconclusive and, if none failed, which states no run reached. */
 void hunt_tell(const struct hunt_options *options, const struct hunt_result *result);

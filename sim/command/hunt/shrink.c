@@ -1,5 +1,5 @@
 /* spacelike shrink: finds a smaller scenario that fails in the same way. */
-#include "sim/study/hunt/shrink.h"
+#include "sim/search/shrink/shrink.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
@@ -7,10 +7,10 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/why_settings.h"
-#include "sim/command/run/report.h"
-#include "sim/study/run/output.h"
-#include "sim/study/run/summary.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/command/report/report.h"
+#include "sim/format/output.h"
+#include "sim/host/stop.h"
+#include "sim/run/summary.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

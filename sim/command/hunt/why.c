@@ -1,14 +1,14 @@
 /* spacelike why: finds the moment that decided a failure. */
 #include "sim/command/base/command.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/page.h"
-#include "sim/command/base/single.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/why_settings.h"
-#include "sim/command/run/report.h"
-#include "sim/study/hunt/turning_point.h"
-#include "sim/study/run/output.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/command/report/report.h"
+#include "sim/format/output.h"
+#include "sim/host/stop.h"
+#include "sim/search/why/turning_point.h"
 #include "viz/charts/turning.h"
 
 #include <inttypes.h>

@@ -1,10 +1,10 @@
 #include "sim/command/hunt/why_settings.h"
 
 #include "sim/command/base/stopped.h"
-#include "sim/command/run/report.h"
-#include "sim/study/hunt/setting_search.h"
-#include "sim/study/run/summary.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/command/report/report.h"
+#include "sim/host/stop.h"
+#include "sim/run/summary.h"
+#include "sim/search/why/setting_search.h"
 
 #include <inttypes.h>
 #include <string.h>

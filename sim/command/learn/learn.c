@@ -1,11 +1,11 @@
 /* spacelike learn: builds a scenario from the traces and manifests of a real system. */
-#include "sim/study/learn/learn.h"
+#include "sim/learn/traces/learn.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
 #include "sim/command/learn/learn_files.h"
-#include "sim/study/manifests/deploy.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
+#include "sim/learn/manifests/deploy.h"
 
 #include <stdlib.h>
 #include <string.h>

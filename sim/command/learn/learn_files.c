@@ -1,7 +1,7 @@
 #include "sim/command/learn/learn_files.h"
 
 #include "sim/base/memory.h"
-#include "sim/scenario/file.h"
+#include "sim/format/file.h"
 
 #include <dirent.h>
 #include <errno.h>

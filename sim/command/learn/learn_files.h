@@ -2,8 +2,8 @@
 #ifndef SIM_COMMAND_LEARN_LEARN_FILES_H
 #define SIM_COMMAND_LEARN_LEARN_FILES_H
 
-#include "sim/study/learn/spans_read.h"
-#include "sim/study/manifests/manifests.h"
+#include "sim/learn/manifests/manifests.h"
+#include "sim/learn/traces/spans_read.h"
 
 struct learn_files {
     const char *namespace; /* --namespace; NULL: not given */

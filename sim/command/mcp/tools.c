@@ -3,7 +3,7 @@
 #include "sim/base/hash.h"
 #include "sim/command/mcp/assumed.h"
 #include "sim/command/mcp/child.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 
 #include <ctype.h>
 #include <stdlib.h>

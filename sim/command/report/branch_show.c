@@ -1,11 +1,11 @@
-#include "sim/command/run/branch_show.h"
+#include "sim/command/report/branch_show.h"
 
 #include "sim/base/memory.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/table.h"
 #include "sim/measure/metric.h"
-#include "sim/study/run/expectation.h"
-#include "sim/study/run/summary.h"
+#include "sim/run/expectation.h"
+#include "sim/run/summary.h"
 
 #include <stdlib.h>
 #include <string.h>

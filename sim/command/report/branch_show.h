@@ -1,9 +1,9 @@
 /* The results of a run's branches, kept after the runs are freed, and shown next to each other. */
-#ifndef SIM_COMMAND_RUN_BRANCH_SHOW_H
-#define SIM_COMMAND_RUN_BRANCH_SHOW_H
+#ifndef SIM_COMMAND_REPORT_BRANCH_SHOW_H
+#define SIM_COMMAND_REPORT_BRANCH_SHOW_H
 
-#include "sim/command/run/report.h"
-#include "sim/study/run/story.h"
+#include "sim/command/report/report.h"
+#include "sim/run/story.h"
 
 struct future_metric {
     char *name;

@@ -1,10 +1,10 @@
 /* The human-readable report of a run, on a terminal or in a file. */
-#ifndef SIM_COMMAND_RUN_REPORT_H
-#define SIM_COMMAND_RUN_REPORT_H
+#ifndef SIM_COMMAND_REPORT_REPORT_H
+#define SIM_COMMAND_REPORT_REPORT_H
 
-#include "sim/study/incident/telemetry.h"
-#include "sim/study/run/run.h"
-#include "sim/study/trace/where.h"
+#include "sim/export/detection/telemetry.h"
+#include "sim/export/trace/slowest.h"
+#include "sim/run/run.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
-#include "sim/command/run/report_advice.h"
+#include "sim/command/report/report_advice.h"
 
 #include "sim/base/units.h"
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 #include "sim/machine/fault_kind.h"
 #include "sim/measure/interval.h"
 

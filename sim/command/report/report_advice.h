@@ -1,9 +1,9 @@
 /* Advice about a scenario: the models' notes on their parameters, and warnings about clients that waited for a node
  * that never replied. */
-#ifndef SIM_COMMAND_RUN_REPORT_ADVICE_H
-#define SIM_COMMAND_RUN_REPORT_ADVICE_H
+#ifndef SIM_COMMAND_REPORT_REPORT_ADVICE_H
+#define SIM_COMMAND_REPORT_REPORT_ADVICE_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <stdio.h>
 

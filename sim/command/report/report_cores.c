@@ -1,4 +1,4 @@
-#include "sim/command/run/report_cores.h"
+#include "sim/command/report/report_cores.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"

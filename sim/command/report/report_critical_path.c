@@ -1,4 +1,4 @@
-#include "sim/command/run/report_where.h"
+#include "sim/command/report/report_critical_path.h"
 
 #include "sim/base/units.h"
 #include "sim/command/base/table.h"

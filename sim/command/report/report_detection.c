@@ -1,4 +1,4 @@
-#include "sim/command/run/report_telemetry.h"
+#include "sim/command/report/report_detection.h"
 
 #include "sim/base/units.h"
 #include "sim/command/base/table.h"

@@ -1,8 +1,8 @@
 /* What operators would have seen of an incident, for a run's report and the course. */
-#ifndef SIM_COMMAND_RUN_REPORT_TELEMETRY_H
-#define SIM_COMMAND_RUN_REPORT_TELEMETRY_H
+#ifndef SIM_COMMAND_REPORT_REPORT_DETECTION_H
+#define SIM_COMMAND_REPORT_REPORT_DETECTION_H
 
-#include "sim/study/incident/telemetry.h"
+#include "sim/export/detection/telemetry.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "sim/command/run/report_latency.h"
+#include "sim/command/report/report_latency.h"
 
 #include "sim/base/memory.h"
 #include "sim/measure/operations.h"

@@ -1,4 +1,4 @@
-#include "sim/command/run/report_moved.h"
+#include "sim/command/report/report_moved.h"
 
 #include "sim/command/base/table.h"
 #include "sim/measure/metric.h"

@@ -1,8 +1,8 @@
 /* A table of metrics that differ between two runs. */
-#ifndef SIM_COMMAND_RUN_REPORT_MOVED_H
-#define SIM_COMMAND_RUN_REPORT_MOVED_H
+#ifndef SIM_COMMAND_REPORT_REPORT_MOVED_H
+#define SIM_COMMAND_REPORT_REPORT_MOVED_H
 
-#include "sim/study/run/moved_metrics.h"
+#include "sim/run/moved_metrics.h"
 
 #include <stdio.h>
 

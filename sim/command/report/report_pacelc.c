@@ -1,9 +1,9 @@
 /* The PACELC section of a run's report. */
-#include "sim/command/run/report_pacelc.h"
+#include "sim/command/report/report_pacelc.h"
 
 #include "sim/base/units.h"
 #include "sim/command/base/table.h"
-#include "sim/study/run/pacelc.h"
+#include "sim/run/pacelc.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* Sampling of traces: what each requested strategy would have kept of a run, and what it costs. */
-#ifndef SIM_COMMAND_RUN_REPORT_SAMPLING_H
-#define SIM_COMMAND_RUN_REPORT_SAMPLING_H
+#ifndef SIM_COMMAND_REPORT_REPORT_SAMPLING_H
+#define SIM_COMMAND_REPORT_REPORT_SAMPLING_H
 
-#include "sim/command/run/traces.h"
-#include "sim/study/trace/sampling.h"
+#include "sim/command/report/traces.h"
+#include "sim/export/trace/sampling.h"
 
 #include <stdio.h>
 

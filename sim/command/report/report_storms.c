@@ -1,7 +1,7 @@
-#include "sim/command/run/report_storms.h"
+#include "sim/command/report/report_storms.h"
 
 #include "sim/base/units.h"
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 #include "sim/measure/retry_storm.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /* Warns of systems that retries keep overloaded after the cause is gone. */
-#ifndef SIM_COMMAND_RUN_REPORT_STORMS_H
-#define SIM_COMMAND_RUN_REPORT_STORMS_H
+#ifndef SIM_COMMAND_REPORT_REPORT_STORMS_H
+#define SIM_COMMAND_REPORT_REPORT_STORMS_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "sim/command/run/report_summary.h"
+#include "sim/command/report/report_summary.h"
 
 #include "sim/command/base/table.h"
 #include "sim/command/base/terminal.h"

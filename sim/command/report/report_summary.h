@@ -1,8 +1,8 @@
 /* The first lines of a run's report: the verdict, and the few numbers that matter. */
-#ifndef SIM_COMMAND_RUN_REPORT_SUMMARY_H
-#define SIM_COMMAND_RUN_REPORT_SUMMARY_H
+#ifndef SIM_COMMAND_REPORT_REPORT_SUMMARY_H
+#define SIM_COMMAND_REPORT_REPORT_SUMMARY_H
 
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 
 void report_summary(const struct run *run, const struct report_style *style, FILE *to);
 

@@ -1,8 +1,8 @@
-#include "sim/command/run/report_unused.h"
+#include "sim/command/report/report_unused.h"
 
 #include "sim/base/memory.h"
 #include "sim/caller/node_calls.h"
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 
 #include <stdlib.h>
 #include <string.h>

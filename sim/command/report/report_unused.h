@@ -1,8 +1,8 @@
 /* Warns of systems that never get a request or a write from the scenario's clients, which is usually a mistake. */
-#ifndef SIM_COMMAND_RUN_REPORT_UNUSED_H
-#define SIM_COMMAND_RUN_REPORT_UNUSED_H
+#ifndef SIM_COMMAND_REPORT_REPORT_UNUSED_H
+#define SIM_COMMAND_REPORT_REPORT_UNUSED_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "sim/command/run/report_uses.h"
+#include "sim/command/report/report_uses.h"
 
 #include "sim/base/units.h"
 #include "sim/caller/node_calls.h"

@@ -1,8 +1,8 @@
 /* Calls between systems, in the report of a run. */
-#ifndef SIM_COMMAND_RUN_REPORT_USES_H
-#define SIM_COMMAND_RUN_REPORT_USES_H
+#ifndef SIM_COMMAND_REPORT_REPORT_USES_H
+#define SIM_COMMAND_REPORT_REPORT_USES_H
 
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 
 void report_uses(const struct run *run, const struct report_style *style, FILE *to);
 

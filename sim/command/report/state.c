@@ -1,4 +1,4 @@
-#include "sim/command/run/state.h"
+#include "sim/command/report/state.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"

@@ -1,9 +1,9 @@
 /* The state of a run at a given time: what each node holds, which faults are active, and which messages are in
  * flight. */
-#ifndef SIM_COMMAND_RUN_STATE_H
-#define SIM_COMMAND_RUN_STATE_H
+#ifndef SIM_COMMAND_REPORT_STATE_H
+#define SIM_COMMAND_REPORT_STATE_H
 
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 
 void state_show(const struct run *run, const struct report_style *style, FILE *to);
 

@@ -1,9 +1,9 @@
-#include "sim/command/run/traces.h"
+#include "sim/command/report/traces.h"
 
-#include "sim/study/run/output.h"
-#include "sim/study/trace/choose.h"
-#include "sim/study/trace/sampling.h"
-#include "sim/study/trace/trace_json.h"
+#include "sim/export/trace/choose.h"
+#include "sim/export/trace/sampling.h"
+#include "sim/export/trace/trace_json.h"
+#include "sim/format/output.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

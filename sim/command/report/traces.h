@@ -1,9 +1,9 @@
 /* The traces of operations that spacelike run writes. */
-#ifndef SIM_COMMAND_RUN_TRACES_H
-#define SIM_COMMAND_RUN_TRACES_H
+#ifndef SIM_COMMAND_REPORT_TRACES_H
+#define SIM_COMMAND_REPORT_TRACES_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <stdio.h>
 

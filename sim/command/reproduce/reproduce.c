@@ -1,7 +1,7 @@
 /* spacelike reproduce: compares simulated results with published figures and closed-form results. */
 #include "sim/base/memory.h"
 #include "sim/command/reproduce/reproduce_files.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 
 #include <dirent.h>
 #include <errno.h>

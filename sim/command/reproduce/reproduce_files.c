@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/command/reproduce/reproduce_plot.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

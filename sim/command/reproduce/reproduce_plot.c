@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "viz/charts/reproduced.h"
-#include "viz/page/html_page.h"
+#include "viz/report/html_page.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -2,12 +2,12 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/command/base/single.h"
-#include "sim/command/run/branch_show.h"
-#include "sim/command/run/state.h"
-#include "sim/study/run/branch.h"
-#include "sim/study/run/crash.h"
-#include "sim/study/run/summary.h"
+#include "sim/command/base/one_scenario.h"
+#include "sim/command/report/branch_show.h"
+#include "sim/command/report/state.h"
+#include "sim/run/branch.h"
+#include "sim/run/crash.h"
+#include "sim/run/summary.h"
 
 #include <stdlib.h>
 #include <string.h>

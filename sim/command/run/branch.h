@@ -3,7 +3,7 @@
 #define SIM_COMMAND_RUN_BRANCH_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 struct branching {
     const char *command, *path;

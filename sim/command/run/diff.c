@@ -1,10 +1,10 @@
 /* spacelike diff: finds the first difference between two runs, and its effects. */
-#include "sim/study/run/diff.h"
+#include "sim/run/diff.h"
 #include "sim/base/memory.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/decisions_format.h"
-#include "sim/command/base/single.h"
-#include "sim/command/run/report_moved.h"
+#include "sim/command/base/one_scenario.h"
+#include "sim/command/report/report_moved.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 #include "sim/command/run/operators.h"
 
 #include "sim/base/units.h"
-#include "sim/study/operators/metrics.h"
-#include "sim/study/run/output.h"
+#include "sim/export/monitoring/metrics.h"
+#include "sim/format/output.h"
 
 #define USUAL_DISTANCE (15 * SIM_SECOND)
 

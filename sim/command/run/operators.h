@@ -6,7 +6,7 @@
 #define SIM_COMMAND_RUN_OPERATORS_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/incident/telemetry.h"
+#include "sim/export/detection/telemetry.h"
 
 struct operators {
     const char *command;

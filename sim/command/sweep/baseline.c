@@ -1,11 +1,11 @@
 /* spacelike baseline: saves the metrics of scenarios, and compares them with later ones. */
-#include "sim/study/sweep/baseline.h"
+#include "sim/study/baseline/baseline.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/sweep/points_show.h"
 #include "sim/command/sweep/sweeping.h"
-#include "sim/study/run/output.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/format/output.h"
+#include "sim/host/stop.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -3,10 +3,10 @@
 #include "sim/command/base/page.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/sweep/comparison.h"
+#include "sim/host/stop.h"
 #include "sim/measure/measure.h"
-#include "sim/study/sweep/stop.h"
 #include "sim/study/sweep/sweep.h"
-#include "viz/page/html_many.h"
+#include "viz/report/html_many.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,7 +1,7 @@
 #include "sim/command/sweep/comparison.h"
 
 #include "sim/command/base/table.h"
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 #include "sim/measure/measure.h"
 
 #include <inttypes.h>

@@ -3,8 +3,8 @@
 
 #include "sim/base/units.h"
 #include "sim/command/base/table.h"
+#include "sim/format/output.h"
 #include "sim/measure/measure.h"
-#include "sim/study/run/output.h"
 #include "sim/study/sweep/requested_seeds.h"
 
 #include <inttypes.h>

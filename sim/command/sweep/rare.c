@@ -1,12 +1,12 @@
 /* spacelike rare: estimates how often operations fail if failures are very rare. */
-#include "sim/study/run/rare.h"
+#include "sim/study/sweep/rare.h"
 #include "sim/command/base/command.h"
-#include "sim/command/base/single.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/base/table.h"
-#include "sim/study/statistics/statistics.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
+#include "sim/statistics/statistics.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -3,8 +3,8 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/sweep/points_show.h"
 #include "sim/command/sweep/sweeping.h"
+#include "sim/host/stop.h"
 #include "sim/study/sweep/requested_seeds.h"
-#include "sim/study/sweep/stop.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

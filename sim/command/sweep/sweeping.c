@@ -2,13 +2,13 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/command/base/lack.h"
+#include "sim/command/base/requirements.h"
 #include "sim/command/base/stopped.h"
+#include "sim/host/stop.h"
 #include "sim/measure/counted.h"
-#include "sim/scenario/alias.h"
-#include "sim/study/run/summary.h"
+#include "sim/run/summary.h"
+#include "sim/scenario/read/alias.h"
 #include "sim/study/sweep/requested_seeds.h"
-#include "sim/study/sweep/stop.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "sim/command/practice/choose.h"
+#include "sim/command/teach/choose.h"
 
 #include <ctype.h>
 #include <stdio.h>

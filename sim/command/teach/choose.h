@@ -1,6 +1,6 @@
 /* Parses designs as users type them. */
-#ifndef SIM_COMMAND_PRACTICE_CHOOSE_H
-#define SIM_COMMAND_PRACTICE_CHOOSE_H
+#ifndef SIM_COMMAND_TEACH_CHOOSE_H
+#define SIM_COMMAND_TEACH_CHOOSE_H
 
 #include "sim/base/text.h"
 #include "sim/scenario/challenge.h"

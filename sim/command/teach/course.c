@@ -1,19 +1,19 @@
 /* spacelike course: questions of a system-design course, answered by comparing scenarios. */
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
-#include "sim/command/base/single.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/base/table.h"
-#include "sim/command/run/course_guess.h"
-#include "sim/command/run/course_questions.h"
-#include "sim/command/run/course_search.h"
+#include "sim/command/report/report.h"
+#include "sim/command/report/report_detection.h"
 #include "sim/command/run/operators.h"
-#include "sim/command/run/report.h"
-#include "sim/command/run/report_telemetry.h"
+#include "sim/command/teach/course_guess.h"
+#include "sim/command/teach/course_questions.h"
+#include "sim/command/teach/course_search.h"
+#include "sim/host/stop.h"
 #include "sim/measure/metric.h"
+#include "sim/statistics/statistics.h"
 #include "sim/study/practice/guess.h"
-#include "sim/study/statistics/statistics.h"
-#include "sim/study/sweep/stop.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,6 +1,6 @@
-#include "sim/command/run/course_guess.h"
+#include "sim/command/teach/course_guess.h"
 
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
 #include "sim/study/practice/guess.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* On a terminal, the course asks users to guess before it shows an answer. */
-#ifndef SIM_COMMAND_RUN_COURSE_GUESS_H
-#define SIM_COMMAND_RUN_COURSE_GUESS_H
+#ifndef SIM_COMMAND_TEACH_COURSE_GUESS_H
+#define SIM_COMMAND_TEACH_COURSE_GUESS_H
 
-#include "sim/command/run/course_questions.h"
+#include "sim/command/teach/course_questions.h"
 
 #include <stdbool.h>
 

@@ -1,4 +1,4 @@
-#include "sim/command/run/course_questions.h"
+#include "sim/command/teach/course_questions.h"
 
 #include <stddef.h>
 

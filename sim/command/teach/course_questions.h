@@ -1,6 +1,6 @@
 /* The questions of a system-design course, and the scenarios and columns that answer each of them. */
-#ifndef SIM_COMMAND_RUN_COURSE_QUESTIONS_H
-#define SIM_COMMAND_RUN_COURSE_QUESTIONS_H
+#ifndef SIM_COMMAND_TEACH_COURSE_QUESTIONS_H
+#define SIM_COMMAND_TEACH_COURSE_QUESTIONS_H
 
 #include <stdint.h>
 

@@ -1,5 +1,5 @@
 #define _GNU_SOURCE /* strcasestr */
-#include "sim/command/run/course_search.h"
+#include "sim/command/teach/course_search.h"
 
 #include "sim/command/base/command.h"
 #include "sim/command/base/paths.h"

@@ -1,8 +1,8 @@
 /* Finds the course question that matches some words, and other scenarios about them. */
-#ifndef SIM_COMMAND_RUN_COURSE_SEARCH_H
-#define SIM_COMMAND_RUN_COURSE_SEARCH_H
+#ifndef SIM_COMMAND_TEACH_COURSE_SEARCH_H
+#define SIM_COMMAND_TEACH_COURSE_SEARCH_H
 
-#include "sim/command/run/course_questions.h"
+#include "sim/command/teach/course_questions.h"
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,8 +1,8 @@
 /* spacelike demo: two short runs, one of a correct protocol and one of a protocol with a bug. */
 #include "sim/command/base/command.h"
-#include "sim/command/base/single.h"
-#include "sim/command/run/report.h"
-#include "sim/study/run/summary.h"
+#include "sim/command/base/one_scenario.h"
+#include "sim/command/report/report.h"
+#include "sim/run/summary.h"
 
 #include <string.h>
 #include <unistd.h>

@@ -1,8 +1,8 @@
 /* spacelike new: writes a scenario or a program to start from. */
 #include "sim/command/base/command.h"
-#include "sim/command/base/single.h"
-#include "sim/command/run/new_program.h"
-#include "sim/study/run/output.h"
+#include "sim/command/base/one_scenario.h"
+#include "sim/command/teach/new_program.h"
+#include "sim/format/output.h"
 
 #include <glob.h>
 #include <stdio.h>

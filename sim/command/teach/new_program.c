@@ -1,7 +1,7 @@
-#include "sim/command/run/new_program.h"
+#include "sim/command/teach/new_program.h"
 
 #include "models/templates/templates.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Starter programs, for spacelike new program LANGUAGE. */
-#ifndef SIM_COMMAND_RUN_NEW_PROGRAM_H
-#define SIM_COMMAND_RUN_NEW_PROGRAM_H
+#ifndef SIM_COMMAND_TEACH_NEW_PROGRAM_H
+#define SIM_COMMAND_TEACH_NEW_PROGRAM_H
 
 #include "sim/command/base/command.h"
 

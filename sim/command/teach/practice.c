@@ -1,10 +1,10 @@
 /* spacelike practice: challenges in which users improve a design. */
 #include "sim/base/memory.h"
-#include "sim/command/practice/choose.h"
-#include "sim/command/practice/practice_best.h"
-#include "sim/command/practice/practice_find.h"
-#include "sim/command/practice/practice_show.h"
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
+#include "sim/command/teach/choose.h"
+#include "sim/command/teach/practice_best.h"
+#include "sim/command/teach/practice_find.h"
+#include "sim/command/teach/practice_show.h"
 #include "sim/study/practice/practice_json.h"
 
 #include <inttypes.h>

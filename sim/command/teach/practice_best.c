@@ -1,10 +1,10 @@
-#include "sim/command/practice/practice_best.h"
+#include "sim/command/teach/practice_best.h"
 
 #include "sim/base/memory.h"
 #include "sim/command/base/stopped.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
 #include "sim/study/practice/practice_json.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
-#include "sim/command/practice/practice_find.h"
+#include "sim/command/teach/practice_find.h"
 
 #include "sim/base/memory.h"
-#include "sim/command/base/single.h"
-#include "sim/command/run/course_questions.h"
+#include "sim/command/base/one_scenario.h"
+#include "sim/command/teach/course_questions.h"
 
 #include <glob.h>
 #include <stdlib.h>

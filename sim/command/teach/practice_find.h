@@ -1,6 +1,6 @@
 /* The bundled challenges, and those in the user's own files. */
-#ifndef SIM_COMMAND_PRACTICE_PRACTICE_FIND_H
-#define SIM_COMMAND_PRACTICE_PRACTICE_FIND_H
+#ifndef SIM_COMMAND_TEACH_PRACTICE_FIND_H
+#define SIM_COMMAND_TEACH_PRACTICE_FIND_H
 
 #include "sim/command/base/command.h"
 

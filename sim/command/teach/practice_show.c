@@ -1,9 +1,9 @@
-#include "sim/command/practice/practice_show.h"
+#include "sim/command/teach/practice_show.h"
 
 #include "sim/base/units.h"
 #include "sim/command/base/table.h"
-#include "sim/command/practice/choose.h"
-#include "sim/command/run/report.h"
+#include "sim/command/report/report.h"
+#include "sim/command/teach/choose.h"
 
 #include <ctype.h>
 #include <inttypes.h>

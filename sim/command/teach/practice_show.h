@@ -1,6 +1,6 @@
 /* Prints challenges and their designs on a terminal. */
-#ifndef SIM_COMMAND_PRACTICE_PRACTICE_SHOW_H
-#define SIM_COMMAND_PRACTICE_PRACTICE_SHOW_H
+#ifndef SIM_COMMAND_TEACH_PRACTICE_SHOW_H
+#define SIM_COMMAND_TEACH_PRACTICE_SHOW_H
 
 #include "sim/command/base/command.h"
 #include "sim/study/practice/decision.h"

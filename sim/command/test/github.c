@@ -1,4 +1,4 @@
-#include "sim/command/check/github.h"
+#include "sim/command/test/github.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* On GitHub's runners, `spacelike test` marks each failure at its place in the scenario, and adds a table to the job's
  * summary. Source: GitHub Docs, "Workflow commands for GitHub Actions". */
-#ifndef SIM_COMMAND_CHECK_GITHUB_H
-#define SIM_COMMAND_CHECK_GITHUB_H
+#ifndef SIM_COMMAND_TEST_GITHUB_H
+#define SIM_COMMAND_TEST_GITHUB_H
 
 #include "sim/command/base/command.h"
 

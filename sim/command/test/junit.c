@@ -3,7 +3,7 @@
  * Jenkins splits the class name at its dots into packages and classes, so folders become packages, and a dot in a file
  * name is replaced. GitHub's tools need a time for every suite, and use the message of a failure as its title.
  */
-#include "sim/command/check/junit.h"
+#include "sim/command/test/junit.h"
 
 #include <string.h>
 

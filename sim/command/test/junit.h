@@ -1,6 +1,6 @@
 /* Test results as JUnit XML, which GitHub, GitLab and Jenkins can show. */
-#ifndef SIM_COMMAND_CHECK_JUNIT_H
-#define SIM_COMMAND_CHECK_JUNIT_H
+#ifndef SIM_COMMAND_TEST_JUNIT_H
+#define SIM_COMMAND_TEST_JUNIT_H
 
 #include "sim/base/text.h"
 

@@ -1,4 +1,4 @@
-#include "sim/command/check/test_design.h"
+#include "sim/command/test/test_design.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* Tests of a challenge: the starting design fails, each solution holds, each trap fails, and no other design holds. */
-#ifndef SIM_COMMAND_CHECK_TEST_DESIGN_H
-#define SIM_COMMAND_CHECK_TEST_DESIGN_H
+#ifndef SIM_COMMAND_TEST_TEST_DESIGN_H
+#define SIM_COMMAND_TEST_TEST_DESIGN_H
 
 #include "sim/command/base/command.h"
 #include "sim/study/practice/design.h"

@@ -1,7 +1,7 @@
 /* spacelike validate: reads scenarios without running them. */
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/paths.h"
-#include "sim/command/base/single.h"
-#include "sim/command/run/report_advice.h"
+#include "sim/command/report/report_advice.h"
 #include "sim/process/commands.h"
 #include "sim/study/sweep/sweep.h"
 

@@ -3,7 +3,7 @@
 #define SIM_COMMAND_VIEW_VIEW_H
 
 #include "sim/command/base/command.h"
-#include "sim/study/run/output.h"
+#include "sim/format/output.h"
 #include "viz/canvas/canvas.h"
 
 enum { VIEW_MOST_PICTURES = 32 };

@@ -1,9 +1,9 @@
 /* The window of spacelike view. */
 #include "sim/base/units.h"
-#include "sim/command/base/single.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/view/view.h"
-#include "sim/study/run/crash.h"
-#include "sim/study/run/summary.h"
+#include "sim/run/crash.h"
+#include "sim/run/summary.h"
 
 #include <sys/stat.h>
 

@@ -1,9 +1,9 @@
 /* spacelike page: writes scenarios and the whole laboratory into one file, for any browser. */
 #include "sim/command/base/command.h"
+#include "sim/command/base/one_scenario.h"
 #include "sim/command/base/playable.h"
-#include "sim/command/base/single.h"
+#include "sim/format/output.h"
 #include "sim/process/commands.h"
-#include "sim/study/run/output.h"
 
 #include <stdio.h>
 #include <stdlib.h>

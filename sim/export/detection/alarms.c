@@ -1,4 +1,4 @@
-#include "sim/study/incident/alarms.h"
+#include "sim/export/detection/alarms.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"

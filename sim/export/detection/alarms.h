@@ -1,8 +1,8 @@
 /* Alarms on metrics: the first scrape at which a metric exceeds its bound. */
-#ifndef SIM_STUDY_INCIDENT_ALARMS_H
-#define SIM_STUDY_INCIDENT_ALARMS_H
+#ifndef SIM_EXPORT_DETECTION_ALARMS_H
+#define SIM_EXPORT_DETECTION_ALARMS_H
 
-#include "sim/study/incident/telemetry.h"
+#include "sim/export/detection/telemetry.h"
 
 void alarms_of_clients(const struct run *run, const struct scrapes *scrapes, sim_time slow,
                        struct telemetry_report *report);

@@ -1,10 +1,10 @@
-#include "sim/study/incident/telemetry.h"
+#include "sim/export/detection/telemetry.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/study/incident/alarms.h"
-#include "sim/study/trace/sampling.h"
-#include "sim/study/trace/spans.h"
+#include "sim/export/detection/alarms.h"
+#include "sim/export/trace/sampling.h"
+#include "sim/export/trace/spans.h"
 
 #include <cjson/cJSON.h>
 #include <stdio.h>

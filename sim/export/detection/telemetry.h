@@ -1,10 +1,10 @@
 /* One incident as operators would have seen it: whether metrics, log and traces showed it, when, and what they pointed
  * to. The incident is the first fault of the run, and ends when the next one begins. */
-#ifndef SIM_STUDY_INCIDENT_TELEMETRY_H
-#define SIM_STUDY_INCIDENT_TELEMETRY_H
+#ifndef SIM_EXPORT_DETECTION_TELEMETRY_H
+#define SIM_EXPORT_DETECTION_TELEMETRY_H
 
-#include "sim/study/operators/log.h"
-#include "sim/study/operators/scrape.h"
+#include "sim/export/monitoring/log.h"
+#include "sim/export/monitoring/scrape.h"
 
 enum { TELEMETRY_HINTS = 9 };
 

@@ -1,11 +1,11 @@
 /* Chaos Mesh (2.x): a Workflow that waits for each fault's time and then injects it. Pods are selected as the
  * scenario's "pods" say; otherwise node store/2 is the pod store-1, as a StatefulSet names its pods. Sources:
  * chaos-mesh/chaos-mesh, api/v1alpha1 and config/crd/bases. */
-#include "sim/study/staging/schedule.h"
+#include "sim/export/faults/schedule.h"
 
 #include "sim/base/dist.h"
-#include "sim/study/run/expectation.h"
-#include "sim/study/staging/pod_groups.h"
+#include "sim/export/faults/pod_groups.h"
+#include "sim/run/expectation.h"
 
 #include <ctype.h>
 #include <string.h>

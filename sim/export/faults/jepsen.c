@@ -1,8 +1,8 @@
 /* Jepsen: a namespace with a nemesis and a generator that repeats the schedule. Node n2 is the second node of the
  * scenario, as Jepsen's tests usually name them. Sources: jepsen-io/jepsen, jepsen.nemesis, jepsen.nemesis.combined and
  * jepsen.nemesis.time. */
-#include "sim/study/staging/schedule.h"
-#include "sim/study/staging/steps.h"
+#include "sim/export/faults/schedule.h"
+#include "sim/export/faults/steps.h"
 
 #include <string.h>
 

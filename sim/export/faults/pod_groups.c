@@ -1,4 +1,4 @@
-#include "sim/study/staging/pod_groups.h"
+#include "sim/export/faults/pod_groups.h"
 
 #include "sim/base/memory.h"
 

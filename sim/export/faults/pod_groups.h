@@ -1,9 +1,9 @@
 /* Converts nodes to Chaos Mesh selectors. A selector either names pods in one namespace or has the labels of one
  * system, so a list of nodes is split into groups. The scenario's "pods" say which system is which. */
-#ifndef SIM_STUDY_STAGING_POD_GROUPS_H
-#define SIM_STUDY_STAGING_POD_GROUPS_H
+#ifndef SIM_EXPORT_FAULTS_POD_GROUPS_H
+#define SIM_EXPORT_FAULTS_POD_GROUPS_H
 
-#include "sim/study/staging/schedule.h"
+#include "sim/export/faults/schedule.h"
 
 struct pod_group {
     uint32_t system; /* system of its first node */

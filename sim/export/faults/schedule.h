@@ -1,8 +1,8 @@
 /* A fault schedule, in the form that the output formats need. */
-#ifndef SIM_STUDY_STAGING_SCHEDULE_H
-#define SIM_STUDY_STAGING_SCHEDULE_H
+#ifndef SIM_EXPORT_FAULTS_SCHEDULE_H
+#define SIM_EXPORT_FAULTS_SCHEDULE_H
 
-#include "sim/study/staging/staging.h"
+#include "sim/export/faults/staging.h"
 
 /* Messages from one set of nodes to another are dropped, or changed in flight. */
 struct cut {

@@ -1,9 +1,9 @@
-#include "sim/study/staging/staging.h"
+#include "sim/export/faults/staging.h"
 
 #include "sim/base/dist.h"
 #include "sim/base/memory.h"
-#include "sim/study/run/story.h"
-#include "sim/study/staging/schedule.h"
+#include "sim/export/faults/schedule.h"
+#include "sim/run/story.h"
 
 #include <stdlib.h>
 #include <string.h>

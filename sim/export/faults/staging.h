@@ -3,10 +3,10 @@
  *
  * Real systems have other names, and tools cannot do all that a simulation can. So each file says how it names nodes,
  * and has a comment for each fault that the tool cannot express, or expresses only roughly. */
-#ifndef SIM_STUDY_STAGING_STAGING_H
-#define SIM_STUDY_STAGING_STAGING_H
+#ifndef SIM_EXPORT_FAULTS_STAGING_H
+#define SIM_EXPORT_FAULTS_STAGING_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 extern const char *const staging_formats[]; /* "chaos-mesh" and others; ends with NULL */
 

@@ -1,7 +1,7 @@
-#include "sim/study/staging/steps.h"
+#include "sim/export/faults/steps.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/staging/schedule.h"
+#include "sim/export/faults/schedule.h"
 
 #include <stdlib.h>
 

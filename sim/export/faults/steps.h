@@ -1,6 +1,6 @@
 /* Commands of a tool that runs them one after another, with waits between them. */
-#ifndef SIM_STUDY_STAGING_STEPS_H
-#define SIM_STUDY_STAGING_STEPS_H
+#ifndef SIM_EXPORT_FAULTS_STEPS_H
+#define SIM_EXPORT_FAULTS_STEPS_H
 
 #include "sim/base/text.h"
 #include "sim/spacelike.h"

@@ -1,7 +1,7 @@
 /* Toxiproxy: a shell script that adds and removes toxics with toxiproxy-cli. Each proxy carries the connections from
  * one node to another: store/1 connects to store-1_store-2 to reach store/2. Source: Shopify/toxiproxy, README. */
-#include "sim/study/staging/schedule.h"
-#include "sim/study/staging/steps.h"
+#include "sim/export/faults/schedule.h"
+#include "sim/export/faults/steps.h"
 
 #include "sim/base/dist.h"
 

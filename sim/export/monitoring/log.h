@@ -1,9 +1,9 @@
 /* The logs of all processes of a run, as a collector gets them: one JSON object per line, in the order of events. Each
  * has the time of its host's own wall clock, which may be wrong. No line shows the true time, or a fault. */
-#ifndef SIM_STUDY_OPERATORS_LOG_H
-#define SIM_STUDY_OPERATORS_LOG_H
+#ifndef SIM_EXPORT_MONITORING_LOG_H
+#define SIM_EXPORT_MONITORING_LOG_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 struct log_mark {
     sim_time at;   /* true time */

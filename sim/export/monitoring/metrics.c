@@ -1,7 +1,7 @@
-#include "sim/study/operators/metrics.h"
+#include "sim/export/monitoring/metrics.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/operators/epoch.h"
+#include "sim/export/monitoring/epoch.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -1,4 +1,4 @@
-#include "sim/study/operators/scrape.h"
+#include "sim/export/monitoring/scrape.h"
 
 #include "sim/base/memory.h"
 

@@ -3,10 +3,10 @@
  * It reads between two events, as the metrics do, and changes nothing in the run. It sees what an operator's system
  * would: a node that is down or paused does not reply, and every node that considers itself leader counts as one. The
  * network between it and the machines never fails. */
-#ifndef SIM_STUDY_OPERATORS_SCRAPE_H
-#define SIM_STUDY_OPERATORS_SCRAPE_H
+#ifndef SIM_EXPORT_MONITORING_SCRAPE_H
+#define SIM_EXPORT_MONITORING_SCRAPE_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum node_metric {
     NODE_UP,

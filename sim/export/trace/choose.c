@@ -1,9 +1,9 @@
-#include "sim/study/trace/choose.h"
+#include "sim/export/trace/choose.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/export/trace/sampling.h"
 #include "sim/measure/quantile.h"
-#include "sim/study/trace/sampling.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* Chooses operations that are worth looking at. */
-#ifndef SIM_STUDY_TRACE_CHOOSE_H
-#define SIM_STUDY_TRACE_CHOOSE_H
+#ifndef SIM_EXPORT_TRACE_CHOOSE_H
+#define SIM_EXPORT_TRACE_CHOOSE_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 struct choice {
     uint32_t *indices; /* indices in the history, ascending and distinct; free() them */

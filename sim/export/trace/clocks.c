@@ -1,4 +1,4 @@
-#include "sim/study/trace/clocks.h"
+#include "sim/export/trace/clocks.h"
 
 void clocks_apply(const struct run *run, struct spans *spans) {
     for (uint32_t i = 0; i < spans->count; i++) {

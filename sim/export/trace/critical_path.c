@@ -1,4 +1,4 @@
-#include "sim/study/trace/critical_path.h"
+#include "sim/export/trace/critical_path.h"
 
 #include "sim/base/memory.h"
 

@@ -4,10 +4,10 @@
  * the operation, such as a batch that waited for the reply to the previous one. Then the path continues at the node
  * that had the operation at that time, and the time between counts as waiting for other work, or for a leader. So the
  * segments leave no gaps, and their sum is the latency, to the nanosecond. */
-#ifndef SIM_STUDY_TRACE_CRITICAL_PATH_H
-#define SIM_STUDY_TRACE_CRITICAL_PATH_H
+#ifndef SIM_EXPORT_TRACE_CRITICAL_PATH_H
+#define SIM_EXPORT_TRACE_CRITICAL_PATH_H
 
-#include "sim/study/trace/steps.h"
+#include "sim/export/trace/steps.h"
 
 enum part {
     PART_CORE,       /* waiting for a core */

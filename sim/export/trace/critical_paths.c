@@ -1,7 +1,7 @@
-#include "sim/study/trace/critical_paths.h"
+#include "sim/export/trace/critical_paths.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/run/crash.h"
+#include "sim/run/crash.h"
 
 #include <stdio.h>
 #include <stdlib.h>

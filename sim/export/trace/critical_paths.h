@@ -1,11 +1,11 @@
 /* The critical paths of chosen operations. To find them, the run is repeated with a recorder, which forgets steps that
  * cannot have caused any chosen operation. So the original run records nothing, yet paths can be requested
  * afterwards. */
-#ifndef SIM_STUDY_TRACE_CRITICAL_PATHS_H
-#define SIM_STUDY_TRACE_CRITICAL_PATHS_H
+#ifndef SIM_EXPORT_TRACE_CRITICAL_PATHS_H
+#define SIM_EXPORT_TRACE_CRITICAL_PATHS_H
 
-#include "sim/study/run/run.h"
-#include "sim/study/trace/side_calls.h"
+#include "sim/export/trace/side_calls.h"
+#include "sim/run/run.h"
 
 struct critical_path {
     uint32_t index; /* in the history */

@@ -1,9 +1,9 @@
-#include "sim/study/trace/sampling.h"
+#include "sim/export/trace/sampling.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/study/trace/spans.h"
+#include "sim/export/trace/spans.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,10 +1,10 @@
 /* Which traces an operator's tools would keep. Head sampling keeps a share of all traces, chosen when the request
  * begins, whatever its outcome. Tail sampling keeps slow and failed traces, chosen after their end, so every span has
  * to be sent to the collector that decides. */
-#ifndef SIM_STUDY_TRACE_SAMPLING_H
-#define SIM_STUDY_TRACE_SAMPLING_H
+#ifndef SIM_EXPORT_TRACE_SAMPLING_H
+#define SIM_EXPORT_TRACE_SAMPLING_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum sampling_kind { SAMPLING_NONE, SAMPLING_HEAD, SAMPLING_TAIL };
 

@@ -1,4 +1,4 @@
-#include "sim/study/trace/side_calls.h"
+#include "sim/export/trace/side_calls.h"
 
 #include "sim/base/memory.h"
 

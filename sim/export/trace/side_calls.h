@@ -2,10 +2,10 @@
  *
  * A call counts if it was sent in a step of the operation, and its reply arrived before the operation ended. So calls
  * that got no reply are missing, and so is work that continues in the background. */
-#ifndef SIM_STUDY_TRACE_SIDE_CALLS_H
-#define SIM_STUDY_TRACE_SIDE_CALLS_H
+#ifndef SIM_EXPORT_TRACE_SIDE_CALLS_H
+#define SIM_EXPORT_TRACE_SIDE_CALLS_H
 
-#include "sim/study/trace/critical_path.h"
+#include "sim/export/trace/critical_path.h"
 
 struct side_call {
     node_id caller;

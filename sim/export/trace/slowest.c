@@ -1,6 +1,6 @@
-#include "sim/study/trace/where.h"
+#include "sim/export/trace/slowest.h"
 
-#include "sim/study/trace/choose.h"
+#include "sim/export/trace/choose.h"
 
 #include <stdlib.h>
 

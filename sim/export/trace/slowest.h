@@ -1,8 +1,8 @@
 /* Where the p99 is spent: what the slowest 1% of the operations waited for. */
-#ifndef SIM_STUDY_TRACE_WHERE_H
-#define SIM_STUDY_TRACE_WHERE_H
+#ifndef SIM_EXPORT_TRACE_SLOWEST_H
+#define SIM_EXPORT_TRACE_SLOWEST_H
 
-#include "sim/study/trace/critical_paths.h"
+#include "sim/export/trace/critical_paths.h"
 
 struct where {
     uint32_t counts[OPERATION_COUNT];           /* operations at or above the p99 of their kind */

@@ -1,4 +1,4 @@
-#include "sim/study/trace/spans.h"
+#include "sim/export/trace/spans.h"
 
 #include "sim/base/memory.h"
 

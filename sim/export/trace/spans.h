@@ -1,8 +1,8 @@
 /* A critical path as a tree: the operation, its calls, and within these the segments. */
-#ifndef SIM_STUDY_TRACE_SPANS_H
-#define SIM_STUDY_TRACE_SPANS_H
+#ifndef SIM_EXPORT_TRACE_SPANS_H
+#define SIM_EXPORT_TRACE_SPANS_H
 
-#include "sim/study/trace/critical_paths.h"
+#include "sim/export/trace/critical_paths.h"
 
 enum span_status { SPAN_OPEN, SPAN_OK, SPAN_FAILED, SPAN_REDIRECTED, SPAN_UNKNOWN, SPAN_UNANSWERED };
 

@@ -1,4 +1,4 @@
-#include "sim/study/trace/steps.h"
+#include "sim/export/trace/steps.h"
 
 #include "sim/base/memory.h"
 

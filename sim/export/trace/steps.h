@@ -3,8 +3,8 @@
  * A step is an event, or the part of an event in which a machine resumes waiting work. Each step records the next
  * sequence number at its beginning, so an event's own sequence number shows which step scheduled it. Steps have names
  * from 1 on, in the order in which they happen; the oldest can be forgotten. */
-#ifndef SIM_STUDY_TRACE_STEPS_H
-#define SIM_STUDY_TRACE_STEPS_H
+#ifndef SIM_EXPORT_TRACE_STEPS_H
+#define SIM_EXPORT_TRACE_STEPS_H
 
 #include "sim/machine/cluster.h"
 

@@ -1,7 +1,7 @@
 /* Chrome's trace event format: complete events ("X") on threads, which nest by time, and names ("M"). Times are in
  * microseconds of simulated time. */
 #include "sim/base/units.h"
-#include "sim/study/trace/trace_json.h"
+#include "sim/export/trace/trace_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,11 +1,11 @@
 /* Traces in the formats of other tools. Each function repeats the run, and writes the chosen operations as they end, so
  * that the traces need not fit into memory. */
-#ifndef SIM_STUDY_TRACE_TRACE_JSON_H
-#define SIM_STUDY_TRACE_TRACE_JSON_H
+#ifndef SIM_EXPORT_TRACE_TRACE_JSON_H
+#define SIM_EXPORT_TRACE_TRACE_JSON_H
 
-#include "sim/study/run/output.h"
-#include "sim/study/trace/choose.h"
-#include "sim/study/trace/clocks.h"
+#include "sim/export/trace/choose.h"
+#include "sim/export/trace/clocks.h"
+#include "sim/format/output.h"
 
 /* Writes OTLP JSON (OpenTelemetry's protocol) for Jaeger, Tempo or a collector, with a trace per operation and a
  * resource per node. If `impossible` is NULL, it uses true times. Otherwise it uses the nodes' own clocks, and counts

@@ -2,9 +2,9 @@
  * trace/v1/trace.proto. Ids are in hex, and integers of 64 bits are strings. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/study/operators/epoch.h"
-#include "sim/study/trace/sampling.h"
-#include "sim/study/trace/trace_json.h"
+#include "sim/export/monitoring/epoch.h"
+#include "sim/export/trace/sampling.h"
+#include "sim/export/trace/trace_json.h"
 
 #include <inttypes.h>
 #include <stdio.h>

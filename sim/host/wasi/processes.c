@@ -1,8 +1,8 @@
 /* Signals, crashes and cores, as provided by the module's launcher. */
 #include "sim/base/wasi/host.h"
-#include "sim/study/run/crash_report.h"
-#include "sim/study/sweep/cores.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/host/cores.h"
+#include "sim/host/stop.h"
+#include "sim/run/crash_report.h"
 
 #include <stdio.h>
 

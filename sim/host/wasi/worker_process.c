@@ -1,5 +1,5 @@
 /* A worker is a thread with a copy of this module: the launcher copies all of its memory, as fork does. */
-#include "sim/study/sweep/worker_process.h"
+#include "sim/host/worker_process.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/wasi/host.h"

@@ -1,8 +1,8 @@
 /* A web page has no processes or signals: instead, it ends the worker that runs the module. */
-#include "sim/study/run/crash.h"
-#include "sim/study/run/slow_run.h"
-#include "sim/study/sweep/cores.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/host/cores.h"
+#include "sim/host/stop.h"
+#include "sim/run/crash.h"
+#include "sim/run/slow_run.h"
 
 uint32_t cores_given(void) {
     return 1;

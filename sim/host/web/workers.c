@@ -1,5 +1,5 @@
 /* Runs tasks one after another on platforms without processes. */
-#include "sim/study/sweep/workers.h"
+#include "sim/host/workers.h"
 
 struct worker_parts {
     const struct worker_part_task *task;

@@ -2,8 +2,8 @@
  * earlier one, and adds to its lists.
  *
  * Source: the Compose Specification (compose-spec/compose-spec): "Services", "Deploy", "Merge" and "Include". */
-#include "sim/scenario/file.h"
-#include "sim/study/manifests/reading.h"
+#include "sim/format/file.h"
+#include "sim/learn/manifests/reading.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,11 +1,11 @@
 /* Replicas become nodes, and a CPU limit becomes cores. Probes become a balancer in front of the system, which does
  * the work of the Service and the kubelet, and is reached without delay. */
-#include "sim/study/manifests/deploy.h"
+#include "sim/learn/manifests/deploy.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/study/manifests/scenario_edit.h"
-#include "sim/study/run/run.h"
+#include "sim/learn/manifests/scenario_edit.h"
+#include "sim/run/run.h"
 
 #include <stdio.h>
 #include <stdlib.h>

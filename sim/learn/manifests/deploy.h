@@ -1,10 +1,10 @@
 /* Applies manifests to scenarios. It either writes a first scenario from manifests alone, or adds their replicas,
  * cores, probes and pods to a scenario that was learned from traces. */
-#ifndef SIM_STUDY_MANIFESTS_DEPLOY_H
-#define SIM_STUDY_MANIFESTS_DEPLOY_H
+#ifndef SIM_LEARN_MANIFESTS_DEPLOY_H
+#define SIM_LEARN_MANIFESTS_DEPLOY_H
 
+#include "sim/learn/manifests/manifests.h"
 #include "sim/scenario/scenario.h"
-#include "sim/study/manifests/manifests.h"
 
 struct deploy_order {
     const struct manifests *manifests; /* finished, with at least one service */

@@ -1,7 +1,7 @@
 /* Matches each system in the traces to a service in the manifests. People spell one name in many ways: the traces of
  * the Deployment cart may say "cartservice" or "Cart", and those of a database only "postgresql". */
 #include "sim/base/memory.h"
-#include "sim/study/manifests/deploy.h"
+#include "sim/learn/manifests/deploy.h"
 
 #include <ctype.h>
 #include <stdio.h>

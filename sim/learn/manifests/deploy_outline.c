@@ -1,10 +1,10 @@
 /* Writes a first scenario from manifests alone. They say which services exist and which refer to each other, but
  * nothing about times and load. These are assumed, and the scenario says so. */
 #include "sim/base/memory.h"
-#include "sim/scenario/reader.h"
-#include "sim/study/manifests/deploy.h"
-#include "sim/study/manifests/name_table.h"
-#include "sim/study/manifests/scenario_edit.h"
+#include "sim/learn/manifests/deploy.h"
+#include "sim/learn/manifests/name_table.h"
+#include "sim/learn/manifests/scenario_edit.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
 #include <stdlib.h>

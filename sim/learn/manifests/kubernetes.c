@@ -3,7 +3,7 @@
  * does.
  *
  * Sources: the Kubernetes API reference (apps/v1, core/v1, autoscaling/v2, networking/v1); Istio, "Virtual Service". */
-#include "sim/study/manifests/reading.h"
+#include "sim/learn/manifests/reading.h"
 
 #include <stdio.h>
 #include <string.h>

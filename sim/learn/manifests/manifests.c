@@ -1,8 +1,8 @@
-#include "sim/study/manifests/manifests.h"
+#include "sim/learn/manifests/manifests.h"
 
 #include "sim/base/memory.h"
-#include "sim/scenario/json_pull.h"
-#include "sim/study/manifests/reading.h"
+#include "sim/format/json_pull.h"
+#include "sim/learn/manifests/reading.h"
 
 #include <ctype.h>
 #include <stdio.h>

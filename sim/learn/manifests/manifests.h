@@ -1,7 +1,7 @@
 /* What Docker Compose and Kubernetes files say about services: names, replicas, limits, probes, and which other
  * services they name. Everything else in them is left unread, and so is not checked. */
-#ifndef SIM_STUDY_MANIFESTS_MANIFESTS_H
-#define SIM_STUDY_MANIFESTS_MANIFESTS_H
+#ifndef SIM_LEARN_MANIFESTS_MANIFESTS_H
+#define SIM_LEARN_MANIFESTS_MANIFESTS_H
 
 #include "sim/base/arena.h"
 #include "sim/base/text.h"

@@ -1,4 +1,4 @@
-#include "sim/study/manifests/name_table.h"
+#include "sim/learn/manifests/name_table.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"

@@ -1,6 +1,6 @@
 /* Looks up items by name in constant time, because files can have many anchors, keys and variables. */
-#ifndef SIM_STUDY_MANIFESTS_NAME_TABLE_H
-#define SIM_STUDY_MANIFESTS_NAME_TABLE_H
+#ifndef SIM_LEARN_MANIFESTS_NAME_TABLE_H
+#define SIM_LEARN_MANIFESTS_NAME_TABLE_H
 
 #include <stdint.h>
 

@@ -1,4 +1,4 @@
-#include "sim/study/manifests/reading.h"
+#include "sim/learn/manifests/reading.h"
 
 #include "sim/base/units.h"
 

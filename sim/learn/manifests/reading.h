@@ -2,12 +2,12 @@
  *
  * A value that is missing or null leaves the result unchanged. After a problem, reading continues without effect, so
  * callers only check `has_failed` at the end. */
-#ifndef SIM_STUDY_MANIFESTS_READING_H
-#define SIM_STUDY_MANIFESTS_READING_H
+#ifndef SIM_LEARN_MANIFESTS_READING_H
+#define SIM_LEARN_MANIFESTS_READING_H
 
-#include "sim/study/manifests/manifests.h"
-#include "sim/study/manifests/name_table.h"
-#include "sim/study/manifests/yaml_tree.h"
+#include "sim/learn/manifests/manifests.h"
+#include "sim/learn/manifests/name_table.h"
+#include "sim/learn/manifests/yaml_tree.h"
 
 /* A value, with the keys that lead to it. */
 struct keyed {

@@ -1,4 +1,4 @@
-#include "sim/study/manifests/scenario_edit.h"
+#include "sim/learn/manifests/scenario_edit.h"
 
 #include "sim/base/memory.h"
 

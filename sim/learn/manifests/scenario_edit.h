@@ -1,6 +1,6 @@
 /* Changes the text of a scenario, and keeps its comments and layout. All changes refer to the original text. */
-#ifndef SIM_STUDY_MANIFESTS_SCENARIO_EDIT_H
-#define SIM_STUDY_MANIFESTS_SCENARIO_EDIT_H
+#ifndef SIM_LEARN_MANIFESTS_SCENARIO_EDIT_H
+#define SIM_LEARN_MANIFESTS_SCENARIO_EDIT_H
 
 #include "sim/scenario/source.h"
 

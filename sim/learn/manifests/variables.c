@@ -2,8 +2,8 @@
  * also without the colon, and $$. Values come from the environment, or else from the file .env.
  *
  * Source: the Compose Specification, "Interpolation" and "Env_file format". */
-#include "sim/scenario/file.h"
-#include "sim/study/manifests/reading.h"
+#include "sim/format/file.h"
+#include "sim/learn/manifests/reading.h"
 
 #include <stdio.h>
 #include <stdlib.h>

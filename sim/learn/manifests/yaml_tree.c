@@ -1,7 +1,7 @@
-#include "sim/study/manifests/yaml_tree.h"
+#include "sim/learn/manifests/yaml_tree.h"
 
-#include "sim/study/manifests/manifests.h"
-#include "sim/study/manifests/name_table.h"
+#include "sim/learn/manifests/manifests.h"
+#include "sim/learn/manifests/name_table.h"
 
 #include <stdarg.h>
 #include <stdio.h>

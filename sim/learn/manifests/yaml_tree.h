@@ -2,8 +2,8 @@
  *
  * libyaml parses the text. Aliases point to the value of their anchor, and merge keys ("<<") are resolved. Scalars
  * keep their text: the reader of a key knows whether it expects a number. */
-#ifndef SIM_STUDY_MANIFESTS_YAML_TREE_H
-#define SIM_STUDY_MANIFESTS_YAML_TREE_H
+#ifndef SIM_LEARN_MANIFESTS_YAML_TREE_H
+#define SIM_LEARN_MANIFESTS_YAML_TREE_H
 
 #include "sim/base/arena.h"
 #include "sim/base/text.h"

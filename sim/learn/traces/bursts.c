@@ -1,4 +1,4 @@
-#include "sim/study/learn/bursts.h"
+#include "sim/learn/traces/bursts.h"
 
 struct traced_time bursts_traced_time(const struct visits *visits) {
     struct traced_time traced = {.from = INT64_MAX};

@@ -1,9 +1,9 @@
 /* Tells steady waiting from bursts. The traced time is divided into periods, and a period is a burst if it has more
  * than three times its share of the total. */
-#ifndef SIM_STUDY_LEARN_BURSTS_H
-#define SIM_STUDY_LEARN_BURSTS_H
+#ifndef SIM_LEARN_TRACES_BURSTS_H
+#define SIM_LEARN_TRACES_BURSTS_H
 
-#include "sim/study/learn/visits.h"
+#include "sim/learn/traces/visits.h"
 
 enum { BURST_PERIODS = 10 };
 

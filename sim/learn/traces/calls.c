@@ -1,7 +1,7 @@
 /* Which services a service calls, how often, and through how many connections. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/learning.h"
+#include "sim/learn/traces/learning.h"
 
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* Learns a service's capacity: its nodes, their cores, and the time that a request needs on a core. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/learning.h"
+#include "sim/learn/traces/learning.h"
 
 #include <stdlib.h>
 

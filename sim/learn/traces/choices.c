@@ -3,7 +3,7 @@
  * better of two nodes with (1 - f)^2, and a comparison of all nodes never. Round-robin is easy to recognise. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/learn.h"
+#include "sim/learn/traces/learn.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* Learns disk reads from our own traces. A disk has its own queue, so each read is a visit to a separate part of the
  * service. */
 #include "sim/base/memory.h"
-#include "sim/study/learn/bursts.h"
-#include "sim/study/learn/parts.h"
+#include "sim/learn/traces/bursts.h"
+#include "sim/learn/traces/parts.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
-#include "sim/study/learn/durations.h"
+#include "sim/learn/traces/durations.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/scenario/fit.h"
+#include "sim/scenario/measured/fit.h"
 
 void durations_add(struct durations *durations, sim_time value) {
     durations->items = memory_grow(durations->items, durations->count, sizeof *durations->items);

@@ -1,6 +1,6 @@
 /* Durations that traces show. */
-#ifndef SIM_STUDY_LEARN_DURATIONS_H
-#define SIM_STUDY_LEARN_DURATIONS_H
+#ifndef SIM_LEARN_TRACES_DURATIONS_H
+#define SIM_LEARN_TRACES_DURATIONS_H
 
 #include "sim/engine/world.h"
 

@@ -1,7 +1,7 @@
 /* Attempts that fail or get no reply: how many, and whether a retry fails more often than a first attempt. */
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
-#include "sim/study/learn/learning.h"
+#include "sim/learn/traces/learning.h"
 
 #include <stdlib.h>
 

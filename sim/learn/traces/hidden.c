@@ -8,9 +8,9 @@
  * time. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/bursts.h"
-#include "sim/study/learn/durations.h"
-#include "sim/study/learn/parts.h"
+#include "sim/learn/traces/bursts.h"
+#include "sim/learn/traces/durations.h"
+#include "sim/learn/traces/parts.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
-#include "sim/study/learn/learn.h"
+#include "sim/learn/traces/learn.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/learning.h"
+#include "sim/learn/traces/learning.h"
 
 #include <stdlib.h>
 

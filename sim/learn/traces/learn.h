@@ -1,10 +1,10 @@
 /* Learns a scenario from traces. Each service becomes a station (models/station) with the times, calls and errors that
  * its spans show; requests from outside become workloads. */
-#ifndef SIM_STUDY_LEARN_LEARN_H
-#define SIM_STUDY_LEARN_LEARN_H
+#ifndef SIM_LEARN_TRACES_LEARN_H
+#define SIM_LEARN_TRACES_LEARN_H
 
-#include "sim/study/learn/durations.h"
-#include "sim/study/learn/visits.h"
+#include "sim/learn/traces/durations.h"
+#include "sim/learn/traces/visits.h"
 
 struct learned_retries {
     uint32_t most;           /* largest number of retries of one call */

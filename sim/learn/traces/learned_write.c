@@ -1,9 +1,9 @@
 /* Writes the scenario as text. Each value has a comment that says how many spans it comes from. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/scenario/fit.h"
-#include "sim/scenario/reader.h"
-#include "sim/study/learn/writing.h"
+#include "sim/learn/traces/writing.h"
+#include "sim/scenario/measured/fit.h"
+#include "sim/scenario/read/reader.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,9 +1,9 @@
 /* The steps of learn_from, for this folder only. */
-#ifndef SIM_STUDY_LEARN_LEARNING_H
-#define SIM_STUDY_LEARN_LEARNING_H
+#ifndef SIM_LEARN_TRACES_LEARNING_H
+#define SIM_LEARN_TRACES_LEARNING_H
 
 #include "sim/base/sort.h"
-#include "sim/study/learn/learn.h"
+#include "sim/learn/traces/learn.h"
 
 /* Overload at the service where the most requests nearly timed out in a queue. */
 struct overload {

@@ -1,7 +1,7 @@
 /* The requests from outside: which clients send them to which service, and when. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/learning.h"
+#include "sim/learn/traces/learning.h"
 
 #include <stdlib.h>
 

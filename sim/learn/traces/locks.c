@@ -8,8 +8,8 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/durations.h"
-#include "sim/study/learn/parts.h"
+#include "sim/learn/traces/durations.h"
+#include "sim/learn/traces/parts.h"
 
 #include <stdlib.h>
 

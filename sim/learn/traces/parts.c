@@ -1,5 +1,5 @@
 /* Parts of a service that become systems of their own. */
-#include "sim/study/learn/parts.h"
+#include "sim/learn/traces/parts.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"

@@ -1,8 +1,8 @@
 /* Steps that infer what the spans do not state about visits, and their shared helpers. For this folder only. */
-#ifndef SIM_STUDY_LEARN_PARTS_H
-#define SIM_STUDY_LEARN_PARTS_H
+#ifndef SIM_LEARN_TRACES_PARTS_H
+#define SIM_LEARN_TRACES_PARTS_H
 
-#include "sim/study/learn/visits.h"
+#include "sim/learn/traces/visits.h"
 
 /* Appends a visit, and returns its index. Pointers to visits are not valid afterwards. */
 uint32_t visits_append(struct visits *visits, struct visit visit);

@@ -2,7 +2,7 @@
  * endpoint has its own calls. If no simple rule describes that, the scenario lists the paths that requests take. */
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
-#include "sim/study/learn/learning.h"
+#include "sim/learn/traces/learning.h"
 
 #include <stdlib.h>
 

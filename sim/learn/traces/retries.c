@@ -1,7 +1,7 @@
 /* How callers repeat a call that failed. */
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
-#include "sim/study/learn/learning.h"
+#include "sim/learn/traces/learning.h"
 
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
  * request that makes one large round often makes a second one. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/parts.h"
+#include "sim/learn/traces/parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>

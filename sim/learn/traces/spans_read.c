@@ -1,10 +1,10 @@
-#include "sim/study/learn/spans_read.h"
+#include "sim/learn/traces/spans_read.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/scenario/file.h"
-#include "sim/scenario/json_pull.h"
+#include "sim/format/file.h"
+#include "sim/format/json_pull.h"
 
 #include <inttypes.h>
 #include <stdio.h>

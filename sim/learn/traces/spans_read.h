@@ -2,8 +2,8 @@
  *
  * OTLP as JSON: opentelemetry-proto, trace/v1/trace.proto, one object for the whole file or one on each line. Jaeger's
  * JSON, as its query service and its page give it: {"data": [{"traceID": ..., "spans": [...], "processes": {...}}]}. */
-#ifndef SIM_STUDY_LEARN_SPANS_READ_H
-#define SIM_STUDY_LEARN_SPANS_READ_H
+#ifndef SIM_LEARN_TRACES_SPANS_READ_H
+#define SIM_LEARN_TRACES_SPANS_READ_H
 
 #include "sim/base/text.h"
 #include "sim/engine/world.h"

@@ -3,7 +3,7 @@
  * took that long. */
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/visits.h"
+#include "sim/learn/traces/visits.h"
 
 #include <stdlib.h>
 

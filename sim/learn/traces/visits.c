@@ -1,10 +1,10 @@
-#include "sim/study/learn/visits.h"
+#include "sim/learn/traces/visits.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/study/learn/parts.h"
-#include "sim/study/trace/critical_path.h"
+#include "sim/export/trace/critical_path.h"
+#include "sim/learn/traces/parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* What the spans of a trace say about services: who handled which request when, and what it called meanwhile. */
-#ifndef SIM_STUDY_LEARN_VISITS_H
-#define SIM_STUDY_LEARN_VISITS_H
+#ifndef SIM_LEARN_TRACES_VISITS_H
+#define SIM_LEARN_TRACES_VISITS_H
 
-#include "sim/study/learn/spans_read.h"
+#include "sim/learn/traces/spans_read.h"
 
 #define NO_VISIT UINT32_MAX
 

@@ -1,8 +1,8 @@
 /* Writes the calls of a service as its "uses", and how a caller routes and retries. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/scenario/fit.h"
-#include "sim/study/learn/writing.h"
+#include "sim/learn/traces/writing.h"
+#include "sim/scenario/measured/fit.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* Writes the external requests as the workloads of the scenario. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/scenario/fit.h"
-#include "sim/study/learn/writing.h"
+#include "sim/learn/traces/writing.h"
+#include "sim/scenario/measured/fit.h"
 
 #include <stdlib.h>
 

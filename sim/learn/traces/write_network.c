@@ -1,6 +1,6 @@
 /* Writes the message latencies as the network of the scenario. */
-#include "sim/scenario/fit.h"
-#include "sim/study/learn/writing.h"
+#include "sim/learn/traces/writing.h"
+#include "sim/scenario/measured/fit.h"
 
 #include <string.h>
 

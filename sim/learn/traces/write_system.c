@@ -1,7 +1,7 @@
 /* Writes a service as a system of the scenario. */
 #include "sim/base/units.h"
-#include "sim/scenario/fit.h"
-#include "sim/study/learn/writing.h"
+#include "sim/learn/traces/writing.h"
+#include "sim/scenario/measured/fit.h"
 
 /* If no request waited for a core, the scenario has this many times as many cores as were seen busy. With only those
  * cores, one more request would have to wait, and no trace shows that. */

@@ -1,8 +1,8 @@
 /* The parts of learned_write, for this folder only. */
-#ifndef SIM_STUDY_LEARN_WRITING_H
-#define SIM_STUDY_LEARN_WRITING_H
+#ifndef SIM_LEARN_TRACES_WRITING_H
+#define SIM_LEARN_TRACES_WRITING_H
 
-#include "sim/study/learn/learn.h"
+#include "sim/learn/traces/learn.h"
 
 struct writing {
     const struct learned *learned;

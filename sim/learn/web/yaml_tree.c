@@ -1,5 +1,5 @@
 /* The modules for web pages and for the npm package have no parser for YAML. */
-#include "sim/study/manifests/yaml_tree.h"
+#include "sim/learn/manifests/yaml_tree.h"
 
 const struct yaml_value *yaml_tree_read(struct arena *arena, const char *file, const char *text, size_t length,
                                         uint32_t *budget, struct text *error) {

@@ -1,8 +1,8 @@
-#include "sim/scenario/controls.h"
+#include "sim/scenario/explain/controls.h"
 
 #include "sim/base/units.h"
-#include "sim/scenario/json.h"
-#include "sim/scenario/steps.h"
+#include "sim/format/json.h"
+#include "sim/scenario/explain/slider.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* The settings that a reader of a scenario may want to change. A page shows them as sliders, choices and switches. Each
  * change is a setting in the form of `--set`. */
-#ifndef SIM_SCENARIO_CONTROLS_H
-#define SIM_SCENARIO_CONTROLS_H
+#ifndef SIM_SCENARIO_EXPLAIN_CONTROLS_H
+#define SIM_SCENARIO_EXPLAIN_CONTROLS_H
 
 #include "sim/scenario/scenario.h"
 

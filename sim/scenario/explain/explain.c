@@ -1,7 +1,7 @@
 /* Human-readable description of a model: parameters, messages, timers, claims and operations. */
 #include "sim/base/units.h"
-#include "sim/scenario/describe.h"
-#include "sim/scenario/reader.h"
+#include "sim/format/describe.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
 #include <string.h>

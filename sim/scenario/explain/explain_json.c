@@ -1,5 +1,5 @@
 /* Machine-readable description of a model, as JSON. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

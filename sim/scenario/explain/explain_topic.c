@@ -1,9 +1,9 @@
 /* Human-readable help for the scenario language: its parts, keys, fault kinds and checks. It is generated from the
  * reader's tables. */
 #include "sim/check/checks.h"
+#include "sim/format/describe.h"
 #include "sim/measure/states.h"
-#include "sim/scenario/describe.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "sim/scenario/product_settings.h"
+#include "sim/scenario/explain/product_settings.h"
 
 #include <stddef.h>
 

@@ -1,6 +1,6 @@
 /* Default settings of products, and the equivalent parameters of our models. */
-#ifndef SIM_SCENARIO_PRODUCT_SETTINGS_H
-#define SIM_SCENARIO_PRODUCT_SETTINGS_H
+#ifndef SIM_SCENARIO_EXPLAIN_PRODUCT_SETTINGS_H
+#define SIM_SCENARIO_EXPLAIN_PRODUCT_SETTINGS_H
 
 #include <stdint.h>
 

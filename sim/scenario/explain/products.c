@@ -1,7 +1,7 @@
-#include "sim/scenario/products.h"
+#include "sim/scenario/explain/products.h"
 
 #include "sim/base/text.h"
-#include "sim/scenario/product_settings.h"
+#include "sim/scenario/explain/product_settings.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,8 +1,8 @@
 /* Products that people know by name, and the models that represent them. */
-#ifndef SIM_SCENARIO_PRODUCTS_H
-#define SIM_SCENARIO_PRODUCTS_H
+#ifndef SIM_SCENARIO_EXPLAIN_PRODUCTS_H
+#define SIM_SCENARIO_EXPLAIN_PRODUCTS_H
 
-#include "sim/scenario/describe.h"
+#include "sim/format/describe.h"
 
 #include <stdbool.h>
 

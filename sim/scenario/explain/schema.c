@@ -3,7 +3,7 @@
  * It is a little more lenient than the reader: a file that extends another one holds only parts of objects, so keys are
  * required only where "extends" cannot supply them; and "$name" may replace any value. */
 #include "sim/check/checks.h"
-#include "sim/scenario/measured.h"
+#include "sim/scenario/read/measured.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "sim/scenario/steps.h"
+#include "sim/scenario/explain/slider.h"
 
 #include "sim/base/units.h"
 

@@ -1,6 +1,6 @@
 /* The positions of a slider for a quantity. */
-#ifndef SIM_SCENARIO_STEPS_H
-#define SIM_SCENARIO_STEPS_H
+#ifndef SIM_SCENARIO_EXPLAIN_SLIDER_H
+#define SIM_SCENARIO_EXPLAIN_SLIDER_H
 
 #include "sim/base/text.h"
 #include "sim/spacelike.h"

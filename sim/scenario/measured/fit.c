@@ -1,4 +1,4 @@
-#include "sim/scenario/fit.h"
+#include "sim/scenario/measured/fit.h"
 
 #include "sim/base/maths.h"
 #include "sim/base/units.h"

@@ -1,7 +1,7 @@
 /* Fits a distribution to measured durations, and writes it in the scenario language. The result is a named distribution
  * if one fits, and otherwise the measured values themselves. */
-#ifndef SIM_SCENARIO_FIT_H
-#define SIM_SCENARIO_FIT_H
+#ifndef SIM_SCENARIO_MEASURED_FIT_H
+#define SIM_SCENARIO_MEASURED_FIT_H
 
 #include "sim/base/dist.h"
 #include "sim/base/text.h"

@@ -1,9 +1,9 @@
-#include "sim/scenario/latencies.h"
+#include "sim/scenario/measured/latencies.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 #include "sim/base/units.h"
-#include "sim/scenario/fit.h"
+#include "sim/scenario/measured/fit.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -4,8 +4,8 @@
  * summaries in Prometheus histograms HdrHistogram's log (V2, compressed), histograms in Prometheus
  *
  * Quantiles and histograms do not show how values are distributed between two points, so we assume an even spread. */
-#ifndef SIM_SCENARIO_LATENCIES_H
-#define SIM_SCENARIO_LATENCIES_H
+#ifndef SIM_SCENARIO_MEASURED_LATENCIES_H
+#define SIM_SCENARIO_MEASURED_LATENCIES_H
 
 #include "sim/base/text.h"
 

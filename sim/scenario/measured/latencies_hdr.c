@@ -3,8 +3,8 @@
  */
 #include "sim/base/base64.h"
 #include "sim/base/memory.h"
-#include "sim/scenario/latencies.h"
-#include "sim/scenario/table.h"
+#include "sim/format/csv.h"
+#include "sim/scenario/measured/latencies.h"
 
 #include <stdio.h>
 #include <stdlib.h>

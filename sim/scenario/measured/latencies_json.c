@@ -2,8 +2,8 @@
  * responses (prometheus.io/docs/prometheus/latest/querying/api): the buckets of a histogram ("le"), whose counts grow,
  * or the quantiles of a summary ("quantile"), in seconds. */
 #include "sim/base/memory.h"
-#include "sim/scenario/json_pull.h"
-#include "sim/scenario/latencies.h"
+#include "sim/format/json_pull.h"
+#include "sim/scenario/measured/latencies.h"
 
 #include <stdio.h>
 #include <stdlib.h>

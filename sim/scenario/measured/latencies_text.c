@@ -1,8 +1,8 @@
 /* Durations from text: the output of wrk --latency (github.com/wg/wrk), HdrHistogram's percentile output, also within
  * the output of wrk2, and tables. k6's CSV is a table with a metric on each line
  * (grafana.com/docs/k6, results output, CSV). */
-#include "sim/scenario/latencies.h"
-#include "sim/scenario/table.h"
+#include "sim/format/csv.h"
+#include "sim/scenario/measured/latencies.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
-#include "sim/scenario/alias.h"
+#include "sim/scenario/read/alias.h"
 
 #include "sim/base/memory.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* Alternative names of keys: the column `alias` of struct field. Aliases are replaced while a scenario is read. So all
  * later steps see only released names, and so do the scenario's hash and its stored text. */
-#ifndef SIM_SCENARIO_ALIAS_H
-#define SIM_SCENARIO_ALIAS_H
+#ifndef SIM_SCENARIO_READ_ALIAS_H
+#define SIM_SCENARIO_READ_ALIAS_H
 
 #include "sim/base/text.h"
 #include "sim/scenario/source.h"

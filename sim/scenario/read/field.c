@@ -1,7 +1,7 @@
-#include "sim/scenario/field.h"
+#include "sim/scenario/read/field.h"
 
 #include "sim/base/units.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -2,8 +2,8 @@
  *
  * A table is used to read values, to report unknown keys, and to write the JSON Schema. The parameters of models become
  * such a table too. */
-#ifndef SIM_SCENARIO_FIELD_H
-#define SIM_SCENARIO_FIELD_H
+#ifndef SIM_SCENARIO_READ_FIELD_H
+#define SIM_SCENARIO_READ_FIELD_H
 
 #include "sim/base/dist.h"
 #include "sim/scenario/source.h"

@@ -1,8 +1,8 @@
 /* Distributions from files of measurements. */
-#ifndef SIM_SCENARIO_MEASURED_H
-#define SIM_SCENARIO_MEASURED_H
+#ifndef SIM_SCENARIO_READ_MEASURED_H
+#define SIM_SCENARIO_READ_MEASURED_H
 
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 extern const struct object_type measured_type;
 

@@ -1,6 +1,6 @@
 /* When operations are invoked, and which keys they use. */
 #include "sim/base/units.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Challenges: the key "challenge" (challenge.h). */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,6 +1,6 @@
 /* Distributions of durations: {"lognormal": {"median": "0.5ms", "sigma": 0.3}}, or a bare "1ms". */
 #include "sim/base/units.h"
-#include "sim/scenario/measured.h"
+#include "sim/scenario/read/measured.h"
 
 static bool read_uniform(struct reader *reader, const struct field *field, const cJSON *item, void *to) {
     static const struct field range = {.name = "", .type = FIELD_DURATION_RANGE};

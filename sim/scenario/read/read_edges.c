@@ -1,9 +1,9 @@
 /* The graph of followers, from a list of edges: users have the names that the list gives them. */
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "sim/format/csv.h"
 #include "sim/inputs/graph.h"
-#include "sim/scenario/reader.h"
-#include "sim/scenario/table.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
 /* Expectations of a run: checks, bounds on metrics, faults that touched something. */
 #include "sim/base/units.h"
 #include "sim/check/checks.h"
-#include "sim/check/pacelc.h"
+#include "sim/check/consistency/pacelc.h"
 #include "sim/measure/counted.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Faults: their times and their names. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include "sim/base/units.h"
 

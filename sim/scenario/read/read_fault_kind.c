@@ -1,5 +1,5 @@
 /* Effects of faults: the fields of a fault that name its kind, from the rows of sim/machine/fault_kind.c. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* The users of a feed, and the users whose data clients request from a database. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 /* Keys are users: all users of the graph, unless the scenario names some. */
 static void take_users(struct reader *reader, const cJSON *item, const char *name, struct keys_config *keys) {

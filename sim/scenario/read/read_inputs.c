@@ -1,6 +1,6 @@
 /* Inputs: data that all nodes read and none writes, such as the graph of followers. */
 #include "sim/inputs/graph.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 /* ---- A generated graph ---- */
 

@@ -1,9 +1,9 @@
 /* {"measured": {"file": "latencies.csv"}}: a distribution from a file of measurements. */
-#include "sim/scenario/measured.h"
+#include "sim/scenario/read/measured.h"
 
 #include "sim/base/units.h"
-#include "sim/scenario/fit.h"
-#include "sim/scenario/latencies.h"
+#include "sim/scenario/measured/fit.h"
+#include "sim/scenario/measured/latencies.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* Settings that only workloads of messages have: consumers, topics, and the handling of messages. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Which operations a workload invokes: its mix, or a YCSB workload that defines a mix. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* The network: properties of every path, regions, links and message types. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

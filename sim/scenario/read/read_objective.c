@@ -1,5 +1,5 @@
 /* Service objectives: a workload's "objective". */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 static const struct field objective_fields[] = {
     {.name = "share",

@@ -1,5 +1,5 @@
 /* Phases: named windows, which may multiply the load. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* The Kubernetes pods in which the real systems run. They do not affect a run; only tools that inject faults into
  * Kubernetes need them. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 static bool read_labels(struct reader *reader, const struct field *field, const cJSON *item, void *to) {
     struct pods_config *pods = to;

@@ -1,5 +1,5 @@
 /* How a caller calls a system: the settings that workloads share with systems that depend on other systems. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 static const char *const route_names[] = {"leader",      "nearest", "random", "sticky",
                                           "round-robin", "key",     NULL}; /* enum route_kind */

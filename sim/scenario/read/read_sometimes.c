@@ -1,6 +1,6 @@
 /* States that at least one seed must reach: {"sometimes": "crash while partition"}. */
 #include "sim/measure/states.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* The systems: their models, and the number and properties of their machines. */
-#include "sim/scenario/products.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/explain/products.h"
+#include "sim/scenario/read/reader.h"
 
 #include <string.h>
 

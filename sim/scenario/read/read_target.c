@@ -2,7 +2,7 @@
  *
  * "store/leader", "store/minority" and "of": "store" name a system. If no system is named, leaders, followers and
  * random nodes come from all systems, and a minority or majority comes from the first. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdlib.h>
 #include <string.h>

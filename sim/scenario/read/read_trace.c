@@ -4,8 +4,8 @@
  * when a reply is complete, so their lines may be out of order. If they have whole seconds only, arrivals in the same
  * second are spread evenly over it. */
 #include "sim/base/units.h"
-#include "sim/scenario/reader.h"
-#include "sim/scenario/table.h"
+#include "sim/format/csv.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* Dependencies between systems: which system serves which dependency of a model, and how it is called. */
 #include "sim/measure/orders.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <assert.h>
 #include <string.h>

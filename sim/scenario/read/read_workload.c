@@ -1,6 +1,6 @@
 /* The workloads: which operations clients request, how often, from which system, and what they do without a reply. */
 #include "sim/base/units.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <inttypes.h>
 #include <string.h>

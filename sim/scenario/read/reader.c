@@ -1,8 +1,8 @@
 /* Shared by all readers: the current path, problems at that path, and objects read by their tables. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include "sim/base/text.h"
-#include "sim/scenario/file.h"
+#include "sim/format/file.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* Reading a scenario's values: functions that the readers of all topics use. */
-#ifndef SIM_SCENARIO_READER_H
-#define SIM_SCENARIO_READER_H
+#ifndef SIM_SCENARIO_READ_READER_H
+#define SIM_SCENARIO_READ_READER_H
 
-#include "sim/scenario/field.h"
+#include "sim/scenario/read/field.h"
 #include "sim/scenario/scenario.h"
 
 enum { READER_MOST_DATA_BYTES = 1 << 30 }; /* limit for a data file beside the scenario */

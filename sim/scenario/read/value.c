@@ -1,6 +1,6 @@
 /* Reading single values: numbers, quantities with units, choices. */
 #include "sim/base/units.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <math.h>
 #include <string.h>

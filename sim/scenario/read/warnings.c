@@ -1,5 +1,5 @@
 /* Warnings about settings that are valid but probably not intended; they do not stop a run. */
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,8 +1,8 @@
-#include "sim/study/hunt/explore.h"
+#include "sim/search/explore/explore.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 #include <assert.h>
 #include <stdlib.h>

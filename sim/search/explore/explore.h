@@ -14,10 +14,10 @@
  *
  * Millions of global states are combinations of a few thousand states of single nodes. So the search runs a model only
  * the first time that an event reaches a node in a given state, and remembers the effect (explore_effects.c). */
-#ifndef SIM_STUDY_HUNT_EXPLORE_H
-#define SIM_STUDY_HUNT_EXPLORE_H
+#ifndef SIM_SEARCH_EXPLORE_EXPLORE_H
+#define SIM_SEARCH_EXPLORE_EXPLORE_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { EXPLORE_NODES = 64, EXPLORE_STEPS = 400, EXPLORE_LINE = 240 };
 

@@ -1,7 +1,7 @@
 /* Lists the choices in a state, and executes them in the world. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 #include <assert.h>
 

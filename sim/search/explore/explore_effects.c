@@ -9,7 +9,7 @@
  * world, and an effect that turns out to vary is never predicted again. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* Shared by the parts of an exploration. */
-#ifndef SIM_STUDY_HUNT_EXPLORE_INTERNAL_H
-#define SIM_STUDY_HUNT_EXPLORE_INTERNAL_H
+#ifndef SIM_SEARCH_EXPLORE_EXPLORE_INTERNAL_H
+#define SIM_SEARCH_EXPLORE_EXPLORE_INTERNAL_H
 
-#include "sim/study/hunt/explore.h"
-#include "sim/study/hunt/visited_states.h"
+#include "sim/search/explore/explore.h"
+#include "sim/search/explore/visited_states.h"
 
 /* ---- explore_simplify.c ---- */
 

@@ -1,6 +1,6 @@
 /* Finds out which invariants an exploration can judge. */
 #include "sim/check/checks.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 uint32_t explore_judged(const struct run *run, uint32_t invariants) {
     uint32_t judged = 0;

@@ -5,7 +5,7 @@
  * A prediction is wrong if the step has a different effect now than it had earlier. The search then drops the states
  * after it, and continues from the world's actual state. A failure is always found in the world, never in a
  * prediction. */
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 #include <stdlib.h>
 

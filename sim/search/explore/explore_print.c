@@ -1,6 +1,6 @@
 /* Describes the path of a failure, step by step. */
 #include "sim/check/checks.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

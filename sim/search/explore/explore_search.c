@@ -1,6 +1,6 @@
 /* The depth-first search. It skips states that were visited, and orders of events that were already covered. */
-#include "sim/study/hunt/explore_internal.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/host/stop.h"
+#include "sim/search/explore/explore_internal.h"
 
 enum {
     MEET_EVERY = 256,       /* steps between checks on the team and on requests to stop */

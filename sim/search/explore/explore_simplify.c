@@ -1,7 +1,7 @@
 /* Removes from a scenario what an exploration does not need. Bandwidths and service times would only add steps in which
  * nothing happens. Random losses are replaced by the bound on losses. */
 #include "sim/base/memory.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
-#include "sim/study/hunt/explore_stages.h"
+#include "sim/search/explore/explore_stages.h"
 
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 enum { LADDER = 7 };
 

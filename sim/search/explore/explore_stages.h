@@ -1,9 +1,9 @@
 /* An exploration without given bounds: it starts with narrow bounds and widens them, as far as the limit on states
  * allows. */
-#ifndef SIM_STUDY_HUNT_EXPLORE_STAGES_H
-#define SIM_STUDY_HUNT_EXPLORE_STAGES_H
+#ifndef SIM_SEARCH_EXPLORE_EXPLORE_STAGES_H
+#define SIM_SEARCH_EXPLORE_EXPLORE_STAGES_H
 
-#include "sim/study/hunt/explore.h"
+#include "sim/search/explore/explore.h"
 
 enum { EXPLORE_STAGES = 9 }; /* maximum number of stages */
 

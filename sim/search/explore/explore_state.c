@@ -1,7 +1,7 @@
 /* Reads from the world what the search needs to know of a state: digests, and the pending events. */
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/search/explore/explore_internal.h"
 
 void explore_state_reserve(struct explore_state *state, uint32_t count) {
     if (count > state->capacity) {

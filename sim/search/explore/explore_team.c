@@ -4,10 +4,10 @@
  * The first worker continues where the single process stopped. While a worker is idle, a busy one gives it the untried
  * choice that is nearest to the start, with the path that leads there. The search is over when all are idle. The
  * process that started them only waits, so it notices when one of them crashes. */
-#include "sim/study/hunt/explore_internal.h"
-#include "sim/study/hunt/spin_lock.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/worker_process.h"
+#include "sim/host/stop.h"
+#include "sim/host/worker_process.h"
+#include "sim/search/explore/explore_internal.h"
+#include "sim/search/explore/spin_lock.h"
 
 #include <signal.h>
 #include <string.h>

@@ -6,8 +6,8 @@
  * tried, and is not written. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/explore_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/explore/explore_internal.h"
 
 #include <stdlib.h>
 #include <string.h>

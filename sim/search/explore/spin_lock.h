@@ -1,8 +1,8 @@
 /* A lock in memory that processes share, for work that takes nanoseconds. All zero means unlocked. */
-#ifndef SIM_STUDY_HUNT_SPIN_LOCK_H
-#define SIM_STUDY_HUNT_SPIN_LOCK_H
+#ifndef SIM_SEARCH_EXPLORE_SPIN_LOCK_H
+#define SIM_SEARCH_EXPLORE_SPIN_LOCK_H
 
-#include "sim/study/sweep/worker_process.h"
+#include "sim/host/worker_process.h"
 
 #include <stdatomic.h>
 #include <stdbool.h>

@@ -1,9 +1,9 @@
 /* The table has many segments. Each has its own lock and grows by itself, so processes rarely wait for each other. */
-#include "sim/study/hunt/visited_states.h"
+#include "sim/search/explore/visited_states.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/hunt/spin_lock.h"
-#include "sim/study/sweep/worker_process.h"
+#include "sim/host/worker_process.h"
+#include "sim/search/explore/spin_lock.h"
 
 #include <stdlib.h>
 #include <string.h>

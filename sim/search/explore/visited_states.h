@@ -3,8 +3,8 @@
  * A state may have several visits. A visit records how much of each bound was left, and means that all choices except
  * the sleeping ones were tried from there. A visit covers another one if it had at least as much left of every
  * bound. */
-#ifndef SIM_STUDY_HUNT_VISITED_STATES_H
-#define SIM_STUDY_HUNT_VISITED_STATES_H
+#ifndef SIM_SEARCH_EXPLORE_VISITED_STATES_H
+#define SIM_SEARCH_EXPLORE_VISITED_STATES_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,10 +1,10 @@
-#include "sim/study/hunt/gameday.h"
+#include "sim/search/gameday/gameday.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/hunt/trial.h"
-#include "sim/study/run/expectation.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
+#include "sim/run/expectation.h"
+#include "sim/search/trial/trial.h"
 
 #include <stdio.h>
 #include <stdlib.h>

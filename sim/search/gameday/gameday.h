@@ -8,8 +8,8 @@
  * Where the scenario expects a violation, that is the failure to look for: its checks have to hold, and the faults of a
  * set begin at their times in the scenario. Its other expectations, about metrics and faults, describe failing runs,
  * and are left out. */
-#ifndef SIM_STUDY_HUNT_GAMEDAY_H
-#define SIM_STUDY_HUNT_GAMEDAY_H
+#ifndef SIM_SEARCH_GAMEDAY_GAMEDAY_H
+#define SIM_SEARCH_GAMEDAY_GAMEDAY_H
 
 #include "sim/scenario/scenario.h"
 

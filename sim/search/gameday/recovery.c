@@ -1,12 +1,12 @@
-#include "sim/study/hunt/recovery.h"
+#include "sim/search/gameday/recovery.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/format/json.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
 #include "sim/machine/fault_kind.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/trial.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/search/trial/trial.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -3,10 +3,10 @@
  * Each system gets a few common faults, one at a time, for RECOVERY_FAULT_TIME. RECOVERY_WAIT after the fault has
  * ended, requests have to succeed nearly as often as without it. A system that fails this has collapsed: its overload
  * has outlasted its cause (Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021). */
-#ifndef SIM_STUDY_HUNT_RECOVERY_H
-#define SIM_STUDY_HUNT_RECOVERY_H
+#ifndef SIM_SEARCH_GAMEDAY_RECOVERY_H
+#define SIM_SEARCH_GAMEDAY_RECOVERY_H
 
-#include "sim/study/hunt/gameday.h"
+#include "sim/search/gameday/gameday.h"
 
 #define RECOVERY_FAULT_TIME (10 * SIM_SECOND)
 #define RECOVERY_WAIT (60 * SIM_SECOND)

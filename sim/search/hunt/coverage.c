@@ -1,4 +1,4 @@
-#include "sim/study/hunt/coverage.h"
+#include "sim/search/hunt/coverage.h"
 
 #include <inttypes.h>
 

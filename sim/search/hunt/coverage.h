@@ -1,6 +1,6 @@
 /* How many runs of a hunt reached each state. A state that was never reached was never tested. */
-#ifndef SIM_STUDY_HUNT_COVERAGE_H
-#define SIM_STUDY_HUNT_COVERAGE_H
+#ifndef SIM_SEARCH_HUNT_COVERAGE_H
+#define SIM_SEARCH_HUNT_COVERAGE_H
 
 #include "sim/base/text.h"
 #include "sim/measure/states.h"

@@ -1,7 +1,7 @@
-#include "sim/study/hunt/goal.h"
+#include "sim/search/hunt/goal.h"
 
-#include "sim/check/pacelc.h"
-#include "sim/scenario/reader.h"
+#include "sim/check/consistency/pacelc.h"
+#include "sim/scenario/read/reader.h"
 
 #include <stdbool.h>
 #include <stdlib.h>

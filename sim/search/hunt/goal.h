@@ -1,7 +1,7 @@
 /* Goals of a hunt: expectations that must hold under any fault schedule, in addition to the models' claims. They are
  * written as in reports ("write.availability in healing at least 90%"), or as in a scenario's "expect". */
-#ifndef SIM_STUDY_HUNT_GOAL_H
-#define SIM_STUDY_HUNT_GOAL_H
+#ifndef SIM_SEARCH_HUNT_GOAL_H
+#define SIM_SEARCH_HUNT_GOAL_H
 
 #include "sim/base/text.h"
 

@@ -1,12 +1,12 @@
-#include "sim/study/hunt/hunt.h"
+#include "sim/search/hunt/hunt.h"
 
 #include "sim/base/memory.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/pin_faults.h"
-#include "sim/study/run/expectation.h"
-#include "sim/study/sweep/cores.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/format/json.h"
+#include "sim/host/cores.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
+#include "sim/run/expectation.h"
+#include "sim/search/trial/pin_faults.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -3,12 +3,12 @@
  * A failure is an invariant, check or goal that broke, or a run that crashed its process. Failures with the same
  * fingerprint are one finding. The failure with the lowest seed is reported first, however many workers there are
  * (unless time ran out). */
-#ifndef SIM_STUDY_HUNT_HUNT_H
-#define SIM_STUDY_HUNT_HUNT_H
+#ifndef SIM_SEARCH_HUNT_HUNT_H
+#define SIM_SEARCH_HUNT_HUNT_H
 
-#include "sim/study/hunt/coverage.h"
-#include "sim/study/hunt/swarm.h"
-#include "sim/study/hunt/trial.h"
+#include "sim/search/hunt/coverage.h"
+#include "sim/search/hunt/swarm.h"
+#include "sim/search/trial/trial.h"
 
 struct hunt_finding {
     uint64_t seed;  /* the lowest seed that fails in this way */

@@ -1,12 +1,12 @@
-#include "sim/study/hunt/swarm.h"
+#include "sim/search/hunt/swarm.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/maths.h"
-#include "sim/check/members.h"
-#include "sim/check/stability.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/claimed.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/check/progress/members.h"
+#include "sim/check/progress/stability.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
+#include "sim/search/trial/claimed.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -11,8 +11,8 @@
  * during a fault, so that no later operation hides its damage, or a node is lost permanently. Draws are addressed by
  * topic, so that a new kind of fault leaves the rest of a seed's scenario as it was. The drawn scenario is text in the
  * scenario language, and needs nothing else. */
-#ifndef SIM_STUDY_HUNT_SWARM_H
-#define SIM_STUDY_HUNT_SWARM_H
+#ifndef SIM_SEARCH_HUNT_SWARM_H
+#define SIM_SEARCH_HUNT_SWARM_H
 
 #include "sim/scenario/scenario.h"
 

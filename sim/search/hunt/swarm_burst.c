@@ -1,6 +1,6 @@
 /* Faults that belong together: bursts within the storm, and the minority outage after it. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
 

@@ -2,9 +2,9 @@
  * to hold. */
 #include "sim/base/hash.h"
 #include "sim/check/checks.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/claimed.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
+#include "sim/search/trial/claimed.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* The machines, the network and the clients of a drawn scenario. */
 #include "sim/base/maths.h"
 #include "sim/base/units.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
 #include <stdlib.h>

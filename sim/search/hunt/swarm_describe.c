@@ -1,6 +1,6 @@
 /* A readable summary of a drawn scenario: a line for each system, the network, the clients and each fault. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* The faults of a drawn scenario: their kinds, weights, times and targets. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -6,8 +6,8 @@
  * `check_params` are called, so hundreds of sets take no longer than a short part of the run. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* Shared by the parts of the swarm: the scenario that is being drawn, and random draws. Only for swarm*.c. */
-#ifndef SIM_STUDY_HUNT_SWARM_INTERNAL_H
-#define SIM_STUDY_HUNT_SWARM_INTERNAL_H
+#ifndef SIM_SEARCH_HUNT_SWARM_INTERNAL_H
+#define SIM_SEARCH_HUNT_SWARM_INTERNAL_H
 
 #include "sim/check/checks.h"
-#include "sim/study/hunt/swarm.h"
+#include "sim/search/hunt/swarm.h"
 
 #include <cjson/cJSON.h>
 

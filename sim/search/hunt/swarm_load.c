@@ -1,8 +1,8 @@
 /* The load of a hunt: operations, rates, timeouts and retries. */
 #include "sim/base/maths.h"
 #include "sim/base/sort.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
 #include <stdlib.h>

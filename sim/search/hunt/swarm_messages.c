@@ -1,6 +1,6 @@
 /* The clients of queues and logs in a drawn scenario: senders, consumers, and the results of their work. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* A hunted scenario keeps its systems, network and clients; drawn faults replace its own. */
-#include "sim/check/members.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/check/progress/members.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <string.h>
 

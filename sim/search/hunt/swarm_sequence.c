@@ -4,8 +4,8 @@
  * Each sequence is one that broke real systems: a leader that is paused, isolated and resumed; messages that arrive
  * just before a timeout, and then none; a machine whose disk, power and clock fail in turn; old messages that reach
  * later leaders. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* The targets of faults in a drawn scenario. */
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
 

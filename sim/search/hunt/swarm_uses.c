@@ -1,5 +1,5 @@
 /* The dependencies of a hunted model. */
-#include "sim/study/hunt/swarm_internal.h"
+#include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
 #include <string.h>

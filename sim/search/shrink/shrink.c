@@ -1,14 +1,14 @@
-#include "sim/study/hunt/shrink.h"
+#include "sim/search/shrink/shrink.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
-#include "sim/check/progress.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/claimed.h"
-#include "sim/study/hunt/pin_faults.h"
-#include "sim/study/hunt/shrink_internal.h"
-#include "sim/study/sweep/stop.h"
+#include "sim/check/progress/progress.h"
+#include "sim/format/json.h"
+#include "sim/host/stop.h"
+#include "sim/search/shrink/shrink_internal.h"
+#include "sim/search/trial/claimed.h"
+#include "sim/search/trial/pin_faults.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -14,10 +14,10 @@
  * Runs of real programs take seconds. For them, the steps that make runs cheaper come first, no other seeds are tried,
  * and parameters stay, because they say which messages the program understands. If the end of the run is judged, the
  * quiet period before it stays, too: with less time, correct programs fail as well. */
-#ifndef SIM_STUDY_HUNT_SHRINK_H
-#define SIM_STUDY_HUNT_SHRINK_H
+#ifndef SIM_SEARCH_SHRINK_SHRINK_H
+#define SIM_SEARCH_SHRINK_SHRINK_H
 
-#include "sim/study/hunt/trial.h"
+#include "sim/search/trial/trial.h"
 
 struct shrink_size {
     uint32_t nodes, clients, faults, params;

@@ -1,8 +1,8 @@
 /* Shared by the steps of shrinking. Only for shrink*.c. */
-#ifndef SIM_STUDY_HUNT_SHRINK_INTERNAL_H
-#define SIM_STUDY_HUNT_SHRINK_INTERNAL_H
+#ifndef SIM_SEARCH_SHRINK_SHRINK_INTERNAL_H
+#define SIM_SEARCH_SHRINK_SHRINK_INTERNAL_H
 
-#include "sim/study/hunt/shrink.h"
+#include "sim/search/shrink/shrink.h"
 
 #include <cjson/cJSON.h>
 

@@ -1,6 +1,6 @@
 /* Shrinks the load: fewer clients, and fewer and simpler operations. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/shrink_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/shrink/shrink_internal.h"
 
 #include <string.h>
 

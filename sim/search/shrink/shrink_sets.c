@@ -1,7 +1,7 @@
 /* Finds the smallest set of faults. After delta debugging, each remaining fault is necessary, but another set may be
  * smaller. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/shrink_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/shrink/shrink_internal.h"
 
 enum { MOST_FAULTS = 8 }; /* 255 smaller sets */
 

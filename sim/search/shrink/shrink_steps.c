@@ -1,6 +1,6 @@
 /* Shrinking steps: fewer faults, fewer and simpler machines, a simpler network, and round times. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/shrink_internal.h"
+#include "sim/format/json.h"
+#include "sim/search/shrink/shrink_internal.h"
 
 #include <stdio.h>
 #include <string.h>

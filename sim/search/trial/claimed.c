@@ -1,4 +1,4 @@
-#include "sim/study/hunt/claimed.h"
+#include "sim/search/trial/claimed.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"

@@ -1,7 +1,7 @@
 /* Whether the models of a scenario claim a check, according to their tables of claims, with the scenario's parameters
  * and kinds of faults. A deliberate bug (parameter "bug") changes no claim. */
-#ifndef SIM_STUDY_HUNT_CLAIMED_H
-#define SIM_STUDY_HUNT_CLAIMED_H
+#ifndef SIM_SEARCH_TRIAL_CLAIMED_H
+#define SIM_SEARCH_TRIAL_CLAIMED_H
 
 #include "sim/scenario/scenario.h"
 

@@ -1,4 +1,4 @@
-#include "sim/study/hunt/decisions.h"
+#include "sim/search/trial/decisions.h"
 
 #include <inttypes.h>
 #include <stdio.h>

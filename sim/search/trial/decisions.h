@@ -1,10 +1,10 @@
 /* The decisions of a failing run, kept beside its scenario: which nodes led, voted, wrote and committed, and when, up
  * to the failure. If the scenario no longer fails after a change elsewhere, the first decision that differs says
  * why. */
-#ifndef SIM_STUDY_HUNT_DECISIONS_H
-#define SIM_STUDY_HUNT_DECISIONS_H
+#ifndef SIM_SEARCH_TRIAL_DECISIONS_H
+#define SIM_SEARCH_TRIAL_DECISIONS_H
 
-#include "sim/study/hunt/fingerprint.h"
+#include "sim/search/trial/fingerprint.h"
 
 /* Runs the scenario in this process. The text has a line with the fingerprint, then one per probe. False if the
  * scenario cannot be read. */

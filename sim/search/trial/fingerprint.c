@@ -1,6 +1,6 @@
-#include "sim/study/hunt/fingerprint.h"
+#include "sim/search/trial/fingerprint.h"
 
-#include "sim/study/run/expectation.h"
+#include "sim/run/expectation.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -4,10 +4,10 @@
  * and times. If several checks broke, the first invariant counts, because later violations are its consequence; then
  * linearizability, then the others in their order. If no check broke, the fingerprint is the text of the first failed
  * expectation: "expected write.availability at least 99 %". */
-#ifndef SIM_STUDY_HUNT_FINGERPRINT_H
-#define SIM_STUDY_HUNT_FINGERPRINT_H
+#ifndef SIM_SEARCH_TRIAL_FINGERPRINT_H
+#define SIM_SEARCH_TRIAL_FINGERPRINT_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { FINGERPRINT_BYTES = 240 };
 

@@ -1,9 +1,9 @@
-#include "sim/study/hunt/pin_faults.h"
+#include "sim/search/trial/pin_faults.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/trial.h"
+#include "sim/format/json.h"
+#include "sim/search/trial/trial.h"
 
 #include <stdio.h>
 #include <stdlib.h>

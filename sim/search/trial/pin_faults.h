@@ -2,10 +2,10 @@
  *
  * A fault that is periodic, random or aimed at a role depends on everything before it, so a small change elsewhere
  * moves it. A single fault at a fixed time on named nodes does not. */
-#ifndef SIM_STUDY_HUNT_PIN_FAULTS_H
-#define SIM_STUDY_HUNT_PIN_FAULTS_H
+#ifndef SIM_SEARCH_TRIAL_PIN_FAULTS_H
+#define SIM_SEARCH_TRIAL_PIN_FAULTS_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 #include <cjson/cJSON.h>
 

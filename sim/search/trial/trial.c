@@ -1,10 +1,10 @@
-#include "sim/study/hunt/trial.h"
+#include "sim/search/trial/trial.h"
 
-#include "sim/check/progress.h"
+#include "sim/check/progress/progress.h"
 
-#include "sim/study/run/crash.h"
-#include "sim/study/run/expectation.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/host/workers.h"
+#include "sim/run/crash.h"
+#include "sim/run/expectation.h"
 
 #include <stdio.h>
 #include <string.h>

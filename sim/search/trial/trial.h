@@ -1,8 +1,8 @@
 /* One run of a scenario's text in a process of its own, to see whether and how it fails. */
-#ifndef SIM_STUDY_HUNT_TRIAL_H
-#define SIM_STUDY_HUNT_TRIAL_H
+#ifndef SIM_SEARCH_TRIAL_TRIAL_H
+#define SIM_SEARCH_TRIAL_TRIAL_H
 
-#include "sim/study/hunt/fingerprint.h"
+#include "sim/search/trial/fingerprint.h"
 
 enum { TRIAL_DETAIL_BYTES = 400, TRIAL_SECONDS = 120, TRIAL_SLOWEST_MACHINE = 10, TRIAL_CHECKER_STEPS = 400000 };
 

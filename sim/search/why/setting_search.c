@@ -1,12 +1,12 @@
-#include "sim/study/hunt/setting_search.h"
+#include "sim/search/why/setting_search.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/trial.h"
-#include "sim/study/run/expectation.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/format/json.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
+#include "sim/run/expectation.h"
+#include "sim/search/trial/trial.h"
 
 #include <inttypes.h>
 #include <stdio.h>

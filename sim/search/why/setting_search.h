@@ -2,8 +2,8 @@
  *
  * A timeout is doubled until the run holds, and is also halved; attempts are reduced. A retry budget and cancellation
  * are added where they are missing. A change counts only if it also helps with the next failing seeds. */
-#ifndef SIM_STUDY_HUNT_SETTING_SEARCH_H
-#define SIM_STUDY_HUNT_SETTING_SEARCH_H
+#ifndef SIM_SEARCH_WHY_SETTING_SEARCH_H
+#define SIM_SEARCH_WHY_SETTING_SEARCH_H
 
 #include "sim/scenario/scenario.h"
 

@@ -1,10 +1,10 @@
-#include "sim/study/hunt/turning_point.h"
+#include "sim/search/why/turning_point.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/hunt/turning_point_event.h"
-#include "sim/study/run/branch.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
+#include "sim/run/branch.h"
+#include "sim/search/why/turning_point_event.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -3,10 +3,10 @@
  * The search replays the failing run, and branches it at many moments, with the same state but different randomness
  * (run_choose_future). The share of branches that fail in the same way rises from the scenario's usual failure rate to
  * nearly all. Where it rises most, the search adds moments, down to a single event. */
-#ifndef SIM_STUDY_HUNT_TURNING_POINT_H
-#define SIM_STUDY_HUNT_TURNING_POINT_H
+#ifndef SIM_SEARCH_WHY_TURNING_POINT_H
+#define SIM_SEARCH_WHY_TURNING_POINT_H
 
-#include "sim/study/hunt/trial.h"
+#include "sim/search/trial/trial.h"
 
 struct turning_moment {
     uint64_t events; /* events executed by then */

@@ -1,12 +1,12 @@
 /* Branches that start just before the event also draw different random numbers while it is handled. If the same event
  * happens in branches that hold, its random draws were decisive, not the event itself. The effects of the draws show
  * this: a message takes longer or is lost, or a timer waits for a different time. */
-#include "sim/study/hunt/turning_point_event.h"
+#include "sim/search/why/turning_point_event.h"
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/study/run/branch.h"
-#include "sim/study/run/story.h"
+#include "sim/run/branch.h"
+#include "sim/run/story.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* Describes the event that decided a failure, and its random effects. Only for turning_point*.c. */
-#ifndef SIM_STUDY_HUNT_TURNING_POINT_EVENT_H
-#define SIM_STUDY_HUNT_TURNING_POINT_EVENT_H
+#ifndef SIM_SEARCH_WHY_TURNING_POINT_EVENT_H
+#define SIM_SEARCH_WHY_TURNING_POINT_EVENT_H
 
-#include "sim/study/hunt/turning_point.h"
+#include "sim/search/why/turning_point.h"
 
 enum turning_outcome { FUTURE_UNKNOWN, FUTURE_HOLDS, FUTURE_FAILS };
 

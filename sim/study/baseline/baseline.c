@@ -1,10 +1,10 @@
-#include "sim/study/sweep/baseline_internal.h"
+#include "sim/study/baseline/baseline_internal.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/measure/metric.h"
-#include "sim/study/statistics/statistics.h"
-#include "sim/study/sweep/baseline_judge.h"
+#include "sim/statistics/statistics.h"
+#include "sim/study/baseline/baseline_judge.h"
 #include "sim/study/sweep/released_scenarios.h"
 
 #include <inttypes.h>

@@ -4,8 +4,8 @@
  * commit must be identical, bit for bit. Between different versions, a changed protocol also draws different random
  * numbers. So a metric has only changed if its mean over the seeds moved by more than the band, and by more than
  * randomness explains (baseline_judge.h). */
-#ifndef SIM_STUDY_SWEEP_BASELINE_H
-#define SIM_STUDY_SWEEP_BASELINE_H
+#ifndef SIM_STUDY_BASELINE_BASELINE_H
+#define SIM_STUDY_BASELINE_BASELINE_H
 
 #include "sim/study/sweep/store.h"
 

@@ -1,9 +1,9 @@
 /* Shared by the files of baselines. */
-#ifndef SIM_STUDY_SWEEP_BASELINE_INTERNAL_H
-#define SIM_STUDY_SWEEP_BASELINE_INTERNAL_H
+#ifndef SIM_STUDY_BASELINE_BASELINE_INTERNAL_H
+#define SIM_STUDY_BASELINE_BASELINE_INTERNAL_H
 
-#include "sim/scenario/stored_json.h"
-#include "sim/study/sweep/baseline.h"
+#include "sim/format/stored_json.h"
+#include "sim/study/baseline/baseline.h"
 
 enum { BASELINE_FORMAT = 1 };
 

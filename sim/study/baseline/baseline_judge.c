@@ -1,6 +1,6 @@
-#include "sim/study/sweep/baseline_judge.h"
+#include "sim/study/baseline/baseline_judge.h"
 
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 
 #include <math.h>
 

@@ -4,8 +4,8 @@
  * together (Mann and Whitney 1947). The probability that a few old values lie at one end of many new ones by chance can
  * be computed, whatever the distribution. Most metrics are settled by the seeds of the baseline alone; only one that
  * moved by more than its band needs more of them. */
-#ifndef SIM_STUDY_SWEEP_BASELINE_JUDGE_H
-#define SIM_STUDY_SWEEP_BASELINE_JUDGE_H
+#ifndef SIM_STUDY_BASELINE_BASELINE_JUDGE_H
+#define SIM_STUDY_BASELINE_BASELINE_JUDGE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Reads a baseline from its file, and checks all of it, so that later code can rely on it. */
-#include "sim/study/sweep/baseline_internal.h"
+#include "sim/study/baseline/baseline_internal.h"
 
 #include "sim/base/memory.h"
 #include "sim/study/sweep/sweep.h"

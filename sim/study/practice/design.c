@@ -1,8 +1,8 @@
 #include "sim/study/practice/design.h"
 
 #include "sim/base/units.h"
-#include "sim/study/run/expectation.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/host/workers.h"
+#include "sim/run/expectation.h"
 
 #include <inttypes.h>
 #include <math.h>

@@ -2,7 +2,7 @@
 #ifndef SIM_STUDY_PRACTICE_DESIGN_H
 #define SIM_STUDY_PRACTICE_DESIGN_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { DESIGN_DETAIL_BYTES = 256, DESIGN_MOST_SETS = 256 };
 

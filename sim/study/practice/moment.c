@@ -1,8 +1,8 @@
 #include "sim/study/practice/moment.h"
 
 #include "sim/base/units.h"
-#include "sim/study/run/story.h"
-#include "sim/study/trace/critical_paths.h"
+#include "sim/export/trace/critical_paths.h"
+#include "sim/run/story.h"
 
 #include <math.h>
 #include <stdio.h>

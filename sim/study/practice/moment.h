@@ -6,7 +6,7 @@
 #ifndef SIM_STUDY_PRACTICE_MOMENT_H
 #define SIM_STUDY_PRACTICE_MOMENT_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { MOMENT_WORDS_BYTES = 600 };
 

@@ -11,7 +11,7 @@
 #define SIM_STUDY_REPRODUCTION_REPRODUCTION_H
 
 #include "sim/base/arena.h"
-#include "sim/study/statistics/theory.h"
+#include "sim/statistics/theory.h"
 #include "sim/study/sweep/points.h"
 #include "sim/study/sweep/sweep.h"
 

@@ -2,7 +2,7 @@
 #ifndef SIM_STUDY_REPRODUCTION_REPRODUCTION_INTERNAL_H
 #define SIM_STUDY_REPRODUCTION_REPRODUCTION_INTERNAL_H
 
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 #include "sim/study/reproduction/reproduction.h"
 
 #define TEXT_FIELD(type_name, key, member, required)                                                                   \

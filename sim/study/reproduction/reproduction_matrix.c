@@ -1,6 +1,6 @@
 /* Figures as a matrix, with an example run in each cell. */
+#include "sim/run/summary.h"
 #include "sim/study/reproduction/reproduction.h"
-#include "sim/study/run/summary.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* Reads reproduction.json with tables of fields, in the same way as scenarios. */
 #include "sim/base/memory.h"
-#include "sim/scenario/reader.h"
+#include "sim/scenario/read/reader.h"
 #include "sim/study/reproduction/reproduction_internal.h"
-#include "sim/study/run/study_metrics.h"
+#include "sim/study/sweep/study_metrics.h"
 
 #include <stdio.h>
 #include <stdlib.h>

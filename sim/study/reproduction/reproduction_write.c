@@ -147,7 +147,7 @@ static void add_formulas(const struct reproduction *reproduction, struct text *o
         }
         if (is_used) {
             text_add(out, "%s- `%s`: %s. %s.\n",
-                     is_any ? "" : "\nClosed forms, computed in `sim/study/statistics/theory.c`:\n\n", theory->name,
+                     is_any ? "" : "\nClosed forms, computed in `sim/statistics/theory.c`:\n\n", theory->name,
                      theory->formula, theory->source);
             is_any = true;
         }

@@ -3,7 +3,7 @@
 #ifndef SIM_STUDY_SWEEP_COMPARE_H
 #define SIM_STUDY_SWEEP_COMPARE_H
 
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 #include "sim/study/sweep/store.h"
 
 #define COMPARE_LEVEL 0.95

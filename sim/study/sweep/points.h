@@ -2,7 +2,7 @@
 #ifndef SIM_STUDY_SWEEP_POINTS_H
 #define SIM_STUDY_SWEEP_POINTS_H
 
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 #include "sim/study/sweep/store.h"
 
 #define POINTS_LEVEL 0.95 /* confidence level of all intervals */

@@ -2,7 +2,7 @@
 #include "sim/base/memory.h"
 #include "sim/study/sweep/points.h"
 
-#include "sim/study/run/summary.h"
+#include "sim/run/summary.h"
 #include "sim/study/sweep/requested_seeds.h"
 
 #include <cjson/cJSON.h>

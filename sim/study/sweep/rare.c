@@ -1,6 +1,6 @@
-#include "sim/study/run/rare.h"
+#include "sim/study/sweep/rare.h"
 
-#include "sim/study/run/branch.h"
+#include "sim/run/branch.h"
 
 /* Stored in the world's memory, so that restoring the world restores it, too. */
 struct danger {

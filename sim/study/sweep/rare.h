@@ -4,10 +4,10 @@
  * by another step. There it is copied, and each copy continues with different randomness (run_choose_future) until the
  * danger is lower again; only the first continues from there. With n copies, the operations of each count 1/n, so sums
  * over a run have the same mean as over plain runs, whatever the number of copies. */
-#ifndef SIM_STUDY_RUN_RARE_H
-#define SIM_STUDY_RUN_RARE_H
+#ifndef SIM_STUDY_SWEEP_RARE_H
+#define SIM_STUDY_SWEEP_RARE_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 enum { RARE_LEVELS = 32, RARE_COPIES = 200 };
 

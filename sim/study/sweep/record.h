@@ -2,7 +2,7 @@
 #ifndef SIM_STUDY_SWEEP_RECORD_H
 #define SIM_STUDY_SWEEP_RECORD_H
 
-#include "sim/study/run/study_metrics.h"
+#include "sim/study/sweep/study_metrics.h"
 
 struct record_metric {
     const char *name, *window;

@@ -1,11 +1,11 @@
-#include "sim/study/run/study_metrics.h"
+#include "sim/study/sweep/study_metrics.h"
 
 #include "sim/base/memory.h"
 #include "sim/check/isolation.h"
 #include "sim/measure/budget.h"
 #include "sim/measure/quantile.h"
-#include "sim/study/statistics/statistics.h"
-#include "sim/study/statistics/theory.h"
+#include "sim/statistics/statistics.h"
+#include "sim/statistics/theory.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* Additional metrics of a run, for studies of the statistics themselves. */
-#ifndef SIM_STUDY_RUN_STUDY_METRICS_H
-#define SIM_STUDY_RUN_STUDY_METRICS_H
+#ifndef SIM_STUDY_SWEEP_STUDY_METRICS_H
+#define SIM_STUDY_SWEEP_STUDY_METRICS_H
 
-#include "sim/study/run/run.h"
+#include "sim/run/run.h"
 
 struct study_metric {
     const char *name;

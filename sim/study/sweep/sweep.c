@@ -1,9 +1,9 @@
 #include "sim/study/sweep/sweep.h"
 
 #include "sim/base/memory.h"
-#include "sim/study/sweep/cores.h"
-#include "sim/study/sweep/stop.h"
-#include "sim/study/sweep/workers.h"
+#include "sim/host/cores.h"
+#include "sim/host/stop.h"
+#include "sim/host/workers.h"
 
 #include <inttypes.h>
 #include <math.h>

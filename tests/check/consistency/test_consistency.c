@@ -1,6 +1,6 @@
 /* Sequential and causal consistency: textbook histories, and small random ones compared with every possible order. */
-#include "sim/check/causal_order.h"
 #include "sim/check/checks.h"
+#include "sim/check/consistency/causal_order.h"
 
 #include <stdio.h>
 #include <stdlib.h>

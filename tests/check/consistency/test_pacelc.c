@@ -1,5 +1,5 @@
 /* Tests the PACELC label on hand-written numbers: every rule, and each way of narrowly missing it. */
-#include "sim/check/pacelc.h"
+#include "sim/check/consistency/pacelc.h"
 
 #include "sim/base/draw.h"
 #include "sim/machine/operation.h"

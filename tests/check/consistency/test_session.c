@@ -1,7 +1,7 @@
 /* Session guarantees on histories written by hand: each guarantee violated alone if that is possible, and orders
  * that must not be reported. */
 #include "sim/check/checks.h"
-#include "sim/check/session.h"
+#include "sim/check/consistency/session.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* Consistency levels of windows, on histories written by hand: one for each level, and some that must not lower the
  * level. Times in milliseconds; window P is 100 to 200, window E the rest. */
-#include "sim/check/level.h"
+#include "sim/check/consistency/strongest_level.h"
 
 #include "tests/check/histories.h"
 #include "tests/check_main.h"

@@ -1,7 +1,7 @@
 /* The check of timelines on small random feeds. For comparison, plain rules search the whole history for each post and
  * each follow. Verdicts, counts and texts must agree. Two systems have feeds at the same time, and each must be judged
  * by its own. */
-#include "sim/check/timelines.h"
+#include "sim/check/data/timelines.h"
 
 #include "sim/base/draw.h"
 #include "sim/inputs/graph.h"

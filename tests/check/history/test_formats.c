@@ -1,5 +1,5 @@
 /* Every format of recorded histories: what is read from a file, or where and why it is rejected. */
-#include "sim/check/recorded/recorded.h"
+#include "sim/check/history/recorded.h"
 
 #include "sim/base/text.h"
 

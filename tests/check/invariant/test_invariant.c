@@ -3,7 +3,7 @@
 #include "sim/base/draw.h"
 #include "sim/base/hash.h"
 #include "sim/check/checks.h"
-#include "sim/check/invariant_state.h"
+#include "sim/check/invariant/invariant_state.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* The linearizability checker on histories written by hand: anomalies that it must detect, and unusual histories
  * that it must accept. */
-#include "sim/check/linear.h"
-#include "sim/check/witness.h"
+#include "sim/check/linear/linear.h"
+#include "sim/check/linear/witness.h"
 #include "tests/check/histories.h"
 
 #include <stdio.h>

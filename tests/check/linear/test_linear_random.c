@@ -1,6 +1,6 @@
 /* The linearizability checker on random histories: some are linearizable by construction, and brute force judges the
  * others. */
-#include "sim/check/linear.h"
+#include "sim/check/linear/linear.h"
 #include "tests/check/histories.h"
 
 #include "tests/check_main.h"

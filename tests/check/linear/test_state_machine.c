@@ -1,6 +1,6 @@
 /* The search for an order of operations on a state machine: compared with all orders of small random histories, and
  * on long ones with a known result. The machine is a register that can also be incremented. */
-#include "sim/check/state_machine.h"
+#include "sim/check/linear/state_machine.h"
 
 #include "sim/base/draw.h"
 #include "sim/base/hash.h"

@@ -1,7 +1,7 @@
 /* The check of messages that wait forever, on small random histories. For comparison, a plain rule looks for each
  * group's request that gives the strongest evidence. Times lie on a grid of seconds, so that many are exactly at the
  * bound. */
-#include "sim/check/stuck_messages.h"
+#include "sim/check/message/stuck_messages.h"
 
 #include "sim/base/draw.h"
 #include "tests/check/ended.h"

@@ -1,5 +1,5 @@
 /* Parts of a workload that stay stuck while others make progress, in histories made by hand. */
-#include "sim/check/progress_part.h"
+#include "sim/check/progress/progress_part.h"
 
 #include "tests/check/histories.h"
 #include "tests/check_main.h"

@@ -1,5 +1,5 @@
 /* Draws when clients call the store, and how their calls end. */
-#include "tests/check/recorded_drawn.h"
+#include "tests/check/recorded/recorded_drawn.h"
 
 #include <stddef.h>
 #include <string.h>

@@ -2,8 +2,8 @@
  *
  * A text depends only on its draws. C does not define the order in which arguments are evaluated, so no expression may
  * draw twice, except across `&&`, `||` and `?:`. */
-#ifndef TESTS_CHECK_RECORDED_DRAWN_H
-#define TESTS_CHECK_RECORDED_DRAWN_H
+#ifndef TESTS_CHECK_RECORDED_RECORDED_DRAWN_H
+#define TESTS_CHECK_RECORDED_RECORDED_DRAWN_H
 
 #include "sim/base/draw.h"
 #include "sim/check/recorded/judge.h"

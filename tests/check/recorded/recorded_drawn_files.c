@@ -1,5 +1,5 @@
 /* Writes drawn calls in each format, and draws texts that exercise the parsers. */
-#include "tests/check/recorded_drawn.h"
+#include "tests/check/recorded/recorded_drawn.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* What the calls of each model do to the store, and what they return. */
-#include "tests/check/recorded_drawn.h"
+#include "tests/check/recorded/recorded_drawn.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "tests/check/recorded_strict.h"
+#include "tests/check/recorded/recorded_strict.h"
 
 #include <stdbool.h>
 #include <stdio.h>

@@ -4,11 +4,11 @@
  *
  * To see what changed behind a hash, run this before and after the change with SPACELIKE_TEXTS=FOLDER, and compare the
  * two folders. They contain every history with its options and results. */
-#include "tests/check/recorded_drawn.h"
-#include "tests/check/recorded_strict.h"
+#include "tests/check/recorded/recorded_drawn.h"
+#include "tests/check/recorded/recorded_strict.h"
 
-#include "sim/check/recorded/anomaly.h"
-#include "sim/check/recorded/txn.h"
+#include "sim/check/transaction/anomaly.h"
+#include "sim/check/transaction/txn.h"
 
 #include <inttypes.h>
 #include <string.h>

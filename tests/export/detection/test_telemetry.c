@@ -1,6 +1,6 @@
 /* What operators would have seen in incidents with known times. */
-#include "sim/study/incident/telemetry.h"
-#include "tests/study/toy.h"
+#include "sim/export/detection/telemetry.h"
+#include "tests/runs/toy.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* Critical paths have no gaps: their segments follow one another from the invocation to the end, whatever happens to
  * the system. Where theory predicts the segments, they match the prediction. Recording them changes nothing. */
-#include "sim/study/trace/choose.h"
-#include "sim/study/trace/spans.h"
-#include "tests/study/toy.h"
+#include "sim/export/trace/choose.h"
+#include "sim/export/trace/spans.h"
+#include "tests/runs/toy.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* Which traces are kept, what that costs, and how they look with the clocks of several hosts. */
-#include "sim/study/trace/choose.h"
-#include "sim/study/trace/clocks.h"
-#include "sim/study/trace/sampling.h"
-#include "tests/study/toy.h"
+#include "sim/export/trace/choose.h"
+#include "sim/export/trace/clocks.h"
+#include "sim/export/trace/sampling.h"
+#include "tests/runs/toy.h"
 
 #include <stdlib.h>
 #include <string.h>

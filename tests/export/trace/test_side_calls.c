@@ -1,6 +1,6 @@
 /* Parallel calls beside the critical path, with fixed times: each message takes 1 ms. */
-#include "sim/study/trace/spans.h"
-#include "tests/study/toy.h"
+#include "sim/export/trace/spans.h"
+#include "tests/runs/toy.h"
 
 #include <stdlib.h>
 

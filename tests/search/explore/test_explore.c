@@ -1,5 +1,5 @@
 /* Exploring every order of events: nothing is missed, correct rules hold, and broken ones are found. */
-#include "sim/study/hunt/explore.h"
+#include "sim/search/explore/explore.h"
 
 #include "models/registry.h"
 #include "sim/base/hash.h"

@@ -1,8 +1,8 @@
 /* The possible next steps of an exploration, its limits, and the stages in which it grows. */
 #include "sim/base/hash.h"
-#include "sim/study/hunt/explore_internal.h"
-#include "sim/study/hunt/explore_stages.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/search/explore/explore_internal.h"
+#include "sim/search/explore/explore_stages.h"
+#include "tests/search/trial/brittle.h"
 
 #include <stdio.h>
 #include <stdlib.h>

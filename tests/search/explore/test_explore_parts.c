@@ -1,7 +1,7 @@
 /* The parts of an exploration: independent events, the simplified scenario, known states, and a scenario that
  * reproduces a violation. */
-#include "sim/study/hunt/explore_internal.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/search/explore/explore_internal.h"
+#include "tests/search/trial/brittle.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Game days: which sets of faults are tried, when their faults strike, and which failures are saved. */
-#include "sim/study/hunt/gameday.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/search/gameday/gameday.h"
+#include "tests/search/trial/brittle.h"
 
 #include <string.h>
 

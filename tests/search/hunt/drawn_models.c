@@ -1,4 +1,4 @@
-#include "tests/study/hunt/drawn_models.h"
+#include "tests/search/hunt/drawn_models.h"
 
 #include <stddef.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Models for which hunts draw scenarios. They cannot run. */
-#ifndef TESTS_STUDY_HUNT_DRAWN_MODELS_H
-#define TESTS_STUDY_HUNT_DRAWN_MODELS_H
+#ifndef TESTS_SEARCH_HUNT_DRAWN_MODELS_H
+#define TESTS_SEARCH_HUNT_DRAWN_MODELS_H
 
 #include "sim/spacelike.h"
 

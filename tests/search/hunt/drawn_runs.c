@@ -4,10 +4,10 @@
  * usage: drawn_runs [MODEL]      without a model, it lists them */
 #include "models/registry.h"
 #include "sim/base/hash.h"
-#include "sim/study/hunt/swarm.h"
-#include "sim/study/hunt/trial.h"
-#include "sim/study/run/story.h"
-#include "sim/study/run/summary.h"
+#include "sim/run/story.h"
+#include "sim/run/summary.h"
+#include "sim/search/hunt/swarm.h"
+#include "sim/search/trial/trial.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
-#include "tests/study/hunt/drawn_table.h"
+#include "tests/search/hunt/drawn_table.h"
 
 #include "sim/base/hash.h"
-#include "sim/scenario/json.h"
+#include "sim/format/json.h"
 
 #include <inttypes.h>
 #include <stdio.h>

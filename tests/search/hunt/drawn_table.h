@@ -1,8 +1,8 @@
 /* Summarizes many scenarios in one table. For each place in a scenario, it has the number of occurrences and the
  * smallest, mean and greatest number, or the count of each word. Times are in milliseconds. The last line is a hash
  * of all texts. */
-#ifndef TESTS_STUDY_HUNT_DRAWN_TABLE_H
-#define TESTS_STUDY_HUNT_DRAWN_TABLE_H
+#ifndef TESTS_SEARCH_HUNT_DRAWN_TABLE_H
+#define TESTS_SEARCH_HUNT_DRAWN_TABLE_H
 
 #include "sim/base/text.h"
 

@@ -6,7 +6,7 @@
 #include "tests/check_main.h"
 
 #include "models/registry.h"
-#include "sim/study/hunt/hunt.h"
+#include "sim/search/hunt/hunt.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
 /* The goals of a hunt, in words, and its report on goals that it never reached. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/goal.h"
-#include "sim/study/hunt/hunt.h"
-#include "sim/study/run/expectation.h"
-#include "tests/study/toy.h"
+#include "sim/format/json.h"
+#include "sim/run/expectation.h"
+#include "sim/search/hunt/goal.h"
+#include "sim/search/hunt/hunt.h"
+#include "tests/runs/toy.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* Which seeds a hunt tries, in which processes, and what it counts. The drawn scenarios do not matter here. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/hunt.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/format/json.h"
+#include "sim/search/hunt/hunt.h"
+#include "tests/search/trial/brittle.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -5,11 +5,11 @@
 #include "models/cache/cache.h"
 #include "models/gossip/swim.h"
 #include "models/raft/raft.h"
-#include "sim/check/members.h"
-#include "sim/study/hunt/hunt.h"
-#include "sim/study/hunt/shrink.h"
-#include "tests/study/hunt/drawn_models.h"
-#include "tests/study/hunt/drawn_table.h"
+#include "sim/check/progress/members.h"
+#include "sim/search/hunt/hunt.h"
+#include "sim/search/shrink/shrink.h"
+#include "tests/search/hunt/drawn_models.h"
+#include "tests/search/hunt/drawn_table.h"
 
 #include <stdio.h>
 #include <stdlib.h>

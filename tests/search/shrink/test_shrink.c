@@ -1,5 +1,5 @@
 /* Shrinking the scenario of a model that fails for known reasons: only these reasons must remain. */
-#include "sim/study/hunt/shrink.h"
+#include "sim/search/shrink/shrink.h"
 
 #include <stddef.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* Tests each shrinking step separately, on a scenario made for it: what it removes, what it keeps, and how many runs it
  * takes. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/shrink_internal.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/format/json.h"
+#include "sim/search/shrink/shrink_internal.h"
+#include "tests/search/trial/brittle.h"
 
 #include <stdlib.h>
 #include <string.h>

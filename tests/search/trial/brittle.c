@@ -1,4 +1,4 @@
-#include "tests/study/hunt/brittle.h"
+#include "tests/search/trial/brittle.h"
 
 #include <check.h>
 #include <stdlib.h>

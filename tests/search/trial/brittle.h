@@ -1,7 +1,7 @@
 /* A model that fails, by having two leaders, for one known reason. It is for testing code that looks for the causes of
  * failures. */
-#ifndef TESTS_STUDY_HUNT_BRITTLE_H
-#define TESTS_STUDY_HUNT_BRITTLE_H
+#ifndef TESTS_SEARCH_TRIAL_BRITTLE_H
+#define TESTS_SEARCH_TRIAL_BRITTLE_H
 
 #include "sim/scenario/scenario.h"
 

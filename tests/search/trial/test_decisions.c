@@ -1,5 +1,5 @@
 /* The decisions of a run: their texts, and how a recorded list of them differs from the decisions of a new run. */
-#include "sim/study/hunt/decisions.h"
+#include "sim/search/trial/decisions.h"
 
 #include <stdio.h>
 #include <stdlib.h>

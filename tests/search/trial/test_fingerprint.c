@@ -1,5 +1,5 @@
 /* Tests when two runs count as the same failure: which violation is compared, and which parts of its text. */
-#include "sim/study/hunt/fingerprint.h"
+#include "sim/search/trial/fingerprint.h"
 
 #include <stdio.h>
 #include <string.h>

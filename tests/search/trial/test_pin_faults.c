@@ -1,8 +1,8 @@
 /* Pinning a run's fault schedule: the resulting scenario names the targets and times of each fault. */
-#include "sim/scenario/json.h"
-#include "sim/study/hunt/pin_faults.h"
-#include "sim/study/hunt/trial.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/format/json.h"
+#include "sim/search/trial/pin_faults.h"
+#include "sim/search/trial/trial.h"
+#include "tests/search/trial/brittle.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* What one run tells a hunt: whether and how it failed, and which of its goals were judged. Each figure is worked out
  * by hand. */
-#include "sim/study/hunt/trial.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/search/trial/trial.h"
+#include "tests/search/trial/brittle.h"
 
 #include <string.h>
 

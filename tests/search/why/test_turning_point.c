@@ -1,6 +1,6 @@
 /* Failures with a known turning point, and how it is reported. */
-#include "sim/study/hunt/turning_point.h"
-#include "tests/study/hunt/brittle.h"
+#include "sim/search/why/turning_point.h"
+#include "tests/search/trial/brittle.h"
 
 #include <stdlib.h>
 #include <string.h>

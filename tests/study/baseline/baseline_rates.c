@@ -9,9 +9,9 @@
 #include "sim/base/draw.h"
 #include "sim/base/memory.h"
 #include "sim/measure/metric.h"
-#include "sim/study/statistics/statistics.h"
-#include "sim/study/sweep/baseline.h"
-#include "sim/study/sweep/baseline_judge.h"
+#include "sim/statistics/statistics.h"
+#include "sim/study/baseline/baseline.h"
+#include "sim/study/baseline/baseline_judge.h"
 #include "sim/study/sweep/sweep.h"
 
 #include <math.h>

@@ -1,8 +1,8 @@
 /* Tests how changes in metrics are distinguished from chance. tests/study/sweep/baseline_rates measures how often that
  * goes wrong. */
-#include "sim/study/sweep/baseline_judge.h"
+#include "sim/study/baseline/baseline_judge.h"
 
-#include "sim/study/statistics/statistics.h"
+#include "sim/statistics/statistics.h"
 #include "tests/check_main.h"
 
 #include <math.h>

@@ -4,8 +4,8 @@
 #include "tests/viz/made_facts.h"
 #include "tests/viz/made_many.h"
 #include "viz/charts/reproduced.h"
-#include "viz/page/html_many.h"
 #include "viz/pictures/pictures_many.h"
+#include "viz/report/html_many.h"
 
 #include <check.h>
 #include <math.h>

@@ -2,9 +2,9 @@
  * With --all-pages, it draws both themes and both sizes; otherwise only one of each. */
 #define _GNU_SOURCE /* nftw */
 #include "models/registry.h"
-#include "sim/study/trace/choose.h"
+#include "sim/export/trace/choose.h"
 #include "tests/viz/made_facts.h"
-#include "viz/page/html.h"
+#include "viz/report/html.h"
 #include "viz/run/scene.h"
 
 #include <ftw.h>

@@ -1,8 +1,8 @@
 /* The cluster view: nodes with their roles and logs, messages in flight, and partitions as walls, at one moment. */
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
-#include "viz/charts/cluster_view_internal.h"
-#include "viz/charts/cluster_view_walls.h"
+#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/cluster/cluster_view_walls.h"
 #include "viz/charts/message_key.h"
 
 #include <math.h>

@@ -1,7 +1,7 @@
 /* A cluster view of very many nodes: each is a cell whose colour shows a single property. */
 #include "sim/base/memory.h"
 #include "viz/charts/chart.h"
-#include "viz/charts/cluster_view_internal.h"
+#include "viz/charts/cluster/cluster_view_internal.h"
 
 #include <math.h>
 #include <stdio.h>

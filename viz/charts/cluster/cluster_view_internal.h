@@ -1,8 +1,8 @@
 /* Shared by the parts of the cluster view. Only for cluster_view*.c; architecture.c uses the marks of nodes. */
-#ifndef VIZ_CHARTS_CLUSTER_VIEW_INTERNAL_H
-#define VIZ_CHARTS_CLUSTER_VIEW_INTERNAL_H
+#ifndef VIZ_CHARTS_CLUSTER_CLUSTER_VIEW_INTERNAL_H
+#define VIZ_CHARTS_CLUSTER_CLUSTER_VIEW_INTERNAL_H
 
-#include "viz/charts/cluster_view_layout.h"
+#include "viz/charts/cluster/cluster_view_layout.h"
 #include "viz/run/tracer.h"
 
 enum { CLUSTER_VIEW_MOST_HOVERS = 500 };

@@ -1,4 +1,4 @@
-#include "viz/charts/cluster_view_layout.h"
+#include "viz/charts/cluster/cluster_view_layout.h"
 
 #include "sim/base/memory.h"
 

@@ -1,7 +1,7 @@
 /* Positions in the cluster view: the areas of regions (or systems), the nodes on a ring or grid within them, and the
  * clients. */
-#ifndef VIZ_CHARTS_CLUSTER_VIEW_LAYOUT_H
-#define VIZ_CHARTS_CLUSTER_VIEW_LAYOUT_H
+#ifndef VIZ_CHARTS_CLUSTER_CLUSTER_VIEW_LAYOUT_H
+#define VIZ_CHARTS_CLUSTER_CLUSTER_VIEW_LAYOUT_H
 
 #include "viz/canvas/canvas.h"
 #include "viz/run/facts.h"

@@ -1,6 +1,6 @@
 /* Nodes in the cluster view: role, log, and the inputs that wait for their cores. */
 #include "viz/charts/chart.h"
-#include "viz/charts/cluster_view_internal.h"
+#include "viz/charts/cluster/cluster_view_internal.h"
 
 #include <math.h>
 #include <stdio.h>

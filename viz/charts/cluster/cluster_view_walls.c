@@ -2,7 +2,7 @@
  * Draws partitions as walls. A wall surrounds a whole area if that area is cut off. Otherwise walls are drawn at
  * individual nodes, facing the nodes that they cannot reach.
  */
-#include "viz/charts/cluster_view_walls.h"
+#include "viz/charts/cluster/cluster_view_walls.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/message_key.h"
-#include "viz/charts/space_time_internal.h"
+#include "viz/charts/space_time/space_time_internal.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* The events of the space-time diagram, on top of its messages: marks on the lanes, lines across all lanes, and
  * text. */
 #include "sim/base/memory.h"
-#include "viz/charts/space_time_internal.h"
+#include "viz/charts/space_time/space_time_internal.h"
 
 #include <math.h>
 #include <stdio.h>

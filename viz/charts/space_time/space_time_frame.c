@@ -1,6 +1,6 @@
 /* The frame of the space-time diagram: one lane per node, with time running down, in one or several parts. */
 #include "sim/base/memory.h"
-#include "viz/charts/space_time_internal.h"
+#include "viz/charts/space_time/space_time_internal.h"
 
 #include <math.h>
 #include <stdio.h>

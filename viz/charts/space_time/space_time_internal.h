@@ -1,6 +1,6 @@
 /* Shared by the parts of the space-time diagram: the positions of times and nodes (space_time_frame.c). */
-#ifndef VIZ_CHARTS_SPACE_TIME_INTERNAL_H
-#define VIZ_CHARTS_SPACE_TIME_INTERNAL_H
+#ifndef VIZ_CHARTS_SPACE_TIME_SPACE_TIME_INTERNAL_H
+#define VIZ_CHARTS_SPACE_TIME_SPACE_TIME_INTERNAL_H
 
 #include "viz/charts/chart.h"
 #include "viz/run/tracer.h"

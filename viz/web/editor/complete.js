@@ -9,7 +9,7 @@ import { placeAt, textAt } from './place.js';
  * @typedef {import('@codemirror/autocomplete').CompletionContext} CompletionContext
  * @typedef {import('@codemirror/view').EditorView} EditorView
  *
- * @typedef {object} Schema The part of JSON Schema that sim/scenario/schema.c writes.
+ * @typedef {object} Schema The part of JSON Schema that sim/scenario/explain/schema.c writes.
  * @property {string} [$ref]
  * @property {string} [description]
  * @property {any} [default]

@@ -1,0 +1,17 @@
+cjson = dependency('libcjson')
+zlib = dependency('zlib')
+
+format_lib = static_library('format',
+  [
+    'csv.c',
+    'describe.c',
+    'file.c',
+    'json.c',
+    'json_print.c',
+    'json_pull.c',
+    'output.c',
+    'problem.c',
+    'stored_json.c',
+  ],
+  include_directories: root_includes, dependencies: [cjson, zlib])
+formats = declare_dependency(link_with: format_lib, dependencies: [cjson, zlib, base])

@@ -1,0 +1,27 @@
+run_sources = [
+  'branch.c',
+  'diff.c',
+  'expectation.c',
+  'judge.c',
+  'lagging_nodes.c',
+  'model_story.c',
+  'moved_metrics.c',
+  'pacelc.c',
+  'pacelc_json.c',
+  'probes.c',
+  'run.c',
+  'story.c',
+  'story_fault.c',
+  'summary.c',
+  'summary_budget.c',
+]
+# Sources that need signals. In web pages and in the npm package, sim/host replaces what is missing.
+run_signal_sources = ['crash_report.c', 'slow_run.c']
+if is_web
+  run_package_lib = static_library('run_package', run_signal_sources, include_directories: root_includes, dependencies: cjson,
+    build_by_default: false)
+else
+  run_sources += run_signal_sources + ['crash.c']
+endif
+run_lib = static_library('run', run_sources, include_directories: root_includes, dependencies: cjson)
+runs = declare_dependency(link_with: run_lib, dependencies: [scenarios, statistics])
