@@ -280,6 +280,7 @@ foreach name, dependencies : {
   'measure/test_messages': [measure],
   'measure/test_metric': [viz],
   'format/test_json': [scenarios],
+  'format/test_json_write': [formats],
   'scenario/test_scenario': [fake_model],
   'scenario/test_workload_kinds': [scenarios],
   'scenario/test_challenge': [fake_model],
