@@ -2,6 +2,8 @@ check_dep = dependency('check')
 gsl = dependency('gsl')
 # There are many test programs: gold links one in half the time.
 quick_link = cc.get_supported_link_arguments('-fuse-ld=gold')
+# Tests compile faster with less optimisation.
+quick_compile = get_option('optimization') == '0' ? [] : ['optimization=1']
 
 # Goodness-of-fit tests (Kolmogorov-Smirnov, chi-square) for tests of samplers.
 fit_lib = static_library('fit', 'base/fit.c', include_directories: root_includes, dependencies: gsl)
@@ -14,12 +16,12 @@ ended_lib = static_library('ended', ['check/ended.c', 'check/random_messages.c',
 ended = declare_dependency(link_with: ended_lib, dependencies: checks)
 # Random histories as files, and a strict malloc and qsort. With less optimisation they compile faster.
 recorded_drawn_lib = static_library('recorded_drawn', ['check/recorded/recorded_drawn.c', 'check/recorded/recorded_drawn_files.c',
-  'check/recorded/recorded_drawn_models.c', 'check/recorded/recorded_strict.c'], include_directories: root_includes, override_options: ['optimization=1'])
+  'check/recorded/recorded_drawn_models.c', 'check/recorded/recorded_strict.c'], include_directories: root_includes, override_options: quick_compile)
 recorded_drawn = declare_dependency(link_whole: recorded_drawn_lib, dependencies: checks,
   link_args: '-Wl,--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free,--wrap=qsort')
 # Random inputs for checks, and their stored results.
 stored_lib = static_library('stored', ['check/stored.c', 'check/random_registers.c', 'check/random_ends.c'],
-  include_directories: root_includes, dependencies: [checks, check_dep], override_options: ['optimization=1'])
+  include_directories: root_includes, dependencies: [checks, check_dep], override_options: quick_compile)
 stored = declare_dependency(link_with: stored_lib, dependencies: ended, link_args: '-Wl,--wrap=qsort')
 # Histories made by hand, for tests of metrics.
 made_lib = static_library('made', ['measure/made.c', 'measure/scripted.c'], include_directories: root_includes,
@@ -86,8 +88,8 @@ tx_lab = declare_dependency(link_with: tx_lab_lib, dependencies: stepped)
 wars_lib = static_library('wars', 'models/wars.c', include_directories: root_includes, dependencies: gsl)
 wars = declare_dependency(link_with: wars_lib, dependencies: gsl)
 
-# One executable per file; it prints TAP (tests/check_main.h). 'quick' runs in tests/run, 'full' only in tests/run
-# --full.
+# One executable per file; it prints TAP (tests/check_main.h). A suite names the smallest size that runs a test: 'quick'
+# for tests/run, 'strict' for .ci/run, 'full' for tests/run --full.
 foreach name, dependencies : {
   'base/test_arena': [base],
   'base/test_base64': [base],
@@ -302,7 +304,7 @@ foreach name, dependencies : {
 }
   test(name.replace('/', '-'),
     executable(name.underscorify(), name + '.c', dependencies: dependencies + [check_dep, gsl], link_args: quick_link,
-      override_options: ['optimization=1']),
+      override_options: quick_compile),
     protocol: 'tap', suite: 'quick', timeout: 120,
     env: {'TEST_ROOT': meson.current_source_dir()})
 endforeach
@@ -562,11 +564,11 @@ foreach which : ['quick', 'full']
   test('portability-' + which, find_program('portability/run'), args: [which, core], protocol: 'tap', suite: which,
     timeout: which == 'quick' ? 240 : 900, priority: 10)
 endforeach
-test('analysis', find_program('analysis'), args: meson.project_build_root(), protocol: 'tap', suite: 'full', timeout: 1800)
-# What a change has to pass in addition to the tests: clang reports no warnings, and linters report nothing on new
-# lines.
-test('analysis-new', find_program('analysis'), args: [meson.project_build_root(), '--new'], protocol: 'tap', suite: 'strict',
-  timeout: 1200, is_parallel: false)
+test('analysis', find_program('analysis'), args: ['--build', meson.project_build_root(), '--all'], protocol: 'tap', suite: 'full',
+  timeout: 1800)
+# What a change has to pass in addition to the tests: linters and type checkers report nothing on new lines.
+test('analysis-new', find_program('analysis'), args: ['--build', meson.project_build_root()], protocol: 'tap', suite: 'strict',
+  timeout: 1200, priority: 20)
 # Reads damaged copies of the given scenarios, for a limited number of rounds; with clang,
 # -Dc_args=-DFUZZ_WITH_LIBFUZZER and -fsanitize=fuzzer, libFuzzer drives it instead.
 fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutate.c'], dependencies: fake_model)
