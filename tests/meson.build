@@ -423,6 +423,7 @@ foreach name : [
   'command/about/completion',
   'command/about/explaining',
   'command/bench/figures',
+  'command/test/ci_text',
   'command/test/pipelines',
   'command/mcp/talking',
   'command/run/faults_as',

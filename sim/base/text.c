@@ -180,8 +180,21 @@ bool text_is_utf8(const char *bytes, size_t length, size_t *at) {
     return true;
 }
 
-/* Adds a character that JSON strings must escape. */
-static void add_json_escape(struct text *text, unsigned char c) {
+/* Besides what JSON requires, it escapes what YAML and the log of a CI job would not take as it is: invisible
+ * characters, and the bracket of "##[". */
+static bool needs_json_escape(const char *string, const char *at) {
+    char sign[VISIBLE_SIGN_BYTES];
+    unsigned char c = (unsigned char)*at;
+    return c < 0x20 || c == '"' || c == '\\' || (c >= 0x7f && visible_sign(at, sign) > 0) ||
+           (c == '[' && at - string >= 2 && at[-1] == '#' && at[-2] == '#');
+}
+
+/* Adds the escape for a character of `length` bytes, at most three. */
+static void add_json_escape(struct text *text, const unsigned char *at, size_t length) {
+    unsigned c = length == 1 ? at[0] : at[0] & (0x7fU >> length);
+    for (size_t i = 1; i < length; i++) {
+        c = c << 6 | (at[i] & 0x3fU);
+    }
     /* Pairs of a character and the letter that escapes it. */
     static const char short_forms[] = "\"\"\\\\\bb\ff\nn\rr\tt";
     for (size_t i = 0; short_forms[i] != '\0'; i += 2) {
@@ -200,16 +213,16 @@ void text_add_json(struct text *text, const char *string) {
     text_add_bytes(text, "\"", 1);
     while (left > 0) {
         size_t length = sequence_length(at, left);
-        bool is_escaped = *at < 0x20 || *at == '"' || *at == '\\';
+        bool is_escaped = length > 0 && needs_json_escape(string, (const char *)at);
         if (length == 0 || is_escaped) {
             text_add_bytes(text, (const char *)plain, (size_t)(at - plain));
             if (is_escaped) {
-                add_json_escape(text, *at);
+                add_json_escape(text, at, length);
             } else {
                 text_add_bytes(text, "\xef\xbf\xbd", 3); /* U+FFFD: bytes that are not UTF-8 would not be valid JSON */
+                length = 1;
             }
-            length = 1;
-            plain = at + 1;
+            plain = at + length;
         }
         at += length;
         left -= length;

@@ -20,7 +20,8 @@ size_t visible_sign(const char *at, char sign[VISIBLE_SIGN_BYTES]) {
     }
     bool is_second_set = byte[0] == 0xc2 && byte[1] >= 0x80 && byte[1] < 0xa0;
     bool is_arabic_mark = byte[0] == 0xd8 && byte[1] == 0x9c;
-    size_t length = is_second_set || is_arabic_mark ? 2 : is_direction(byte) ? 3 : 0;
+    bool is_forbidden = byte[0] == 0xef && byte[1] == 0xbf && byte[2] >= 0xbe; /* XML and YAML: U+FFFE, U+FFFF */
+    size_t length = is_second_set || is_arabic_mark ? 2 : is_direction(byte) || is_forbidden ? 3 : 0;
     memcpy(sign, length > 0 ? "\xc2\xb7" : "", length > 0 ? 3 : 1); /* a middle dot */
     return length;
 }

@@ -76,3 +76,9 @@ char *file_read(const char *path, size_t most, size_t *length, const char **prob
     bytes[*length] = '\0';
     return bytes;
 }
+
+size_t file_stem_length(const char *path) {
+    const char *dot = strrchr(path, '.');
+    bool has_ending = dot != NULL && dot != path && (strcmp(dot, ".json") == 0 || strcmp(dot, ".jsonc") == 0);
+    return has_ending ? (size_t)(dot - path) : strlen(path);
+}

@@ -9,4 +9,6 @@
  * file is larger than `most` (a whole number of MiB). */
 char *file_read(const char *path, size_t most, size_t *length, const char **problem);
 
+size_t file_stem_length(const char *path); /* without the ending ".json" or ".jsonc", if it has one */
+
 #endif

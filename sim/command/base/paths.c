@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/visible.h"
+#include "sim/format/file.h"
 #include "sim/scenario/source.h"
 
 #include <dirent.h>
@@ -10,8 +11,7 @@
 #include <sys/stat.h>
 
 static bool is_scenario_name(const char *name) {
-    size_t length = strlen(name);
-    return length > 5 && strcmp(name + length - 5, ".json") == 0 && strcmp(name, "schema.json") != 0;
+    return file_stem_length(name) < strlen(name) && strcmp(name, "schema.json") != 0;
 }
 
 /*
@@ -25,7 +25,12 @@ static bool is_scenario(const char *path) {
     size_t length = 0;
     source_init(&source);
     char *text = source_read_file(&source, path, &length, &error);
+    /* Results may exceed the limits of json_parse, but only json_parse takes comments. */
     cJSON *tree = text != NULL ? cJSON_ParseWithLength(text, length) : NULL;
+    if (text != NULL && tree == NULL) {
+        tree = json_parse(text, length, problems_add_file(&source.problems, path, false), &source.places,
+                          &source.problems);
+    }
     bool is_it = tree == NULL;
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         is_it = is_it || json_get(tree, keys[i]) != NULL;

@@ -1,7 +1,8 @@
 /* Terminal output. Titles, names and paths come from other people's files: their control characters could rename the
  * window, hide lines or fake a verdict. So everything that is printed to a terminal passes through here, where they
  * become visible symbols. Our own colours and cursor movements are written as marks, which become escape sequences.
- * Pipes and files get all bytes as they are. */
+ * The log of a CI job shows escape sequences too, so pipes count as terminals there. Other pipes, and files, get all
+ * bytes as they are. */
 #include "sim/command/base/terminal.h"
 
 #include "sim/base/visible.h"
@@ -17,6 +18,17 @@ static const char *sequence_of(unsigned char mark) {
     return mark < sizeof sequences / sizeof *sequences && sequences[mark] != NULL ? sequences[mark] : "?";
 }
 
+/* GitHub's runner obeys a line that begins with "::" after any kind of blanks, or that contains "##[". */
+static bool completes_command(struct terminal_text *text, char byte) {
+    bool is_second_colon = byte == ':' && text->last[0] == ':' && !text->has_words;
+    bool is_bracket = byte == '[' && text->last[0] == '#' && text->last[1] == '#';
+    bool is_word = byte > ' ' && byte < 0x7f && (byte != ':' || is_second_colon);
+    text->has_words = byte != '\n' && (text->has_words || is_word);
+    text->last[1] = text->last[0];
+    text->last[0] = byte;
+    return is_second_colon || is_bracket;
+}
+
 static void add_character(struct terminal_text *text, struct text *out) {
     char sign[VISIBLE_SIGN_BYTES];
     const char *shown = text->character;
@@ -27,6 +39,9 @@ static void add_character(struct terminal_text *text, struct text *out) {
     }
     if (text->length == 1 && shown[0] == '\0') {
         shown = "\xe2\x90\x80"; /* the visible symbol for NUL, which does not end the string */
+    }
+    if (text->is_log && completes_command(text, shown[0])) {
+        text_add(out, " ");
     }
     text_add(out, "%s", text->held < text->length ? "?" : shown);
     text->held = text->length = 0;
@@ -40,7 +55,7 @@ static void add_byte(struct terminal_text *text, unsigned char byte, struct text
     if (text->is_marked) {
         text->is_marked = false;
         text_add(out, "%s", sequence_of(byte));
-    } else if (byte == TERMINAL_MARK) {
+    } else if (byte == TERMINAL_MARK && !text->is_log) {
         text->is_marked = true;
     } else if (continues && text->held == 0) {
         text_add(out, "?");

@@ -2,11 +2,14 @@
 #include "sim/command/base/terminal_stream.h"
 
 #include <errno.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/ioctl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 struct guard {
-    FILE *stream; /* NULL: this is not a terminal */
+    FILE *stream; /* NULL: this is neither a terminal nor a log */
     int file;
     struct terminal_text text;
 };
@@ -30,10 +33,24 @@ static ssize_t write_guarded(void *cookie, const char *bytes, size_t length) {
     return is_written ? (ssize_t)length : 0;
 }
 
+static bool is_set(const char *name) {
+    const char *value = getenv(name);
+    return value != NULL && value[0] != '\0' && strcmp(value, "false") != 0 && strcmp(value, "0") != 0;
+}
+
+/* A runner reads its job's output from a pipe or a socket. */
+static bool may_be_log(int file) {
+    struct stat status;
+    return (is_set("CI") || is_set("GITHUB_ACTIONS")) && fstat(file, &status) == 0 &&
+           (S_ISFIFO(status.st_mode) || S_ISSOCK(status.st_mode));
+}
+
 static void guard_stream(struct guard *guard, FILE **stream, int file) {
-    FILE *guarded = isatty(file) == 1 ? fopencookie(guard, "w", (cookie_io_functions_t){.write = write_guarded}) : NULL;
+    bool is_log = may_be_log(file);
+    FILE *guarded =
+        isatty(file) == 1 || is_log ? fopencookie(guard, "w", (cookie_io_functions_t){.write = write_guarded}) : NULL;
     if (guarded != NULL) {
-        *guard = (struct guard){.stream = guarded, .file = file};
+        *guard = (struct guard){.stream = guarded, .file = file, .text = {.is_log = is_log}};
         *stream = guarded;
     }
 }
@@ -52,7 +69,7 @@ size_t terminal_stream_columns(FILE *stream) {
     const struct guard *guard = stream == guards[0].stream   ? &guards[0]
                                 : stream == guards[1].stream ? &guards[1]
                                                              : NULL;
-    if (guard == NULL) {
+    if (guard == NULL || guard->text.is_log) {
         return 0;
     }
     return ioctl(guard->file, TIOCGWINSZ, &size) != 0 || size.ws_col == 0 ? TERMINAL_UNKNOWN : size.ws_col;

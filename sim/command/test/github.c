@@ -1,7 +1,10 @@
 #include "sim/command/test/github.h"
 
+#include "sim/base/visible.h"
+
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { MOST_ANNOTATIONS = 10 /* limit per step; the runner drops the rest */, MOST_ROWS = 50 };
 
@@ -13,10 +16,13 @@ bool github_is_here(void) {
 /* The runner reads a message up to the end of its line, and properties up to a comma or colon. */
 static void add_escaped(struct text *out, const char *text, bool is_property) {
     for (; *text != '\0'; text++) {
-        bool is_special =
-            *text == '%' || *text == '\r' || *text == '\n' || (is_property && (*text == ':' || *text == ','));
-        if (is_special) {
+        char sign[VISIBLE_SIGN_BYTES];
+        size_t hidden = visible_sign(text, sign);
+        if (*text == '%' || *text == '\n' || (is_property && (*text == ':' || *text == ','))) {
             text_add(out, "%%%02X", (unsigned)*text);
+        } else if (hidden > 0) {
+            text_add(out, "%s", sign);
+            text += hidden - 1;
         } else {
             text_add_bytes(out, text, 1);
         }
@@ -49,7 +55,8 @@ static void annotate(struct github_failure failure) {
     add_escaped(&out, title.bytes, true);
     text_add(&out, "::");
     add_escaped(&out, failure.output, false);
-    printf("%s\n", out.bytes);
+    fflush(stdout);
+    dprintf(STDOUT_FILENO, "%s\n", out.bytes); /* `stdout` would disarm the command (terminal.c) */
     text_free(&title);
     text_free(&out);
 }
@@ -57,21 +64,29 @@ static void annotate(struct github_failure failure) {
 /* A Markdown table cell, with its markup escaped. */
 static void add_cell(struct text *out, const char *text, size_t length) {
     for (size_t i = 0; i < length; i++) {
-        if (strchr("\\`*_{}[]<>#|&~", text[i]) != NULL) {
-            text_add(out, "\\");
+        char sign[VISIBLE_SIGN_BYTES];
+        size_t hidden = visible_sign(&text[i], sign);
+        if (hidden > 0) {
+            text_add(out, "%s", sign);
+            i += hidden - 1;
+        } else {
+            text_add(out, "%s%c", strchr("\\`*_{}[]<>#|&~", text[i]) != NULL ? "\\" : "", text[i]);
         }
-        text_add_bytes(out, &text[i], 1);
     }
 }
 
-static void summarise(const struct github_failure *failures, size_t count, size_t cases) {
+static void summarise(const struct github_failure *failures, size_t count, size_t cases, size_t skipped) {
     const char *path = getenv("GITHUB_STEP_SUMMARY");
     FILE *file = path != NULL && path[0] != '\0' ? fopen(path, "a") : NULL;
     struct text out = {0};
     if (file == NULL) {
         return;
     }
-    text_add(&out, "### Spacelike: %zu of %zu passed\n\n", cases - count, cases);
+    text_add(&out, "### Spacelike: %zu of %zu passed", cases - count, cases);
+    if (skipped > 0) {
+        text_add(&out, ", %zu skipped", skipped);
+    }
+    text_add(&out, "\n\n");
     text_add(&out, "%s", count > 0 ? "| scenario | what failed |\n|---|---|\n" : "");
     for (size_t i = 0; i < count && i < MOST_ROWS; i++) {
         text_add(&out, "| ");
@@ -90,9 +105,9 @@ static void summarise(const struct github_failure *failures, size_t count, size_
     text_free(&out);
 }
 
-void github_tell(const struct github_failure *failures, size_t count, size_t cases) {
+void github_tell(const struct github_failure *failures, size_t count, size_t cases, size_t skipped) {
     for (size_t i = 0; i < count && i < MOST_ANNOTATIONS; i++) {
         annotate(failures[i]);
     }
-    summarise(failures, count, cases);
+    summarise(failures, count, cases, skipped);
 }

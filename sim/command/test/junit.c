@@ -5,12 +5,22 @@
  */
 #include "sim/command/test/junit.h"
 
+#include "sim/base/visible.h"
+#include "sim/format/file.h"
+
 #include <string.h>
 
 /* ---- XML ---- */
 
 static void add_xml_part(struct text *out, const char *text, size_t length) {
     for (size_t i = 0; i < length; i++) {
+        char sign[VISIBLE_SIGN_BYTES];
+        size_t hidden = text[i] == '\n' || text[i] == '\t' ? 0 : visible_sign(&text[i], sign);
+        if (hidden > 0) {
+            text_add(out, "%s", sign);
+            i += hidden - 1;
+            continue;
+        }
         switch (text[i]) {
         case '<':
             text_add(out, "&lt;");
@@ -25,14 +35,12 @@ static void add_xml_part(struct text *out, const char *text, size_t length) {
             text_add(out, "&quot;");
             break;
         default:
-            if ((unsigned char)text[i] >= 0x20 || text[i] == '\n') {
-                text_add_bytes(out, &text[i], 1);
-            }
+            text_add_bytes(out, &text[i], 1);
         }
     }
 }
 
-/* XML must be UTF-8 without control characters, but file names can contain any bytes. */
+/* XML must be UTF-8 without control characters and U+FFFF, but file names can contain any bytes. */
 static void add_xml(struct text *out, const char *text) {
     size_t bad = 0;
     while (!text_is_utf8(text, strlen(text), &bad)) {
@@ -48,8 +56,7 @@ static void add_xml(struct text *out, const char *text) {
 /* "scenarios/raft/a.b.json" is "scenarios.raft.a_b". */
 static void add_class(struct text *out, const char *path) {
     struct text class = {0};
-    size_t length = strlen(path);
-    length -= length > 5 && strcmp(path + length - 5, ".json") == 0 ? 5 : 0;
+    size_t length = file_stem_length(path);
     size_t at = strspn(path, "./"); /* a leading "./" means nothing */
     text_add(&class, "%s", at >= length ? "scenario" : "");
     for (; at < length; at++) {
@@ -64,11 +71,15 @@ static void add_case(struct text *out, const struct junit_case *test) {
     add_class(out, test->path);
     text_add(out, "\" name=\"");
     add_xml(out, test->path);
-    text_add(out, "%s%s\" file=\"", test->label[0] != '\0' ? " " : "", test->label);
+    text_add(out, "%s", test->label[0] != '\0' ? " " : "");
+    add_xml(out, test->label);
+    text_add(out, "\" file=\"");
     add_xml(out, test->path);
     text_add(out, "\" time=\"%.3f\">", test->wall_s);
-    if (test->is_skipped) {
-        text_add(out, "<skipped message=\"large; --large runs it\"/>");
+    if (test->skipped != NULL) {
+        text_add(out, "<skipped message=\"");
+        add_xml(out, test->skipped);
+        text_add(out, "\"/>");
     } else if (test->has_failed) {
         struct text first = {0};
         text_add_bytes(&first, test->output, strcspn(test->output, "\n"));
@@ -87,7 +98,7 @@ void junit_write(const struct junit_case *cases, size_t count, struct text *out)
     double wall_s = 0;
     for (size_t i = 0; i < count; i++) {
         failed += cases[i].has_failed;
-        skipped += cases[i].is_skipped;
+        skipped += cases[i].skipped != NULL;
         wall_s += cases[i].wall_s;
     }
     text_add(out,

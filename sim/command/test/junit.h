@@ -8,7 +8,8 @@ struct junit_case {
     const char *path; /* path of the scenario */
     char *label;      /* the run: "seed 7"; "" if there is only one */
     double wall_s;
-    bool is_skipped, has_failed;
+    const char *skipped; /* the reason why it did not run; NULL: it ran */
+    bool has_failed;
     const char *output; /* the reason; its first line becomes the message */
 };
 

@@ -57,6 +57,7 @@ struct test {
     bool with_large;
     bool with_all_designs;
     bool with_hashes;
+    bool is_list;    /* nothing runs */
     bool has_player; /* the report can play back the failures */
     enum exit_status worst;
     size_t failed;
@@ -380,7 +381,7 @@ static enum exit_status write_junit(const struct test *test, const char *path) {
         cases[i] = (struct junit_case){.path = point->path,
                                        .label = label_of(point),
                                        .wall_s = point->wall_s,
-                                       .is_skipped = point->skipped != NULL,
+                                       .skipped = point->skipped,
                                        .has_failed = point->status != EXIT_HELD,
                                        .output = point->output != NULL ? point->output : ""};
     }
@@ -429,7 +430,7 @@ static void tell_github(const struct test *test) {
             find_expectation(point, &failures[count++]);
         }
     }
-    github_tell(failures, count, cases);
+    github_tell(failures, count, cases, test->point_count - cases);
     for (size_t i = 0; i < count; i++) {
         free((char *)(uintptr_t)failures[i].label); // NOLINT(performance-no-int-to-ptr)
     }
@@ -513,6 +514,32 @@ static void free_test(struct test *test) {
     free(test->points);
 }
 
+/* Prints the scenarios that would run, one per line. */
+static enum exit_status list_scenarios(const struct test *test) {
+    for (size_t i = 0; i < test->point_count; i++) {
+        const struct test_point *point = &test->points[i];
+        if (point->skipped == NULL && (i == 0 || point->about != test->points[i - 1].about)) {
+            printf("%s\n", point->path);
+        }
+    }
+    return EXIT_HELD;
+}
+
+/* Without a single run, there is no evidence that anything holds. */
+static enum exit_status tell_counts(const struct test *test) {
+    size_t skipped = 0;
+    for (size_t i = 0; i < test->point_count; i++) {
+        skipped += test->points[i].skipped != NULL;
+    }
+    size_t ran = test->point_count - skipped;
+    fprintf(stderr, "%zu passed, %zu failed", ran - test->failed, test->failed);
+    if (skipped > 0) {
+        fprintf(stderr, ", %zu skipped", skipped);
+    }
+    fprintf(stderr, "%s\n", ran == 0 ? ": nothing was tested" : "");
+    return ran == 0 ? EXIT_INCONCLUSIVE : EXIT_HELD;
+}
+
 static enum exit_status run_all(struct test *test, uint64_t jobs, const char *junit, const char *report,
                                 const char *again) {
     double start = wall_seconds();
@@ -523,7 +550,7 @@ static enum exit_status run_all(struct test *test, uint64_t jobs, const char *ju
     if (stopped != 0) {
         print_rest(test);
     } else {
-        fprintf(stderr, "%zu passed, %zu failed\n", test->point_count - test->failed, test->failed);
+        test->worst = exit_worse(test->worst, tell_counts(test));
     }
     if (github_is_here()) {
         tell_github(test);
@@ -550,6 +577,7 @@ static enum exit_status test_paths(int argc, char **argv, const char *again) {
         {.name = "--from", .takes_value = true, .value = &from},
         {.name = "--jobs", .takes_value = true, .value = &jobs_text},
         {.name = "--player", .flag = &test.has_player},
+        {.name = "--list", .flag = &test.is_list},
         {.name = "--large", .flag = &test.with_large},
         {.name = "--hashes", .flag = &test.with_hashes},
         {.name = "--all-designs", .flag = &test.with_all_designs},
@@ -565,6 +593,9 @@ static enum exit_status test_paths(int argc, char **argv, const char *again) {
         (jobs_text != NULL && !options_read_u64(argv[0], "--jobs", jobs_text, &jobs))) {
         return EXIT_INPUT;
     }
+    if (test.is_list && (junit != NULL || report != NULL || test.with_hashes)) {
+        return usage_error(argv[0], "--list runs nothing; expected no --junit, --report or --hashes");
+    }
     if (last - first >= MOST_SEEDS && seeds != NULL) {
         return usage_error(argv[0], "--seeds %s: expected at most %d seeds", seeds, MOST_SEEDS);
     }
@@ -574,7 +605,9 @@ static enum exit_status test_paths(int argc, char **argv, const char *again) {
     for (size_t i = 0; i < test.files.count && status == EXIT_HELD; i++) {
         add_points(&test, test.files.paths[i], seeds != NULL, first, last);
     }
-    status = status == EXIT_HELD ? run_all(&test, jobs, junit, report, again) : status;
+    if (status == EXIT_HELD) {
+        status = test.is_list ? list_scenarios(&test) : run_all(&test, jobs, junit, report, again);
+    }
     free_test(&test);
     return status;
 }
@@ -591,9 +624,9 @@ const struct command command_test = {
     .name = "test",
     .arguments = "PATH... [options]",
     .summary = "run scenarios and check their expectations (TAP)",
-    .help = "Runs every scenario file under the paths with its own seed, and checks its\n"
-            "expectations and all invariants. Other JSON files in folders are skipped. Prints\n"
-            "TAP; exit status 0 if everything held.\n"
+    .help = "Runs every scenario (.json or .jsonc) under the paths with its own seed, and\n"
+            "checks its expectations and all invariants. Other JSON files in folders are\n"
+            "skipped. Prints TAP; exit status 0 if everything held, 3 if nothing ran.\n"
             "\n"
             "A challenge (spacelike practice) passes if its starting design and its traps\n"
             "fail and its solutions hold, with each of the challenge's own seeds.\n"
@@ -601,6 +634,7 @@ const struct command command_test = {
             "  --seeds A-B    run each scenario with each of these seeds instead\n"
             "  --from FILE    start with this scenario\n"
             "  --jobs N       worker processes (default: one per core)\n"
+            "  --list         only print the scenarios that would run\n"
             "  --large        also run the scenarios of \"size\": \"large\"\n"
             "  --all-designs  for challenges, also run designs besides solutions and traps\n"
             "  --hashes       print the trace hash of each run; compare two outputs to see\n"
