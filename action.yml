@@ -16,15 +16,34 @@ inputs:
 runs:
   using: composite
   steps:
+    - id: build
+      run: echo "key=$("$GITHUB_ACTION_PATH/.ci/cached-program" --key)" >>"$GITHUB_OUTPUT"
+      shell: sh
+    - id: restored
+      uses: actions/cache/restore@v6
+      with:
+        key: ${{ steps.build.outputs.key }}
+        path: ${{ runner.temp }}/spacelike
+    - run: '"$GITHUB_ACTION_PATH/.ci/cached-program" "$SPACELIKE_CACHE"'
+      shell: sh
+      env:
+        SPACELIKE_CACHE: ${{ runner.temp }}/spacelike
+    # Saved before the scenarios run: actions/cache alone would save nothing in a job that fails.
+    - if: steps.restored.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v6
+      with:
+        key: ${{ steps.build.outputs.key }}
+        path: ${{ runner.temp }}/spacelike
     - run: '"$GITHUB_ACTION_PATH/.ci/check-scenarios" "$SCENARIOS" "$HUNT" "$BASELINE" "$PROGRAM"'
       shell: sh
       env:
+        SPACELIKE_CACHE: ${{ runner.temp }}/spacelike
         SCENARIOS: ${{ inputs.scenarios }}
         HUNT: ${{ inputs.hunt }}
         BASELINE: ${{ inputs.baseline }}
         PROGRAM: ${{ inputs.program }}
     - if: always()
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: spacelike-results
         path: spacelike-results

@@ -129,3 +129,11 @@ build() {
         quietly 'the build' ninja -C "$directory" "$@"
     fi
 }
+
+# build_web DIRECTORY: builds the module for web pages in a build directory. Returns 2 if its packages cannot be
+# installed, and 4 if the build fails.
+build_web() {
+    (install_packages web) || return 2
+    say "building the laboratory for web pages; the first time takes some minutes ..."
+    "$root/viz/web/build" "$1/web" >&2 || return 4
+}

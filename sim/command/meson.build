@@ -137,7 +137,9 @@ spacelike = executable('spacelike',
   command_sources,
   c_args: command_args,
   # The program exports only the functions of spacelike.h, so that a plug-in's names cannot clash with ours.
-  link_args: '-Wl,--dynamic-list=' + meson.project_source_root() / 'sim/spacelike.list',
+  link_args: ['-Wl,--dynamic-list=' + meson.project_source_root() / 'sim/spacelike.list', '-Wl,--disable-new-dtags'],
+  # An installed program prefers libraries in this folder (.ci/cached-program). Old tags make that hold for their libraries too.
+  install_rpath: '$ORIGIN/../lib/spacelike',
   link_depends: files('../spacelike.list'),
   dependencies: [simulator, models, viz, window, dl, cjson],
   install: true)

@@ -6,7 +6,7 @@ jobs:
   scenarios:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: OWNER/spacelike@main # the repository that has Spacelike
         with: {scenarios: scenarios, hunt: 5min}
         # To compare metrics, too: spacelike baseline save scenarios --file scenarios.baseline, and add

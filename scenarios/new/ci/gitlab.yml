@@ -1,14 +1,18 @@
 # Runs the scenarios in the folder scenarios at each push, and hunts for failures from new seeds. The merge request lists
 # failures; the pages that play them are attached to the job.
 spacelike:
-  image: debian:12
+  image: buildpack-deps:bookworm-scm # Debian 12 with git
   variables:
     SPACELIKE: https://gitlab.com/OWNER/spacelike.git # the repository that has Spacelike
+    SPACELIKE_CACHE: .spacelike-cache # only the first job builds the program
+  cache:
+    key: spacelike
+    paths: [.spacelike-cache]
+    when: always
   script:
-    - apt-get update && apt-get install --yes git
-    - git clone --depth 1 "$SPACELIKE" /opt/spacelike
+    - git clone --depth 1 "$SPACELIKE" .spacelike
     # The last argument may be a file written by `spacelike baseline save scenarios --file scenarios.baseline`.
-    - /opt/spacelike/.ci/check-scenarios scenarios 5min ""
+    - .spacelike/.ci/check-scenarios scenarios 5min ""
   artifacts:
     when: always
     paths: [spacelike-results]
