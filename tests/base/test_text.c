@@ -63,7 +63,7 @@ START_TEST(json_strings_are_escaped) {
     quotes("leader", "\"leader\"");
     quotes("a\"b\\c/d", "\"a\\\"b\\\\c/d\"");
     quotes("\b\f\n\r\t", "\"\\b\\f\\n\\r\\t\"");
-    quotes("\x01\x1f\x7f", "\"\\u0001\\u001f\x7f\"");
+    quotes("\x01\x1f\x7f", "\"\\u0001\\u001f\\u007f\"");
     quotes("\xc3\xa9 \xe2\x82\xac \xf0\x9f\x98\x80", "\"\xc3\xa9 \xe2\x82\xac \xf0\x9f\x98\x80\"");
     quotes("a\xff\xe2\x82z", "\"a\xef\xbf\xbd\xef\xbf\xbd\xef\xbf\xbdz\"");
 }
