@@ -169,7 +169,7 @@ void json_put_null(struct json_writer *json, const char *key) {
 }
 
 void json_put_raw(struct json_writer *json, const char *key, const char *value) {
-    add(begin_value(json, key), value);
+    add(begin_value(json, key), value != NULL ? value : "null");
 }
 
 void json_put_part(struct json_writer *json, const char *part) {

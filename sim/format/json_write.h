@@ -52,7 +52,7 @@ void json_put_seed(struct json_writer *json, const char *key, uint64_t seed);
 void json_put_bool(struct json_writer *json, const char *key, bool is_true);
 void json_put_null(struct json_writer *json, const char *key);
 
-/* Adds text that is JSON already: one value. */
+/* Adds text that is JSON already: one value. NULL: null. */
 void json_put_raw(struct json_writer *json, const char *key, const char *value);
 /* Adds the members or items that a writer with `is_part` wrote. NULL and "" add nothing. */
 void json_put_part(struct json_writer *json, const char *part);

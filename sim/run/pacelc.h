@@ -3,6 +3,7 @@
 #define SIM_RUN_PACELC_H
 
 #include "sim/check/consistency/pacelc.h"
+#include "sim/format/json_write.h"
 #include "sim/run/run.h"
 
 enum { PACELC_PARTITION, PACELC_HEALING, PACELC_CONNECTED, PACELC_WINDOW_COUNT }; /* P, H, E */
@@ -36,7 +37,7 @@ uint32_t pacelc_system(const struct run *run, uint32_t index);
 /* Judges an expected label against the label of the first system. */
 enum verdict pacelc_judge_expectation(struct run *run, const char *label, char *detail, size_t size);
 
-/* "\"pacelc\": {...}" of a summary, without a comma after it. */
-void pacelc_json(struct run *run, struct text *out);
+/* Adds the member "pacelc" of a summary. */
+void pacelc_json(struct run *run, struct json_writer *json);
 
 #endif

@@ -8,17 +8,6 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Adds a key to the object being written; it must not be the first key. */
-static void add_number(struct text *out, const char *key, double value) {
-    text_add(out, ", \"%s\": ", key);
-    text_add_json_number(out, value); /* NaN: null */
-}
-
-static void add_word(struct text *out, const char *key, const char *word) {
-    text_add(out, ", \"%s\": ", key);
-    text_add_json(out, word);
-}
-
 static double metric_in(const struct run *run, uint32_t system, const char *metric, const struct window *window) {
     double value;
     return measures_value_of(run->measures, system, metric, window, &value) ? value : NAN;
@@ -26,90 +15,84 @@ static double metric_in(const struct run *run, uint32_t system, const char *metr
 
 /* ---- Sides ---- */
 
-static void add_operations_of_side(struct text *out, const struct partition_side *side) {
-    bool is_first = true;
-    text_add(out, ", \"operations\": {");
+static void add_operations_of_side(struct json_writer *json, const struct partition_side *side) {
+    json_begin_object(json, "operations");
     for (int kind = 0; kind < OPERATION_COUNT; kind++) {
         if (side->asked[kind] == 0) {
             continue;
         }
         struct estimate share = statistics_share_exact(side->served[kind], side->asked[kind], 0.95);
-        text_add(out, "%s\"%s\": {\"asked\": %llu, \"served\": %llu", is_first ? "" : ", ",
-                 operation_name((enum operation_kind)kind), (unsigned long long)side->asked[kind],
-                 (unsigned long long)side->served[kind]);
-        is_first = false;
-        add_number(out, "availability", share.value);
-        add_number(out, "availability_low", share.low);
-        add_number(out, "availability_high", share.high);
-        add_number(out, "latency_p50", side->latency_p50[kind] < 0 ? NAN : side->latency_p50[kind]);
-        add_number(out, "latency_p99", side->latency_p99[kind] < 0 ? NAN : side->latency_p99[kind]);
-        text_add(out, "}");
+        json_begin_object(json, operation_name((enum operation_kind)kind));
+        json_put_count(json, "asked", side->asked[kind]);
+        json_put_count(json, "served", side->served[kind]);
+        json_put_number(json, "availability", share.value);
+        json_put_number(json, "availability_low", share.low);
+        json_put_number(json, "availability_high", share.high);
+        json_put_number(json, "latency_p50", side->latency_p50[kind] < 0 ? NAN : side->latency_p50[kind]);
+        json_put_number(json, "latency_p99", side->latency_p99[kind] < 0 ? NAN : side->latency_p99[kind]);
+        json_end(json);
     }
-    text_add(out, "}");
+    json_end(json);
 }
 
-static void add_counts_of_side(struct text *out, const struct partition_side *side) {
-    text_add(out, ", \"clients\": %u", side->clients);
-    add_operations_of_side(out, side);
-    text_add(out, ", \"reads\": %llu, \"stale_reads\": %llu", (unsigned long long)side->reads,
-             (unsigned long long)side->stale_reads);
-    add_number(out, "stale_share", side->reads > 0 ? (double)side->stale_reads / (double)side->reads : NAN);
+static void add_counts_of_side(struct json_writer *json, const struct partition_side *side) {
+    json_put_count(json, "clients", side->clients);
+    add_operations_of_side(json, side);
+    json_put_count(json, "reads", side->reads);
+    json_put_count(json, "stale_reads", side->stale_reads);
+    json_put_number(json, "stale_share", side->reads > 0 ? (double)side->stale_reads / (double)side->reads : NAN);
 }
 
-static void add_sides(const struct run *run, const struct pacelc *pacelc, struct text *out) {
-    bool is_first = true;
-    text_add(out, ",\n    \"sides\": [");
+static void add_sides(const struct run *run, const struct pacelc *pacelc, struct json_writer *json) {
+    json_begin_array_lines(json, "sides");
     for (uint32_t i = 0; i < measures_side_count(run->measures); i++) {
         const struct partition_side *side = measures_side(run->measures, i);
         if (side->system != pacelc->system) {
             continue;
         }
-        text_add(out, "%s\n      {\"nodes\": [", is_first ? "" : ",");
-        is_first = false;
+        json_begin_object(json, NULL);
+        json_begin_array(json, "nodes");
         for (uint32_t n = 0; n < side->node_count; n++) {
-            text_add(out, "%s", n == 0 ? "" : ", ");
-            text_add_json(out, cluster_name(run->cluster, side->nodes[n]));
+            json_put_string(json, NULL, cluster_name(run->cluster, side->nodes[n]));
         }
-        text_add(out, "], \"lives\": %s", side->lives ? "true" : "false");
-        add_counts_of_side(out, side);
-        text_add(out, "}");
+        json_end(json);
+        json_put_bool(json, "lives", side->lives);
+        add_counts_of_side(json, side);
+        json_end(json);
     }
-    text_add(out, "%s],\n    \"on_no_side\": {\"lives\": false", is_first ? "" : "\n    ");
-    add_counts_of_side(out, measures_side_other(run->measures, pacelc->system));
-    text_add(out, "}");
+    json_end(json);
+    json_begin_object(json, "on_no_side");
+    json_put_bool(json, "lives", false);
+    add_counts_of_side(json, measures_side_other(run->measures, pacelc->system));
+    json_end(json);
 }
 
 /* ---- Windows ---- */
 
-static void add_level(const struct pacelc_window *of, struct text *out) {
-    text_add(out, ", \"level\": ");
-    if (of->is_judged && of->level.is_decided) {
-        text_add_json(out, level_name(of->level.level));
-    } else {
-        text_add(out, "null");
-    }
-    add_word(out, "level_why", of->level.why);
-    text_add(out, ", \"levels_judged\": [");
-    bool is_first = true;
+static void add_level(const struct pacelc_window *of, struct json_writer *json) {
+    json_put_string(json, "level", of->is_judged && of->level.is_decided ? level_name(of->level.level) : NULL);
+    json_put_string(json, "level_why", of->level.why);
+    json_begin_array(json, "levels_judged");
     for (int level = LEVEL_COUNT; of->is_judged && level-- > 0;) {
         if ((of->level.judged & 1u << level) != 0) {
-            text_add(out, "%s\"%s\"", is_first ? "" : ", ", level_name((enum consistency_level)level));
-            is_first = false;
+            json_put_string(json, NULL, level_name((enum consistency_level)level));
         }
     }
-    text_add(out, "], \"answers\": %llu, \"sessions\": {", (unsigned long long)of->level.answers);
+    json_end(json);
+    json_put_count(json, "answers", of->level.answers);
+    json_begin_object(json, "sessions");
     for (int i = 0; of->is_judged && i < SESSION_GUARANTEE_COUNT; i++) {
-        text_add(out, "%s\"%s\": {\"verdict\": \"%s\", \"violations\": %llu}", i == 0 ? "" : ", ",
-                 session_guarantee_name((enum session_guarantee)i), verdict_name(of->level.sessions[i]),
-                 (unsigned long long)of->level.violations[i]);
+        json_begin_object(json, session_guarantee_name((enum session_guarantee)i));
+        json_put_string(json, "verdict", verdict_name(of->level.sessions[i]));
+        json_put_count(json, "violations", of->level.violations[i]);
+        json_end(json);
     }
-    text_add(out, "}");
+    json_end(json);
 }
 
 static void add_operations_of_window(const struct run *run, uint32_t system, const struct window *window,
-                                     struct text *out) {
-    bool is_first = true;
-    text_add(out, ", \"operations\": {");
+                                     struct json_writer *json) {
+    json_begin_object(json, "operations");
     for (int kind = 0; kind < OPERATION_COUNT; kind++) {
         static const char *const keys[] = {"availability", "latency_p50", "latency_p99", "latency_p999"};
         static const char *const metrics[] = {"availability", "latency.p50", "latency.p99", "latency.p999"};
@@ -119,19 +102,17 @@ static void add_operations_of_window(const struct run *run, uint32_t system, con
         if (isnan(metric_in(run, system, name, window))) {
             continue;
         }
-        text_add(out, "%s\"%s\": {", is_first ? "" : ", ", operation);
-        is_first = false;
+        json_begin_object(json, operation);
         for (int i = 0; i < 4; i++) {
             snprintf(name, sizeof name, "%s.%s", operation, metrics[i]);
-            text_add(out, "%s\"%s\": ", i == 0 ? "" : ", ", keys[i]);
-            text_add_json_number(out, metric_in(run, system, name, window));
+            json_put_number(json, keys[i], metric_in(run, system, name, window));
         }
-        text_add(out, "}");
+        json_end(json);
     }
-    text_add(out, "}");
+    json_end(json);
 }
 
-static void add_window(const struct run *run, const struct pacelc *pacelc, int which, struct text *out) {
+static void add_window(const struct run *run, const struct pacelc *pacelc, int which, struct json_writer *json) {
     static const struct {
         const char *key, *metric;
     } numbers[] = {{"read_availability", "read.availability"},
@@ -152,55 +133,59 @@ static void add_window(const struct run *run, const struct pacelc *pacelc, int w
     for (uint32_t k = 0; k < of->window->count; k++) {
         length += of->window->intervals[k].until - of->window->intervals[k].from;
     }
-    text_add(out, ",\n    \"%s\": {\"seconds\": ", pacelc_windows[which]);
-    text_add_json_number(out, (double)length / 1e9);
+    json_begin_object(json, pacelc_windows[which]);
+    json_put_seconds(json, "seconds", length);
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
         if (which == PACELC_HEALING || strcmp(numbers[i].key, "convergence") != 0) {
-            add_number(out, numbers[i].key, metric_in(run, pacelc->system, numbers[i].metric, of->window));
+            json_put_number(json, numbers[i].key, metric_in(run, pacelc->system, numbers[i].metric, of->window));
         }
     }
-    text_add(out, ", \"reads\": %llu, \"stale_reads\": %llu", (unsigned long long)of->reads,
-             (unsigned long long)of->stale_reads);
-    add_number(out, "stale_low", of->reads > 0 ? of->stale_low : NAN);
-    add_number(out, "stale_high", of->reads > 0 ? of->stale_high : NAN);
-    add_operations_of_window(run, pacelc->system, of->window, out);
-    add_level(of, out);
-    text_add(out, "}");
+    json_put_count(json, "reads", of->reads);
+    json_put_count(json, "stale_reads", of->stale_reads);
+    json_put_number(json, "stale_low", of->reads > 0 ? of->stale_low : NAN);
+    json_put_number(json, "stale_high", of->reads > 0 ? of->stale_high : NAN);
+    add_operations_of_window(run, pacelc->system, of->window, json);
+    add_level(of, json);
+    json_end(json);
 }
 
 /* ---- The whole ---- */
 
-static void add_system(struct run *run, uint32_t system, struct text *out) {
+static void add_system(struct run *run, uint32_t system, struct json_writer *json) {
     const struct pacelc *pacelc = pacelc_of_run(run, system);
     const struct pacelc_verdict *verdict = &pacelc->verdict;
-    text_add(out, "\n    \"system\": ");
-    text_add_json(out, run->scenario->systems[system].name);
-    add_word(out, "label", verdict->label);
-    add_word(out, "under_partition", pacelc_partition_name(verdict->partition));
-    add_word(out, "else", pacelc_else_name(verdict->otherwise));
-    add_word(out, "under_partition_why", verdict->partition_why);
-    add_word(out, "else_why", verdict->else_why);
-    add_number(out, "available_at", pacelc->available_at);
-    add_number(out, "worst_availability", verdict->sides_judged > 0 ? verdict->worst_share : NAN);
-    text_add(out, ", \"sides_judged\": %u, \"messages_stopped\": %llu", verdict->sides_judged,
-             (unsigned long long)pacelc->messages_stopped);
-    add_sides(run, pacelc, out);
+    json_put_string(json, "system", run->scenario->systems[system].name);
+    json_put_string(json, "label", verdict->label);
+    json_put_string(json, "under_partition", pacelc_partition_name(verdict->partition));
+    json_put_string(json, "else", pacelc_else_name(verdict->otherwise));
+    json_put_string(json, "under_partition_why", verdict->partition_why);
+    json_put_string(json, "else_why", verdict->else_why);
+    json_put_number(json, "available_at", pacelc->available_at);
+    json_put_number(json, "worst_availability", verdict->sides_judged > 0 ? verdict->worst_share : NAN);
+    json_put_count(json, "sides_judged", verdict->sides_judged);
+    json_put_count(json, "messages_stopped", pacelc->messages_stopped);
+    add_sides(run, pacelc, json);
     for (int which = 0; which < PACELC_WINDOW_COUNT; which++) {
-        add_window(run, pacelc, which, out);
+        add_window(run, pacelc, which, json);
     }
 }
 
-void pacelc_json(struct run *run, struct text *out) {
-    text_add(out, "  \"pacelc\": {");
+void pacelc_json(struct run *run, struct json_writer *json) {
+    json_begin_object_lines(json, "pacelc");
     if (pacelc_system(run, 0) == UINT32_MAX) {
-        text_add(out, "\"label\": null}");
+        json_put_null(json, "label");
+        json_end(json);
         return;
     }
-    add_system(run, pacelc_system(run, 0), out);
-    for (uint32_t i = 1; pacelc_system(run, i) != UINT32_MAX; i++) {
-        text_add(out, "%s{", i == 1 ? ",\n    \"others\": [" : ", ");
-        add_system(run, pacelc_system(run, i), out);
-        text_add(out, "}");
+    add_system(run, pacelc_system(run, 0), json);
+    if (pacelc_system(run, 1) != UINT32_MAX) {
+        json_begin_array_lines(json, "others");
+        for (uint32_t i = 1; pacelc_system(run, i) != UINT32_MAX; i++) {
+            json_begin_object_lines(json, NULL);
+            add_system(run, pacelc_system(run, i), json);
+            json_end(json);
+        }
+        json_end(json);
     }
-    text_add(out, "%s\n  }", pacelc_system(run, 1) != UINT32_MAX ? "]" : "");
+    json_end(json);
 }

@@ -83,159 +83,138 @@ void summary_replay(const struct scenario *scenario, const char *const *sets, ui
 
 /* ---- JSON ---- */
 
-static void add_metrics(const struct run *run, struct text *out) {
-    text_add(out, "  \"metrics\": {");
+static void add_metrics(const struct run *run, struct json_writer *json) {
+    json_begin_object_lines(json, "metrics");
     for (uint32_t m = 0; m < measures_metric_count(run->measures); m++) {
         const char *name = measures_metric_name(run->measures, m);
-        text_add(out, "%s\n    ", m == 0 ? "" : ",");
-        text_add_json(out, name);
-        text_add(out, ": {");
-        bool is_first = true;
+        json_begin_object(json, name);
         for (uint32_t w = 0; w < measures_window_count(run->measures); w++) {
             const struct window *window = measures_window(run->measures, w);
             double value;
             bool has_value = measures_value(run->measures, name, window, &value);
-            if (!has_value && strcmp(window->name, "all") != 0) {
-                continue;
-            }
-            text_add(out, "%s", is_first ? "" : ", ");
-            is_first = false;
-            text_add_json(out, window->name);
-            text_add(out, ": ");
-            if (has_value) {
-                text_add_json_number(out, value);
-            } else {
-                text_add(out, "null");
+            if (has_value || strcmp(window->name, "all") == 0) {
+                json_put_number(json, window->name, has_value ? value : NAN);
             }
         }
-        text_add(out, "}");
+        json_end(json);
     }
-    text_add(out, "\n  },\n");
+    json_end(json);
 }
 
-static void add_checks(const struct run *run, struct text *out) {
-    text_add(out, "  \"checks\": [");
+static void add_checks(const struct run *run, struct json_writer *json) {
+    json_begin_array_lines(json, "checks");
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
-        text_add(out, "%s\n    {\"name\": ", i == 0 ? "" : ",");
-        text_add_json(out, check->name);
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", check->name);
         if (check->system != UINT32_MAX && run->scenario->system_count > 1) {
-            text_add(out, ", \"system\": ");
-            text_add_json(out, run->scenario->systems[check->system].name);
+            json_put_string(json, "system", run->scenario->systems[check->system].name);
         }
         if (check->data != UINT32_MAX) {
-            text_add(out, ", \"data_of\": ");
-            text_add_json(out, run->scenario->systems[check->data].name);
+            json_put_string(json, "data_of", run->scenario->systems[check->data].name);
         } else if (check->workload != UINT16_MAX && run->scenario->workload_count > 1) {
-            text_add(out, ", \"workload\": ");
-            text_add_json(out, run->scenario->workloads[check->workload].name);
+            json_put_string(json, "workload", run->scenario->workloads[check->workload].name);
         }
-        text_add(out, ", \"verdict\": \"%s\", \"looked_at\": %llu, \"detail\": ", verdict_name(check->result.verdict),
-                 (unsigned long long)check->result.looked_at);
-        text_add_json(out, check->result.detail);
-        text_add(out, ", \"at_s\": ");
-        text_add_json_number(out, check->result.at < 0 ? NAN : seconds(check->result.at));
-        text_add(out, "}");
+        json_put_string(json, "verdict", verdict_name(check->result.verdict));
+        json_put_count(json, "looked_at", check->result.looked_at);
+        json_put_string(json, "detail", check->result.detail);
+        json_put_number(json, "at_s", check->result.at < 0 ? NAN : seconds(check->result.at));
+        json_end(json);
     }
-    text_add(out, "%s],\n", run->check_count == 0 ? "" : "\n  ");
+    json_end(json);
 }
 
-static void add_bounds(struct text *out, const struct expectation *expectation) {
-    const struct {
-        const char *key;
-        bool is_given;
-        double value;
-    } bounds[] = {{"at_least", expectation->has_low, expectation->low},
-                  {"at_most", expectation->has_high, expectation->high},
-                  {"equals", expectation->has_equal, expectation->equal}};
-    for (int i = 0; i < 3; i++) {
-        if (bounds[i].is_given) {
-            text_add(out, ", \"%s\": ", bounds[i].key);
-            text_add_json_number(out, bounds[i].value);
-        }
+static void add_bounds(const struct expectation *expectation, struct json_writer *json) {
+    if (expectation->has_low) {
+        json_put_number(json, "at_least", expectation->low);
+    }
+    if (expectation->has_high) {
+        json_put_number(json, "at_most", expectation->high);
+    }
+    if (expectation->has_equal) {
+        json_put_number(json, "equals", expectation->equal);
     }
 }
 
-static void add_expectations(const struct run *run, struct text *out) {
+static void add_expectations(const struct run *run, struct json_writer *json) {
     static const char *const kinds[] = {[EXPECT_CHECK] = "check",
                                         [EXPECT_METRIC] = "metric",
                                         [EXPECT_FAULT] = "fault",
                                         [EXPECT_PACELC] = "pacelc",
                                         [EXPECT_SOMETIMES] = "sometimes"};
-    text_add(out, "  \"expectations\": [");
+    json_begin_array_lines(json, "expectations");
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         const struct run_expectation *judged = &run->expectations[i];
         const struct expectation *expectation = judged->expectation;
-        text_add(out, "%s\n    {\"%s\": ", i == 0 ? "" : ",", kinds[expectation->kind]);
-        text_add_json(out, expectation->subject);
+        json_begin_object(json, NULL);
+        json_put_string(json, kinds[expectation->kind], expectation->subject);
         if (expectation->is_violated) {
-            text_add(out, ", \"is\": \"violated\"");
+            json_put_string(json, "is", "violated");
         }
         if (expectation->window != NULL) {
-            text_add(out, ", \"window\": ");
-            text_add_json(out, expectation->window);
+            json_put_string(json, "window", expectation->window);
         }
-        add_bounds(out, expectation);
+        add_bounds(expectation, json);
         if (expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_FAULT) {
-            text_add(out, ", \"value\": ");
-            text_add_json_number(out, judged->has_value ? judged->value : NAN);
+            json_put_number(json, "value", judged->has_value ? judged->value : NAN);
         }
-        text_add(out, ", \"verdict\": \"%s\"", verdict_name(judged->verdict));
+        json_put_string(json, "verdict", verdict_name(judged->verdict));
         if (judged->detail[0] != '\0') {
-            text_add(out, ", \"detail\": ");
-            text_add_json(out, judged->detail);
+            json_put_string(json, "detail", judged->detail);
         }
-        text_add(out, "}");
+        json_end(json);
     }
-    text_add(out, "%s],\n", run->expectation_count == 0 ? "" : "\n  ");
+    json_end(json);
 }
 
-static void add_faults(const struct run *run, struct text *out) {
-    uint32_t count = cluster_occurrence_count(run->cluster);
-    text_add(out, "  \"faults\": [");
-    for (uint32_t i = 0; i < count; i++) {
+static void add_faults(const struct run *run, struct json_writer *json) {
+    json_begin_array_lines(json, "faults");
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
         const struct fault_config *fault = &run->scenario->faults[occurrence->fault];
-        text_add(out, "%s\n    {\"name\": ", i == 0 ? "" : ",");
-        text_add_json(out, fault->name);
-        text_add(out, ", \"kind\": \"%s\", \"at_s\": ", fault_kind_name(fault->kind));
-        text_add_json_number(out, seconds(occurrence->start));
-        text_add(out, ", \"until_s\": ");
-        text_add_json_number(out, occurrence->end == SIM_NEVER ? NAN : seconds(occurrence->end));
-        text_add(out, ", \"targets\": [");
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", fault->name);
+        json_put_string(json, "kind", fault_kind_name(fault->kind));
+        json_put_seconds(json, "at_s", occurrence->start);
+        json_put_number(json, "until_s", occurrence->end == SIM_NEVER ? NAN : seconds(occurrence->end));
+        json_begin_array(json, "targets");
         for (uint32_t t = 0; t < occurrence->target_count; t++) {
-            text_add(out, "%s", t == 0 ? "" : ", ");
-            text_add_json(out, cluster_name(run->cluster, occurrence->targets[t]));
+            json_put_string(json, NULL, cluster_name(run->cluster, occurrence->targets[t]));
         }
-        text_add(out,
-                 "], \"touched\": {\"total\": %llu, \"messages_stopped\": %llu, \"messages_changed\": %llu, "
-                 "\"nodes\": %llu, \"disk_writes\": %llu}}",
-                 (unsigned long long)fault_touched_total(fault, occurrence),
-                 (unsigned long long)occurrence->messages_stopped, (unsigned long long)occurrence->messages_changed,
-                 (unsigned long long)occurrence->nodes, (unsigned long long)occurrence->disk_writes);
+        json_end(json);
+        json_begin_object(json, "touched");
+        json_put_count(json, "total", fault_touched_total(fault, occurrence));
+        json_put_count(json, "messages_stopped", occurrence->messages_stopped);
+        json_put_count(json, "messages_changed", occurrence->messages_changed);
+        json_put_count(json, "nodes", occurrence->nodes);
+        json_put_count(json, "disk_writes", occurrence->disk_writes);
+        json_end(json);
+        json_end(json);
     }
-    text_add(out, "%s],\n", count == 0 ? "" : "\n  ");
+    json_end(json);
 }
 
 /* Adds crashes of consumers; runs without any have no such member. */
-static void add_absences(const struct run *run, struct text *out) {
+static void add_absences(const struct run *run, struct json_writer *json) {
     uint32_t count;
     const struct absence *absences = load_absences(run->load, &count);
-    for (uint32_t i = 0; i < count; i++) {
-        text_add(out, "%s    {\"consumer\": ", i == 0 ? "  \"absences\": [\n" : ",\n");
-        text_add_json(out, cluster_name(run->cluster, absences[i].consumer));
-        text_add(out, ", \"at_s\": ");
-        text_add_json_number(out, seconds(absences[i].from));
-        text_add(out, ", \"until_s\": ");
-        text_add_json_number(out, seconds(absences[i].until));
-        text_add(out, "}%s", i + 1 == count ? "\n  ],\n" : "");
+    if (count == 0) {
+        return;
     }
+    json_begin_array_lines(json, "absences");
+    for (uint32_t i = 0; i < count; i++) {
+        json_begin_object(json, NULL);
+        json_put_string(json, "consumer", cluster_name(run->cluster, absences[i].consumer));
+        json_put_seconds(json, "at_s", absences[i].from);
+        json_put_seconds(json, "until_s", absences[i].until);
+        json_end(json);
+    }
+    json_end(json);
 }
 
 /* Adds the calls between systems since the start. */
-static void add_uses(const struct run *run, struct text *out) {
-    const char *separator = "";
-    text_add(out, "  \"uses\": [");
+static void add_uses(const struct run *run, struct json_writer *json) {
+    json_begin_array_lines(json, "uses");
     for (uint32_t s = 0; s < run->scenario->system_count; s++) {
         const struct system_config *system = &run->scenario->systems[s];
         for (uint32_t i = 0; i < system->use_count; i++) {
@@ -243,57 +222,50 @@ static void add_uses(const struct run *run, struct text *out) {
             if (system->uses[i].system == UINT32_MAX) {
                 continue;
             }
-            text_add(out, "%s\n    {\"system\": ", separator);
-            text_add_json(out, system->name);
-            text_add(out, ", \"use\": ");
-            text_add_json(out, system->uses[i].name);
-            text_add(out,
-                     ", \"calls\": %llu, \"attempts\": %llu, \"failed\": %llu, \"unknown\": %llu, \"not_asked\": %llu}",
-                     (unsigned long long)counts.calls, (unsigned long long)counts.attempts,
-                     (unsigned long long)counts.failed, (unsigned long long)counts.unknown,
-                     (unsigned long long)counts.unasked);
-            separator = ",";
+            json_begin_object(json, NULL);
+            json_put_string(json, "system", system->name);
+            json_put_string(json, "use", system->uses[i].name);
+            json_put_count(json, "calls", counts.calls);
+            json_put_count(json, "attempts", counts.attempts);
+            json_put_count(json, "failed", counts.failed);
+            json_put_count(json, "unknown", counts.unknown);
+            json_put_count(json, "not_asked", counts.unasked);
+            json_end(json);
         }
     }
-    text_add(out, "],\n");
+    json_end(json);
 }
 
 void summary_json(struct run *run, const char *replay, const struct summary_host *host, struct text *out) {
-    text_add(out, "{\n  \"schema\": 1,\n  \"scenario\": ");
-    text_add_json(out, run->scenario->path);
-    text_add(out, ",\n  \"title\": ");
-    text_add_json(out, run->scenario->title);
-    /* A seed may need all 64 bits, but numbers in JSON are only exact up to 53 bits. */
-    text_add(out, run->seed < UINT64_C(1) << 53 ? ",\n  \"seed\": %llu,\n" : ",\n  \"seed\": \"%llu\",\n",
-             (unsigned long long)run->seed);
-    text_add(out, "  \"trace_hash\": \"%016llx\",\n  \"verdict\": \"%s\",\n  \"simulated_s\": ",
-             (unsigned long long)run->trace_hash, verdict_name(run->verdict));
-    text_add_json_number(out, seconds(run->ended));
-    text_add(out, ",\n  \"events\": %llu,\n", (unsigned long long)run->events);
-    add_metrics(run, out);
-    pacelc_json(run, out);
-    text_add(out, ",\n");
-    add_checks(run, out);
-    add_expectations(run, out);
-    add_faults(run, out);
-    add_absences(run, out);
-    add_uses(run, out);
-    summary_add_budgets(run, out);
-    if (host->more != NULL) {
-        text_add(out, "  %s,\n", host->more);
-    }
-    text_add(out, "  \"replay\": ");
-    text_add_json(out, replay);
+    struct json_writer json = {.out = out};
+    json_begin_object_lines(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", run->scenario->path);
+    json_put_string(&json, "title", run->scenario->title);
+    json_put_seed(&json, "seed", run->seed);
+    json_put_format(&json, "trace_hash", "%016llx", (unsigned long long)run->trace_hash);
+    json_put_string(&json, "verdict", verdict_name(run->verdict));
+    json_put_seconds(&json, "simulated_s", run->ended);
+    json_put_count(&json, "events", run->events);
+    add_metrics(run, &json);
+    pacelc_json(run, &json);
+    add_checks(run, &json);
+    add_expectations(run, &json);
+    add_faults(run, &json);
+    add_absences(run, &json);
+    add_uses(run, &json);
+    summary_add_budgets(run, &json);
+    json_put_part(&json, host->more);
+    json_put_string(&json, "replay", replay);
     if (host->is_deterministic >= 0) {
-        text_add(out, ",\n  \"deterministic\": %s", host->is_deterministic ? "true" : "false");
+        json_put_bool(&json, "deterministic", host->is_deterministic);
     }
-    text_add(out, ",\n  \"host\": {\"wall_s\": ");
-    text_add_json_number(out, host->wall_s);
-    text_add(out, ", \"version\": ");
-    text_add_json(out, host->version);
-    text_add(out, ", \"build\": ");
-    text_add_json(out, host->build);
-    text_add(out, "}\n}\n");
+    json_begin_object(&json, "host");
+    json_put_number(&json, "wall_s", host->wall_s);
+    json_put_string(&json, "version", host->version);
+    json_put_string(&json, "build", host->build);
+    json_end(&json);
+    json_end(&json);
 }
 
 /* ---- CSV ---- */

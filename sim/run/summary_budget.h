@@ -2,9 +2,10 @@
 #ifndef SIM_RUN_SUMMARY_BUDGET_H
 #define SIM_RUN_SUMMARY_BUDGET_H
 
+#include "sim/format/json_write.h"
 #include "sim/run/run.h"
 
-/* Adds the member "error_budgets" and a comma, or nothing if no workload has an objective. */
-void summary_add_budgets(const struct run *run, struct text *out);
+/* Adds the member "error_budgets", or nothing if no workload has an objective. */
+void summary_add_budgets(const struct run *run, struct json_writer *json);
 
 #endif

@@ -146,6 +146,7 @@ void scenario_explain(const struct model *model, size_t width, struct text *out)
 bool scenario_explain_topic(const char *name, size_t width, struct text *out);
 /* Lists up to `most` names that scenario_explain_topic knows, and returns how many. Some names appear twice. */
 size_t scenario_topics(const char **names, size_t most);
-void scenario_explain_json(const struct model *model, struct text *out);
+struct json_writer;
+void scenario_explain_json(const struct model *model, struct json_writer *json);
 
 #endif

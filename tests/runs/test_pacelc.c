@@ -80,7 +80,7 @@ START_TEST(the_summary_and_the_record_bear_the_label) {
     execute(RAFT(IN_BOTH, REGIONS, ""));
     struct text json = {0}, text = {0};
     struct record record;
-    pacelc_json(run, &json);
+    pacelc_json(run, &(struct json_writer){.out = &json, .is_part = true});
     ck_assert_ptr_nonnull(strstr(json.bytes, "\"label\": \"PC/EC\""));
     ck_assert_ptr_nonnull(strstr(json.bytes, "\"level\": \"linearizable\""));
     point_write(run, 0, NULL, NULL, &text);
@@ -106,12 +106,12 @@ END_TEST
 START_TEST(another_system_and_its_clients_change_no_number_of_the_first_one) {
     struct text alone = {0}, both = {0};
     execute(STORES("", ""));
-    pacelc_json(run, &alone);
+    pacelc_json(run, &(struct json_writer){.out = &alone, .is_part = true});
     tear_down();
     execute(STORES(", 'ap': {'model': 'quorum', 'nodes': 3, 'params': {'n': 3, 'r': 1, 'w': 1}}",
                    ", 'a': {'kind': 'kv', 'target': 'ap', 'clients': 4, 'arrivals': {'poisson': '50/s'}}"));
-    pacelc_json(run, &both);
-    alone.bytes[alone.length - strlen("\n  }")] = '\0';
+    pacelc_json(run, &(struct json_writer){.out = &both, .is_part = true});
+    alone.bytes[alone.length - strlen("\n}")] = '\0';
     both.bytes[strlen(alone.bytes)] = '\0';
     ck_assert_str_eq(both.bytes, alone.bytes);
     text_free(&alone);

@@ -17,7 +17,7 @@ START_TEST(what_the_scenario_sets_comes_first) {
     struct text errors = {0}, controls = {0};
     struct scenario *scenario = scenario_parse(text, strlen(text), "t.json", &options, &errors);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
-    scenario_controls(scenario, &fake_models, &controls);
+    scenario_controls(scenario, &fake_models, NULL, &(struct json_writer){.out = &controls, .is_part = true});
     static const char first[] = "[{\"path\": \"systems.store.nodes\", \"group\": \"store\", \"label\": \"nodes\", "
                                 "\"kind\": \"count\", \"value\": "
                                 "3, \"is_set\": true, \"steps\": [1, 2, 3, ";
@@ -54,7 +54,7 @@ START_TEST(a_distribution_is_scaled_by_its_duration) {
     struct text errors = {0}, controls = {0};
     struct scenario *scenario = scenario_parse(distributed, strlen(distributed), "t.json", &options, &errors);
     ck_assert_msg(scenario != NULL, "%s", errors.bytes);
-    scenario_controls(scenario, &fake_models, &controls);
+    scenario_controls(scenario, &fake_models, NULL, &(struct json_writer){.out = &controls, .is_part = true});
     ck_assert_msg(strstr(controls.bytes, "{\"path\": \"network.latency.lognormal.median\", \"group\": \"network\", "
                                          "\"label\": \"latency\", \"kind\": \"duration\", \"value\": \"2ms\"") != NULL,
                   "%s", controls.bytes);

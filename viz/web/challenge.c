@@ -21,7 +21,7 @@ PAGE_CALLS(open_challenge) const char *open_challenge(const char *path, const ch
     text_free(&errors);
     text_free(&practice.answer);
     if (practice.scenario != NULL && practice.scenario->challenge != NULL) {
-        practice_describe(practice.scenario, &practice.answer);
+        practice_describe(practice.scenario, &(struct json_writer){.out = &practice.answer});
     } else {
         text_add(&practice.answer, "null");
     }
@@ -49,6 +49,7 @@ PAGE_CALLS(try_design) const char *try_design(const char *options) {
     design_judge(&order, &design, &judged);
     bool is_decided = decision_find(practice.scenario, window_models(), &design, &judged, &decision);
     text_free(&practice.answer);
-    practice_tell(practice.scenario, &design, &judged, is_decided ? &decision : NULL, &practice.answer);
+    practice_tell(practice.scenario, &design, &judged, is_decided ? &decision : NULL,
+                  &(struct json_writer){.out = &practice.answer});
     return practice.answer.bytes;
 }

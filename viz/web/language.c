@@ -1,11 +1,15 @@
 /* Data for the completions in the page's editor: the scenario language, and the names in the displayed run. */
+#include "sim/format/json_write.h"
 #include "sim/measure/metric.h"
 #include "viz/web/page.h"
 #include "viz/web/window.h"
 
+#include <string.h>
+
 enum { VALUE_BYTES = 128 };
 
 static struct text answer;
+static struct json_writer json = {.out = &answer};
 
 /* The JSON Schema of scenarios. */
 PAGE_CALLS(language) const char *language(void) {
@@ -18,13 +22,11 @@ PAGE_CALLS(language) const char *language(void) {
 
 /* `detail`: a few words to show beside the name; `meaning`: a sentence, or NULL. */
 static void add_name(const char *name, const char *detail, const char *meaning) {
-    text_add(&answer, "%s{\"name\": ", answer.bytes[answer.length - 1] == '[' ? "" : ",\n ");
-    text_add_json(&answer, name);
-    text_add(&answer, ", \"detail\": ");
-    text_add_json(&answer, detail);
-    text_add(&answer, ", \"meaning\": ");
-    text_add_json(&answer, meaning != NULL ? meaning : "");
-    text_add(&answer, "}");
+    json_begin_object(&json, NULL);
+    json_put_string(&json, "name", name);
+    json_put_string(&json, "detail", detail);
+    json_put_string(&json, "meaning", meaning != NULL ? meaning : "");
+    json_end(&json);
 }
 
 static void add_metrics(const struct measures *measures) {
@@ -61,18 +63,23 @@ PAGE_CALLS(names) const char *names(void) {
     const struct loaded_run *loaded = player_loaded_run(window_player());
     const struct scenario *scenario = loaded->scenario;
     text_free(&answer);
-    text_add(&answer, "{\"metric\": [");
+    json_begin_object(&json, NULL);
+    json_begin_array(&json, "metric");
     add_metrics(loaded->run->measures);
-    text_add(&answer, "],\n\"window\": [");
+    json_end(&json);
+    json_begin_array(&json, "window");
     add_windows(loaded->run->measures);
-    text_add(&answer, "],\n\"fault\": [");
+    json_end(&json);
+    json_begin_array(&json, "fault");
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         add_name(scenario->faults[i].name, "", NULL);
     }
-    text_add(&answer, "],\n\"target\": [");
+    json_end(&json);
+    json_begin_array(&json, "target");
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         add_name(scenario->systems[i].name, scenario->systems[i].model->name, scenario->systems[i].model->summary);
     }
-    text_add(&answer, "]}");
+    json_end(&json);
+    json_end(&json);
     return answer.bytes;
 }

@@ -25,21 +25,18 @@ static struct {
     struct text answer;
 } original;
 
-static void add_words(struct text *out, const char *key, const char *words) {
-    text_add(out, "\"%s\": ", key);
-    text_add_json(out, words != NULL ? words : "");
-    text_add(out, ", ");
+static void add_words(struct json_writer *json, const char *key, const char *words) {
+    json_put_string(json, key, words != NULL ? words : "");
 }
 
 /* ---- Metrics ---- */
 
-static void add_side(struct text *out, const struct moved_metric *metric, int side, const char *key) {
+static void add_side(struct json_writer *json, const struct moved_metric *metric, int side, const char *key) {
     char value[VALUE_BYTES] = "-";
     if (metric->has[side]) {
         metric_print(value, sizeof value, metric->name, metric->values[side]);
     }
-    text_add(out, ", \"%s\": ", key);
-    text_add_json(out, value);
+    json_put_string(json, key, value);
 }
 
 static void add_spaced(struct text *out, const char *name, size_t length) {
@@ -70,7 +67,7 @@ static void add_model_metric(struct text *out, const char *name) {
  * Writes a label that stands alone, without the heading that it would have in a report: "write availability",
  * "database: longest outage", "largest stampede".
  */
-static void add_label(struct text *out, const char *name) {
+static void add_label(struct json_writer *json, const char *name) {
     uint32_t kind;
     struct text words = {0};
     const char *slash = strchr(name, '/'), *own = slash != NULL ? slash + 1 : name;
@@ -83,18 +80,18 @@ static void add_label(struct text *out, const char *name) {
     } else {
         add_model_metric(&words, own);
     }
-    text_add(out, ", \"label\": ");
-    text_add_json(out, words.bytes);
+    json_put_string(json, "label", words.bytes);
     text_free(&words);
 }
 
-static void add_moved(struct text *out, const struct moved_metric *metric) {
-    text_add(out, "{\"name\": ");
-    text_add_json(out, metric->name);
-    add_label(out, metric->name);
-    add_side(out, metric, 0, "before");
-    add_side(out, metric, 1, "after");
-    text_add(out, ", \"direction\": \"%s\"}", moved_metric_direction(metric));
+static void add_moved(struct json_writer *json, const char *key, const struct moved_metric *metric) {
+    json_begin_object(json, key);
+    json_put_string(json, "name", metric->name);
+    add_label(json, metric->name);
+    add_side(json, metric, 0, "before");
+    add_side(json, metric, 1, "after");
+    json_put_string(json, "direction", moved_metric_direction(metric));
+    json_end(json);
 }
 
 /* The metric that the scenario is about: the first one with an expectation. */
@@ -112,32 +109,32 @@ static bool find_value(const struct run *run, const char *name, double *value) {
 }
 
 /* Writes the scenario's main metric as JSON, or null if no metric has an expectation. `before` may be NULL. */
-static void add_subject(struct text *out, const struct run *before, const struct run *after) {
+static void add_subject(struct json_writer *json, const struct run *before, const struct run *after) {
     struct moved_metric subject = {.name = subject_of(before != NULL ? before->scenario : after->scenario)};
     if (subject.name == NULL) {
-        text_add(out, "null");
+        json_put_null(json, "subject");
         return;
     }
     subject.has[0] = before != NULL && find_value(before, subject.name, &subject.values[0]);
     subject.has[1] = find_value(after, subject.name, &subject.values[1]);
-    add_moved(out, &subject);
+    add_moved(json, "subject", &subject);
 }
 
 /* Writes each check with its result: the counterexample, or how much was checked. */
-static void add_checks(struct text *out, const struct run *run) {
-    text_add(out, "[");
+static void add_checks(struct json_writer *json, const struct run *run) {
+    json_begin_array(json, "checks");
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
         char counted[VALUE_BYTES], words[VALUE_BYTES + 80];
         units_print_count(counted, sizeof counted, (double)check->result.looked_at);
         snprintf(words, sizeof words, "%s %s checked", counted, check_find(check->name)->counts);
-        text_add(out, i > 0 ? ",\n " : "");
-        text_add(out, "{");
-        add_words(out, "label", check->label);
-        add_words(out, "words", check->result.detail[0] != '\0' ? check->result.detail : words);
-        text_add(out, "\"verdict\": \"%s\"}", verdict_name(check->result.verdict));
+        json_begin_object(json, NULL);
+        add_words(json, "label", check->label);
+        add_words(json, "words", check->result.detail[0] != '\0' ? check->result.detail : words);
+        json_put_string(json, "verdict", verdict_name(check->result.verdict));
+        json_end(json);
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
 /* Whether nodes run the visitor's own program. */
@@ -154,24 +151,22 @@ static bool has_program(const struct scenario *scenario) {
 PAGE_CALLS(describe) const char *describe(void) {
     const struct loaded_run *loaded = player_loaded_run(window_player());
     enum ink ink;
-    struct text *out = &original.answer;
-    text_free(out);
-    text_add(out, "{");
-    add_words(out, "title", loaded->scenario->title);
-    add_words(out, "question", loaded->scenario->question);
-    add_words(out, "answer", loaded->scenario->answer);
-    add_words(out, "warnings", loaded->scenario->warnings);
-    add_words(out, "verdict", loaded_run_verdict(loaded, &ink));
-    add_words(out, "notes", program_take_notes());
+    struct json_writer *json = &(struct json_writer){.out = &original.answer};
+    text_free(&original.answer);
+    json_begin_object(json, NULL);
+    add_words(json, "title", loaded->scenario->title);
+    add_words(json, "question", loaded->scenario->question);
+    add_words(json, "answer", loaded->scenario->answer);
+    add_words(json, "warnings", loaded->scenario->warnings);
+    add_words(json, "verdict", loaded_run_verdict(loaded, &ink));
+    add_words(json, "notes", program_take_notes());
     const char *subject = subject_of(loaded->scenario);
-    add_words(out, "guess_form", subject != NULL ? guess_form(subject) : NULL);
-    text_add(out, "\"subject\": ");
-    add_subject(out, NULL, loaded->run);
-    text_add(out, ", \"controls\": ");
-    scenario_controls(loaded->scenario, window_models(), out);
-    text_add(out, ", \"hasProgram\": %s, \"checks\": ", has_program(loaded->scenario) ? "true" : "false");
-    add_checks(out, loaded->run);
-    text_add(out, "}");
+    add_words(json, "guess_form", subject != NULL ? guess_form(subject) : NULL);
+    add_subject(json, NULL, loaded->run);
+    scenario_controls(loaded->scenario, window_models(), "controls", json);
+    json_put_bool(json, "hasProgram", has_program(loaded->scenario));
+    add_checks(json, loaded->run);
+    json_end(json);
     return original.answer.bytes;
 }
 
@@ -226,16 +221,17 @@ PAGE_CALLS(compare) const char *compare(const char *path, const char *text) {
         return original.answer.bytes;
     }
     struct moved_metrics moved;
-    struct text *out = &original.answer;
+    struct json_writer *json = &(struct json_writer){.out = &original.answer};
     moved_metrics_find(before, after, &moved);
-    text_add(out, "{\"subject\": ");
-    add_subject(out, before, after);
-    text_add(out, ", \"total\": %u, \"moved\": [", moved.total);
+    json_begin_object(json, NULL);
+    add_subject(json, before, after);
+    json_put_count(json, "total", moved.total);
+    json_begin_array(json, "moved");
     for (uint32_t i = 0; i < moved.count; i++) {
-        text_add(out, i > 0 ? ",\n " : "");
-        add_moved(out, &moved.items[i]);
+        add_moved(json, NULL, &moved.items[i]);
     }
-    text_add(out, "]}");
+    json_end(json);
+    json_end(json);
     return original.answer.bytes;
 }
 

@@ -6,6 +6,7 @@
 #include "sim/command/base/command.h"
 #include "sim/export/trace/critical_path.h"
 #include "sim/format/describe.h"
+#include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "sim/measure/counted.h"
 #include "sim/measure/metric.h"
@@ -303,10 +304,7 @@ static enum exit_status explain_as_json(const char *command, const char *name) {
     const struct model_list *list = built_in_models();
     for (uint32_t i = 0; i < list->count; i++) {
         if (strcmp(list->models[i]->name, name) == 0) {
-            struct text out = {0};
-            scenario_explain_json(list->models[i], &out);
-            fwrite(out.bytes, 1, out.length, stdout);
-            text_free(&out);
+            scenario_explain_json(list->models[i], &(struct json_writer){.file = stdout});
             return EXIT_HELD;
         }
     }

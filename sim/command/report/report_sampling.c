@@ -92,17 +92,21 @@ void report_sampling(const struct sampled *sampled, FILE *to) {
     }
 }
 
-void sampling_json(const struct sampled *sampled, struct text *out) {
-    text_add(out, "\"sampling\": [");
+void sampling_json(const struct sampled *sampled, struct json_writer *json) {
+    json_begin_array_lines(json, "sampling");
     for (uint32_t i = 0; i <= sampled->count; i++) {
         const struct sampling_cost *cost = &sampled->costs[i];
-        text_add(out, "%s\n    {\"way\": ", i == 0 ? "" : ",");
-        text_add_json(out, sampled->names[i]);
-        text_add(out, ", \"traces\": %" PRIu64 ", \"failures\": [", cost->traces);
+        json_begin_object(json, NULL);
+        json_put_string(json, "way", sampled->names[i]);
+        json_put_count(json, "traces", cost->traces);
+        json_begin_array(json, "failures");
         for (uint32_t failure = 0; failure < cost->failure_count; failure++) {
-            text_add(out, "%s%u", failure == 0 ? "" : ", ", cost->failures[failure]);
+            json_put_count(json, NULL, cost->failures[failure]);
         }
-        text_add(out, "], \"spans\": %" PRIu64 ", \"sent\": %" PRIu64 "}", cost->spans, cost->sent);
+        json_end(json);
+        json_put_count(json, "spans", cost->spans);
+        json_put_count(json, "sent", cost->sent);
+        json_end(json);
     }
-    text_add(out, "\n  ]");
+    json_end(json);
 }

@@ -4,6 +4,7 @@
 
 #include "sim/command/report/traces.h"
 #include "sim/export/trace/sampling.h"
+#include "sim/format/json_write.h"
 
 #include <stdio.h>
 
@@ -21,6 +22,6 @@ void sampled_free(struct sampled *sampled);
 
 void report_sampling(const struct sampled *sampled, FILE *to);
 /* "sampling": [{"way": "head=1%", "traces": 60, "failures": [812], "spans": 700, "sent": 700}] */
-void sampling_json(const struct sampled *sampled, struct text *out);
+void sampling_json(const struct sampled *sampled, struct json_writer *json);
 
 #endif

@@ -164,7 +164,8 @@ static void free_work(struct reproduce_work *work) {
     reproduction_free(work->reproduction);
 }
 
-static enum exit_status reproduce(const struct reproduce_arguments *arguments, const char *name, struct text *json) {
+static enum exit_status reproduce(const struct reproduce_arguments *arguments, const char *name,
+                                  struct json_writer *json) {
     struct text error = {0};
     struct reproduce_work work = {.arguments = arguments};
     work.reproduction = reproduction_read(arguments->folder, name, built_in_models(), &error);
@@ -191,7 +192,6 @@ static enum exit_status reproduce(const struct reproduce_arguments *arguments, c
         if (status == EXIT_HELD) {
             status = status_of(&work);
             if (arguments->json) {
-                text_add(json, "%s", json->length == 0 ? "[" : ",\n ");
                 reproduction_json(work.reproduction, work.measured, json);
             } else {
                 print_figures(&work);
@@ -294,7 +294,9 @@ static enum exit_status check_name(const struct reproduce_arguments *arguments, 
 static enum exit_status reproduce_all(const struct reproduce_arguments *arguments, char **chosen, int count) {
     struct names all = find_names(arguments->folder);
     enum exit_status status = EXIT_HELD;
-    struct text json = {0};
+    struct text figures = {0};
+    struct json_writer json = {.out = &figures};
+    json_begin_array_lines(&json, NULL);
     for (int i = 0; i < count && status == EXIT_HELD; i++) {
         status = check_name(arguments, &all, chosen[i]);
     }
@@ -310,9 +312,10 @@ static enum exit_status reproduce_all(const struct reproduce_arguments *argument
         status = exit_worse(status, keep_index(arguments, &all));
     }
     if (goes_on && arguments->json && !arguments->list && !arguments->plots) {
-        printf("%s]\n", json.bytes);
+        json_end(&json);
+        fputs(figures.bytes, stdout);
     }
-    text_free(&json);
+    text_free(&figures);
     free_names(&all);
     return status;
 }

@@ -138,18 +138,17 @@ struct answers {
 
 static void find_answers(const struct run *run, const struct arguments *arguments, struct answers *answers) {
     *answers = (struct answers){.sampled = sampled_of(run, &arguments->traces)};
+    struct json_writer json = {.out = &answers->json, .is_part = true};
     if (arguments->where) {
         answers->where = where_of(run);
-        where_json(&answers->where, &answers->json);
+        where_json(&answers->where, &json);
     }
     if (arguments->operators.seen != NULL) {
         answers->seen = operators_telemetry(&arguments->operators, run);
-        text_add(&answers->json, "%s", answers->json.length > 0 ? ",\n  " : "");
-        telemetry_json(&answers->seen, &answers->json);
+        telemetry_json(&answers->seen, &json);
     }
     if (answers->sampled.count > 0) {
-        text_add(&answers->json, "%s", answers->json.length > 0 ? ",\n  " : "");
-        sampling_json(&answers->sampled, &answers->json);
+        sampling_json(&answers->sampled, &json);
     }
 }
 

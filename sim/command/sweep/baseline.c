@@ -17,10 +17,11 @@ struct arguments {
     double band;
     bool large, json;
     struct sweep_plan *plan;
-    struct baseline *kept; /* the saved baseline; NULL while a new one is being saved */
-    struct text out;       /* the new baseline, or the findings as JSON */
-    uint32_t scenarios;    /* number of scenarios done so far */
-    int stopped;           /* the signal that stopped it; 0: none */
+    struct baseline *kept;     /* the saved baseline; NULL while a new one is being saved */
+    struct text out;           /* the new baseline, or the findings as JSON */
+    struct json_writer writer; /* writes into `out` */
+    uint32_t scenarios;        /* number of scenarios done so far */
+    int stopped;               /* the signal that stopped it; 0: none */
 };
 
 /* ---- Saving and checking one scenario ---- */
@@ -86,28 +87,28 @@ static void print_result(const char *path, const struct baseline_result *result)
     }
 }
 
-static void add_json(struct text *out, bool is_first, const char *path, const struct baseline_result *result,
+static void add_json(struct json_writer *json, const char *path, const struct baseline_result *result,
                      uint64_t crashed) {
-    text_add(out, "%s\n {\"scenario\": ", is_first ? "[" : ",");
-    text_add_json(out, path);
-    text_add(out,
-             ", \"known\": %s, \"changed\": %s, \"exact\": %s, \"compared\": %" PRIu64 ", \"crashed\": %" PRIu64
-             ", \"findings\": [",
-             result->is_known ? "true" : "false", result->is_changed ? "true" : "false",
-             result->is_exact ? "true" : "false", result->compared, crashed);
+    json_begin_object(json, NULL);
+    json_put_string(json, "scenario", path);
+    json_put_bool(json, "known", result->is_known);
+    json_put_bool(json, "changed", result->is_changed);
+    json_put_bool(json, "exact", result->is_exact);
+    json_put_count(json, "compared", result->compared);
+    json_put_count(json, "crashed", crashed);
+    json_begin_array(json, "findings");
     for (uint32_t i = 0; i < result->finding_count; i++) {
         const struct baseline_finding *finding = &result->findings[i];
-        text_add(out, "%s{\"change\": \"%s\", \"metric\": ", i == 0 ? "" : ", ", word_of(finding->change));
-        text_add_json(out, finding->metric);
-        text_add(out, ", \"window\": ");
-        text_add_json(out, finding->window);
-        text_add(out, ", \"was\": ");
-        text_add_json_number(out, finding->was);
-        text_add(out, ", \"is\": ");
-        text_add_json_number(out, finding->is);
-        text_add(out, "}");
+        json_begin_object(json, NULL);
+        json_put_string(json, "change", word_of(finding->change));
+        json_put_string(json, "metric", finding->metric);
+        json_put_string(json, "window", finding->window);
+        json_put_number(json, "was", finding->was);
+        json_put_number(json, "is", finding->is);
+        json_end(json);
     }
-    text_add(out, "]}");
+    json_end(json);
+    json_end(json);
 }
 
 static enum exit_status compare_one(struct arguments *arguments, struct sweeping *sweeping, struct text *error) {
@@ -123,7 +124,7 @@ static enum exit_status compare_one(struct arguments *arguments, struct sweeping
     if (is_good && sweeping->stopped == 0) {
         status = status_of(&result);
         if (arguments->json) {
-            add_json(&arguments->out, arguments->scenarios == 0, path, &result, sweeping->result.crashed);
+            add_json(&arguments->writer, path, &result, sweeping->result.crashed);
         } else {
             print_result(path, &result);
         }
@@ -153,7 +154,7 @@ static enum exit_status save_or_compare(struct arguments *arguments, struct swee
                 arguments->kept == NULL ? ", so this scenario is not in the baseline" : "");
         status = exit_worse(status, EXIT_OWN_FAULT);
     } else if (arguments->kept == NULL) {
-        bool is_added = baseline_add(&arguments->out, sweeping->store, arguments->scenarios == 0, &error);
+        bool is_added = baseline_add(&arguments->writer, sweeping->store, &error);
         status = is_added ? EXIT_HELD : EXIT_INPUT;
         arguments->scenarios++;
     }
@@ -184,7 +185,7 @@ static enum exit_status take_scenario(struct arguments *arguments, const char *p
 
 static enum exit_status write_baseline(struct arguments *arguments) {
     struct text error = {0};
-    baseline_end(&arguments->out);
+    baseline_end(&arguments->writer);
     bool is_written = output_write_file(arguments->file, &arguments->out, &error);
     if (is_written) {
         printf("%s: %" PRIu32 " scenario%s\n", arguments->file, arguments->scenarios,
@@ -213,8 +214,11 @@ static void tell_stop(const struct arguments *arguments, const struct path_list 
 static enum exit_status take_all(struct arguments *arguments, const struct path_list *list) {
     enum exit_status status = EXIT_HELD, last = EXIT_HELD;
     const struct sweep_options *options = &arguments->plan->options;
+    arguments->writer = (struct json_writer){.out = &arguments->out};
     if (arguments->kept == NULL) {
-        baseline_begin(&arguments->out, SPACELIKE_VERSION, build_commit(), options->seed_first, options->seed_last);
+        baseline_begin(&arguments->writer, SPACELIKE_VERSION, build_commit(), options->seed_first, options->seed_last);
+    } else {
+        json_begin_array_lines(&arguments->writer, NULL);
     }
     size_t done = 0;
     stop_watch(); /* a signal may also come between two scenarios */
@@ -229,7 +233,8 @@ static enum exit_status take_all(struct arguments *arguments, const struct path_
     }
     stop_end();
     if (arguments->kept != NULL && arguments->json) {
-        printf("%s]\n", arguments->scenarios > 0 ? arguments->out.bytes : "[");
+        json_end(&arguments->writer);
+        fputs(arguments->out.bytes, stdout);
     }
     if (arguments->stopped != 0) {
         tell_stop(arguments, list, done);

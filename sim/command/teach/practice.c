@@ -111,10 +111,8 @@ static enum exit_status try_design(struct practice *practice, const struct argum
     judge(practice, arguments, design, &judged);
     bool is_decided = decision_find(practice->scenario, built_in_models(), design, &judged, &decision);
     if (arguments->json) {
-        struct text out = {0};
-        practice_tell(practice->scenario, design, &judged, is_decided ? &decision : NULL, &out);
-        printf("%s\n", out.bytes);
-        text_free(&out);
+        practice_tell(practice->scenario, design, &judged, is_decided ? &decision : NULL,
+                      &(struct json_writer){.file = stdout});
     } else {
         const char *comment = find_comment(practice->scenario->challenge, design);
         show_result(practice, design, &judged);
@@ -274,10 +272,7 @@ static enum exit_status talk(struct practice *practice, const struct arguments *
 static enum exit_status describe(struct practice *practice, const struct arguments *arguments) {
     struct challenge_design design = practice->scenario->challenge->start;
     if (arguments->json) {
-        struct text out = {0};
-        practice_describe(practice->scenario, &out);
-        printf("%s\n", out.bytes);
-        text_free(&out);
+        practice_describe(practice->scenario, &(struct json_writer){.file = stdout});
         return EXIT_HELD;
     }
     bool is_dialogue = terminal_can_ask();

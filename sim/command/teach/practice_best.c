@@ -165,14 +165,17 @@ static void print_front(const struct practice *practice, const struct candidate 
 
 static void print_json(const struct practice *practice, const struct trying *trying, uint64_t all,
                        const struct candidate *const *front, uint32_t count) {
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"tried\": %" PRIu64 ", \"designs\": %" PRIu64 ", \"best\": [", trying->done, all);
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_count(&json, "tried", trying->done);
+    json_put_count(&json, "designs", all);
+    json_begin_array_lines(&json, "best");
     for (uint32_t i = 0; i < count; i++) {
-        text_add(&out, i > 0 ? ",\n " : "\n ");
-        practice_tell(practice->scenario, &front[i]->design, front[i]->judged, NULL, &out);
+        practice_tell(practice->scenario, &front[i]->design, front[i]->judged, NULL, &json);
     }
-    printf("%s]}\n", out.bytes);
-    text_free(&out);
+    json_end(&json);
+    json_end(&json);
 }
 
 enum exit_status show_best(const struct practice *practice, uint64_t most, uint32_t jobs, bool is_json) {

@@ -7,6 +7,7 @@
 #include "sim/export/trace/spans.h"
 
 #include <cjson/cJSON.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -161,29 +162,22 @@ struct telemetry_report telemetry_report_of(const struct run *run, const struct 
     return report;
 }
 
-void telemetry_json(const struct telemetry_report *report, struct text *out) {
-    text_add(out, "\"seen\": {\"fault\": ");
-    if (report->fault == NULL) {
-        text_add(out, "null, \"sights\": []}");
-        return;
+void telemetry_json(const struct telemetry_report *report, struct json_writer *json) {
+    json_begin_object(json, "seen");
+    json_put_string(json, "fault", report->fault);
+    if (report->fault != NULL) {
+        json_put_seconds(json, "at_s", report->begun);
     }
-    text_add_json(out, report->fault);
-    text_add(out, ", \"at_s\": ");
-    text_add_json_number(out, (double)report->begun / 1e9);
-    text_add(out, ", \"sights\": [");
-    for (uint32_t i = 0; i < report->count; i++) {
+    json_begin_array_lines(json, "sights");
+    for (uint32_t i = 0; report->fault != NULL && i < report->count; i++) {
         const struct telemetry_hint *hint = &report->hints[i];
-        text_add(out, "%s\n    {\"source\": \"%s\", \"watched\": ", i == 0 ? "" : ",", hint->source);
-        text_add_json(out, hint->watched);
-        text_add(out, ", \"after_s\": ");
-        if (hint->at == SIM_NEVER) {
-            text_add(out, "null");
-        } else {
-            text_add_json_number(out, (double)(hint->at - report->begun) / 1e9);
-        }
-        text_add(out, ", \"said\": ");
-        text_add_json(out, hint->said);
-        text_add(out, "}");
+        json_begin_object(json, NULL);
+        json_put_string(json, "source", hint->source);
+        json_put_string(json, "watched", hint->watched);
+        json_put_number(json, "after_s", hint->at == SIM_NEVER ? NAN : (double)(hint->at - report->begun) / 1e9);
+        json_put_string(json, "said", hint->said);
+        json_end(json);
     }
-    text_add(out, "\n  ]}");
+    json_end(json);
+    json_end(json);
 }

@@ -5,6 +5,7 @@
 
 #include "sim/export/monitoring/log.h"
 #include "sim/export/monitoring/scrape.h"
+#include "sim/format/json_write.h"
 
 enum { TELEMETRY_HINTS = 9 };
 
@@ -29,6 +30,6 @@ struct telemetry_report telemetry_report_of(const struct run *run, const struct 
 
 /* "seen": {"fault": "link", "at_s": 30, "sights": [{"source": "metrics", "watched": ..., "after_s": 15, "said": ...}]}
  */
-void telemetry_json(const struct telemetry_report *report, struct text *out);
+void telemetry_json(const struct telemetry_report *report, struct json_writer *json);
 
 #endif

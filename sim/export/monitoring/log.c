@@ -3,49 +3,35 @@
 #include "sim/base/memory.h"
 #include "sim/export/monitoring/epoch.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <time.h>
 
 /* ---- Lines ---- */
 
 /* RFC 3339, in UTC. */
-static void add_date(struct text *out, sim_time wall) {
+static void add_date(struct json_writer *json, sim_time wall) {
     sim_time second = wall / SIM_SECOND - (wall % SIM_SECOND < 0);
     time_t unix_time = (time_t)(EPOCH_S + second);
     struct tm date = {0};
     gmtime_r(&unix_time, &date);
-    text_add(out, "\"%04d-%02d-%02dT%02d:%02d:%02d.%09dZ\"", date.tm_year + 1900, date.tm_mon + 1, date.tm_mday,
-             date.tm_hour, date.tm_min, date.tm_sec, (int)(wall - second * SIM_SECOND));
+    json_put_format(json, "ts", "%04d-%02d-%02dT%02d:%02d:%02d.%09dZ", date.tm_year + 1900, date.tm_mon + 1,
+                    date.tm_mday, date.tm_hour, date.tm_min, date.tm_sec, (int)(wall - second * SIM_SECOND));
 }
 
 /* Writes the fields that all lines have. */
 static void begin_line(struct run_log *log, sim_time wall, const char *host, const char *level, const char *message) {
     log->marks = memory_grow(log->marks, log->mark_count, sizeof *log->marks);
     log->marks[log->mark_count++] = (struct log_mark){world_now(log->run->world), log->text.length};
-    text_add(&log->text, "{\"ts\": ");
-    add_date(&log->text, wall);
-    text_add(&log->text, ", \"host\": ");
-    text_add_json(&log->text, host);
-    text_add(&log->text, ", \"level\": \"%s\", \"message\": \"%s\"", level, message);
+    json_begin_object(&log->json, NULL);
+    add_date(&log->json, wall);
+    json_put_string(&log->json, "host", host);
+    json_put_string(&log->json, "level", level);
+    json_put_string(&log->json, "message", message);
 }
 
 static void begin_line_of(struct run_log *log, node_id endpoint, const char *level, const char *message) {
     const struct cluster *cluster = log->run->cluster;
     begin_line(log, cluster_wall(cluster, endpoint), cluster_name(cluster, endpoint), level, message);
-}
-
-static void add_word(struct run_log *log, const char *key, const char *word) {
-    text_add(&log->text, ", \"%s\": ", key);
-    text_add_json(&log->text, word);
-}
-
-static void add_number(struct run_log *log, const char *key, uint64_t number) {
-    text_add(&log->text, ", \"%s\": %" PRIu64, key, number);
-}
-
-static void end_line(struct run_log *log) {
-    text_add(&log->text, "}\n");
 }
 
 /* ---- Nodes ---- */
@@ -55,7 +41,7 @@ static void on_booted(void *context, node_id node, bool is_restart) {
     (void)is_restart;     /* a process does not know whether it was restarted */
     log->leads[node] = 0; /* nor does it know whether it was leader before */
     begin_line_of(log, node, "info", "booted");
-    end_line(log);
+    json_end(&log->json);
 }
 
 static void on_role(struct run_log *log, node_id node, enum node_role role, uint64_t term) {
@@ -65,8 +51,8 @@ static void on_role(struct run_log *log, node_id node, enum node_role role, uint
     }
     log->leads[node] = leads;
     begin_line_of(log, node, "info", leads != 0 ? "became leader" : "stepped down");
-    add_number(log, "term", term);
-    end_line(log);
+    json_put_count(&log->json, "term", term);
+    json_end(&log->json);
 }
 
 static void on_probe(void *context, const struct probe *probe) {
@@ -83,36 +69,36 @@ static void add_reason(struct run_log *log, const struct call *call, const struc
     sim_time passed = world_now(log->run->world) - call->request.clock;
     node_id node = call->failed;
     if (call->attempts == 0) {
-        add_word(log, "reason", "not sent");
+        json_put_string(&log->json, "reason", "not sent");
     } else if (passed >= call->caller->policy->deadline) {
-        add_word(log, "reason", "deadline exceeded");
+        json_put_string(&log->json, "reason", "deadline exceeded");
     } else if (node == NODE_NONE) {
-        add_word(log, "reason", "only redirects");
+        json_put_string(&log->json, "reason", "only redirects");
         node = call->asked;
     } else {
-        add_word(log, "reason", reply->status == REPLY_FAIL ? "refused" : "outcome unknown");
+        json_put_string(&log->json, "reason", reply->status == REPLY_FAIL ? "refused" : "outcome unknown");
     }
     if (node != NODE_NONE) {
-        add_word(log, "node", cluster_name(log->run->cluster, node));
+        json_put_string(&log->json, "node", cluster_name(log->run->cluster, node));
     }
 }
 
 static void on_failure(void *context, const struct call *call, const struct reply *reply) {
     struct run_log *log = context;
     begin_line_of(log, call->caller->endpoint, "warning", "request failed");
-    add_word(log, "operation", operation_name(call->request.kind));
-    add_number(log, "key", call->request.key);
-    add_word(log, "status", reply->status == REPLY_FAIL ? "failed" : "unknown");
-    add_number(log, "attempts", call->attempts);
+    json_put_string(&log->json, "operation", operation_name(call->request.kind));
+    json_put_count(&log->json, "key", call->request.key);
+    json_put_string(&log->json, "status", reply->status == REPLY_FAIL ? "failed" : "unknown");
+    json_put_count(&log->json, "attempts", call->attempts);
     add_reason(log, call, reply);
-    end_line(log);
+    json_end(&log->json);
 }
 
 /* ---- The whole ---- */
 
 void log_begin(struct run_log *log, struct run *run) {
     uint32_t nodes = cluster_node_count(run->cluster);
-    *log = (struct run_log){.run = run, .leads = memory_new(nodes, sizeof *log->leads)};
+    *log = (struct run_log){.run = run, .json = {.out = &log->text}, .leads = memory_new(nodes, sizeof *log->leads)};
     for (node_id node = 0; node < nodes; node++) {
         if (cluster_is_up(run->cluster, node)) { /* it booted before the log began */
             uint64_t term;
@@ -133,10 +119,10 @@ void log_conclude(struct run_log *log) {
         const struct run_check *check = &run->checks[i];
         enum verdict verdict = check->result.verdict;
         begin_line(log, run->ended, "checker", levels[verdict], "judged");
-        add_word(log, "check", check->label);
-        add_word(log, "verdict", verdict_name(verdict));
-        add_number(log, "looked_at", check->result.looked_at);
-        end_line(log);
+        json_put_string(&log->json, "check", check->label);
+        json_put_string(&log->json, "verdict", verdict_name(verdict));
+        json_put_count(&log->json, "looked_at", check->result.looked_at);
+        json_end(&log->json);
     }
 }
 

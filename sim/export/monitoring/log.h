@@ -3,6 +3,7 @@
 #ifndef SIM_EXPORT_MONITORING_LOG_H
 #define SIM_EXPORT_MONITORING_LOG_H
 
+#include "sim/format/json_write.h"
 #include "sim/run/run.h"
 
 struct log_mark {
@@ -13,7 +14,8 @@ struct log_mark {
 struct run_log {
     struct run *run;
     struct text text;
-    struct log_mark *marks; /* one per line */
+    struct json_writer json; /* writes into `text` */
+    struct log_mark *marks;  /* one per line */
     uint32_t mark_count;
     uint64_t *leads; /* by node: 1 + the term in which it considers itself leader; 0: it does not */
 };

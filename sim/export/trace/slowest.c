@@ -33,22 +33,22 @@ struct where where_of(const struct run *run) {
     return where;
 }
 
-void where_json(const struct where *where, struct text *out) {
-    const char *separator = "";
-    text_add(out, "\"where\": [");
+void where_json(const struct where *where, struct json_writer *json) {
+    json_begin_array_lines(json, "where");
     for (int kind = 0; kind < OPERATION_COUNT; kind++) {
         if (where->counts[kind] == 0) {
             continue;
         }
-        text_add(out, "%s\n    {\"kind\": \"%s\", \"p99_s\": ", separator, operation_name((enum operation_kind)kind));
-        text_add_json_number(out, (double)where->least[kind] / 1e9);
-        text_add(out, ", \"operations\": %u, \"shares\": {", where->counts[kind]);
+        json_begin_object(json, NULL);
+        json_put_string(json, "kind", operation_name((enum operation_kind)kind));
+        json_put_seconds(json, "p99_s", where->least[kind]);
+        json_put_count(json, "operations", where->counts[kind]);
+        json_begin_object(json, "shares");
         for (int part = 0; part < PART_COUNT; part++) {
-            text_add(out, "%s\"%s\": ", part == 0 ? "" : ", ", part_names[part]);
-            text_add_json_number(out, where->shares[kind][part]);
+            json_put_number(json, part_names[part], where->shares[kind][part]);
         }
-        text_add(out, "}}");
-        separator = ",";
+        json_end(json);
+        json_end(json);
     }
-    text_add(out, "%s]", separator[0] == '\0' ? "" : "\n  ");
+    json_end(json);
 }

@@ -3,6 +3,7 @@
 #define SIM_EXPORT_TRACE_SLOWEST_H
 
 #include "sim/export/trace/critical_paths.h"
+#include "sim/format/json_write.h"
 
 struct where {
     uint32_t counts[OPERATION_COUNT];           /* operations at or above the p99 of their kind */
@@ -13,6 +14,6 @@ struct where {
 struct where where_of(const struct run *run);
 /* "where": [{"kind": "read", "p99_s": 0.1, "operations": 12, "shares": {"core": 0.5, ...}}], for the kinds of
  * operations in the run */
-void where_json(const struct where *where, struct text *out);
+void where_json(const struct where *where, struct json_writer *json);
 
 #endif

@@ -2,21 +2,29 @@
  * microseconds of simulated time. */
 #include "sim/base/units.h"
 #include "sim/export/trace/trace_json.h"
+#include "sim/format/json_write.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Nanoseconds as microseconds, exactly. */
-static void add_time(struct text *out, const char *key, sim_time ns) {
-    text_add(out, "\"%s\": %" PRId64 ".%03" PRId64 ", ", key, ns / 1000, ns % 1000);
+static void add_name(struct json_writer *json, const char *what, uint32_t process, uint64_t thread, const char *name) {
+    json_begin_object(json, NULL);
+    json_put_string(json, "ph", "M");
+    json_put_string(json, "name", what);
+    json_put_count(json, "pid", process);
+    json_put_count(json, "tid", thread);
+    json_begin_object(json, "args");
+    json_put_string(json, "name", name);
+    json_end(json);
+    json_end(json);
 }
 
-static void add_name(struct text *out, const char *what, uint32_t process, uint64_t thread, const char *name) {
-    text_add(out, "%s\n  {\"ph\": \"M\", \"name\": \"%s\", \"pid\": %u, \"tid\": %" PRIu64 ", \"args\": {\"name\": ",
-             process == 1 && thread == 0 ? "" : ",", what, process, thread);
-    text_add_json(out, name);
-    text_add(out, "}}");
+/* Nanoseconds as microseconds, exactly. */
+static void add_time(struct json_writer *json, const char *key, sim_time ns) {
+    char number[32];
+    snprintf(number, sizeof number, "%" PRId64 ".%03" PRId64, ns / 1000, ns % 1000);
+    json_put_raw(json, key, number);
 }
 
 /* Spans on a thread have to nest, so each side call has its own threads. */
@@ -34,28 +42,32 @@ static bool is_first_of_thread(const struct spans *spans, uint32_t index) {
     return true;
 }
 
-static void add_operation(const struct run *run, const struct critical_path *path, uint32_t process, struct text *out) {
+static void add_operation(const struct run *run, const struct critical_path *path, uint32_t process,
+                          struct json_writer *json) {
     struct spans spans = spans_of(run, path);
     char name[160], latency[32];
     units_print_duration(latency, sizeof latency, (double)(spans.items[0].until - spans.items[0].from) / 1e9);
     snprintf(name, sizeof name, "%s %u, %s", spans.items[0].name, path->index, latency);
-    add_name(out, "process_name", process, 0, name);
+    add_name(json, "process_name", process, 0, name);
     for (uint32_t i = 0; i < spans.count; i++) {
         const struct span *span = &spans.items[i];
         if (is_first_of_thread(&spans, i)) {
-            add_name(out, "thread_name", process, thread_of(run, span), cluster_name(run->cluster, span->node));
+            add_name(json, "thread_name", process, thread_of(run, span), cluster_name(run->cluster, span->node));
         }
-        text_add(out, ",\n  {\"ph\": \"X\", \"name\": ");
-        text_add_json(out, span->name);
-        text_add(out, ", \"cat\": \"%s\", \"pid\": %u, \"tid\": %" PRIu64 ", ",
-                 span->part == PART_COUNT ? "call" : part_names[span->part], process, thread_of(run, span));
-        add_time(out, "ts", span->from);
-        add_time(out, "dur", span->until - span->from);
-        text_add(out, "\"args\": {");
+        json_begin_object(json, NULL);
+        json_put_string(json, "ph", "X");
+        json_put_string(json, "name", span->name);
+        json_put_string(json, "cat", span->part == PART_COUNT ? "call" : part_names[span->part]);
+        json_put_count(json, "pid", process);
+        json_put_count(json, "tid", thread_of(run, span));
+        add_time(json, "ts", span->from);
+        add_time(json, "dur", span->until - span->from);
+        json_begin_object(json, "args");
         if (span->part == PART_COUNT) {
-            text_add(out, "\"status\": \"%s\"", span_status_names[span->status]);
+            json_put_string(json, "status", span_status_names[span->status]);
         }
-        text_add(out, "}}");
+        json_end(json);
+        json_end(json);
     }
     free(spans.items);
 }
@@ -64,21 +76,25 @@ struct writer {
     const struct run *run;
     struct output_stream *stream;
     struct text text;
-    uint32_t count; /* number of operations so far */
+    struct json_writer json; /* writes into `text` */
+    uint32_t count;          /* number of operations so far */
 };
 
 static void write_path(void *context, const struct critical_path *path) {
     struct writer *writer = context;
-    writer->text.length = 0;
-    add_operation(writer->run, path, ++writer->count, &writer->text);
+    add_operation(writer->run, path, ++writer->count, &writer->json);
     output_add(writer->stream, writer->text.bytes, writer->text.length);
+    writer->text.length = 0;
 }
 
 void trace_events(const struct run *run, const struct choice *choice, struct output_stream *stream) {
-    static const char head[] = "{\"displayTimeUnit\": \"ns\", \"traceEvents\": [", tail[] = "\n]}\n";
-    struct writer writer = {.run = run, .stream = stream};
-    output_add(stream, head, sizeof head - 1);
+    struct writer writer = {.run = run, .stream = stream, .json = {.out = &writer.text}};
+    json_begin_object(&writer.json, NULL);
+    json_put_string(&writer.json, "displayTimeUnit", "ns");
+    json_begin_array_lines(&writer.json, "traceEvents");
     critical_paths_in_order(run, choice->indices, choice->count, choice->with_side_calls, write_path, &writer);
-    output_add(stream, tail, sizeof tail - 1);
+    json_end(&writer.json);
+    json_end(&writer.json);
+    output_add(stream, writer.text.bytes, writer.text.length);
     text_free(&writer.text);
 }

@@ -3,6 +3,7 @@
 #ifndef SIM_SCENARIO_EXPLAIN_CONTROLS_H
 #define SIM_SCENARIO_EXPLAIN_CONTROLS_H
 
+#include "sim/format/json_write.h"
 #include "sim/scenario/scenario.h"
 
 /* Appends to `out` a JSON array with one object per control, most important first. Fields:
@@ -17,6 +18,7 @@
  *   low, high, choices
  *            the allowed values, if they are limited
  *   steps    the slider positions for a numeric control (steps.h) */
-void scenario_controls(const struct scenario *scenario, const struct model_list *models, struct text *out);
+void scenario_controls(const struct scenario *scenario, const struct model_list *models, const char *key,
+                       struct json_writer *json);
 
 #endif

@@ -1,56 +1,41 @@
 /* Machine-readable description of a model, as JSON. */
+#include "sim/format/json_write.h"
 #include "sim/scenario/read/reader.h"
 
 #include <string.h>
 
-/* Adds "key": "value", or "key": null. */
-static void add_text(struct text *out, const char *key, const char *value) {
-    text_add(out, "\"%s\": ", key);
-    if (value == NULL) {
-        text_add(out, "null");
-    } else {
-        text_add_json(out, value);
-    }
-}
-
-static void add_names(struct text *out, const char *key, const char *const *names) {
-    text_add(out, "\"%s\": [", key);
+static void add_names(struct json_writer *json, const char *key, const char *const *names) {
+    json_begin_array(json, key);
     for (size_t i = 0; names != NULL && names[i] != NULL; i++) {
-        text_add(out, "%s", i > 0 ? ", " : "");
-        text_add_json(out, names[i]);
+        json_put_string(json, NULL, names[i]);
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
 /* Adds a list that is given as one string of space-separated words. */
-static void add_words(struct text *out, const char *key, const char *words) {
-    text_add(out, "\"%s\": [", key);
+static void add_words(struct json_writer *json, const char *key, const char *words) {
+    json_begin_array(json, key);
     for (const char *at = words; at != NULL && *at != '\0';) {
         int length = (int)strcspn(at, " ");
-        struct text word = {0};
-        text_add(&word, "%.*s", length, at);
-        text_add(out, "%s", at != words ? ", " : "");
-        text_add_json(out, word.bytes);
-        text_free(&word);
+        json_put_format(json, NULL, "%.*s", length, at);
         at += length;
         at += strspn(at, " ");
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
-static void add_choices(const struct parameter *parameter, struct text *out) {
-    text_add(out, ", \"choices\": [");
+static void add_choices(const struct parameter *parameter, struct json_writer *json) {
+    json_begin_array(json, "choices");
     for (size_t i = 0; parameter->choices[i] != NULL; i++) {
-        text_add(out, "%s{", i > 0 ? ", " : "");
-        add_text(out, "name", parameter->choices[i]);
-        text_add(out, ", ");
-        add_text(out, "meaning", parameter->choice_meanings != NULL ? parameter->choice_meanings[i] : NULL);
-        text_add(out, "}");
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", parameter->choices[i]);
+        json_put_string(json, "meaning", parameter->choice_meanings != NULL ? parameter->choice_meanings[i] : NULL);
+        json_end(json);
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
-static void add_parameter(const struct parameter *parameter, struct text *out) {
+static void add_parameter(const struct parameter *parameter, struct json_writer *json) {
     static const char *const types[] = {
         [PARAM_COUNT] = "count",
         [PARAM_REAL] = "real",
@@ -62,102 +47,87 @@ static void add_parameter(const struct parameter *parameter, struct text *out) {
         [PARAM_DURATION_RANGE] = "duration range",
         [PARAM_DISTRIBUTION] = "distribution",
     };
-    text_add(out, "{");
-    add_text(out, "name", parameter->name);
-    text_add(out, ", ");
-    add_text(out, "type", types[parameter->type]);
-    text_add(out, ", \"default\": %s", parameter->preset);
+    json_begin_object(json, NULL);
+    json_put_string(json, "name", parameter->name);
+    json_put_string(json, "type", types[parameter->type]);
+    json_put_raw(json, "default", parameter->preset);
     if (parameter->low != 0 || parameter->high != 0) { /* durations in seconds */
-        text_add(out, ", \"low\": ");
-        text_add_json_number(out, parameter->low);
+        json_put_number(json, "low", parameter->low);
         if (parameter->high >= parameter->low) {
-            text_add(out, ", \"high\": ");
-            text_add_json_number(out, parameter->high);
+            json_put_number(json, "high", parameter->high);
         }
     }
     if (parameter->type == PARAM_CHOICE) {
-        add_choices(parameter, out);
+        add_choices(parameter, json);
     }
-    text_add(out, ", ");
-    add_text(out, "meaning", parameter->meaning);
-    text_add(out, "}");
+    json_put_string(json, "meaning", parameter->meaning);
+    json_end(json);
 }
 
-static void add_messages(const struct message_type *messages, struct text *out) {
-    text_add(out, " \"messages\": [");
+static void add_messages(const struct message_type *messages, struct json_writer *json) {
+    json_begin_array_lines(json, "messages");
     for (size_t i = 0; messages != NULL && messages[i].name != NULL; i++) {
-        text_add(out, "%s{", i > 0 ? ",\n  " : "");
-        add_text(out, "name", messages[i].name);
-        text_add(out, ", ");
-        add_text(out, "meaning", messages[i].meaning);
-        text_add(out, "}");
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", messages[i].name);
+        json_put_string(json, "meaning", messages[i].meaning);
+        json_end(json);
     }
-    text_add(out, "],\n");
+    json_end(json);
 }
 
-static void add_claims(const struct model *model, struct text *out) {
-    text_add(out, " \"claims\": [");
+static void add_claims(const struct model *model, struct json_writer *json) {
+    json_begin_array_lines(json, "claims");
     for (size_t i = 0; model->claims != NULL && model->claims[i].check != NULL; i++) {
         const struct claim *claim = &model->claims[i];
-        text_add(out, "%s{", i > 0 ? ",\n  " : "");
-        add_text(out, "check", claim->check);
-        text_add(out, ", ");
+        json_begin_object(json, NULL);
+        json_put_string(json, "check", claim->check);
         struct text faults = {0};
         explain_faults(claim->faults != NULL ? claim->faults : "", &faults);
-        add_words(out, "faults", faults.bytes);
+        add_words(json, "faults", faults.bytes);
         text_free(&faults);
-        text_add(out, ", ");
-        add_text(out, "unless", claim->unless);
-        text_add(out, "}");
+        json_put_string(json, "unless", claim->unless);
+        json_end(json);
     }
-    text_add(out, "],\n \"boundaries\": [");
+    json_end(json);
+    json_begin_array_lines(json, "boundaries");
     for (size_t i = 0; model->boundaries != NULL && model->boundaries[i].check != NULL; i++) {
         const struct boundary *boundary = &model->boundaries[i];
-        text_add(out, "%s{", i > 0 ? ",\n  " : "");
-        add_text(out, "check", boundary->check);
-        text_add(out, ", ");
-        add_words(out, "faults", boundary->faults);
-        text_add(out, ", ");
-        add_words(out, "params", boundary->params);
-        text_add(out, ", ");
-        add_text(out, "why", boundary->why);
-        text_add(out, "}");
+        json_begin_object(json, NULL);
+        json_put_string(json, "check", boundary->check);
+        add_words(json, "faults", boundary->faults);
+        add_words(json, "params", boundary->params);
+        json_put_string(json, "why", boundary->why);
+        json_end(json);
     }
-    text_add(out, "],\n");
+    json_end(json);
 }
 
-static void add_uses(const struct model *model, struct text *out) {
-    text_add(out, ", \"uses\": [");
+static void add_uses(const struct model *model, struct json_writer *json) {
+    json_begin_array(json, "uses");
     for (const struct model_use *use = model->uses; use != NULL && use->name != NULL; use++) {
-        text_add(out, "%s{", use != model->uses ? ", " : "");
-        add_text(out, "name", use->name);
-        text_add(out, ", ");
-        add_text(out, "meaning", use->meaning);
-        text_add(out, ", \"is_optional\": %s}", use->is_optional ? "true" : "false");
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", use->name);
+        json_put_string(json, "meaning", use->meaning);
+        json_put_bool(json, "is_optional", use->is_optional);
+        json_end(json);
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
-void scenario_explain_json(const struct model *model, struct text *out) {
-    text_add(out, "{");
-    add_text(out, "name", model->name);
-    text_add(out, ", ");
-    add_text(out, "summary", model->summary);
-    text_add(out, ",\n ");
-    add_text(out, "source", model->source);
-    text_add(out, ",\n \"parameters\": [");
+void scenario_explain_json(const struct model *model, struct json_writer *json) {
+    json_begin_object_lines(json, NULL);
+    json_put_string(json, "name", model->name);
+    json_put_string(json, "summary", model->summary);
+    json_put_string(json, "source", model->source);
+    json_begin_array_lines(json, "parameters");
     for (size_t i = 0; model->parameters != NULL && model->parameters[i].name != NULL; i++) {
-        text_add(out, "%s", i > 0 ? ",\n  " : "");
-        add_parameter(&model->parameters[i], out);
+        add_parameter(&model->parameters[i], json);
     }
-    text_add(out, "],\n");
-    add_messages(model->messages, out);
-    text_add(out, " ");
-    add_names(out, "timers", model->timers);
-    text_add(out, ", ");
-    add_names(out, "records", model->records);
-    text_add(out, ",\n");
-    add_claims(model, out);
+    json_end(json);
+    add_messages(model->messages, json);
+    add_names(json, "timers", model->timers);
+    add_names(json, "records", model->records);
+    add_claims(model, json);
     const char *operations[OPERATION_COUNT + 1] = {NULL};
     size_t count = 0;
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
@@ -165,8 +135,8 @@ void scenario_explain_json(const struct model *model, struct text *out) {
             operations[count++] = operation_name((enum operation_kind)kind);
         }
     }
-    text_add(out, " ");
-    add_names(out, "operations", operations);
-    add_uses(model, out);
-    text_add(out, ", \"has_leader\": %s}\n", model->has_leader ? "true" : "false");
+    add_names(json, "operations", operations);
+    add_uses(model, json);
+    json_put_bool(json, "has_leader", model->has_leader);
+    json_end(json);
 }

@@ -15,29 +15,34 @@
 
 /* ---- Writing ---- */
 
-void baseline_begin(struct text *out, const char *version, const char *commit, uint64_t first, uint64_t last) {
-    text_add(out, "{\"schema\": %d,\n \"version\": ", BASELINE_FORMAT);
-    text_add_json(out, version);
-    text_add(out, ",\n \"commit\": ");
-    text_add_json(out, commit);
-    text_add(out, ",\n \"seeds\": [%" PRIu64 ", %" PRIu64 "],\n \"scenarios\": {", first, last);
+void baseline_begin(struct json_writer *json, const char *version, const char *commit, uint64_t first, uint64_t last) {
+    json_begin_object_lines(json, NULL);
+    json_put_count(json, "schema", BASELINE_FORMAT);
+    json_put_string(json, "version", version);
+    json_put_string(json, "commit", commit);
+    json_begin_array(
+        json,
+        "seeds"); /* numbers however large they are: the format says so, and stored_json_whole reads them exactly */
+    json_put_count(json, NULL, first);
+    json_put_count(json, NULL, last);
+    json_end(json);
+    json_begin_object_lines(json, "scenarios");
 }
 
-void baseline_end(struct text *out) {
-    text_add(out, "\n }}\n");
+void baseline_end(struct json_writer *json) {
+    json_end(json);
+    json_end(json);
 }
 
 struct writer {
-    struct text *out;
+    struct json_writer *json;
     char *metric, *window; /* metric and window of the previous row */
 };
 
 static bool write_trace(void *context, bool is_header, int columns, const struct store_cell *cells) {
-    struct text *out = context;
     (void)columns;
     if (!is_header) {
-        text_add(out, out->bytes[out->length - 1] == '[' ? "" : ", ");
-        text_add_json(out, cells[0].text);
+        json_put_string(context, NULL, cells[0].text);
     }
     return true;
 }
@@ -56,39 +61,48 @@ static bool write_value(void *context, bool is_header, int columns, const struct
     }
     bool is_new_metric = writer->metric == NULL || strcmp(writer->metric, cells[0].text) != 0;
     bool is_new_window = is_new_metric || strcmp(writer->window, cells[1].text) != 0;
-    if (is_new_window) {
-        text_add(writer->out, "%s", writer->metric == NULL ? "" : is_new_metric ? "]}," : "], ");
-        if (is_new_metric) {
-            text_add(writer->out, "\n     ");
-            text_add_json(writer->out, cells[0].text);
-            text_add(writer->out, ": {");
-        }
-        text_add_json(writer->out, cells[1].text);
-        text_add(writer->out, ": [");
-        replace(&writer->metric, cells[0].text);
-        replace(&writer->window, cells[1].text);
-    } else {
-        text_add(writer->out, ", ");
+    if (is_new_window && writer->metric != NULL) {
+        json_end(writer->json);
     }
-    text_add(writer->out, "%s", cells[2].text != NULL ? cells[2].text : "null");
+    if (is_new_metric && writer->metric != NULL) {
+        json_end(writer->json);
+    }
+    if (is_new_metric) {
+        json_begin_object(writer->json, cells[0].text);
+        replace(&writer->metric, cells[0].text);
+    }
+    if (is_new_window) {
+        json_begin_array(writer->json, cells[1].text);
+        replace(&writer->window, cells[1].text);
+    }
+    json_put_raw(writer->json, NULL, cells[2].text);
     return true;
 }
 
-bool baseline_add(struct text *out, struct store *store, bool is_first, struct text *error) {
-    text_add(out, "%s\n  ", is_first ? "" : ",");
-    text_add_json(out, store_provenance(store, "scenario"));
-    text_add(out, ": {\"hash\": ");
-    text_add_json(out, store_provenance(store, "scenario_hash"));
-    text_add(out, ",\n   \"traces\": [");
-    struct writer writer = {.out = out};
+static bool write_traces(struct json_writer *json, const char *key, struct store *store, struct text *error) {
+    json_begin_array(json, key);
     bool is_good =
-        store_query(store, "SELECT trace_hash FROM runs WHERE point=0 ORDER BY seed", write_trace, out, error);
-    text_add(out, "],\n   \"metrics\": {");
+        store_query(store, "SELECT trace_hash FROM runs WHERE point=0 ORDER BY seed", write_trace, json, error);
+    json_end(json);
+    return is_good;
+}
+
+bool baseline_add(struct json_writer *json, struct store *store, struct text *error) {
+    struct writer writer = {.json = json};
+    json_begin_object_lines(json, store_provenance(store, "scenario"));
+    json_put_string(json, "hash", store_provenance(store, "scenario_hash"));
+    bool is_good = write_traces(json, "traces", store, error);
+    json_begin_object_lines(json, "metrics");
     is_good = is_good && store_query(store,
                                      "SELECT metric, \"window\", value FROM metrics WHERE point=0"
                                      " ORDER BY metric, \"window\", seed",
                                      write_value, &writer, error);
-    text_add(out, writer.metric != NULL ? "]}}}" : "}}");
+    if (writer.metric != NULL) {
+        json_end(json);
+        json_end(json);
+    }
+    json_end(json);
+    json_end(json);
     free(writer.metric);
     free(writer.window);
     return is_good;
@@ -253,10 +267,7 @@ static bool take_count(void *context, bool is_header, int columns, const struct 
 
 static bool compare_traces(const cJSON *kept, struct store *store, struct baseline_result *result, struct text *error) {
     struct text traces = {0};
-    text_add(&traces, "[");
-    bool is_good =
-        store_query(store, "SELECT trace_hash FROM runs WHERE point=0 ORDER BY seed", write_trace, &traces, error);
-    text_add(&traces, "]");
+    bool is_good = write_traces(&(struct json_writer){.out = &traces}, NULL, store, error);
     cJSON *now = cJSON_Parse(traces.bytes);
     if (is_good && !cJSON_Compare(now, json_get(kept, "traces"), true)) {
         add_finding(result, BASELINE_DIFFERS, "trace", "all", NAN, NAN);

@@ -7,6 +7,7 @@
 #ifndef SIM_STUDY_BASELINE_BASELINE_H
 #define SIM_STUDY_BASELINE_BASELINE_H
 
+#include "sim/format/json_write.h"
 #include "sim/study/sweep/store.h"
 
 #define BASELINE_BAND 0.1        /* share of the value, for durations, counts and rates */
@@ -54,9 +55,9 @@ void baseline_choose(struct baseline *baseline, const char *const *metrics, uint
 bool baseline_is_noticed(const char *metric); /* whether clients notice it */
 
 /* To write a baseline: begin it, add the results of each scenario (point 0 of its store), then end it. */
-void baseline_begin(struct text *out, const char *version, const char *commit, uint64_t first, uint64_t last);
-bool baseline_add(struct text *out, struct store *store, bool is_first, struct text *error);
-void baseline_end(struct text *out);
+void baseline_begin(struct json_writer *json, const char *version, const char *commit, uint64_t first, uint64_t last);
+bool baseline_add(struct json_writer *json, struct store *store, struct text *error);
+void baseline_end(struct json_writer *json);
 
 /* Compares the results of a scenario, of this version and commit, with the baseline. Free with baseline_free_result. */
 bool baseline_compare(const struct baseline *baseline, struct store *store, double band, struct baseline_result *result,

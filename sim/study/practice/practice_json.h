@@ -2,6 +2,7 @@
 #ifndef SIM_STUDY_PRACTICE_PRACTICE_JSON_H
 #define SIM_STUDY_PRACTICE_PRACTICE_JSON_H
 
+#include "sim/format/json_write.h"
 #include "sim/study/practice/decision.h"
 
 /* A challenge's description, as an object:
@@ -12,7 +13,7 @@
  *   goals            texts
  *   choices          {"name", "start": index, "options": [{"name", "price", "words": "$480"; null: free}]}
  *   solutions, traps {"design": [index of the option, for each choice], "words", "price": "$480", "why"} */
-void practice_describe(const struct scenario *scenario, struct text *out);
+void practice_describe(const struct scenario *scenario, struct json_writer *json);
 
 /* The results of a design's runs, as an object:
  *
@@ -26,6 +27,6 @@ void practice_describe(const struct scenario *scenario, struct text *out);
  *   sets                       the design as settings for --set
  *   decision                   null, or {"seed", "goal", "at_s", "until_s", "event", "waits"} */
 void practice_tell(const struct scenario *scenario, const struct challenge_design *design,
-                   const struct judged_design *judged, const struct decision *decision, struct text *out);
+                   const struct judged_design *judged, const struct decision *decision, struct json_writer *json);
 
 #endif

@@ -11,6 +11,7 @@
 #define SIM_STUDY_REPRODUCTION_REPRODUCTION_H
 
 #include "sim/base/arena.h"
+#include "sim/format/json_write.h"
 #include "sim/statistics/theory.h"
 #include "sim/study/sweep/points.h"
 #include "sim/study/sweep/sweep.h"
@@ -131,6 +132,7 @@ void reproduction_index(const char *head, const char *const *names, const char *
                         struct text *out);
 
 /* The figures as JSON, an object. */
-void reproduction_json(const struct reproduction *reproduction, const struct measured *measured, struct text *out);
+void reproduction_json(const struct reproduction *reproduction, const struct measured *measured,
+                       struct json_writer *json);
 
 #endif

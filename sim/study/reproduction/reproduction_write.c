@@ -290,32 +290,28 @@ bool reproduction_samples_csv(const struct reproduction *reproduction, struct st
     return is_good;
 }
 
-static void add_json_field(struct text *out, const char *key, double value) {
-    text_add(out, ", \"%s\": ", key);
-    text_add_json_number(out, value);
-}
-
-void reproduction_json(const struct reproduction *reproduction, const struct measured *measured, struct text *out) {
-    text_add(out, "{\"name\": ");
-    text_add_json(out, reproduction->name);
-    text_add(out, ", \"title\": ");
-    text_add_json(out, reproduction->title);
-    text_add(out, ", \"finding\": \"%s\", \"figures\": [", finding_word(reproduction_finding(reproduction, measured)));
+void reproduction_json(const struct reproduction *reproduction, const struct measured *measured,
+                       struct json_writer *json) {
+    json_begin_object(json, NULL);
+    json_put_string(json, "name", reproduction->name);
+    json_put_string(json, "title", reproduction->title);
+    json_put_string(json, "finding", finding_word(reproduction_finding(reproduction, measured)));
+    json_begin_array_lines(json, "figures");
     for (uint32_t i = 0; i < reproduction->figure_count; i++) {
         const struct figure *figure = &reproduction->figures[i];
-        text_add(out, "%s\n  {\"name\": ", i == 0 ? "" : ",");
-        text_add_json(out, figure->name);
-        text_add(out, ", \"experiment\": ");
-        text_add_json(out, reproduction->experiments[figure->experiment].name);
-        text_add(out, ", \"point\": %" PRIu64 ", \"closed_form\": %s%s%s", figure->point,
-                 figure->theory != NULL ? "\"" : "", figure->theory != NULL ? figure->theory->name : "null",
-                 figure->theory != NULL ? "\"" : "");
-        add_json_field(out, "given", figure->has_given ? figure->given : NAN);
-        add_json_field(out, "ours", measured[i].ours.value);
-        add_json_field(out, "low", measured[i].ours.low);
-        add_json_field(out, "high", measured[i].ours.high);
-        text_add(out, ", \"runs\": %" PRIu64 ", \"finding\": \"%s\"}", measured[i].runs,
-                 finding_word(measured[i].finding));
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", figure->name);
+        json_put_string(json, "experiment", reproduction->experiments[figure->experiment].name);
+        json_put_count(json, "point", figure->point);
+        json_put_string(json, "closed_form", figure->theory != NULL ? figure->theory->name : NULL);
+        json_put_number(json, "given", figure->has_given ? figure->given : NAN);
+        json_put_number(json, "ours", measured[i].ours.value);
+        json_put_number(json, "low", measured[i].ours.low);
+        json_put_number(json, "high", measured[i].ours.high);
+        json_put_count(json, "runs", measured[i].runs);
+        json_put_string(json, "finding", finding_word(measured[i].finding));
+        json_end(json);
     }
-    text_add(out, "]}");
+    json_end(json);
+    json_end(json);
 }

@@ -3,6 +3,7 @@
 #include "sim/base/maths.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/format/json_write.h"
 
 #include <cjson/cJSON.h>
 #include <inttypes.h>
@@ -278,18 +279,12 @@ bool grid_read(struct grid *grid, const char *json, struct text *error) {
 }
 
 void grid_write(const struct grid *grid, struct text *out) {
-    text_add(out, "{");
+    struct json_writer json = {.out = out, .is_part = true};
+    json_begin_object(&json, NULL);
     for (uint32_t a = 0; a < grid->axis_count; a++) {
-        text_add(out, "%s", a == 0 ? "" : ", ");
-        text_add_json(out, grid->axes[a].path);
-        text_add(out, ": [");
-        for (uint32_t i = 0; i < grid->axes[a].count; i++) {
-            text_add(out, "%s", i == 0 ? "" : ", ");
-            text_add_json(out, grid->axes[a].values[i]);
-        }
-        text_add(out, "]");
+        json_put_strings(&json, grid->axes[a].path, (const char *const *)grid->axes[a].values, grid->axes[a].count);
     }
-    text_add(out, "}");
+    json_end(&json);
 }
 
 void grid_free(struct grid *grid) {

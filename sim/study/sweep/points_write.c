@@ -1,5 +1,6 @@
 /* The results of a sweep as JSON and CSV. */
 #include "sim/base/memory.h"
+#include "sim/format/json_write.h"
 #include "sim/study/sweep/points.h"
 
 #include "sim/run/summary.h"
@@ -29,118 +30,116 @@ void points_replay(struct store *store, const struct grid *grid, uint64_t point,
 
 /* ---- JSON ---- */
 
-static void add_number(struct text *out, const char *key, double value) {
-    text_add(out, ", \"%s\": ", key);
-    text_add_json_number(out, value); /* null for infinite ends of intervals */
-}
-
-static void add_metric(const struct point_metric *metric, struct text *out) {
+static void add_metric(const struct point_metric *metric, struct json_writer *json) {
     static const struct {
         const char *name;
         double share;
     } quantiles[] = {{"p50", 0.5}, {"p90", 0.9}, {"p99", 0.99}};
-    text_add_json(out, metric->window);
-    text_add(out, ": {\"runs\": %zu, \"without\": %" PRIu64, metric->count, metric->without);
-    add_number(out, "mean", metric->mean.value);
-    add_number(out, "low", metric->mean.low);
-    add_number(out, "high", metric->mean.high);
-    add_number(out, "stddev", sqrt(statistics_variance(metric->values, metric->count)));
-    add_number(out, "min", metric->values[0]);
+    json_begin_object(json, metric->window);
+    json_put_count(json, "runs", metric->count);
+    json_put_count(json, "without", metric->without);
+    json_put_number(json, "mean", metric->mean.value);
+    json_put_number(json, "low", metric->mean.low);
+    json_put_number(json, "high", metric->mean.high);
+    json_put_number(json, "stddev", sqrt(statistics_variance(metric->values, metric->count)));
+    json_put_number(json, "min", metric->values[0]);
     for (int q = 0; q < 3; q++) {
         struct estimate quantile =
             statistics_quantile_interval(metric->values, metric->count, quantiles[q].share, POINTS_LEVEL);
-        text_add(out, ", \"%s\": [", quantiles[q].name);
-        text_add_json_number(out, quantile.value);
-        text_add(out, ", ");
-        text_add_json_number(out, quantile.low);
-        text_add(out, ", ");
-        text_add_json_number(out, quantile.high);
-        text_add(out, "]");
+        json_begin_array(json, quantiles[q].name);
+        json_put_number(json, NULL, quantile.value);
+        json_put_number(json, NULL, quantile.low);
+        json_put_number(json, NULL, quantile.high);
+        json_end(json);
     }
-    add_number(out, "max", metric->values[metric->count - 1]);
-    text_add(out, "}");
+    json_put_number(json, "max", metric->values[metric->count - 1]);
+    json_end(json);
 }
 
-static void add_metrics(const struct point_summary *summary, struct text *out) {
-    text_add(out, ",\n     \"metrics\": {");
-    for (uint32_t i = 0; i < summary->metric_count; i++) {
-        const struct point_metric *metric = &summary->metrics[i];
-        bool is_new = i == 0 || strcmp(metric->name, summary->metrics[i - 1].name) != 0;
-        if (is_new) {
-            text_add(out, "%s\n      ", i == 0 ? "" : "},");
-            text_add_json(out, metric->name);
-            text_add(out, ": {");
-        } else {
-            text_add(out, ",\n        ");
+static void add_metrics(const struct point_summary *summary, struct json_writer *json) {
+    json_begin_object_lines(json, "metrics");
+    for (uint32_t i = 0; i < summary->metric_count;) {
+        const char *name = summary->metrics[i].name;
+        json_begin_object_lines(json, name);
+        for (; i < summary->metric_count && strcmp(summary->metrics[i].name, name) == 0; i++) {
+            add_metric(&summary->metrics[i], json);
         }
-        add_metric(metric, out);
+        json_end(json);
     }
-    text_add(out, "%s}", summary->metric_count > 0 ? "}" : "");
+    json_end(json);
 }
 
-static void add_checks(const struct point_summary *summary, struct text *out) {
-    text_add(out, ",\n     \"checks\": [");
+static void add_checks(const struct point_summary *summary, struct json_writer *json) {
+    json_begin_array_lines(json, "checks");
     for (uint32_t i = 0; i < summary->check_count; i++) {
         const struct point_check *check = &summary->checks[i];
-        text_add(out, "%s\n      {\"kind\": \"%s\", \"name\": ", i == 0 ? "" : ",", check->kind);
-        text_add_json(out, check->name);
-        text_add(out, ", \"held\": %" PRIu64 ", \"judged\": %" PRIu64, check->held, check->judged);
-        add_number(out, "share", check->share.value);
-        add_number(out, "low", check->share.low);
-        add_number(out, "high", check->share.high);
-        text_add(out, "}");
+        json_begin_object(json, NULL);
+        json_put_string(json, "kind", check->kind);
+        json_put_string(json, "name", check->name);
+        json_put_count(json, "held", check->held);
+        json_put_count(json, "judged", check->judged);
+        json_put_number(json, "share", check->share.value);
+        json_put_number(json, "low", check->share.low);
+        json_put_number(json, "high", check->share.high);
+        json_end(json);
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
 static void add_point(struct store *store, const struct grid *grid, const struct point_summary *summary,
-                      struct text *out) {
-    text_add(out, "{\"point\": %" PRIu64 ", \"parameters\": {", summary->point);
+                      struct json_writer *json) {
+    json_begin_object(json, NULL);
+    json_put_count(json, "point", summary->point);
+    json_begin_object(json, "parameters");
     for (uint32_t a = 0; a < grid->axis_count; a++) {
-        text_add(out, "%s", a == 0 ? "" : ", ");
-        text_add_json(out, grid->axes[a].path);
-        text_add(out, ": ");
-        text_add_json(out, grid_value(grid, summary->point, a));
+        json_put_string(json, grid->axes[a].path, grid_value(grid, summary->point, a));
     }
-    text_add(out,
-             "},\n     \"runs\": %" PRIu64 ", \"holds\": %" PRIu64 ", \"violated\": %" PRIu64
-             ", \"inconclusive\": %" PRIu64 ", \"crashed\": %" PRIu64,
-             summary->runs, summary->holds, summary->violated, summary->inconclusive, summary->crashed);
-    add_metrics(summary, out);
-    add_checks(summary, out);
-    text_add(out, ",\n     \"failing\": [");
+    json_end(json);
+    json_put_count(json, "runs", summary->runs);
+    json_put_count(json, "holds", summary->holds);
+    json_put_count(json, "violated", summary->violated);
+    json_put_count(json, "inconclusive", summary->inconclusive);
+    json_put_count(json, "crashed", summary->crashed);
+    add_metrics(summary, json);
+    add_checks(summary, json);
+    json_begin_array_lines(json, "failing");
     for (uint32_t i = 0; i < summary->failing_count; i++) {
         struct text replay = {0};
         points_replay(store, grid, summary->point, summary->failing[i], &replay);
-        text_add(out, "%s{\"seed\": %" PRIu64 ", \"replay\": ", i == 0 ? "" : ", ", summary->failing[i]);
-        text_add_json(out, replay.bytes);
-        text_add(out, "}");
+        json_begin_object(json, NULL);
+        json_put_seed(json, "seed", summary->failing[i]);
+        json_put_string(json, "replay", replay.bytes);
+        json_end(json);
         text_free(&replay);
     }
-    text_add(out, "]}");
+    json_end(json);
+    json_end(json);
 }
 
 void points_json(struct store *store, const struct grid *grid, const struct point_summary *summaries, uint64_t count,
                  struct text *out) {
     static const char *const keys[] = {"scenario", "scenario_hash", "version", "commit"};
-    text_add(out, "{\"schema\": 1");
+    struct json_writer json = {.out = out};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
     for (int i = 0; i < 4; i++) {
-        text_add(out, ", \"%s\": ", keys[i]);
-        text_add_json(out, store_provenance(store, keys[i]));
+        json_put_string(&json, keys[i], store_provenance(store, keys[i]));
     }
     struct requested_seeds_gaps gaps;
     struct text ignored = {0};
     if (requested_seeds_find_gaps(store, &gaps, &ignored) && gaps.asked > 0) {
-        text_add(out, ", \"asked\": %" PRIu64 ", \"missing\": %" PRIu64, gaps.asked, gaps.missing);
+        json_put_count(&json, "asked", gaps.asked);
+        json_put_count(&json, "missing", gaps.missing);
     }
     text_free(&gaps.words);
     text_free(&ignored);
-    text_add(out, ", \"level\": %g,\n \"points\": [", POINTS_LEVEL);
+    json_put_number(&json, "level", POINTS_LEVEL);
+    json_begin_array_lines(&json, "points");
     for (uint64_t i = 0; i < count; i++) {
-        text_add(out, "%s\n    ", i == 0 ? "" : ",");
-        add_point(store, grid, &summaries[i], out);
+        add_point(store, grid, &summaries[i], &json);
     }
-    text_add(out, "]}\n");
+    json_end(&json);
+    json_end(&json);
 }
 
 /* ---- CSV ---- */
