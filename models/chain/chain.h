@@ -1,8 +1,8 @@
 /* The state of a node of a replicated chain, and the functions that the files of this folder share.
  *
  * Chain replication as in van Renesse and Schneider, "Chain Replication for Supporting High Throughput and
- * Availability" (OSDI 2004; "CR 3" is a section of it), and CRAQ as in Terrace and Freedman, "Object Storage on
- * CRAQ" (USENIX ATC 2009). README.md has the details. */
+ * Availability" (OSDI 2004; "CR 3" is a section of it), and CRAQ as in Terrace and Freedman, "Object Storage on CRAQ"
+ * (USENIX ATC 2009). docs/reference/models/chain.md has the details. */
 #ifndef MODELS_CHAIN_CHAIN_H
 #define MODELS_CHAIN_CHAIN_H
 

@@ -1,9 +1,9 @@
 /* The state of a node that runs Egalitarian Paxos, and the functions that the files of this folder share.
  *
- * Moraru, Andersen and Kaminsky, "There Is More Consensus in Egalitarian Parliaments" (SOSP 2013; "Moraru 2013"),
- * with two ballots for each instance as in Sutra, "On the correctness of Egalitarian Paxos" (2020), and the recovery
- * of Ryabinin, Gotsman and Sutra, "Making Democracy Work: Fixing and Simplifying Egalitarian Paxos" (OPODIS 2025;
- * "Ryabinin 2025"). README.md has the details. */
+ * Moraru, Andersen and Kaminsky, "There Is More Consensus in Egalitarian Parliaments" (SOSP 2013; "Moraru 2013"), with
+ * two ballots for each instance as in Sutra, "On the correctness of Egalitarian Paxos" (2020), and the recovery of
+ * Ryabinin, Gotsman and Sutra, "Making Democracy Work: Fixing and Simplifying Egalitarian Paxos" (OPODIS 2025;
+ * "Ryabinin 2025"). docs/reference/models/epaxos.md has the details. */
 #ifndef MODELS_EPAXOS_EPAXOS_H
 #define MODELS_EPAXOS_EPAXOS_H
 

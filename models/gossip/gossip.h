@@ -1,7 +1,7 @@
 /* Declarations shared by the files of the gossip model.
  *
  * It follows Demers and others, "Epidemic Algorithms for Replicated Database Maintenance" (PODC 1987; "Demers 1.4" is a
- * section of it). README.md has the details. */
+ * section of it). docs/reference/models/gossip.md has the details. */
 #ifndef MODELS_GOSSIP_GOSSIP_H
 #define MODELS_GOSSIP_GOSSIP_H
 

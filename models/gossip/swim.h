@@ -1,7 +1,7 @@
 /* SWIM: which nodes are members of a group, and which of them are alive.
  *
  * Das, Gupta and Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol" (DSN
- * 2002; "SWIM 4.2" is a section of it). README.md has the details. */
+ * 2002; "SWIM 4.2" is a section of it). docs/reference/models/swim.md has the details. */
 #ifndef MODELS_GOSSIP_SWIM_H
 #define MODELS_GOSSIP_SWIM_H
 

@@ -1,7 +1,8 @@
 /* The state of a node of a single-leader store, its messages, and the functions that the files of this folder share.
  *
  * One node, the leader, accepts all writes, appends them to a log and ships the log to the followers. When the leader
- * fails, a failure detector promotes a follower. README.md says what is modelled and what is not. */
+ * fails, a failure detector promotes a follower. docs/reference/models/leader.md says what is modelled and what is not.
+ */
 #ifndef MODELS_LEADER_LEADER_H
 #define MODELS_LEADER_LEADER_H
 

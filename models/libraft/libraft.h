@@ -1,7 +1,7 @@
 /* A node that runs libraft, and the functions that the files of this folder share.
  *
  * The library keeps its state in `raft`, and uses disk, network, clock and random numbers through `io`. All of its
- * memory belongs to the node, so a crash erases it. README.md has the details. */
+ * memory belongs to the node, so a crash erases it. docs/reference/models/libraft.md has the details. */
 #ifndef MODELS_LIBRAFT_LIBRAFT_H
 #define MODELS_LIBRAFT_LIBRAFT_H
 

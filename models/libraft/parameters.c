@@ -89,7 +89,7 @@ const struct parameter lr_parameters[] = {
     }
 
 /* Convergence is not claimed: replicas do converge, but slowly if a former leader has to drop many entries
- * (README). */
+ * (docs/reference/models/libraft.md). */
 const struct claim lr_claims[] = {
     CLAIM("election-safety"),
     CLAIM("leader-append-only"),

@@ -1,5 +1,5 @@
-/* A lock library inside an application: the declarations that its files share. README.md says what is modelled and what
- * is not.
+/* A lock library inside an application: the declarations that its files share. docs/reference/models/lock.md says what
+ * is modelled and what is not.
  *
  * Each client operation is a task: it waits for the lock on its key, works on the resource, and releases the lock. Only
  * the systems that the library calls know which task holds a lock. */

@@ -1,5 +1,5 @@
 /* A partitioned, replicated log like Kafka. Some nodes are brokers; the others are applications that contain the client
- * library. README.md says what is modelled, and in which file. */
+ * library. docs/reference/models/log.md says what is modelled. */
 #ifndef MODELS_LOG_LOG_H
 #define MODELS_LOG_LOG_H
 

@@ -1,5 +1,5 @@
 /* A store that keeps its keys in memory, as Redis Cluster does: the state of a node, its messages, and the functions
- * that the files of this folder share. README.md says what is modelled and what is not.
+ * that the files of this folder share. docs/reference/models/memory.md says what is modelled and what is not.
  *
  * Shard h consists of the keys that node_place assigns to node number h, the shard's home. The following nodes hold its
  * replicas. One of these nodes is the shard's primary: at first node h, until another one takes over. */

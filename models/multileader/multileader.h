@@ -1,8 +1,8 @@
 /* The state of a region's leader, its messages, and the functions that the files of this folder share.
  *
  * Every node leads its region: it accepts writes on its own, acknowledges them when they are on its own disk, and
- * replicates them afterwards. Values that were written at the same time in two regions conflict; README.md says what
- * happens then. */
+ * replicates them afterwards. Values that were written at the same time in two regions conflict;
+ * docs/reference/models/multileader.md says what happens then. */
 #ifndef MODELS_MULTILEADER_MULTILEADER_H
 #define MODELS_MULTILEADER_MULTILEADER_H
 

@@ -2,7 +2,7 @@
  *
  * Multi-Paxos as in van Renesse and Altinbuken, "Paxos Made Moderately Complex" (ACM Computing Surveys 47(3), 2015):
  * each node is a replica, an acceptor and, at times, a leader. Quorums as in Howard, Malkhi and Spiegelman, "Flexible
- * Paxos" (OPODIS 2016). README.md has the details. */
+ * Paxos" (OPODIS 2016). docs/reference/models/paxos.md has the details. */
 #ifndef MODELS_PAXOS_PAXOS_H
 #define MODELS_PAXOS_PAXOS_H
 

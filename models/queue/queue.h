@@ -1,7 +1,7 @@
 /* The state of a node of a message broker, and the functions that the files of this folder share.
  *
  * A node keeps a log of all changes to its queues, and applies it. With mirrors, the nodes agree on one log, by Raft;
- * without, each node has its own log, for its own queues. README.md has the details. */
+ * without, each node has its own log, for its own queues. docs/reference/models/queue.md has the details. */
 #ifndef MODELS_QUEUE_QUEUE_H
 #define MODELS_QUEUE_QUEUE_H
 

@@ -1,9 +1,10 @@
 /* The state of a node of a leaderless store, its messages, and the functions that the files of this folder share.
  *
- * Sources: DeCandia and others, Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007 ("Dynamo 4.6" is a
- * section of it); Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, JACM 1995 ("ABD");
- * Bailis and others, Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012 ("PBS"); Preguica
- * and others, Dotted Version Vectors, 2012; the documentation of Apache Cassandra. README.md has the details. */
+ * Sources: DeCandia and others, Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007 ("Dynamo 4.6" is a section
+ * of it); Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, JACM 1995 ("ABD"); Bailis and
+ * others, Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012 ("PBS"); Preguica and others,
+ * Dotted Version Vectors, 2012; the documentation of Apache Cassandra. docs/reference/models/quorum.md has the details.
+ */
 #ifndef MODELS_QUORUM_QUORUM_H
 #define MODELS_QUORUM_QUORUM_H
 

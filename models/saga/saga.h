@@ -1,4 +1,5 @@
-/* Orders that take a step at each of several systems. README.md says what is modelled and what is not.
+/* Orders that take a step at each of several systems. docs/reference/models/saga.md says what is modelled and what is
+ * not.
  *
  * A step (step.c) is done, compensated, prepared or committed at one system until its outcome is known. The protocol
  * decides what follows: run.c has the protocols with a coordinator, events.c the one without. */

@@ -1,4 +1,5 @@
-/* Data that is split over several systems, and what the parts of their router share. README.md explains how it works.
+/* Data that is split over several systems, and what the parts of their router share. docs/reference/models/shards.md
+ * explains how it works.
  *
  * Keys belong to slots, and a scheme assigns each slot to a shard: a system of its own. Beside the keys of a slot,
  * its shard keeps the slot's fence, which says whether the slot may be used there. Every operation checks it, in one

@@ -23,7 +23,7 @@ static const char *const read_meanings[] = {
 static const char *const bug_choices[] = {"none",        "own-log", "early-commit", "gaps", "no-client-table",
                                           "no-recovery", NULL};
 static const char *const bug_meanings[] = {
-    "the protocol as published, with the fixes listed in README.md",
+    "the protocol as published, with the fixes listed in the manual",
     "a new primary continues with its own log, not with the best that it received",
     "the primary executes an operation before any backup has it",
     "a backup acknowledges an operation although it lacks earlier ones",

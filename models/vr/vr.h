@@ -1,7 +1,7 @@
 /* The state of a replica that runs Viewstamped Replication, and the functions that the files of this folder share.
  *
  * Sections are those of B. Liskov and J. Cowling, "Viewstamped Replication Revisited" (MIT-CSAIL-TR-2012-021).
- * README.md has the details. */
+ * docs/reference/models/vr.md has the details. */
 #ifndef MODELS_VR_VR_H
 #define MODELS_VR_VR_H
 

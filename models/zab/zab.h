@@ -1,8 +1,8 @@
 /* The state of a server that runs Zab, and the functions that the files of this folder share.
  *
- * ZooKeeper's atomic broadcast as in Junqueira, Reed and Serafini, "Zab: High-performance broadcast for
- * primary-backup systems" (DSN 2011), with the phases as ZooKeeper has them (Medeiros, "ZooKeeper's atomic broadcast
- * protocol: theory and practice", 2012). README.md has the details. */
+ * ZooKeeper's atomic broadcast as in Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup
+ * systems" (DSN 2011), with the phases as ZooKeeper has them (Medeiros, "ZooKeeper's atomic broadcast protocol: theory
+ * and practice", 2012). docs/reference/models/zab.md has the details. */
 #ifndef MODELS_ZAB_ZAB_H
 #define MODELS_ZAB_ZAB_H
 

@@ -338,7 +338,7 @@ const struct command command_check = {
             "Porcupine's kv files, dumps of sessions (lines such as\n"
             "`r(KEY,VALUE,SESSION,TXN)`, dbcop's JSON), and the ops.csv of spacelike run\n"
             "--out. Files may be compressed with gzip. For formats, models and levels, see\n"
-            "sim/check/recorded/README.md.\n"
+            "docs/how-to/check-a-history.md.\n"
             "\n"
             "  --model NAME         register, cas-register, multi-register, kv, mutex:\n"
             "                       linearizability\n"

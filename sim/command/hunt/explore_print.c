@@ -43,8 +43,8 @@ void explore_print_title(const struct scenario *scenario) {
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         const struct model *model = scenario->systems[i].model;
         if (model->digest == NULL) {
-            printf("The model %s has no `digest` (see models/README.md), so equivalent states are explored again, and "
-                   "little will be covered.\n",
+            printf("The model %s has no `digest` (see docs/reference/model-interface.md), so equivalent states are "
+                   "explored again, and little will be covered.\n",
                    model->name);
             lacks_digest = true;
         }

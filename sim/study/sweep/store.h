@@ -1,7 +1,7 @@
 /* The results of a sweep in SQLite. Every finished run is committed as a whole: whenever the program crashes, the file
  * holds complete runs only, and the sweep can continue from them.
  *
- * Users can query the tables with SQL; sim/study/README.md describes them. */
+ * Users can query the tables with SQL; docs/reference/files.md describes them. */
 #ifndef SIM_STUDY_SWEEP_STORE_H
 #define SIM_STUDY_SWEEP_STORE_H
 
