@@ -413,6 +413,7 @@ endforeach
 # Scripts that run the program.
 foreach name : [
   'readme',
+  'docs/reference',
   'check/recorded/recorded_evidence',
   'check/recorded/recorded_histories',
   'check/recorded/recorded_levels',
