@@ -498,7 +498,10 @@ test('command-teach-course-all', find_program('command/teach/course'), args: [sp
 # Every design that solves a challenge must be explained by the challenge's solutions.
 test('scenarios-all-designs', spacelike, args: ['test', meson.project_source_root() / 'scenarios/practice', '--all-designs'],
   protocol: 'tap', suite: 'full', timeout: 3600)
-test('readme_commands', find_program('readme_commands'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 1800)
+# The examples of the manual: a few pages that take seconds, and all of them.
+test('docs-examples', find_program('docs/examples'), args: [spacelike, 'docs/tutorials/first-scenario.md', 'docs/how-to/check-a-history.md',
+  'docs/how-to/learn-manifests.md'], protocol: 'tap', suite: 'quick', timeout: 300)
+test('docs-examples-all', find_program('docs/examples'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 1200)
 test('container', find_program('container'), protocol: 'tap', suite: 'full', timeout: 3600)
 
 # Tests the installed program without its sources. The full suite builds a copy of the sources, and deletes it
@@ -593,7 +596,7 @@ test('fuzz-measured', fuzz_measured, args: measurements, protocol: 'tap', suite:
 test('fuzz-measured-long', fuzz_measured, args: measurements, protocol: 'tap', suite: 'full', timeout: 1200,
   env: {'FUZZ_ROUNDS': '20000'})
 fuzz_manifests = executable('fuzz_manifests', ['fuzz/fuzz_manifests.c', 'fuzz/mutate.c'], dependencies: [simulator, models])
-manifests = files('data/manifests/compose.yaml', 'data/manifests/kubectl.json', 'data/manifests/shop.yaml')
+manifests = files('../docs/samples/compose.yaml', 'data/manifests/kubectl.json', '../docs/samples/shop.yaml')
 test('fuzz-manifests', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'quick', timeout: 120)
 test('fuzz-manifests-long', fuzz_manifests, args: manifests, protocol: 'tap', suite: 'full', timeout: 1200,
   env: {'FUZZ_ROUNDS': '30000'})

@@ -155,6 +155,8 @@ meson.add_install_script('sh', '-c', '[ ! -f "$1" ] || install -D -m 644 "$1" "$
 
 # An installed program finds these next to itself, and needs no sources. Runs kept by a reproduction are not installed.
 install_subdir('../../scenarios', install_dir: get_option('datadir') / 'spacelike')
+install_subdir('../../docs', install_dir: get_option('datadir') / 'spacelike')
+install_symlink('manual', pointing_to: '../../spacelike/docs', install_dir: get_option('datadir') / 'doc/spacelike')
 install_subdir('../../results', install_dir: get_option('datadir') / 'spacelike',
   exclude_directories: run_command('sh', '-c', 'cd "$1" && ls -d */ | sed "s|$|runs|"', 'ls', meson.project_source_root() / 'results',
     check: true).stdout().split())

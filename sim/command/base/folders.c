@@ -58,15 +58,27 @@ bool is_installed(void) {
     return strcmp(scenario_folder(), SPACELIKE_SCENARIOS) != 0;
 }
 
+/* The samples that the manual's examples read. */
+static const char *sample_folder(void) {
+    static char path[PATH_MAX];
+    return path[0] != '\0' ? path
+                           : find_folder(SPACELIKE_DATA "/docs/samples", SPACELIKE_SCENARIOS "/../docs/samples", path);
+}
+
+/* The rest of the path after the folder, such as "" or "/raft"; NULL if the path is not in that folder. */
+static const char *rest_after(const char *folder, const char *path) {
+    size_t length = strlen(folder);
+    return strncmp(path, folder, length) == 0 && (path[length] == '/' || path[length] == '\0') ? path + length : NULL;
+}
+
 char *shipped_path(char *operand) {
-    static const char before[] = "scenarios";
-    const size_t length = sizeof before - 1;
-    bool is_below = strncmp(operand, before, length) == 0 && (operand[length] == '/' || operand[length] == '\0');
-    if (!is_below || access(operand, F_OK) == 0) {
+    const char *scenario = rest_after("scenarios", operand), *sample = rest_after("docs/samples", operand);
+    if ((scenario == NULL && sample == NULL) || access(operand, F_OK) == 0) {
         return operand;
     }
     struct text path = {0}; /* freed at the end of the command */
-    text_add(&path, "%s%s", scenario_folder(), operand + length);
+    text_add(&path, "%s%s", scenario != NULL ? scenario_folder() : sample_folder(),
+             scenario != NULL ? scenario : sample);
     if (access(path.bytes, F_OK) == 0) {
         return path.bytes;
     }
@@ -74,13 +86,14 @@ char *shipped_path(char *operand) {
     return operand;
 }
 
+static bool is_in(const char *folder, const char *path) {
+    char real_path[PATH_MAX], real_folder[PATH_MAX];
+    return realpath(path, real_path) != NULL && realpath(folder, real_folder) != NULL &&
+           rest_after(real_folder, real_path) != NULL;
+}
+
 bool is_shipped(const char *path) {
-    char real[PATH_MAX], folder[PATH_MAX];
-    if (realpath(path, real) == NULL || realpath(scenario_folder(), folder) == NULL) {
-        return false;
-    }
-    size_t length = strlen(folder);
-    return strncmp(real, folder, length) == 0 && real[length] == '/';
+    return is_in(scenario_folder(), path) || is_in(sample_folder(), path);
 }
 
 /* ---- The program as it was called ---- */
