@@ -230,7 +230,6 @@ foreach name, dependencies : {
   'models/test_raft_operators': [stepped],
   'models/test_raft_random_faults': [stepped],
   'models/test_raft_changes': [stepped],
-  'statistics/test_draw_gsl': [draw_gsl, fit],
   'runs/test_crash': [lab, simulator],
   'runs/test_run': [toy],
   'runs/test_model_story': [toy],

@@ -267,28 +267,3 @@ struct batch_means statistics_batch_means(const double *values, size_t count, si
     free(means);
     return result;
 }
-
-size_t statistics_warmup_mser5(const double *values, size_t count) {
-    enum { STEP = 5 };
-    size_t batches = count / STEP;
-    if (batches < 2) {
-        return count;
-    }
-    /* Works backwards from the end, so that the mean and squares of the remainder grow by one batch at a time (Welford
-     * 1962). */
-    double mean = 0, squares = 0, least = INFINITY;
-    size_t best = 0;
-    for (size_t kept = 1; kept <= batches; kept++) {
-        size_t batch = batches - kept;
-        double value = statistics_mean(values + batch * STEP, STEP), delta = value - mean;
-        mean += delta / (double)kept;
-        squares += delta * (value - mean);
-        double error = squares / ((double)kept * (double)kept);
-        /* The last few batches may vary little by pure chance, so White excludes them from the search. */
-        if (kept >= STEP && error <= least) {
-            least = error;
-            best = batch;
-        }
-    }
-    return best > batches / 2 ? count : best * STEP;
-}

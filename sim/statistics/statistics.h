@@ -79,9 +79,4 @@ struct batch_means {
 };
 struct batch_means statistics_batch_means(const double *values, size_t count, size_t batches, double level);
 
-/* How many values to drop from the front of a series to remove its warm-up: MSER-5 (White 1997; White, Cobb and Spratt
- * 2000), the cut that minimises the standard error of the mean of what remains, in steps of 5. Returns `count` if the
- * minimum lies in the second half, because the series is then too short to tell. */
-size_t statistics_warmup_mser5(const double *values, size_t count);
-
 #endif

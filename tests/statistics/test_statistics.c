@@ -325,51 +325,6 @@ START_TEST(independent_batches_are_seldom_suspected) {
 }
 END_TEST
 
-/* ---- Warm-up ---- */
-
-enum { SERIES = 2000 };
-
-static size_t cut_of(double bias, double decay, uint64_t replication, double *series) {
-    struct draw draw = stream(700, replication);
-    for (int i = 0; i < SERIES; i++) {
-        series[i] = draw_normal(&draw) + bias * exp(-i / decay);
-    }
-    return statistics_warmup_mser5(series, SERIES);
-}
-
-START_TEST(mser_cuts_a_warm_up_and_its_bias) {
-    double before = 0, after = 0;
-    for (uint64_t r = 0; r < 100; r++) {
-        double series[SERIES];
-        size_t cut = cut_of(10, 50, r, series);
-        ck_assert_uint_ge(cut, 50);
-        ck_assert_uint_le(cut, SERIES / 2);
-        before += statistics_mean(series, SERIES) / 100;
-        after += statistics_mean(series + cut, SERIES - cut) / 100;
-    }
-    ck_assert_double_gt(before, 0.2);
-    ck_assert_double_lt(fabs(after), 0.02);
-}
-END_TEST
-
-START_TEST(mser_keeps_most_of_a_series_without_warm_up) {
-    double dropped = 0;
-    for (uint64_t r = 0; r < 100; r++) {
-        double series[SERIES];
-        size_t cut = cut_of(0, 50, r, series);
-        dropped += (double)(cut == SERIES ? SERIES / 2 : cut) / 100;
-    }
-    ck_assert_double_lt(dropped, 0.15 * SERIES);
-}
-END_TEST
-
-START_TEST(mser_says_when_a_series_never_settles) {
-    double series[SERIES];
-    ck_assert_uint_eq(cut_of(1000, 2000, 0, series), SERIES);
-    ck_assert_uint_eq(statistics_warmup_mser5(series, 9), 9);
-}
-END_TEST
-
 static Suite *make_suite(void) {
     Suite *suite = suite_create("statistics");
     TCase *tests = tcase_create("statistics");
@@ -389,9 +344,6 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, the_bootstrap_of_equal_values_is_a_point);
     tcase_add_test(tests, short_batches_of_a_queue_cover_too_little_and_long_ones_approach_the_level);
     tcase_add_test(tests, independent_batches_are_seldom_suspected);
-    tcase_add_test(tests, mser_cuts_a_warm_up_and_its_bias);
-    tcase_add_test(tests, mser_keeps_most_of_a_series_without_warm_up);
-    tcase_add_test(tests, mser_says_when_a_series_never_settles);
     suite_add_tcase(suite, tests);
     return suite;
 }

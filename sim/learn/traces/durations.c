@@ -13,14 +13,6 @@ void durations_sort(struct durations *durations) {
     sort_integers(durations->items, durations->count);
 }
 
-double durations_mean(const struct durations *durations) {
-    double sum = 0;
-    for (uint32_t i = 0; i < durations->count; i++) {
-        sum += (double)durations->items[i];
-    }
-    return durations->count > 0 ? sum / durations->count : 0;
-}
-
 sim_time durations_quantile(const struct durations *durations, double share) {
     return durations->count > 0 ? fit_quantile(durations->items, durations->count, share) : 0;
 }

@@ -11,7 +11,6 @@ struct durations {
 
 void durations_add(struct durations *durations, sim_time value);
 void durations_sort(struct durations *durations);
-double durations_mean(const struct durations *durations); /* 0 if there are none */
 
 /* These need sorted durations. */
 sim_time durations_quantile(const struct durations *durations, double share); /* 0 if there are none */

@@ -3,15 +3,12 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/format/file.h"
 #include "sim/format/json_pull.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define MOST_BYTES ((size_t)1 << (sizeof(size_t) > 4 ? 32 : 30))
 
 #define LONGEST_SPAN (INT64_C(10) * 24 * 3600 * SIM_SECOND) /* a longer span must have a wrong timestamp */
 
@@ -528,19 +525,6 @@ bool spans_read_text(struct seen_spans *spans, const char *name, const char *tex
         return false;
     }
     return true;
-}
-
-bool spans_read_file(struct seen_spans *spans, const char *path, struct text *error) {
-    const char *problem = NULL;
-    size_t length = 0;
-    char *text = file_read(path, MOST_BYTES, &length, &problem);
-    if (text == NULL) {
-        text_add(error, "%s: cannot read it: %s\n", path, problem);
-        return false;
-    }
-    bool is_good = spans_read_text(spans, path, text, length, error);
-    free(text);
-    return is_good;
 }
 
 void spans_skip(struct seen_spans *spans, sim_time part) {

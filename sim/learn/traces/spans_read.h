@@ -53,9 +53,7 @@ struct seen_spans {
     struct words words;
 };
 
-/* Adds the spans of a file. False with a message in `error`. */
-bool spans_read_file(struct seen_spans *spans, const char *path, struct text *error);
-/* Like spans_read_file, but reads from `text`. `name` is used in messages. */
+/* Adds the spans of a file's text. False with a message in `error`, which calls the file `name`. */
 bool spans_read_text(struct seen_spans *spans, const char *name, const char *text, size_t length, struct text *error);
 /* Removes the traces that begin within the first `part` of the traced time. */
 void spans_skip(struct seen_spans *spans, sim_time part);
