@@ -4,6 +4,7 @@
 #define SIM_BASE_MEMORY_H
 
 #include <stddef.h>
+#include <stdint.h>
 
 /* Returns zeroed memory, which the caller releases with free(). Never NULL, even for 0 elements. */
 void *memory_new(size_t count, size_t size);
@@ -15,8 +16,13 @@ void *memory_resize(void *old, size_t count, size_t size);
  * of two from 8 on. */
 void *memory_grow(void *array, size_t count, size_t size);
 
+/* Makes room for element `count` of an array with `*capacity` elements, by doubling it. Returns the array. */
+void *memory_reserve(void *array, uint32_t count, uint32_t *capacity, size_t size);
+
 /* These functions return a copy of a text, or of its first `length` bytes. */
 char *memory_text(const char *text);
 char *memory_part(const char *text, size_t length);
+
+char *memory_format(const char *format, ...) __attribute__((format(printf, 1, 2))); /* a new text */
 
 #endif

@@ -1,6 +1,6 @@
 #include "sim/measure/admitted_requests.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -35,7 +35,7 @@ static int compare_admissions(const void *a, const void *b) {
  * start. */
 static void see_admissions(struct admitted_requests *seen, const struct limit_config *limit,
                            const struct admission *admitted, uint32_t count) {
-    struct admission *ended = checked_alloc(count, sizeof *ended);
+    struct admission *ended = memory_new(count, sizeof *ended);
     memcpy(ended, admitted, count * sizeof *ended);
     qsort(ended, count, sizeof *ended, compare_admissions);
     for (uint32_t i = 0, before = 0; i < count; i++) {
@@ -55,7 +55,7 @@ static void see_admissions(struct admitted_requests *seen, const struct limit_co
  * window. */
 static void see_user(struct admitted_requests *seen, const struct limit_config *limit,
                      const struct operation *operations, const struct turn *turns, uint32_t count) {
-    struct admission *admitted = checked_alloc(count, sizeof *admitted);
+    struct admission *admitted = memory_new(count, sizeof *admitted);
     uint32_t within = 0, oldest = 0, admitted_count = 0;
     for (uint32_t i = 0; i < count; i++) {
         const struct operation *operation = &operations[turns[i].operation];
@@ -80,7 +80,7 @@ static void see_user(struct admitted_requests *seen, const struct limit_config *
 
 struct admitted_requests admitted_requests_count(const struct limit_config *limit, const struct filter *filter) {
     const struct history *history = filter->evidence->history;
-    struct turn *turns = checked_alloc(history->count, sizeof *turns);
+    struct turn *turns = memory_new(history->count, sizeof *turns);
     struct admitted_requests seen = {0};
     uint32_t count = 0;
     for (uint32_t i = 0; i < history->count; i++) {

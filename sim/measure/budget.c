@@ -1,6 +1,6 @@
 #include "sim/measure/budget.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
@@ -45,7 +45,7 @@ static int by_time(const void *a, const void *b) {
 static struct answers answers_of(const struct evidence *evidence, uint32_t workload) {
     const struct objective_config *objective = &evidence->config->workloads[workload].objective;
     const struct history *history = evidence->history;
-    struct answers answers = {.items = checked_alloc((size_t)history->count + 1, sizeof *answers.items),
+    struct answers answers = {.items = memory_new((size_t)history->count + 1, sizeof *answers.items),
                               .from = evidence->config->warmup,
                               .may_fail = 1 - objective->share};
     struct interval after = {evidence->config->warmup, SIM_NEVER};
@@ -64,7 +64,7 @@ static struct answers answers_of(const struct evidence *evidence, uint32_t workl
 /* ---- Periods ---- */
 
 static void add_point(struct budget *budget, sim_time at, double left, uint32_t *capacity) {
-    budget->points = checked_reserve(budget->points, budget->point_count, capacity, sizeof *budget->points);
+    budget->points = memory_reserve(budget->points, budget->point_count, capacity, sizeof *budget->points);
     budget->points[budget->point_count++] = (struct budget_point){at, left};
 }
 
@@ -73,7 +73,7 @@ static void measure_periods(struct budget *budget, const struct answers *answers
                             sim_time period) {
     uint32_t first = 0, capacity = 0;
     budget->period_count = (uint32_t)((until - from + period - 1) / period);
-    budget->period_left = checked_alloc(budget->period_count, sizeof *budget->period_left);
+    budget->period_left = memory_new(budget->period_count, sizeof *budget->period_left);
     budget->left = 1;
     for (uint32_t p = 0; p < budget->period_count; p++) {
         sim_time begins = from + (sim_time)p * period, ends = until - begins < period ? until : begins + period;
@@ -102,7 +102,7 @@ static void end_incident(struct budget *budget, struct budget_incident incident,
     if (spent >= least_incident) {
         incident.spent = spent;
         budget->incidents =
-            checked_reserve(budget->incidents, budget->incident_count, capacity, sizeof *budget->incidents);
+            memory_reserve(budget->incidents, budget->incident_count, capacity, sizeof *budget->incidents);
         budget->incidents[budget->incident_count++] = incident;
     }
 }
@@ -164,7 +164,7 @@ static void ring(struct budget *budget, const struct answers *answers, const str
             continue;
         }
         if (alarm == NULL) {
-            budget->alarms = checked_reserve(budget->alarms, budget->alarm_count, capacity, sizeof *budget->alarms);
+            budget->alarms = memory_reserve(budget->alarms, budget->alarm_count, capacity, sizeof *budget->alarms);
             alarm = &budget->alarms[budget->alarm_count++];
             *alarm = (struct budget_alarm){
                 .kind = kind, .window = slow.length, .from = answers->items[i].at, .is_false = true};
@@ -227,7 +227,7 @@ static uint32_t last_fault(const struct evidence *evidence, sim_time before, sim
 static void find_causes(struct budget *budget, const struct evidence *evidence, const struct answers *answers,
                         sim_time gap) {
     sim_time since = 0, last = INT64_MIN / 2;
-    budget->spent_by = checked_alloc((size_t)evidence->config->fault_count + 1, sizeof *budget->spent_by);
+    budget->spent_by = memory_new((size_t)evidence->config->fault_count + 1, sizeof *budget->spent_by);
     for (uint32_t i = 0; i < answers->count; i++) {
         const struct answer *answer = &answers->items[i];
         if (!answer->is_bad) {

@@ -1,6 +1,6 @@
 #include "sim/measure/convergence.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +14,7 @@ static int compare_keys(const void *left, const void *right) {
 static uint64_t *written_keys(const struct cluster *cluster, const struct history *history,
                               const struct workload_config *workloads, uint32_t workload_count, uint32_t system,
                               uint32_t *count) {
-    uint64_t *keys = checked_alloc(history->count, sizeof *keys);
+    uint64_t *keys = memory_new(history->count, sizeof *keys);
     uint32_t found = 0;
     *count = 0;
     for (uint32_t i = 0; i < history->count; i++) {
@@ -56,7 +56,7 @@ struct convergence_watch convergence_begin(struct arena *arena, const struct clu
         for (node_id node = config->first_node; node < config->first_node + config->nodes; node++) {
             struct convergence_value value = {.key = keys[i], .node = node};
             if (cluster_peek(cluster, node, keys[i], &value.value)) {
-                values = checked_reserve(values, watch.count, &capacity, sizeof *values);
+                values = memory_reserve(values, watch.count, &capacity, sizeof *values);
                 values[watch.count++] = value;
             }
         }

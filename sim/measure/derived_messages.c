@@ -1,6 +1,6 @@
 #include "sim/measure/derived_messages.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
@@ -22,12 +22,12 @@ struct derived_messages derived_messages_collect(const struct history *history) 
         uint32_t process = history->operations[i].process;
         processes = process >= processes ? process + 1 : processes;
     }
-    bool *consumes = checked_alloc(processes, sizeof *consumes);
+    bool *consumes = memory_new(processes, sizeof *consumes);
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];
         consumes[operation->process] = consumes[operation->process] || operation->kind == OP_RECEIVE;
         if (operation->kind == OP_SEND && consumes[operation->process]) {
-            list.items = checked_reserve(list.items, list.count, &capacity, sizeof *list.items);
+            list.items = memory_reserve(list.items, list.count, &capacity, sizeof *list.items);
             list.items[list.count++] = (struct derived_message){operation->process, i, operation->expected};
         }
     }

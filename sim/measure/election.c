@@ -1,7 +1,7 @@
 /* Measures the time from the loss of one leader to the first commit of the next. */
 #include "sim/measure/election.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 static bool has_committed(const struct tenure *tenure) {
     return tenure->first_commit != SIM_NEVER;
@@ -60,7 +60,7 @@ static sim_time lost_at(const struct evidence *evidence, const struct tenure *te
 
 struct succession *elections_measure(const struct evidence *evidence, const struct tenure *tenures,
                                      uint32_t tenure_count, uint32_t *count) {
-    struct succession *successions = checked_alloc(tenure_count, sizeof *successions);
+    struct succession *successions = memory_new(tenure_count, sizeof *successions);
     *count = 0;
     for (uint32_t i = 0; i < tenure_count; i++) {
         uint32_t next = find_next(tenures, tenure_count, i, false);

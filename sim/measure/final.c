@@ -1,5 +1,5 @@
 /* The data that a cluster's live nodes hold at the end of a run. */
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/internal.h"
 
 #include <stdlib.h>
@@ -129,7 +129,7 @@ bool measures_outlived(const struct measures *measures, sim_time since, sim_time
 
 bool measures_counter(const struct measures *measures, uint32_t system, uint64_t key, int64_t *value) {
     struct finals finals = final_values(measures);
-    int64_t *values = checked_alloc(finals.most, sizeof *values);
+    int64_t *values = memory_new(finals.most, sizeof *values);
     uint32_t count = values_of(measures, system, key, true, values);
     for (uint32_t i = 0; i < count; i++) {
         *value = i == 0 || values[i] > *value ? values[i] : *value;

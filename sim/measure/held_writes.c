@@ -1,6 +1,6 @@
 #include "sim/measure/held_writes.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
@@ -14,7 +14,7 @@ static void tell(void *context, uint64_t session, uint64_t sequence) {
     struct held_writes *held = context;
     uint64_t name = name_of(session, sequence);
     if (name != 0) {
-        held->names = checked_reserve(held->names, held->count, &held->capacity, sizeof *held->names);
+        held->names = memory_reserve(held->names, held->count, &held->capacity, sizeof *held->names);
         held->names[held->count++] = name;
     }
 }

@@ -1,7 +1,7 @@
 /* Interval algebra. Intervals are half open, so that neighbours share no instant and lengths add up. */
 #include "sim/measure/interval.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
@@ -9,7 +9,7 @@ void intervals_add(struct intervals *set, sim_time from, sim_time until) {
     if (from >= until) {
         return;
     }
-    set->items = checked_reserve(set->items, set->count, &set->capacity, sizeof *set->items);
+    set->items = memory_reserve(set->items, set->count, &set->capacity, sizeof *set->items);
     set->items[set->count++] = (struct interval){from, until};
 }
 

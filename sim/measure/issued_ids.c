@@ -1,6 +1,6 @@
 #include "sim/measure/issued_ids.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -48,8 +48,8 @@ static sim_time greater_since(const struct answer *answers, const uint32_t *grea
 }
 
 static void see_order(struct issued_ids *seen, const struct operation *operations) {
-    struct answer *answers = checked_alloc(seen->count, sizeof *answers);
-    uint32_t *greatest = checked_alloc(seen->count, sizeof *greatest), *used = checked_alloc(seen->count, sizeof *used);
+    struct answer *answers = memory_new(seen->count, sizeof *answers);
+    uint32_t *greatest = memory_new(seen->count, sizeof *greatest), *used = memory_new(seen->count, sizeof *used);
     for (uint32_t i = 0, rank = 0; i < seen->count; i++) {
         rank += i > 0 && compare_size(&seen->ids[i - 1], &seen->ids[i]) != 0;
         answers[i] = (struct answer){operations[seen->ids[i].operation].completed, rank, seen->ids[i].operation};
@@ -83,7 +83,7 @@ static struct issued_id id_of(const struct cluster *cluster, const struct operat
 
 struct issued_ids issued_ids_collect(const struct cluster *cluster, const struct filter *filter) {
     const struct history *history = filter->evidence->history;
-    struct issued_ids seen = {.ids = checked_alloc(history->count, sizeof *seen.ids)};
+    struct issued_ids seen = {.ids = memory_new(history->count, sizeof *seen.ids)};
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];
         if (operation->kind == OP_ID && operation->outcome == OUTCOME_OK && filter_matches_operation(filter, i)) {

@@ -1,8 +1,8 @@
 /* Grouping a history by key. */
 #include "sim/measure/key_history.h"
 
+#include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/measure/checked_alloc.h"
 
 #include <stdlib.h>
 
@@ -19,7 +19,7 @@ static uint32_t system_of(const struct evidence *evidence, uint64_t operation) {
 /* The operations that count, sorted by system and key. */
 static struct sort_entry *sorted_operations(const struct evidence *evidence, uint32_t *count) {
     const struct history *history = evidence->history;
-    struct sort_entry *sorted = checked_alloc(2 * (size_t)history->count, sizeof *sorted);
+    struct sort_entry *sorted = memory_new(2 * (size_t)history->count, sizeof *sorted);
     *count = 0;
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *it = &history->operations[i];
@@ -37,7 +37,7 @@ static struct sort_entry *sorted_operations(const struct evidence *evidence, uin
 
 static struct entry *sorted_entries(const struct evidence *evidence, uint32_t *count) {
     struct sort_entry *sorted = sorted_operations(evidence, count);
-    struct entry *entries = checked_alloc(*count, sizeof *entries);
+    struct entry *entries = memory_new(*count, sizeof *entries);
     for (uint32_t i = 0; i < *count; i++) {
         uint64_t key = evidence->history->operations[sorted[i].what].key;
         entries[i] = (struct entry){key, (uint32_t)sorted[i].key, (uint32_t)sorted[i].what};
@@ -162,10 +162,10 @@ struct key_histories key_histories_make(const struct evidence *evidence) {
     for (uint32_t i = 0; i < count; i++) {
         keys += i == 0 || entries[i].key != entries[i - 1].key || entries[i].system != entries[i - 1].system;
     }
-    struct key_histories key_histories = {.items = checked_alloc(keys, sizeof *key_histories.items),
-                                          .operations = checked_alloc(count, sizeof *key_histories.operations),
-                                          .acked = checked_alloc(count, sizeof *key_histories.acked),
-                                          .versions = checked_alloc(count + keys, sizeof *key_histories.versions)};
+    struct key_histories key_histories = {.items = memory_new(keys, sizeof *key_histories.items),
+                                          .operations = memory_new(count, sizeof *key_histories.operations),
+                                          .acked = memory_new(count, sizeof *key_histories.acked),
+                                          .versions = memory_new(count + keys, sizeof *key_histories.versions)};
     while (key_histories.operation_count < count) {
         build_key_history(&key_histories, evidence, entries + key_histories.operation_count,
                           count - key_histories.operation_count);

@@ -1,5 +1,5 @@
 /* Results that are computed from the history on first use. */
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/internal.h"
 #include "sim/measure/operations.h"
 #include "sim/measure/orders.h"
@@ -93,10 +93,10 @@ const uint8_t *measures_orders(const struct measures *measures) {
 const struct budget *measures_budget(const struct measures *measures, uint32_t workload) {
     struct lazy_results *lazy = measures->lazy;
     if (lazy->budgets == NULL) {
-        lazy->budgets = checked_alloc(measures->evidence.config->workload_count, sizeof *lazy->budgets);
+        lazy->budgets = memory_new(measures->evidence.config->workload_count, sizeof *lazy->budgets);
     }
     if (lazy->budgets[workload] == NULL) {
-        lazy->budgets[workload] = checked_alloc(1, sizeof **lazy->budgets);
+        lazy->budgets[workload] = memory_new(1, sizeof **lazy->budgets);
         *lazy->budgets[workload] = budget_measure(&measures->evidence, workload);
     }
     return lazy->budgets[workload];
@@ -142,8 +142,8 @@ const struct chosen *lazy_choose(const struct measures *measures, const struct s
         forget_choices(choices, windows);
         *choices = (struct choices){.filter = *filter,
                                     .samples = samples,
-                                    .items = checked_alloc(windows + 1, sizeof *choices->items),
-                                    .are_made = checked_alloc(windows + 1, sizeof *choices->are_made)};
+                                    .items = memory_new(windows + 1, sizeof *choices->items),
+                                    .are_made = memory_new(windows + 1, sizeof *choices->are_made)};
     }
     if (!choices->are_made[place] || place == windows) {
         chosen_free(&choices->items[place]);
@@ -169,9 +169,9 @@ const struct outages *lazy_outages(const struct measures *measures, const struct
         *uptime = (struct uptime){
             .filter = *filter,
             .walk = outage_walk_make(filter, lazy_completions(measures), measures->evidence.config->outage_after),
-            .items = checked_alloc(windows + 1, sizeof *uptime->items),
-            .are_made = checked_alloc(windows + 1, sizeof *uptime->are_made),
-            .were_asked = checked_alloc(windows + 1, sizeof *uptime->were_asked)};
+            .items = memory_new(windows + 1, sizeof *uptime->items),
+            .are_made = memory_new(windows + 1, sizeof *uptime->are_made),
+            .were_asked = memory_new(windows + 1, sizeof *uptime->were_asked)};
     }
     if (!uptime->are_made[place] || place == windows) {
         uptime->were_asked[place] = outages_measure(&uptime->walk, filter->window, &uptime->items[place]);
@@ -184,7 +184,7 @@ struct model_metrics_answer *lazy_model_metrics(const struct measures *measures,
     struct lazy_results *lazy = measures->lazy;
     uint32_t windows = measures->windows.count, place = place_of_window(measures, window);
     lazy->model_metrics =
-        lazy->model_metrics == NULL ? checked_alloc(windows + 1, sizeof *lazy->model_metrics) : lazy->model_metrics;
+        lazy->model_metrics == NULL ? memory_new(windows + 1, sizeof *lazy->model_metrics) : lazy->model_metrics;
     if (place == windows) {
         lazy->model_metrics[place] = (struct model_metrics_answer){0};
     }
@@ -194,7 +194,7 @@ struct model_metrics_answer *lazy_model_metrics(const struct measures *measures,
 const struct windows *lazy_windows(const struct measures *measures, uint32_t system) {
     struct lazy_results *lazy = measures->lazy;
     if (lazy->windows == NULL) {
-        lazy->windows = checked_alloc(measures->recorder->system_count, sizeof *lazy->windows);
+        lazy->windows = memory_new(measures->recorder->system_count, sizeof *lazy->windows);
     }
     if (lazy->windows[system].count == 0) {
         uint32_t asked_systems;
@@ -206,7 +206,7 @@ const struct windows *lazy_windows(const struct measures *measures, uint32_t sys
 const struct held_writes *lazy_held_writes(const struct measures *measures, uint32_t system) {
     struct lazy_results *lazy = measures->lazy;
     if (lazy->held == NULL) {
-        lazy->held = checked_alloc(measures->recorder->system_count, sizeof *lazy->held);
+        lazy->held = memory_new(measures->recorder->system_count, sizeof *lazy->held);
     }
     if (!lazy->held[system].is_made) {
         held_writes_collect(&lazy->held[system], measures->cluster, system);

@@ -1,7 +1,7 @@
 /* Compares the final state with the history. */
 #include "sim/measure/lost.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/interval.h"
 
 #include <stdlib.h>
@@ -81,7 +81,7 @@ bool lost_writes(const struct filter *filter, const struct key_histories *key_hi
                  struct remains *remains) {
     const struct evidence *evidence = filter->evidence;
     bool is_all = window_has_all(filter->window, evidence->config->warmup, evidence->ended);
-    int64_t *values = checked_alloc(finals->most, sizeof *values);
+    int64_t *values = memory_new(finals->most, sizeof *values);
     bool was_judged = false;
     *remains = (struct remains){0};
     for (uint32_t s = 0; s < key_histories->count; s++) {
@@ -170,7 +170,7 @@ static bool is_different(const struct evidence *evidence, const struct key_histo
 bool lost_divergent_keys(const struct filter *filter, const struct key_histories *key_histories,
                          const struct finals *finals, sim_time patience, struct remains *remains) {
     const struct evidence *evidence = filter->evidence;
-    int64_t *values = checked_alloc(finals->most, sizeof *values);
+    int64_t *values = memory_new(finals->most, sizeof *values);
     bool was_judged = false;
     *remains = (struct remains){0};
     for (uint32_t s = 0; s < key_histories->count; s++) {
@@ -212,7 +212,7 @@ static sim_time longest_life(const struct evidence *evidence, const struct key_h
 bool lost_outlived_keys(const struct filter *filter, const struct key_histories *key_histories,
                         const struct finals *finals, sim_time since, sim_time patience, struct remains *remains) {
     const struct evidence *evidence = filter->evidence;
-    int64_t *values = checked_alloc(finals->most, sizeof *values);
+    int64_t *values = memory_new(finals->most, sizeof *values);
     *remains = (struct remains){0};
     for (uint32_t s = 0; s < key_histories->count; s++) {
         const struct key_history *key_history = &key_histories->items[s];

@@ -1,5 +1,5 @@
 /* Sets up and finishes the metrics of a run, and gives access to the recorded data. */
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/internal.h"
 #include "sim/measure/series.h"
 
@@ -31,7 +31,7 @@ struct windows measures_make_windows(const struct measures *measures, uint32_t s
                                         .heal_count = measures->heal_count,
                                         .sees = measures->sees,
                                         .system_count = measures->recorder->system_count};
-    bool *groups = checked_alloc(((size_t)config->workload_count + 1) * convergences.system_count, sizeof *groups);
+    bool *groups = memory_new(((size_t)config->workload_count + 1) * convergences.system_count, sizeof *groups);
     for (uint32_t w = 0; w < config->workload_count; w++) {
         uint32_t target = config->workloads[w].target;
         bool is_taken = system == FILTER_ANY || system == target;
@@ -61,12 +61,12 @@ void measures_finish(struct measures *measures) {
     sim_time now = world_now(cluster_world(measures->cluster));
     evidence->ended = now < evidence->config->duration ? now : evidence->config->duration;
     evidence->occurrence_count = cluster_occurrence_count(measures->cluster);
-    measures->occurrences = checked_alloc(evidence->occurrence_count, sizeof *measures->occurrences);
+    measures->occurrences = memory_new(evidence->occurrence_count, sizeof *measures->occurrences);
     for (uint32_t i = 0; i < evidence->occurrence_count; i++) {
         measures->occurrences[i] = *cluster_occurrence(measures->cluster, i);
     }
     evidence->occurrences = measures->occurrences;
-    measures->keepers = checked_alloc(evidence->config->workload_count, sizeof *measures->keepers);
+    measures->keepers = memory_new(evidence->config->workload_count, sizeof *measures->keepers);
     for (uint32_t w = 0; w < evidence->config->workload_count; w++) {
         measures->keepers[w] = cluster_keeper(measures->cluster, evidence->config->workloads[w].target);
     }
@@ -74,10 +74,10 @@ void measures_finish(struct measures *measures) {
     const struct recorder *recorder = measures->recorder;
     recorder_finish(measures->recorder, evidence->ended);
     partition_sides_finish(measures->sides, evidence->ended);
-    measures->sees = checked_alloc(recorder->system_count, sizeof *measures->sees);
+    measures->sees = memory_new(recorder->system_count, sizeof *measures->sees);
     measures->heals = window_edges_heals(measures->edges, &measures->heal_count, measures->sees);
     measures->windows = measures_make_windows(measures, FILTER_ANY, &measures->asked_systems);
-    measures->lazy = checked_alloc(1, sizeof *measures->lazy);
+    measures->lazy = memory_new(1, sizeof *measures->lazy);
     measures->successions =
         elections_measure(evidence, recorder->tenures, recorder->tenure_count, &measures->succession_count);
 }

@@ -2,7 +2,6 @@ measure_lib = static_library('measure',
   [
     'admitted_requests.c',
     'budget.c',
-    'checked_alloc.c',
     'convergence.c',
     'cost.c',
     'counted.c',

@@ -1,6 +1,6 @@
 #include "sim/measure/messages.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/derived_messages.h"
 
 #include <stdlib.h>
@@ -38,7 +38,7 @@ static int compare_sendings(const void *a, const void *b) {
 
 static void collect_sendings(struct tracing *tracing) {
     const struct history *history = tracing->evidence->history;
-    tracing->sendings = checked_alloc(history->count, sizeof *tracing->sendings);
+    tracing->sendings = memory_new(history->count, sizeof *tracing->sendings);
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];
         if (operation->kind == OP_SEND) {
@@ -80,7 +80,7 @@ static struct message_group *group_of(struct tracing *tracing, const struct oper
         }
     }
     messages->groups =
-        checked_reserve(messages->groups, messages->group_count, &messages->group_capacity, sizeof *messages->groups);
+        memory_reserve(messages->groups, messages->group_count, &messages->group_capacity, sizeof *messages->groups);
     struct message_group *group = &messages->groups[messages->group_count++];
     *group = (struct message_group){.system = system,
                                     .topic = operation->key,
@@ -110,7 +110,7 @@ static void collect_groups(struct tracing *tracing) {
                                 tracing->sendings[i].topic == group->topic;
              i++) {
             messages->fates =
-                checked_reserve(messages->fates, messages->count, &messages->capacity, sizeof *messages->fates);
+                memory_reserve(messages->fates, messages->count, &messages->capacity, sizeof *messages->fates);
             messages->fates[messages->count++] =
                 (struct message_fate){.sent = tracing->sendings[i].operation, .group = g, .state = MESSAGE_NOT_OWED};
         }
@@ -241,7 +241,7 @@ static int compare_steps(const void *a, const void *b) {
  * outcome may also take effect some time before its consumer gets the reply. */
 static void find_late(struct tracing *tracing) {
     struct messages *messages = &tracing->messages;
-    struct step *steps = checked_alloc(messages->count, sizeof *steps);
+    struct step *steps = memory_new(messages->count, sizeof *steps);
     uint32_t count = 0;
     for (uint32_t i = 0; i < messages->count; i++) {
         const struct message_fate *fate = &messages->fates[i];

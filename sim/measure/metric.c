@@ -1,7 +1,7 @@
 #include "sim/measure/metric.h"
 
 #include "sim/base/arena.h"
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/counted.h"
 #include "sim/measure/model_metrics.h"
 #include "sim/measure/orders.h"
@@ -344,7 +344,7 @@ const char **metric_list(size_t *count) {
     static const char *const offsets[OFFSETS] = {"0ms", "5ms"};
     const size_t most = OPERATION_COUNT * (sizeof operation_metrics / sizeof operation_metrics[0]) +
                         OFFSETS * (sizeof other_metrics / sizeof other_metrics[0]) + ALIASES;
-    const char **names = checked_alloc(most, sizeof *names + NAME_BYTES); /* the strings are stored after the array */
+    const char **names = memory_new(most, sizeof *names + NAME_BYTES); /* the strings are stored after the array */
     char *text = (char *)(names + most);
     *count = 0;
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {

@@ -1,7 +1,7 @@
 /* Metrics of messages: how many were lost, duplicated or out of order, and how long they took. For a workload with
  * consumers, they cover the messages that its consumers should get. For a workload without consumers, they cover the
  * messages that it sent. */
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/value.h"
 
 #include <stdlib.h>
@@ -58,7 +58,7 @@ bool value_messages(const struct query *query, double *value) {
 bool value_delivery(const struct query *query, double *value) {
     const struct messages *messages = measures_messages(query->measures);
     const struct operation *operations = query->filter.evidence->history->operations;
-    int64_t *ages = checked_alloc(messages->count, sizeof *ages);
+    int64_t *ages = memory_new(messages->count, sizeof *ages);
     bool is_by_sender = only_sends(&query->filter);
     uint32_t count = 0;
     double sum = 0;

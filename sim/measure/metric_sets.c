@@ -1,5 +1,5 @@
 /* Metrics of sets: how long their elements take to become visible. */
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/quantile.h"
 #include "sim/measure/set_reads.h"
 #include "sim/measure/value.h"
@@ -8,7 +8,7 @@
 
 /* An element counts if a read began after it was acknowledged. It is visible after the last read that lacked it. */
 static bool time_until_visible(const struct set_reads *seen, uint32_t permille, double *value) {
-    int64_t *times = checked_alloc(seen->count, sizeof *times);
+    int64_t *times = memory_new(seen->count, sizeof *times);
     uint32_t count = 0;
     for (uint32_t i = 0; i < seen->count; i++) {
         const struct set_element *element = &seen->elements[i];

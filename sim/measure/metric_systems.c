@@ -1,5 +1,5 @@
 /* Metrics of systems, from the probes of their nodes: crashes, convergence, elections, failure detection. */
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/interval.h"
 #include "sim/measure/value.h"
 
@@ -100,7 +100,7 @@ bool value_election_first(const struct query *query, double *value) {
 
 static bool value_succession(const struct query *query, bool until_elected, double *value) {
     const struct measures *measures = query->measures;
-    int64_t *times = checked_alloc(measures->succession_count, sizeof *times);
+    int64_t *times = memory_new(measures->succession_count, sizeof *times);
     uint32_t count = 0;
     for (uint32_t i = 0; i < measures->succession_count; i++) {
         const struct succession *it = &measures->successions[i];
@@ -137,7 +137,7 @@ bool value_election_time(const struct query *query, double *value) {
 /* Counts only the crashes in the window that were detected. */
 bool value_detection(const struct query *query, double *value) {
     const struct detections *detections = &query->measures->recorder->detections;
-    int64_t *times = checked_alloc(detections->count, sizeof *times);
+    int64_t *times = memory_new(detections->count, sizeof *times);
     bool is_all = query->argument >= DETECTION_ALL;
     uint32_t count = 0;
     for (uint32_t i = 0; i < detections->count; i++) {
@@ -155,7 +155,7 @@ bool value_detection(const struct query *query, double *value) {
 
 bool value_takeover(const struct query *query, double *value) {
     const struct takeovers *takeovers = &query->measures->recorder->takeovers;
-    int64_t *times = checked_alloc(takeovers->count, sizeof *times);
+    int64_t *times = memory_new(takeovers->count, sizeof *times);
     uint32_t count = 0;
     for (uint32_t i = 0; i < takeovers->count; i++) {
         const struct takeover *it = &takeovers->items[i];

@@ -1,6 +1,6 @@
 /* Computes the statistics of model metrics after a run. */
 #include "sim/base/maths.h"
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/model_metrics.h"
 #include "sim/measure/quantile.h"
 
@@ -83,12 +83,12 @@ static bool variation(const struct model_metrics_samples *samples, const struct 
 static void answer_all(const struct model_metrics_samples *samples, const struct window *window,
                        struct model_metrics_answer *answer) {
     const struct system_config *last = &samples->config->systems[samples->config->system_count - 1];
-    struct taken taken = {.sums = checked_alloc(last->first_node + last->nodes, sizeof *taken.sums)};
+    struct taken taken = {.sums = memory_new(last->first_node + last->nodes, sizeof *taken.sums)};
     uint32_t room = 0, parts = 0;
     for (uint32_t s = 0; s < samples->config->system_count; s++) {
         room += is_asked(samples, answer, s) ? samples->systems[s][answer->metric].count : 0;
     }
-    taken.items = checked_alloc(room, sizeof *taken.items);
+    taken.items = memory_new(room, sizeof *taken.items);
     for (uint32_t s = 0; s < samples->config->system_count; s++) {
         if (is_asked(samples, answer, s)) {
             collect_samples(&taken, &samples->systems[s][answer->metric], window);

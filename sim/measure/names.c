@@ -1,13 +1,13 @@
 /* The metrics that a summary lists: those that apply to this run, in the order of their groups. */
+#include "sim/base/memory.h"
 #include "sim/base/units.h"
-#include "sim/measure/checked_alloc.h"
 #include "sim/measure/internal.h"
 #include "sim/measure/model_metrics.h"
 
 #include <stdlib.h>
 
 static void add_name(struct names *names, char *name) {
-    names->items = checked_reserve(names->items, names->count, &names->capacity, sizeof *names->items);
+    names->items = memory_reserve(names->items, names->count, &names->capacity, sizeof *names->items);
     names->items[names->count++] = name;
 }
 
@@ -21,7 +21,7 @@ static void add_operations(const struct measures *measures, struct names *names,
             for (const struct metric *it = operation_metrics; it->name != NULL; it++) {
                 if (it->group == group) {
                     const char *operation = operation_name((enum operation_kind)kind);
-                    add_name(names, checked_format("%s%s%s.%s", prefix, slash, operation, it->name));
+                    add_name(names, memory_format("%s%s%s.%s", prefix, slash, operation, it->name));
                 }
             }
         }
@@ -48,7 +48,7 @@ static void add_offsets(const struct measures *measures, const struct metric *me
         char text[64];
         const char *given = text_of_offset(measures->evidence.config, offsets[i]);
         given = given != NULL ? given : units_write_duration(text, sizeof text, offsets[i]);
-        add_name(names, checked_format("%s%s", metric->name, given));
+        add_name(names, memory_format("%s%s", metric->name, given));
     }
     free(offsets);
 }
@@ -160,7 +160,7 @@ static void add_group(const struct measures *measures, struct names *names, enum
         if (it->group == group && metric_takes_offset(it)) {
             add_offsets(measures, it, names);
         } else if (it->group == group) {
-            add_name(names, checked_format("%s", it->name));
+            add_name(names, memory_format("%s", it->name));
         }
     }
 }
@@ -171,7 +171,7 @@ static void add_systems(const struct measures *measures, struct names *names) {
     for (uint32_t i = 0; config->system_count > 1 && i < config->system_count; i++) {
         for (const struct metric *it = other_metrics; it->name != NULL; it++) {
             if (it->group == GROUP_QUEUE || (it->group == GROUP_MAJORITY && makes_sense(measures, it->group))) {
-                add_name(names, checked_format("%s/%s", config->systems[i].name, it->name));
+                add_name(names, memory_format("%s/%s", config->systems[i].name, it->name));
             }
         }
     }
@@ -190,7 +190,7 @@ static void add_own(const struct measures *measures, struct names *names) {
         for (uint32_t m = 0; is_first && m < model_metrics_count(model); m++) {
             for (uint32_t s = 0; systems[i][m].count > 0 && model_metrics_statistics[s] != NULL; s++) {
                 add_name(names,
-                         checked_format("%s.%s.%s", model->name, model->metrics[m].name, model_metrics_statistics[s]));
+                         memory_format("%s.%s.%s", model->name, model->metrics[m].name, model_metrics_statistics[s]));
             }
         }
     }
@@ -205,7 +205,7 @@ static void add_messages(const struct measures *measures, struct names *names) {
         bool has_any = filter_occurs(&sent) || filter_occurs(&received);
         for (const struct metric *it = other_metrics; it->name != NULL && has_any; it++) {
             if (it->group == GROUP_MESSAGES) {
-                add_name(names, checked_format("%s/%s", config->workloads[i].name, it->name));
+                add_name(names, memory_format("%s/%s", config->workloads[i].name, it->name));
             }
         }
     }
@@ -214,7 +214,7 @@ static void add_messages(const struct measures *measures, struct names *names) {
 static void add_counted(const struct measures *measures, struct names *names) {
     const struct counted *counted = measures->edges->notes.counted;
     for (uint32_t i = 0; counted != NULL && i < counted->count; i++) {
-        add_name(names, checked_format("%s", counted->metrics[i].name));
+        add_name(names, memory_format("%s", counted->metrics[i].name));
     }
 }
 

@@ -1,6 +1,6 @@
 #include "sim/measure/orders.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/internal.h"
 
 #include <string.h>
@@ -54,7 +54,7 @@ static enum order_fate judge(const struct operation *order, const struct order_p
 
 uint8_t *orders_trace(const struct measures *measures) {
     const struct evidence *evidence = &measures->evidence;
-    uint8_t *fates = checked_alloc(evidence->history->count, sizeof *fates);
+    uint8_t *fates = memory_new(evidence->history->count, sizeof *fates);
     for (uint32_t i = 0; i < evidence->history->count; i++) {
         const struct operation *order = &evidence->history->operations[i];
         struct order_part parts[ORDER_PARTS_MOST];

@@ -1,7 +1,7 @@
 /* One pass over invocations and completions in order of time. */
 #include "sim/measure/outage.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
@@ -24,9 +24,9 @@ struct outage_walk outage_walk_make(const struct filter *filter, const struct sa
     struct filter anytime = *filter;
     anytime.window = &whole;
     struct outage_walk walk = {
-        .invoked = checked_alloc(history->count, sizeof *walk.invoked),
-        .completed = checked_alloc(completions->count, sizeof *walk.completed),
-        .is_ok = checked_alloc(completions->count, sizeof *walk.is_ok),
+        .invoked = memory_new(history->count, sizeof *walk.invoked),
+        .completed = memory_new(completions->count, sizeof *walk.completed),
+        .is_ok = memory_new(completions->count, sizeof *walk.is_ok),
         .outage_after = outage_after,
     };
     for (uint32_t i = 0; i < history->count; i++) {

@@ -1,7 +1,7 @@
 /* Counting the operations of each side. */
 #include "sim/measure/partition_sides.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/interval.h"
 #include "sim/measure/operations.h"
 
@@ -116,8 +116,8 @@ static void begin(const struct partition_sides *sides, struct partition_side *it
 static void count_operations(const struct partition_sides *sides, const struct evidence *evidence,
                              const struct window *window, struct partition_side *items) {
     const struct history *history = evidence->history;
-    struct timed *times = checked_alloc(history->count, sizeof *times);
-    struct asker *askers = checked_alloc(history->count, sizeof *askers);
+    struct timed *times = memory_new(history->count, sizeof *times);
+    struct asker *askers = memory_new(history->count, sizeof *askers);
     uint32_t time_count = 0, asker_count = 0;
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *it = &history->operations[i];
@@ -156,7 +156,7 @@ struct partition_side *partition_sides_measure(const struct partition_sides *sid
                                                const struct window *window, const struct samples *versions,
                                                uint32_t *count) {
     uint32_t places = sides->count + cluster_configuration(sides->cluster)->system_count;
-    struct partition_side *items = checked_alloc(places, sizeof *items);
+    struct partition_side *items = memory_new(places, sizeof *items);
     begin(sides, items, places);
     if (sides->stretch_count > 0) {
         count_operations(sides, evidence, window, items);

@@ -1,22 +1,22 @@
 /* Exact quantiles by sorting. */
 #include "sim/measure/quantile.h"
 
+#include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/measure/checked_alloc.h"
 
 #include <stdlib.h>
 
 void samples_add(struct samples *samples, const struct evidence *evidence, int64_t value, uint32_t operation) {
     const struct operation *it = &evidence->history->operations[operation];
-    samples->items = checked_reserve(samples->items, samples->count, &samples->capacity, sizeof *samples->items);
+    samples->items = memory_reserve(samples->items, samples->count, &samples->capacity, sizeof *samples->items);
     samples->items[samples->count++] = (struct sample){value, it->invoked, operation, it->workload, it->kind};
 }
 
 /* Equal values are sorted by operation; usually they are in that order already. */
 void samples_sort(struct samples *samples) {
     uint32_t count = samples->count;
-    struct sort_entry *entries = checked_alloc(2 * (size_t)count, sizeof *entries);
-    struct sample *sorted = checked_alloc(count, sizeof *sorted);
+    struct sort_entry *entries = memory_new(2 * (size_t)count, sizeof *entries);
+    struct sample *sorted = memory_new(count, sizeof *sorted);
     bool is_ordered = true;
     for (uint32_t i = 0; i < count; i++) {
         entries[i] = (struct sort_entry){samples->items[i].operation, i};
@@ -43,7 +43,7 @@ void samples_free(struct samples *samples) {
 }
 
 struct chosen samples_choose(const struct samples *samples, const struct filter *filter) {
-    struct chosen chosen = {checked_alloc(samples->count, sizeof *chosen.values), 0};
+    struct chosen chosen = {memory_new(samples->count, sizeof *chosen.values), 0};
     for (uint32_t i = 0; i < samples->count; i++) {
         if (samples_is_chosen(&samples->items[i], filter)) {
             chosen.values[chosen.count++] = samples->items[i].value;

@@ -1,6 +1,6 @@
 #include "sim/measure/retry_storm.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/internal.h"
 
 #include <stdlib.h>
@@ -88,7 +88,7 @@ static struct part part_make(const struct measures *measures, bool is_after) {
     sim_time from = is_after ? watch->ended : evidence->config->warmup,
              until = is_after ? evidence->ended : watch->began;
     struct part part = {.measures = measures, .is_after = is_after, .seconds = (double)(until - from) / 1e9};
-    part.clients = checked_alloc(cluster_configuration(measures->cluster)->system_count, sizeof *part.clients);
+    part.clients = memory_new(cluster_configuration(measures->cluster)->system_count, sizeof *part.clients);
     for (uint32_t i = 0; i < evidence->history->count; i++) {
         const struct operation *operation = &evidence->history->operations[i];
         if (operation->invoked >= from && operation->invoked < until && evidence_is_asked(operation->kind)) {
@@ -117,8 +117,8 @@ static struct sent sent_by(const struct part *part, uint32_t system, uint32_t us
 static double attempts_at(const struct part *part, uint32_t system) {
     const struct cluster *cluster = part->measures->cluster;
     uint32_t systems = cluster_configuration(cluster)->system_count;
-    double *attempts = checked_alloc(systems, sizeof *attempts);
-    struct sent *sums = checked_alloc(systems, sizeof *sums);
+    double *attempts = memory_new(systems, sizeof *attempts);
+    struct sent *sums = memory_new(systems, sizeof *sums);
     for (uint32_t round = 0; round <= systems; round++) {
         for (uint32_t s = 0; s < systems; s++) {
             attempts[s] = sums[s].requests > 0 ? sums[s].attempts / sums[s].requests : 1;

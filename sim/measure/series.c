@@ -2,7 +2,7 @@
  * which the bucket's counter reaches the rank, and one pass serves all buckets. */
 #include "sim/measure/series.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -29,7 +29,7 @@ static void count_outcomes(const struct evidence *evidence, struct series_bucket
 
 static void take_quantiles(const struct evidence *evidence, const struct samples *latency,
                            struct series_bucket *buckets, sim_time width, uint32_t count) {
-    uint32_t(*seen)[OPERATION_COUNT] = checked_alloc(count, sizeof *seen);
+    uint32_t(*seen)[OPERATION_COUNT] = memory_new(count, sizeof *seen);
     for (uint32_t i = 0; i < latency->count; i++) {
         const struct sample *sample = &latency->items[i];
         uint32_t at = bucket_of(evidence, sample->operation, width, count);
@@ -49,7 +49,7 @@ struct series_bucket *series_make(const struct evidence *evidence, const struct 
                                   const struct staleness *staleness, sim_time width, uint32_t *count) {
     assert(width > 0 && evidence->ended / width < UINT32_MAX);
     *count = (uint32_t)(evidence->ended / width + (evidence->ended % width != 0 || evidence->ended == 0));
-    struct series_bucket *buckets = checked_alloc(*count, sizeof *buckets);
+    struct series_bucket *buckets = memory_new(*count, sizeof *buckets);
     for (uint32_t i = 0; i < *count; i++) {
         buckets[i].from = i * width;
         for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {

@@ -1,6 +1,6 @@
 #include "sim/measure/set_reads.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
@@ -113,7 +113,7 @@ static void compare_read(const struct cluster *cluster, const struct history *hi
 
 struct set_reads set_reads_collect(const struct cluster *cluster, const struct filter *filter, sim_time settles) {
     const struct history *history = filter->evidence->history;
-    struct set_reads seen = {.elements = checked_alloc(history->count, sizeof *seen.elements)};
+    struct set_reads seen = {.elements = memory_new(history->count, sizeof *seen.elements)};
     struct filter reads = *filter;
     reads.kind = OP_ELEMENTS;
     collect_elements(&seen, filter);

@@ -1,7 +1,7 @@
 /* Staleness in time and in versions, in O(n log n) for each key. */
 #include "sim/measure/staleness.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
@@ -31,7 +31,7 @@ static int compare_times(const void *left, const void *right) {
 
 static void order_by_completion(struct judge *judge) {
     uint32_t count = judge->key_history->acked_count;
-    struct by_time *order = checked_alloc(count, sizeof *order);
+    struct by_time *order = memory_new(count, sizeof *order);
     for (uint32_t i = 0; i < count; i++) {
         order[i] = (struct by_time){judge->operations[judge->key_history->acked[i]].completed, i};
     }
@@ -47,10 +47,10 @@ static struct judge judge_make(const struct evidence *evidence, const struct key
     struct judge judge = {
         .operations = evidence->history->operations,
         .key_history = key_history,
-        .by_completion = checked_alloc(count, sizeof *judge.by_completion),
-        .first_acked = checked_alloc(count + 1, sizeof *judge.first_acked),
-        .tree = checked_alloc(count + 1, sizeof *judge.tree),
-        .sums = checked_alloc(count + 1, sizeof *judge.sums),
+        .by_completion = memory_new(count, sizeof *judge.by_completion),
+        .first_acked = memory_new(count + 1, sizeof *judge.first_acked),
+        .tree = memory_new(count + 1, sizeof *judge.tree),
+        .sums = memory_new(count + 1, sizeof *judge.sums),
     };
     order_by_completion(&judge);
     judge.first_acked[count] = SIM_NEVER;

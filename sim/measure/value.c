@@ -1,7 +1,7 @@
 /* From the name of a metric to its value: finds the row of the table, and the operations or nodes that it covers. */
 #include "sim/measure/value.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/model_metrics.h"
 
 #include <string.h>
@@ -10,7 +10,7 @@ bool *value_dependencies(const struct query *query) {
     const struct cluster *cluster = query->measures->cluster;
     bool *needed = NULL;
     if (query->filter.system != FILTER_ANY) {
-        needed = checked_alloc(cluster_configuration(cluster)->system_count, sizeof *needed);
+        needed = memory_new(cluster_configuration(cluster)->system_count, sizeof *needed);
         cluster_depend(cluster, query->filter.system, needed);
     }
     return needed;

@@ -1,8 +1,8 @@
 /* The trials of staleness workloads: how long after its acknowledgement does a write become visible? This is the
  * question studied by Bailis and others, Probabilistically Bounded Staleness for Practical Partial Quorums, 2012. */
 #include "sim/base/maths.h"
+#include "sim/base/memory.h"
 #include "sim/base/sort.h"
-#include "sim/measure/checked_alloc.h"
 #include "sim/measure/staleness.h"
 
 #include <stdlib.h>
@@ -57,7 +57,7 @@ uint32_t staleness_offsets(const struct evidence *evidence, sim_time **offsets) 
     *offsets = NULL;
     for (uint32_t w = 0; w < config->workload_count; w++) {
         for (uint32_t i = 0; i < config->workloads[w].after_count; i++) {
-            *offsets = checked_reserve(*offsets, count, &capacity, sizeof **offsets);
+            *offsets = memory_reserve(*offsets, count, &capacity, sizeof **offsets);
             (*offsets)[count++] = config->workloads[w].after[i];
         }
     }
@@ -86,10 +86,10 @@ static uint32_t place_of(const sim_time *offsets, uint32_t count, sim_time offse
 /* Sorts the trials by offset, so that trials with the same offset are adjacent. */
 static struct samples order_by_offset(const struct evidence *evidence, struct samples *trials) {
     const struct operation *operations = evidence->history->operations;
-    struct samples ordered = {checked_alloc(trials->count, sizeof *ordered.items), trials->count, trials->count};
+    struct samples ordered = {memory_new(trials->count, sizeof *ordered.items), trials->count, trials->count};
     sim_time *offsets;
     uint32_t count = staleness_offsets(evidence, &offsets);
-    uint32_t *next = checked_alloc(count + 1, sizeof *next);
+    uint32_t *next = memory_new(count + 1, sizeof *next);
     for (uint32_t i = 0; i < trials->count; i++) {
         next[place_of(offsets, count, offset_of(evidence, &operations[trials->items[i].operation])) + 1]++;
     }
@@ -159,8 +159,8 @@ bool staleness_consistent_at(const struct samples *trials, const struct filter *
 /* The share of fresh reads should grow with the offset. Where random variation makes it fall, neighbours are pooled
  * (Ayer and others, An empirical distribution function for sampling with incomplete information, 1955). */
 static void pool(struct tally *tallies, uint32_t count) {
-    struct tally *blocks = checked_alloc(count, sizeof *blocks);
-    uint32_t *ends = checked_alloc(count, sizeof *ends); /* by block: the index after its last tally */
+    struct tally *blocks = memory_new(count, sizeof *blocks);
+    uint32_t *ends = memory_new(count, sizeof *ends); /* by block: the index after its last tally */
     uint32_t kept = 0;
     for (uint32_t i = 0; i < count; i++) {
         struct tally block = tallies[i];
@@ -202,7 +202,7 @@ bool staleness_visibility(const struct samples *trials, const struct filter *fil
     const double stale = 0.001;
     sim_time *offsets;
     uint32_t count = staleness_offsets(filter->evidence, &offsets), kept = 0, at = 0;
-    struct tally *tallies = checked_alloc(count, sizeof *tallies);
+    struct tally *tallies = memory_new(count, sizeof *tallies);
     for (uint32_t i = 0; i < count; i++) {
         struct tally tally = tally_of(trials, filter, offsets[i]);
         if (tally.count > 0) {

@@ -1,6 +1,6 @@
 #include "sim/measure/window_edges.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/windows.h"
 
 #include <stdlib.h>
@@ -125,7 +125,7 @@ static int compare_heals(const void *left, const void *right) {
 
 struct heal *window_edges_heals(const struct window_edges *edges, uint32_t *count, bool *sees) {
     const struct recorder *recorder = edges->recorder;
-    struct heal *heals = checked_alloc(recorder->heal_count + edges->watch_count, sizeof *heals);
+    struct heal *heals = memory_new(recorder->heal_count + edges->watch_count, sizeof *heals);
     *count = 0;
     for (uint32_t system = 0; system < recorder->system_count; system++) {
         sees[system] = recorder->publishes[system];

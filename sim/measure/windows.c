@@ -2,7 +2,7 @@
  * (neither), and one window for each fault and phase. */
 #include "sim/measure/windows.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 #include "sim/measure/measure.h"
 
 #include <stdio.h>
@@ -27,8 +27,8 @@ const char *measures_window_words(const char *name, char *text, size_t size) {
 static void add_window(struct windows *windows, const struct evidence *evidence, const char *name,
                        struct intervals set) {
     uint32_t capacity = windows->capacity;
-    windows->items = checked_reserve(windows->items, windows->count, &capacity, sizeof *windows->items);
-    windows->sets = checked_reserve(windows->sets, windows->count, &windows->capacity, sizeof *windows->sets);
+    windows->items = memory_reserve(windows->items, windows->count, &capacity, sizeof *windows->items);
+    windows->sets = memory_reserve(windows->sets, windows->count, &windows->capacity, sizeof *windows->sets);
     intervals_clip(&set, evidence->config->warmup, evidence->ended);
     windows->sets[windows->count] = set;
     windows->items[windows->count++] = (struct window){name, set.items, set.count};

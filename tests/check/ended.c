@@ -1,6 +1,6 @@
 #include "tests/check/ended.h"
 
-#include "sim/measure/checked_alloc.h"
+#include "sim/base/memory.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -159,7 +159,7 @@ struct operation *ended_add(uint32_t client, enum operation_kind kind, enum outc
 
 void ended_judge(void) {
     lazy_free(ended.measures);
-    ended.measures->lazy = checked_alloc(1, sizeof *ended.measures->lazy);
+    ended.measures->lazy = memory_new(1, sizeof *ended.measures->lazy);
     ended.measures->evidence.history = &ended.history;
 }
 

@@ -1,8 +1,8 @@
 #include "sim/check/data/counters.h"
 
+#include "sim/base/memory.h"
 #include "sim/check/compare.h"
 #include "sim/check/data/final_reads.h"
-#include "sim/measure/checked_alloc.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -51,8 +51,8 @@ static void widen(struct bounds *bounds, int64_t amount) {
 }
 
 static void collect(struct counters *counters, const struct history *history, uint16_t workload) {
-    counters->items = checked_alloc(history->count, sizeof *counters->items);
-    counters->reads = checked_alloc(history->count, sizeof *counters->reads);
+    counters->items = memory_new(history->count, sizeof *counters->items);
+    counters->reads = memory_new(history->count, sizeof *counters->reads);
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];
         if (operation->workload != workload || (operation->kind != OP_ADD && operation->kind != OP_SUM)) {

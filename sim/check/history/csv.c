@@ -6,7 +6,7 @@
  * concurrent. */
 #include "sim/check/history/recorded.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -262,7 +262,7 @@ static int compare_moments(const void *left, const void *right) {
 }
 
 static void give_positions(struct recorded *recorded) {
-    struct moment *moments = memory_alloc((size_t)recorded->count * 2, sizeof *moments);
+    struct moment *moments = memory_new((size_t)recorded->count * 2, sizeof *moments);
     uint32_t count = 0;
     for (uint32_t i = 0; i < recorded->count; i++) {
         const struct operation *operation = &recorded->history->operations[i];
@@ -282,7 +282,7 @@ static void give_positions(struct recorded *recorded) {
 
 static void add_operations(struct recorded *recorded) {
     struct history *history = recorded->history;
-    struct places *places = memory_alloc(history->count, sizeof *places);
+    struct places *places = memory_new(history->count, sizeof *places);
     for (uint32_t i = 0; i < history->count; i++) {
         places[i] = add_data(recorded, &history->operations[i]);
     }

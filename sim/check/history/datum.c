@@ -1,8 +1,8 @@
 /* Access to the data of a document. */
 #include "sim/check/history/datum.h"
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/check/recorded/memory.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -51,7 +51,7 @@ static void write_scalar(const struct values *values, value_id id, struct text *
 static void write_sorted(const struct document *document, const struct datum *datum, struct text *out) {
     uint32_t stride = datum->kind == DATUM_MAP ? 2 : 1;
     uint32_t count = datum->count / stride;
-    char **parts = memory_alloc(count, sizeof *parts);
+    char **parts = memory_new(count, sizeof *parts);
     for (uint32_t i = 0; i < count; i++) {
         struct text part = {0};
         write_datum(document, datum_at(document, datum, i * stride), &part);

@@ -1,8 +1,8 @@
 /* Reads EDN and JSON with an explicit stack, so that deep nesting in a file cannot overflow the call stack. */
 #include "sim/check/history/datum.h"
 
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/check/recorded/memory.h"
 
 #include <ctype.h>
 #include <errno.h>

@@ -8,7 +8,7 @@
 #include "sim/check/history/recorded.h"
 
 #include "sim/base/hash.h"
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -180,7 +180,7 @@ static bool take_event(struct event_reader *reader, const struct datum *map) {
 
 /* Operations without an invocation were added at their completions; they move to the front. */
 static void sort_by_invocation(struct recorded *recorded) {
-    struct recorded_operation *sorted = memory_alloc(recorded->count, sizeof *sorted);
+    struct recorded_operation *sorted = memory_new(recorded->count, sizeof *sorted);
     uint32_t count = 0;
     for (int pass = 0; pass < 2; pass++) {
         for (uint32_t i = 0; i < recorded->count; i++) {

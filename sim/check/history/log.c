@@ -8,7 +8,7 @@
  * reader sees each datum at its place in the file. */
 #include "sim/check/history/recorded.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -144,7 +144,7 @@ static void make_maps(struct document *document) {
     static const char *const names[] = {"process", "type", "f", "value"};
     enum { NAME_COUNT = sizeof names / sizeof names[0] };
     uint32_t count = document->root_count, map_count = 0;
-    struct datum *roots = memory_alloc(count, sizeof *roots);
+    struct datum *roots = memory_new(count, sizeof *roots);
     memcpy(roots, document->data + document->first, count * sizeof *roots);
     for (uint32_t i = 0; i < count;) {
         struct datum pairs[2 * NAME_COUNT];
@@ -167,7 +167,7 @@ static void make_maps(struct document *document) {
 }
 
 bool recorded_read_log(struct recorded *recorded, const char *bytes, size_t length, struct read_error *error) {
-    char *copy = memory_alloc(length + 1, 1);
+    char *copy = memory_new(length + 1, 1);
     memcpy(copy, bytes, length);
     blank_out(copy, length);
     bool is_read = document_read(&recorded->document, copy, length, SYNTAX_EDN, error);

@@ -1,6 +1,6 @@
 #include "sim/check/history/micro_operations.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <inttypes.h>
 #include <string.h>

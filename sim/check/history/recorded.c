@@ -1,7 +1,7 @@
 /* Reads files of any format, and describes their operations. */
 #include "sim/check/history/recorded.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <inttypes.h>
 #include <stdio.h>

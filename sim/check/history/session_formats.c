@@ -8,7 +8,7 @@
  * about transactions of different sessions. */
 #include "sim/check/history/recorded.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 #include "sim/check/history/value.h"
 
 #include "sim/base/hash.h"
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -37,7 +37,7 @@ static uint32_t *find_bucket(const struct values *values, enum value_kind kind, 
 static void grow_buckets(struct values *values) {
     free(values->buckets);
     values->bucket_count *= 2;
-    values->buckets = memory_alloc(values->bucket_count, sizeof *values->buckets);
+    values->buckets = memory_new(values->bucket_count, sizeof *values->buckets);
     for (uint32_t i = 0; i < values->count; i++) {
         const struct value *value = &values->items[i];
         *find_bucket(values, value->kind, value->text, value->length) = i + 1;
@@ -48,7 +48,7 @@ static const char *keep_text(struct values *values, const char *text, size_t len
     struct value_texts *block = values->texts;
     if (block == NULL || block->capacity - block->used < length + 1) {
         size_t capacity = length + 1 > BLOCK_BYTES ? length + 1 : BLOCK_BYTES;
-        block = memory_alloc(1, sizeof *block + capacity);
+        block = memory_new(1, sizeof *block + capacity);
         block->older = values->texts;
         block->capacity = capacity;
         values->texts = block;
@@ -61,7 +61,7 @@ static const char *keep_text(struct values *values, const char *text, size_t len
 
 void values_init(struct values *values) {
     *values =
-        (struct values){.bucket_count = FIRST_BUCKETS, .buckets = memory_alloc(FIRST_BUCKETS, sizeof *values->buckets)};
+        (struct values){.bucket_count = FIRST_BUCKETS, .buckets = memory_new(FIRST_BUCKETS, sizeof *values->buckets)};
     values_add(values, VALUE_KIND_NIL, "nil", 3);
 }
 

@@ -1,6 +1,6 @@
 /* Counters and banks: sums with which reads must agree. */
+#include "sim/base/memory.h"
 #include "sim/check/recorded/counter.h"
-#include "sim/check/recorded/memory.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -97,7 +97,7 @@ static void judge_read(struct recorded *recorded, uint32_t index, int64_t amount
 static void look_at_reads(struct recorded *recorded, const int64_t *amounts, const struct counter_event *events,
                           int64_t initial, struct judgement *judgement) {
     struct sums begun = {begun_before(recorded, amounts, false), begun_before(recorded, amounts, true)}, done = {0};
-    struct sums *done_before = memory_alloc(recorded->count, sizeof *done_before); /* by read */
+    struct sums *done_before = memory_new(recorded->count, sizeof *done_before); /* by read */
     for (uint32_t position = 1; position <= recorded->event_count; position++) {
         uint32_t i = events[position].operation;
         switch (events[position].change) {
@@ -123,8 +123,8 @@ static void look_at_reads(struct recorded *recorded, const int64_t *amounts, con
 
 bool judge_counter(struct recorded *recorded, const struct judge_options *options, struct judgement *judgement,
                    struct read_error *error) {
-    int64_t *amounts = memory_alloc(recorded->count, sizeof *amounts);
-    struct counter_event *events = memory_alloc((size_t)recorded->event_count + 1, sizeof *events);
+    int64_t *amounts = memory_new(recorded->count, sizeof *amounts);
+    struct counter_event *events = memory_new((size_t)recorded->event_count + 1, sizeof *events);
     int64_t initial = options->initial != NULL ? strtoll(options->initial, NULL, 10) : 0;
     bool is_read = read_counter(recorded, amounts, events, error);
     if (is_read && options->is_final) {
@@ -228,7 +228,7 @@ static bool number_accounts(struct recorded *recorded, struct read_error *error)
 
 /* Completed reads in order of completion: the first one defines the accounts, as in Jepsen. */
 static uint32_t *reads_by_completion(const struct recorded *recorded) {
-    uint32_t *read_at = memory_alloc((size_t)recorded->event_count + 1, sizeof *read_at);
+    uint32_t *read_at = memory_new((size_t)recorded->event_count + 1, sizeof *read_at);
     for (uint32_t i = 0; i < recorded->count; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
         if (operation->outcome == OUTCOME_OK && !datum_is_nil(operation->result) &&
@@ -247,7 +247,7 @@ bool judge_bank(struct recorded *recorded, const struct judge_options *options, 
     struct bank bank = {.recorded = recorded,
                         .options = options,
                         .judgement = judgement,
-                        .is_account = memory_alloc(recorded->document.values.count, sizeof *bank.is_account),
+                        .is_account = memory_new(recorded->document.values.count, sizeof *bank.is_account),
                         .total = options->total};
     uint32_t *read_at = reads_by_completion(recorded);
     bool is_read = true;

@@ -4,7 +4,7 @@
  * Additions still open when the read ended count as unknown. */
 #include "sim/check/recorded/counter.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -73,7 +73,7 @@ static void find_sums(const struct recorded *recorded, const int64_t *amounts, i
 
 void judge_final_reads(struct recorded *recorded, const int64_t *amounts, int64_t initial,
                        struct judgement *judgement) {
-    struct sums sums = {.items = memory_alloc(MOST_SUMS, sizeof *sums.items)};
+    struct sums sums = {.items = memory_new(MOST_SUMS, sizeof *sums.items)};
     for (uint32_t i = 0; i < recorded->count; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
         bool counts = is_read(recorded, i) && operation->outcome == OUTCOME_OK && !datum_is_nil(operation->result);

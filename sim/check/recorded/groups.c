@@ -1,12 +1,12 @@
 #include "sim/check/recorded/groups.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 
 struct groups groups_make(const uint32_t *keys, uint32_t count, uint32_t key_count) {
-    struct groups groups = {.first = memory_alloc((size_t)key_count + 2, sizeof(uint32_t)),
-                            .members = memory_alloc(count, sizeof(uint32_t)),
+    struct groups groups = {.first = memory_new((size_t)key_count + 2, sizeof(uint32_t)),
+                            .members = memory_new(count, sizeof(uint32_t)),
                             .count = key_count};
     uint32_t *first = groups.first; /* first[g + 1] is the next free index of group g, and ends up as the group's end */
     for (uint32_t i = 0; i < count; i++) {
@@ -31,7 +31,7 @@ uint32_t groups_number(uint32_t *keys, uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
         most = keys[i] > most ? keys[i] : most;
     }
-    uint32_t *numbers = memory_alloc((size_t)most + 1, sizeof *numbers); /* number + 1, or 0 */
+    uint32_t *numbers = memory_new((size_t)most + 1, sizeof *numbers); /* number + 1, or 0 */
     for (uint32_t i = 0; i < count; i++) {
         if (numbers[keys[i]] == 0) {
             numbers[keys[i]] = ++number_count;

@@ -1,6 +1,6 @@
 /* Generated ids: no two successful operations may return the same one. */
+#include "sim/base/memory.h"
 #include "sim/check/recorded/judge.h"
-#include "sim/check/recorded/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +17,7 @@ static void blame(struct recorded *recorded, struct judgement *judgement, uint32
 bool judge_unique_ids(struct recorded *recorded, const struct judge_options *options, struct judgement *judgement,
                       struct read_error *error) {
     (void)options;
-    value_id *ids = memory_alloc(recorded->count, sizeof *ids);
+    value_id *ids = memory_new(recorded->count, sizeof *ids);
     bool is_read = true;
     for (uint32_t i = 0; i < recorded->count && is_read; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
@@ -28,7 +28,7 @@ bool judge_unique_ids(struct recorded *recorded, const struct judge_options *opt
             is_read = ids[i] != VALUE_NIL || read_fail(error, operation->event, "a generated id must have a value");
         }
     }
-    uint32_t *first = memory_alloc(recorded->document.values.count, sizeof *first); /* by id: operation index + 1 */
+    uint32_t *first = memory_new(recorded->document.values.count, sizeof *first); /* by id: operation index + 1 */
     for (uint32_t i = 0; i < recorded->count && is_read; i++) {
         if (ids[i] == VALUE_NIL) {
             continue;

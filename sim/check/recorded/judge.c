@@ -1,7 +1,7 @@
 #include "sim/check/recorded/judge.h"
 
+#include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
-#include "sim/check/recorded/memory.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -119,7 +119,7 @@ static bool is_keyed(const struct recorded *recorded) {
 }
 
 static bool unpack_keys(struct recorded *recorded, struct read_error *error) {
-    recorded->pairs = memory_alloc((size_t)recorded->count * 2, sizeof *recorded->pairs);
+    recorded->pairs = memory_new((size_t)recorded->count * 2, sizeof *recorded->pairs);
     for (uint32_t i = 0; i < recorded->count; i++) {
         struct recorded_operation *operation = &recorded->operations[i];
         bool is_value = is_pair(operation->result) || is_flat_cas(recorded, operation, operation->result);
@@ -215,9 +215,9 @@ static bool judge_by_key(struct recorded *recorded, const struct judge_options *
                          struct read_error *error) {
     struct recorded_operation *all = recorded->operations;
     uint32_t count = recorded->count, event_count = recorded->event_count;
-    uint32_t *keys = memory_alloc(count, sizeof *keys);
-    struct recorded_operation *some = memory_alloc(count, sizeof *some);
-    struct place *places = memory_alloc((size_t)count * 2, sizeof *places);
+    uint32_t *keys = memory_new(count, sizeof *keys);
+    struct recorded_operation *some = memory_new(count, sizeof *some);
+    struct place *places = memory_new((size_t)count * 2, sizeof *places);
     struct key_notes notes = {0};
     for (uint32_t i = 0; i < count; i++) {
         keys[i] = datum_value(&recorded->document, all[i].key);

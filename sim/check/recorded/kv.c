@@ -6,8 +6,8 @@
  * comes before that get. */
 #include "sim/check/recorded/kv.h"
 
+#include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
-#include "sim/check/recorded/memory.h"
 #include "sim/check/recorded/objects.h"
 
 #include "sim/base/hash.h"
@@ -38,7 +38,7 @@ struct kv_state {
 static void add_bytes(struct kv_state *state, const char *bytes, uint32_t length) {
     if (state->length + length > state->capacity) {
         uint32_t capacity = (state->length + length) * 2;
-        char *more = memory_alloc(capacity, 1);
+        char *more = memory_new(capacity, 1);
         memcpy(more, state->bytes, state->length);
         free(state->bytes);
         state->bytes = more;
@@ -66,7 +66,7 @@ static bool kv_apply(void *context, uint32_t index) {
             return false;
         }
     } else if (operation->kind == KV_PUT) {
-        change.replaced = memory_alloc(state->length, 1);
+        change.replaced = memory_new(state->length, 1);
         memcpy(change.replaced, state->bytes, state->length);
         clear(state);
         add_bytes(state, operation->text, operation->length);
@@ -118,13 +118,13 @@ static bool kv_can_come(const void *context, uint32_t index) {
 
 static struct kv_state *make_state(const struct object *object, const struct kv_operation *operations, value_id initial,
                                    const struct values *values) {
-    struct kv_state *state = memory_alloc(1, sizeof *state);
+    struct kv_state *state = memory_new(1, sizeof *state);
     state->operations = operations;
     state->object = object;
-    state->bytes = memory_alloc(1, 1);
-    state->changes = memory_alloc(object->count, sizeof *state->changes);
-    state->puts = memory_alloc(object->count, sizeof *state->puts);
-    state->is_applied = memory_alloc(object->count, sizeof *state->is_applied);
+    state->bytes = memory_new(1, 1);
+    state->changes = memory_new(object->count, sizeof *state->changes);
+    state->puts = memory_new(object->count, sizeof *state->puts);
+    state->is_applied = memory_new(object->count, sizeof *state->is_applied);
     for (uint32_t i = 0; i < object->count; i++) {
         if (operations[i].kind == KV_PUT) {
             state->puts[state->put_count++] = i;
@@ -191,7 +191,7 @@ static bool read_kv(struct recorded *recorded, struct kv_reading *reading, struc
 /* Numbers the classes of pending operations: by kind and value. */
 static void make_object(struct recorded *recorded, struct object *object, const struct kv_operation *operations,
                         uint32_t count, value_id initial) {
-    uint32_t *classes = memory_alloc(count, sizeof *classes);
+    uint32_t *classes = memory_new(count, sizeof *classes);
     for (uint32_t i = 0; i < count; i++) {
         classes[i] = operations[i].value * 2 + (operations[i].kind == KV_PUT);
     }
@@ -227,8 +227,8 @@ bool judge_kv(struct recorded *recorded, const struct judge_options *options, st
     if (recorded->history != NULL) {
         return judge_registers(recorded, options, judgement, error);
     }
-    struct kv_reading reading = {.operations = memory_alloc(recorded->count, sizeof *reading.operations),
-                                 .keys = memory_alloc(recorded->count, sizeof *reading.keys)};
+    struct kv_reading reading = {.operations = memory_new(recorded->count, sizeof *reading.operations),
+                                 .keys = memory_new(recorded->count, sizeof *reading.keys)};
     value_id initial;
     bool is_read = judge_read_scalar(recorded, options->initial != NULL ? options->initial : "\"\"", &initial, error) &&
                    read_kv(recorded, &reading, error);
@@ -236,8 +236,8 @@ bool judge_kv(struct recorded *recorded, const struct judge_options *options, st
         uint32_t key_count = groups_number(reading.keys, reading.count);
         struct groups groups = groups_make(reading.keys, reading.count, key_count);
         struct register_list registers = {.has_own_values = true};
-        struct object *objects = memory_alloc(key_count, sizeof *objects);
-        struct kv_operation *sorted = memory_alloc(reading.count, sizeof *sorted);
+        struct object *objects = memory_new(key_count, sizeof *objects);
+        struct kv_operation *sorted = memory_new(reading.count, sizeof *sorted);
         uint32_t object_count = split_keys(recorded, &reading, &groups, initial, &registers, objects, sorted);
         register_list_judge(&registers, recorded, initial, options->max_steps, judgement);
         if (judgement->finding_count == 0) {

@@ -7,7 +7,7 @@
 #include "sim/check/recorded/kv.h"
 
 #include "sim/base/hash.h"
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -56,7 +56,7 @@ static bool begins_with(const char *text, size_t length, const struct kv_operati
 
 /* Lists the operations of one kind, sorted by text. */
 static uint32_t sort_kind(const struct kv_resolver *resolver, enum kv_kind kind, uint32_t *places) {
-    struct sort_key *keys = memory_alloc(resolver->count, sizeof *keys);
+    struct sort_key *keys = memory_new(resolver->count, sizeof *keys);
     uint32_t count = 0;
     for (uint32_t i = 0; i < resolver->count; i++) {
         const struct kv_operation *operation = &resolver->operations[i];
@@ -106,7 +106,7 @@ static int64_t node_behind(struct kv_resolver *resolver, int64_t before, uint32_
     if (resolver->node_count * 2 >= resolver->bucket_count) {
         free(resolver->buckets);
         resolver->bucket_count = resolver->bucket_count == 0 ? 256 : resolver->bucket_count * 2;
-        resolver->buckets = memory_alloc(resolver->bucket_count, sizeof *resolver->buckets);
+        resolver->buckets = memory_new(resolver->bucket_count, sizeof *resolver->buckets);
         for (uint32_t i = 0; i < resolver->node_count; i++) {
             *find_bucket(resolver, resolver->nodes[i]) = i + 1;
         }
@@ -212,10 +212,10 @@ bool kv_resolve(const struct kv_operation *operations, uint32_t count, uint32_t 
     struct kv_operation start = {.value = initial,
                                  .text = values_text(&recorded->document.values, initial),
                                  .length = recorded->document.values.items[initial].length};
-    resolver.appends = memory_alloc(count, sizeof *resolver.appends);
-    resolver.puts = memory_alloc(count, sizeof *resolver.puts);
-    resolver.needs = memory_alloc(count, sizeof *resolver.needs);
-    resolver.gets = memory_alloc(count, sizeof *resolver.gets);
+    resolver.appends = memory_new(count, sizeof *resolver.appends);
+    resolver.puts = memory_new(count, sizeof *resolver.puts);
+    resolver.needs = memory_new(count, sizeof *resolver.needs);
+    resolver.gets = memory_new(count, sizeof *resolver.gets);
     resolver.append_count = sort_kind(&resolver, KV_APPEND, resolver.appends);
     uint32_t put_count = sort_kind(&resolver, KV_PUT, resolver.puts);
     for (uint32_t i = 0; i < put_count; i++) {

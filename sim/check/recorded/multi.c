@@ -1,8 +1,8 @@
 /* Operations that read and write several registers at once. Registers that occur together in an operation, directly or
  * through other registers, form one object; each object is judged by itself. */
+#include "sim/base/memory.h"
 #include "sim/check/history/micro_operations.h"
 #include "sim/check/recorded/groups.h"
-#include "sim/check/recorded/memory.h"
 #include "sim/check/recorded/objects.h"
 #include "sim/check/recorded/registers.h"
 
@@ -159,7 +159,7 @@ static void judge_simple(struct recorded *recorded, const struct multi_reading *
 
 /* Numbers the objects, and assigns each operation to its object. */
 static uint32_t find_objects(const struct multi_reading *reading, uint32_t value_count, uint32_t *object_of) {
-    uint32_t *parents = memory_alloc(value_count, sizeof *parents);
+    uint32_t *parents = memory_new(value_count, sizeof *parents);
     for (uint32_t i = 0; i < value_count; i++) {
         parents[i] = i;
     }
@@ -178,17 +178,17 @@ static uint32_t find_objects(const struct multi_reading *reading, uint32_t value
 
 static void judge_objects(struct recorded *recorded, const struct multi_reading *reading, value_id initial,
                           uint64_t max_steps, struct judgement *judgement) {
-    uint32_t *object_of = memory_alloc(reading->count, sizeof *object_of);
+    uint32_t *object_of = memory_new(reading->count, sizeof *object_of);
     struct multi_registers registers = {.micros = reading->micros.items,
-                                        .values = memory_alloc(recorded->document.values.count, sizeof(value_id))};
+                                        .values = memory_new(recorded->document.values.count, sizeof(value_id))};
     for (uint32_t i = 0; i < recorded->document.values.count; i++) {
         registers.values[i] = initial;
     }
     uint32_t count = find_objects(reading, recorded->document.values.count, object_of);
     struct groups groups = groups_make(object_of, reading->count, count);
-    struct object *objects = memory_alloc(count, sizeof *objects);
-    struct multi_state *states = memory_alloc(count, sizeof *states);
-    struct multi_operation *sorted = memory_alloc(reading->count, sizeof *sorted);
+    struct object *objects = memory_new(count, sizeof *objects);
+    struct multi_state *states = memory_new(count, sizeof *states);
+    struct multi_operation *sorted = memory_new(reading->count, sizeof *sorted);
     for (uint32_t g = 0; g < count; g++) {
         states[g] = (struct multi_state){.registers = &registers, .operations = sorted + groups.first[g]};
         objects[g].machine = (struct state_machine){&states[g], multi_apply, multi_undo, multi_digest, NULL};
@@ -213,7 +213,7 @@ static void judge_objects(struct recorded *recorded, const struct multi_reading 
 
 static bool judge_multi(struct recorded *recorded, const struct judge_options *options, struct judgement *judgement,
                         struct read_error *error) {
-    struct multi_reading reading = {.operations = memory_alloc(recorded->count, sizeof *reading.operations)};
+    struct multi_reading reading = {.operations = memory_new(recorded->count, sizeof *reading.operations)};
     value_id initial;
     bool is_read =
         judge_read_scalar(recorded, options->initial, &initial, error) && read_multi(recorded, &reading, error);

@@ -1,6 +1,6 @@
 #include "sim/check/recorded/objects.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -31,7 +31,7 @@ void object_free(struct object *object) {
 static void explain(struct object *object, const struct state_machine_search *search, struct recorded *recorded,
                     struct judgement *judgement) {
     struct text *out = judgement_find(judgement, "not linearizable", NULL);
-    uint32_t *order = memory_alloc(object->count, sizeof *order);
+    uint32_t *order = memory_new(object->count, sizeof *order);
     uint32_t stuck, length = state_machine_search_longest(search, order, &stuck);
     if (out != NULL && stuck < object->count) {
         for (uint32_t i = 0; i < length; i++) {
@@ -59,8 +59,8 @@ static void explain(struct object *object, const struct state_machine_search *se
 void objects_judge(struct object *objects, uint32_t count, struct recorded *recorded, uint64_t max_steps,
                    struct judgement *judgement) {
     uint64_t steps_left = max_steps == 0 ? DEFAULT_STEPS : max_steps;
-    struct state_machine_search **searches = memory_alloc(count, sizeof(struct state_machine_search *));
-    bool *is_done = memory_alloc(count, sizeof *is_done);
+    struct state_machine_search **searches = memory_new(count, sizeof(struct state_machine_search *));
+    bool *is_done = memory_new(count, sizeof *is_done);
     uint32_t open = count, undecided = 0;
     bool is_refuted = false;
     size_t bytes = 0;

@@ -1,6 +1,6 @@
 #include "sim/check/recorded/observed_versions.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/transaction/graph.h"
 
 #include <stdlib.h>
@@ -55,8 +55,8 @@ static int compare_moments(const void *left, const void *right) {
 }
 
 static void link_in_time(struct version_graph *graph) {
-    struct moment *begins = memory_alloc(graph->write_count, sizeof *begins);
-    struct moment *ends = memory_alloc(graph->write_count, sizeof *ends);
+    struct moment *begins = memory_new(graph->write_count, sizeof *begins);
+    struct moment *ends = memory_new(graph->write_count, sizeof *ends);
     uint32_t end_count = 0, ended = 0, first_helper = graph->write_count + 1;
     for (uint32_t node = 1; node <= graph->write_count; node++) {
         const struct operation *write = write_of(graph, node);
@@ -111,7 +111,7 @@ const struct sight *sights_find_return(const struct history *history, const stru
         uint32_t node_count = 2 * write_count + 1;
         link_in_time(&graph);
         uint32_t common = graph.edge_count;
-        uint32_t *component = memory_alloc(node_count, sizeof *component);
+        uint32_t *component = memory_new(node_count, sizeof *component);
         for (uint32_t i = 0, end; i < count && found == NULL && *steps > 0; i = end) {
             graph.edge_count = common;
             for (end = i + 1; end < count && sights[end].process == sights[i].process; end++) {

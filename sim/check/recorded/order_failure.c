@@ -1,7 +1,7 @@
 /* Explains why no order of recorded operations fits, in words and for a picture. */
 #include "sim/check/recorded/judge.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -52,8 +52,8 @@ static void keep_witness(struct recorded *recorded, struct judgement *judgement,
     if (!witness_begin(witness, failure->other_count)) {
         return;
     }
-    uint32_t *places = memory_alloc(recorded->count, sizeof *places);
-    bool *is_in_conflict = memory_alloc(recorded->count, sizeof *is_in_conflict);
+    uint32_t *places = memory_new(recorded->count, sizeof *places);
+    bool *is_in_conflict = memory_new(recorded->count, sizeof *is_in_conflict);
     for (uint32_t i = 0; i < failure->path_count; i++) {
         places[failure->path[i]] = i + 1;
     }

@@ -12,9 +12,9 @@
  *
  * The last rule also applies to the offsets that a producer gets. It does not apply to a consumer that subscribes,
  * because its partitions may change at any time. When a consumer assigns itself partitions, its order starts again. */
+#include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/judge.h"
-#include "sim/check/recorded/memory.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -115,7 +115,7 @@ static bool read_log(struct partitioned_log *log, struct read_error *error) {
     static const char *const data[] = {"send", "poll", "txn", NULL};
     static const char *const control[] = {"assign", "subscribe", "crash", "debug-topic-partitions", NULL};
     struct recorded *recorded = log->recorded;
-    log->turn_of = memory_alloc(recorded->document.values.count, sizeof *log->turn_of);
+    log->turn_of = memory_new(recorded->document.values.count, sizeof *log->turn_of);
     for (uint32_t i = 0; i < recorded->count; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
         const char *name = recorded_function(recorded, operation);
@@ -291,7 +291,7 @@ static void judge_sessions(struct partitioned_log *log, const struct record *kno
 
 static void judge_records(struct partitioned_log *log, const struct judge_options *options) {
     uint32_t known_count = 0, unseen = 0;
-    struct record *known = memory_alloc(log->count, sizeof *known);
+    struct record *known = memory_new(log->count, sizeof *known);
     for (uint32_t r = 0; r < log->count; r++) {
         if (log->records[r].offset != NO_OFFSET && log->records[r].outcome == OUTCOME_OK) {
             known[known_count++] = log->records[r];

@@ -10,7 +10,7 @@
  * out is lost, too, if a drain began after it was put in. */
 #include "sim/check/recorded/queue.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -102,10 +102,10 @@ static void report_phantom(struct queue_check *check, const uint32_t *by_end, ui
  * enough: the dequeues can then be matched with the enqueues. */
 static void find_phantoms(struct queue_check *check) {
     const struct queue_history *queue = check->queue;
-    uint32_t *begun = memory_alloc(queue->element_count, sizeof *begun);
-    uint32_t *out = memory_alloc(queue->element_count, sizeof *out);
+    uint32_t *begun = memory_new(queue->element_count, sizeof *begun);
+    uint32_t *out = memory_new(queue->element_count, sizeof *out);
     uint32_t next = 0;
-    uint32_t *by_end = memory_alloc(queue->count, sizeof *by_end);
+    uint32_t *by_end = memory_new(queue->count, sizeof *by_end);
     uint32_t end_count = 0;
     for (uint32_t position = 1; position <= queue->recorded->event_count; position++) {
         /* A drain ends several operations at one position. */
@@ -146,7 +146,7 @@ static void find_lost(struct queue_check *check, bool is_drained) {
             last_drain = is_drain && operation->invoked > last_drain ? operation->invoked : last_drain;
         }
     }
-    uint32_t *acknowledged = memory_alloc(queue->element_count, sizeof *acknowledged);
+    uint32_t *acknowledged = memory_new(queue->element_count, sizeof *acknowledged);
     for (uint32_t i = 0; i < queue->count; i++) {
         const struct queue_operation *operation = operation_at(check, i);
         if (operation->kind == QUEUE_ENQUEUE && operation->completed != POSITION_NEVER) {
@@ -247,8 +247,8 @@ static void find_reordered_in_drains(struct queue_check *check) {
 static void find_not_empty(struct queue_check *check, bool may_be_gone) {
     const struct queue_history *queue = check->queue;
     uint32_t events = queue->recorded->event_count;
-    int64_t *change = memory_alloc((size_t)events + 2, sizeof *change);
-    uint32_t *last_empty = memory_alloc((size_t)events + 2, sizeof *last_empty); /* gap + 1; gap p follows position p */
+    int64_t *change = memory_new((size_t)events + 2, sizeof *change);
+    uint32_t *last_empty = memory_new((size_t)events + 2, sizeof *last_empty); /* gap + 1; gap p follows position p */
     for (uint32_t e = 0; e < queue->element_count; e++) {
         const struct passage *passage = &check->passages[e];
         if (passage->enqueue == NONE || operation_at(check, passage->enqueue)->completed == POSITION_NEVER ||
@@ -309,9 +309,9 @@ bool judge_queue(struct recorded *recorded, const struct judge_options *options,
     }
     struct queue_check check = {.queue = &queue,
                                 .judgement = judgement,
-                                .passages = memory_alloc(queue.element_count, sizeof *check.passages),
-                                .starts = memory_alloc((size_t)recorded->event_count + 1, sizeof *check.starts),
-                                .ends = memory_alloc((size_t)recorded->event_count + 1, sizeof *check.ends)};
+                                .passages = memory_new(queue.element_count, sizeof *check.passages),
+                                .starts = memory_new((size_t)recorded->event_count + 1, sizeof *check.starts),
+                                .ends = memory_new((size_t)recorded->event_count + 1, sizeof *check.ends)};
     for (uint32_t i = queue.count; i-- > 0;) {
         if (queue.operations[i].kind == QUEUE_ENQUEUE) {
             check.starts[queue.operations[i].invoked] = i + 1;

@@ -1,6 +1,6 @@
 /* Reads operations on a queue, and searches for an order of them. */
+#include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
-#include "sim/check/recorded/memory.h"
 #include "sim/check/recorded/queue.h"
 #include "sim/check/recorded/queue_matching.h"
 
@@ -87,7 +87,7 @@ static bool read_one(struct queue_history *queue, uint32_t index, struct read_er
 }
 
 static void number_elements(struct queue_history *queue) {
-    uint32_t *numbers = memory_alloc(queue->count, sizeof *numbers);
+    uint32_t *numbers = memory_new(queue->count, sizeof *numbers);
     for (uint32_t i = 0; i < queue->count; i++) {
         numbers[i] = queue->operations[i].element;
     }
@@ -101,8 +101,8 @@ static void number_elements(struct queue_history *queue) {
 }
 
 static void find_takers(struct queue_history *queue) {
-    bool *is_put = memory_alloc(queue->element_count, sizeof *is_put);
-    queue->taken_by = memory_alloc(queue->element_count, sizeof *queue->taken_by);
+    bool *is_put = memory_new(queue->element_count, sizeof *is_put);
+    queue->taken_by = memory_new(queue->element_count, sizeof *queue->taken_by);
     memset(queue->taken_by, 0xff, queue->element_count * sizeof *queue->taken_by);
     queue->is_distinct = true;
     for (uint32_t i = 0; i < queue->count; i++) {
@@ -314,13 +314,13 @@ bool queue_can_search(const struct queue_history *queue, bool is_unordered) {
 void queue_search(const struct queue_history *queue, bool is_unordered, uint64_t max_steps,
                   struct judgement *judgement) {
     struct queue_state state = {.is_unordered = is_unordered,
-                                .is_used = memory_alloc(queue->recorded->count, sizeof *state.is_used),
+                                .is_used = memory_new(queue->recorded->count, sizeof *state.is_used),
                                 .queue = queue,
-                                .latest = memory_alloc(queue->count, sizeof *state.latest),
-                                .items = memory_alloc(queue->count, sizeof *state.items),
-                                .counts = memory_alloc(queue->element_count, sizeof *state.counts),
-                                .powers = memory_alloc((size_t)queue->count + 1, sizeof *state.powers),
-                                .inverses = memory_alloc((size_t)queue->count + 1, sizeof *state.inverses)};
+                                .latest = memory_new(queue->count, sizeof *state.latest),
+                                .items = memory_new(queue->count, sizeof *state.items),
+                                .counts = memory_new(queue->element_count, sizeof *state.counts),
+                                .powers = memory_new((size_t)queue->count + 1, sizeof *state.powers),
+                                .inverses = memory_new((size_t)queue->count + 1, sizeof *state.inverses)};
     struct object object = {.machine = {&state, queue_apply, queue_undo, queue_digest, NULL},
                             .looks_ahead = !is_unordered};
     state.powers[0] = state.inverses[0] = (struct digest){1, 1};

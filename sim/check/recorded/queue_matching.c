@@ -1,6 +1,6 @@
 #include "sim/check/recorded/queue_matching.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -28,13 +28,13 @@ void queue_matching_init(struct queue_matching *matching, const struct queue_ope
     size_t room = (size_t)count + 1;
     *matching = (struct queue_matching){.operations = operations,
                                         .count = count,
-                                        .next_begun = memory_alloc(room, sizeof(uint32_t)),
-                                        .previous_begun = memory_alloc(room, sizeof(uint32_t)),
-                                        .next_ended = memory_alloc(room, sizeof(uint32_t)),
-                                        .previous_ended = memory_alloc(room, sizeof(uint32_t)),
-                                        .given = memory_alloc(room, sizeof(uint32_t)),
-                                        .unknown = memory_alloc(room, sizeof(uint32_t))};
-    struct ending *endings = memory_alloc(room, sizeof *endings);
+                                        .next_begun = memory_new(room, sizeof(uint32_t)),
+                                        .previous_begun = memory_new(room, sizeof(uint32_t)),
+                                        .next_ended = memory_new(room, sizeof(uint32_t)),
+                                        .previous_ended = memory_new(room, sizeof(uint32_t)),
+                                        .given = memory_new(room, sizeof(uint32_t)),
+                                        .unknown = memory_new(room, sizeof(uint32_t))};
+    struct ending *endings = memory_new(room, sizeof *endings);
     uint32_t ending_count = 0;
     matching->next_begun[count] = matching->previous_begun[count] = count;
     matching->next_ended[count] = matching->previous_ended[count] = count;

@@ -1,7 +1,7 @@
 /* Finds versions that reappear. A session that reads 1, then 2, then 1 again has gone back in time, in whatever order
  * the values were written. session.h orders versions only by real time, so it misses this case when the two writes were
  * concurrent. */
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/recorded/observed_versions.h"
 #include "sim/check/recorded/registers.h"
 
@@ -116,9 +116,9 @@ static void look_at_causes(const struct history *history, const uint32_t *origin
 
 void judge_returns(const struct history *history, const uint32_t *origins, struct recorded *recorded,
                    enum returns returns, int64_t initial, struct judgement *judgement) {
-    struct sight *sights = memory_alloc(history->count, sizeof *sights);
-    struct sight *writes = memory_alloc(history->count, sizeof *writes);
-    uint32_t *last = memory_alloc(recorded->document.values.count, sizeof *last); /* by value: sight + 1, or 0 */
+    struct sight *sights = memory_new(history->count, sizeof *sights);
+    struct sight *writes = memory_new(history->count, sizeof *writes);
+    uint32_t *last = memory_new(recorded->document.values.count, sizeof *last); /* by value: sight + 1, or 0 */
     uint32_t count = 0, write_count = 0, repeated = NONE;
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *operation = &history->operations[i];

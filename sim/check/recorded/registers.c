@@ -5,7 +5,7 @@
 #include "sim/check/recorded/registers.h"
 #include "sim/check/recorded/judge.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -6,8 +6,8 @@
  * and stale if it is stable but a read that began after it was known lacks it. Reads may lack an element only while it
  * is not known. These are Jepsen's checkers of the same names. In addition, no read may show an element twice, or one
  * whose addition had not begun when the read ended. */
+#include "sim/base/memory.h"
 #include "sim/check/recorded/judge.h"
-#include "sim/check/recorded/memory.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -55,8 +55,8 @@ static void mark_added(struct set_history *set, uint32_t index, value_id value) 
 
 static bool read_set(struct set_history *set, struct read_error *error) {
     struct recorded *recorded = set->recorded;
-    set->reads = memory_alloc(recorded->count, sizeof *set->reads);
-    value_id *values = memory_alloc(recorded->count, sizeof *values);
+    set->reads = memory_new(recorded->count, sizeof *set->reads);
+    value_id *values = memory_new(recorded->count, sizeof *values);
     bool is_read = true;
     for (uint32_t i = 0; i < recorded->count && is_read; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
@@ -75,7 +75,7 @@ static bool read_set(struct set_history *set, struct read_error *error) {
             }
         }
     }
-    set->element_of = memory_alloc(recorded->document.values.count, sizeof *set->element_of);
+    set->element_of = memory_new(recorded->document.values.count, sizeof *set->element_of);
     for (uint32_t i = 0; i < recorded->count && is_read; i++) {
         if (is_add(recorded_function(recorded, &recorded->operations[i]))) {
             mark_added(set, i, values[i]);
@@ -163,7 +163,7 @@ bool judge_set(struct recorded *recorded, const struct judge_options *options, s
         free_set(&set);
         return true;
     }
-    uint32_t *last_read_of = memory_alloc(recorded->document.values.count, sizeof *last_read_of);
+    uint32_t *last_read_of = memory_new(recorded->document.values.count, sizeof *last_read_of);
     look_at_present(&set, judgement, last_read_of);
     free(last_read_of);
     const struct recorded_operation *read = &recorded->operations[last];
@@ -194,7 +194,7 @@ bool judge_set(struct recorded *recorded, const struct judge_options *options, s
 /* For each element, finds the last invoked read that lacks it. It works backwards from the last read, and keeps an
  * element on the list only while the reads show it. So the time is roughly linear in the total size of the reads. */
 static void look_at_absent(struct set_history *set, uint32_t *last_read_of) {
-    uint32_t *open = memory_alloc(set->count, sizeof *open);
+    uint32_t *open = memory_new(set->count, sizeof *open);
     uint32_t open_count = set->count;
     uint32_t stamp = set->read_count + 1; /* larger than the stamps of look_at_present */
     for (uint32_t i = 0; i < set->count; i++) {
@@ -233,7 +233,7 @@ bool judge_set_full(struct recorded *recorded, const struct judge_options *optio
         return false;
     }
     judgement->looked_at += recorded->count;
-    uint32_t *last_read_of = memory_alloc(recorded->document.values.count, sizeof *last_read_of);
+    uint32_t *last_read_of = memory_new(recorded->document.values.count, sizeof *last_read_of);
     look_at_present(&set, judgement, last_read_of);
     look_at_absent(&set, last_read_of);
     uint32_t stable = 0, stale = 0, lost = 0;

@@ -6,7 +6,7 @@
  * there is one. */
 #include "sim/check/transaction/graph.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -62,8 +62,8 @@ static bool steps_to(const struct finder *finder, uint32_t place, const struct e
 static void find_components(struct finder *finder) {
     const struct graph *graph = finder->graph;
     uint32_t copies = is_doubled(finder) ? 2 : 1, count = 0;
-    uint32_t *from = memory_alloc((size_t)graph->edge_count * copies, sizeof *from);
-    uint32_t *to = memory_alloc((size_t)graph->edge_count * copies, sizeof *to);
+    uint32_t *from = memory_new((size_t)graph->edge_count * copies, sizeof *from);
+    uint32_t *to = memory_new((size_t)graph->edge_count * copies, sizeof *to);
     for (uint32_t i = 0; i < graph->edge_count; i++) {
         for (uint32_t copy = 0; copy < copies; copy++) {
             from[count] = place_of(finder, graph->edges[i].from, copy == 1);
@@ -201,16 +201,16 @@ void graph_find_cycles(const struct graph *graph, struct walk walk,
     struct finder finder = {.graph = graph, .walk = walk};
     finder.place_count = graph->node_count * (is_doubled(&finder) ? 2 : 1);
     finder.queue_size = 2 * finder.place_count + 2; /* a place may be reached a second time, one step closer */
-    finder.component = memory_alloc(finder.place_count, sizeof *finder.component);
+    finder.component = memory_new(finder.place_count, sizeof *finder.component);
     find_components(&finder);
-    struct start *starts = memory_alloc((size_t)graph->edge_count * 2, sizeof *starts);
+    struct start *starts = memory_new((size_t)graph->edge_count * 2, sizeof *starts);
     uint32_t count = find_starts(&finder, starts);
     if (count > 0) {
-        finder.reached = memory_alloc(finder.place_count, sizeof *finder.reached);
-        finder.distance = memory_alloc(finder.place_count, sizeof *finder.distance);
-        finder.parent = memory_alloc(finder.place_count, sizeof *finder.parent);
-        finder.parent_edge = memory_alloc(finder.place_count, sizeof *finder.parent_edge);
-        finder.queue = memory_alloc(finder.queue_size, sizeof *finder.queue);
+        finder.reached = memory_new(finder.place_count, sizeof *finder.reached);
+        finder.distance = memory_new(finder.place_count, sizeof *finder.distance);
+        finder.parent = memory_new(finder.place_count, sizeof *finder.parent);
+        finder.parent_edge = memory_new(finder.place_count, sizeof *finder.parent_edge);
+        finder.queue = memory_new(finder.queue_size, sizeof *finder.queue);
     }
     for (uint32_t i = 0; i < count;) {
         uint32_t end = i, component = starts[i].component;

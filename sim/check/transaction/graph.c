@@ -1,7 +1,7 @@
 /* Building graphs, and their strongly connected components. */
 #include "sim/check/transaction/graph.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -56,7 +56,7 @@ void graph_link_all(struct graph *graph, struct edge edge, const uint32_t *from,
     struct edge on = {.kind = EDGE_ON, .tier = edge.tier, .carries = edge.kind, .key = edge.key};
     uint32_t *place = graph->place;
     if (place == NULL) {
-        place = graph->place = memory_alloc(graph->transaction_count, sizeof *place);
+        place = graph->place = memory_new(graph->transaction_count, sizeof *place);
     }
     for (uint32_t k = 0; k < to_count; k++) {
         bool is_first = place[to[k]] == 0; /* a transaction may be listed several times */
@@ -98,8 +98,8 @@ void graph_link_all(struct graph *graph, struct edge edge, const uint32_t *from,
 /* Sorts edges by their source node, with a stable counting sort. */
 void graph_sort(struct graph *graph) {
     free(graph->first);
-    graph->first = memory_alloc((size_t)graph->node_count + 2, sizeof *graph->first);
-    struct edge *sorted = memory_alloc(graph->edge_count, sizeof *sorted);
+    graph->first = memory_new((size_t)graph->node_count + 2, sizeof *graph->first);
+    struct edge *sorted = memory_new(graph->edge_count, sizeof *sorted);
     for (uint32_t i = 0; i < graph->edge_count; i++) {
         graph->first[graph->edges[i].from + 2]++;
     }
@@ -170,10 +170,10 @@ static void visit_from(struct tarjan *tarjan, uint32_t root) {
 
 void graph_components(uint32_t count, const uint32_t *from, const uint32_t *to, uint32_t edge_count,
                       uint32_t *component) {
-    uint32_t *first = memory_alloc((size_t)count + 2, sizeof *first);
-    uint32_t *targets = memory_alloc(edge_count, sizeof *targets);
-    uint32_t *memory = memory_alloc((size_t)count * 5, sizeof *memory);
-    bool *is_on_stack = memory_alloc(count, sizeof *is_on_stack);
+    uint32_t *first = memory_new((size_t)count + 2, sizeof *first);
+    uint32_t *targets = memory_new(edge_count, sizeof *targets);
+    uint32_t *memory = memory_new((size_t)count * 5, sizeof *memory);
+    bool *is_on_stack = memory_new(count, sizeof *is_on_stack);
     for (uint32_t i = 0; i < edge_count; i++) {
         first[from[i] + 2]++;
     }

@@ -3,10 +3,10 @@
  *
  * Each key is written only once; a read covers a whole group of keys. The keys that a read found written are a set, and
  * without forks these sets form a chain: sorted by size, each is part of the next. */
+#include "sim/base/memory.h"
 #include "sim/check/history/micro_operations.h"
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/judge.h"
-#include "sim/check/recorded/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -131,12 +131,12 @@ bool judge_long_fork(struct recorded *recorded, const struct judge_options *opti
                      struct read_error *error) {
     struct fork_history forks = {.recorded = recorded,
                                  .judgement = judgement,
-                                 .reads = memory_alloc(recorded->count, sizeof *forks.reads),
+                                 .reads = memory_new(recorded->count, sizeof *forks.reads),
                                  .group = options->group};
     bool is_read = read_forks(&forks, error);
     if (is_read) {
-        forks.written = memory_alloc(recorded->document.values.count, sizeof *forks.written);
-        forks.has_write = memory_alloc(recorded->document.values.count, sizeof *forks.has_write);
+        forks.written = memory_new(recorded->document.values.count, sizeof *forks.written);
+        forks.has_write = memory_new(recorded->document.values.count, sizeof *forks.has_write);
         check_values(&forks);
         judgement->looked_at += forks.read_count;
         qsort(forks.reads, forks.read_count, sizeof *forks.reads, compare_reads);

@@ -1,6 +1,6 @@
 #include "sim/check/transaction/polygraph.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/transaction/topology.h"
 
 #include <stdlib.h>
@@ -78,8 +78,8 @@ static uint32_t add_nodes(const struct polygraph *polygraph, uint32_t txn, uint3
 static uint32_t *nodes_by_time(const struct polygraph *polygraph, uint32_t node_count) {
     const struct txn_history *history = polygraph->history;
     uint32_t event_count = history->recorded->event_count, count = 0;
-    uint32_t *txn_at = memory_alloc((size_t)event_count + 1, sizeof *txn_at); /* by position: transaction + 1 */
-    uint32_t *nodes = memory_alloc(node_count, sizeof *nodes);
+    uint32_t *txn_at = memory_new((size_t)event_count + 1, sizeof *txn_at); /* by position: transaction + 1 */
+    uint32_t *nodes = memory_new(node_count, sizeof *nodes);
     for (uint32_t t = 0; t < history->txn_count; t++) {
         const struct txn *txn = &history->txns[t];
         uint32_t position = txn->completed != POSITION_NEVER ? txn->completed : txn->invoked;
@@ -362,7 +362,7 @@ static enum polygraph_answer run_all(struct polygraph *polygraph, uint64_t max_s
 
 static void list_contacts(struct polygraph *polygraph) {
     const struct txn_history *history = polygraph->history;
-    uint32_t *first = memory_alloc((size_t)history->txn_count + 1, sizeof *first);
+    uint32_t *first = memory_new((size_t)history->txn_count + 1, sizeof *first);
     for (uint32_t c = 0; c < history->contact_count; c++) {
         first[history->contacts[c].txn + 1] = c + 1;
     }
@@ -377,7 +377,7 @@ enum polygraph_answer polygraph_solve(const struct txn_history *history, enum ju
                                       struct polygraph_proof *proof) {
     struct polygraph polygraph = {.history = history,
                                   .has_snapshots = level_isolation(level) == ISOLATION_SNAPSHOT,
-                                  .writer_of = memory_alloc(history->recorded->document.values.count, sizeof(uint32_t)),
+                                  .writer_of = memory_new(history->recorded->document.values.count, sizeof(uint32_t)),
                                   .proof = proof};
     list_contacts(&polygraph);
     push_reason(&polygraph, 0);

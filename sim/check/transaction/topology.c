@@ -1,21 +1,21 @@
 #include "sim/check/transaction/topology.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 void topology_init(struct topology *topology, uint32_t node_count) {
     *topology = (struct topology){.node_count = node_count,
-                                  .place = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .node_at = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .first_out = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .first_in = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .seen = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .reached_by = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .moved = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .queue = memory_alloc(node_count, sizeof(uint32_t)),
-                                  .places = memory_alloc(node_count, sizeof(uint32_t))};
+                                  .place = memory_new(node_count, sizeof(uint32_t)),
+                                  .node_at = memory_new(node_count, sizeof(uint32_t)),
+                                  .first_out = memory_new(node_count, sizeof(uint32_t)),
+                                  .first_in = memory_new(node_count, sizeof(uint32_t)),
+                                  .seen = memory_new(node_count, sizeof(uint32_t)),
+                                  .reached_by = memory_new(node_count, sizeof(uint32_t)),
+                                  .moved = memory_new(node_count, sizeof(uint32_t)),
+                                  .queue = memory_new(node_count, sizeof(uint32_t)),
+                                  .places = memory_new(node_count, sizeof(uint32_t))};
 }
 
 void topology_free(struct topology *topology) {

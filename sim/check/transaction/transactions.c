@@ -14,7 +14,7 @@
  *
  * The absence of such cycles proves a level only if the order of all versions is known. If part of it is open, the
  * history holds if there is an order without such cycles (polygraph.h). */
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/transaction/polygraph.h"
 #include "sim/check/transaction/txn.h"
 
@@ -43,7 +43,7 @@ static const enum judge_level weakest[SHAPE_COUNT] = {
 /* ---- Orders of processes and of real time ------------------------------------------------------------------------ */
 
 static void add_process_order(struct txn_history *history) {
-    uint32_t *last_of = memory_alloc(history->recorded->document.values.count, sizeof *last_of); /* transaction + 1 */
+    uint32_t *last_of = memory_new(history->recorded->document.values.count, sizeof *last_of); /* transaction + 1 */
     for (uint32_t t = 0; t < history->txn_count; t++) {
         const struct txn *txn = &history->txns[t];
         if (txn->process == VALUE_NIL || txn->outcome == OUTCOME_FAIL) {
@@ -64,8 +64,8 @@ static void add_process_order(struct txn_history *history) {
  * so all transactions that had completed by then. */
 static void add_realtime_order(struct txn_history *history) {
     uint32_t event_count = history->recorded->event_count;
-    uint32_t *completed_at = memory_alloc((size_t)event_count + 1, sizeof *completed_at); /* transaction + 1 */
-    uint32_t *helper_at = memory_alloc((size_t)event_count + 1, sizeof *helper_at);       /* last helper + 1 */
+    uint32_t *completed_at = memory_new((size_t)event_count + 1, sizeof *completed_at); /* transaction + 1 */
+    uint32_t *helper_at = memory_new((size_t)event_count + 1, sizeof *helper_at);       /* last helper + 1 */
     struct graph *graph = &history->graph;
     struct edge on = {.kind = EDGE_ON, .carries = EDGE_REALTIME};
     for (uint32_t t = 0; t < history->txn_count; t++) {

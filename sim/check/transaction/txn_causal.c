@@ -6,8 +6,8 @@
  * So if a transaction reads one version of a key and another version precedes the transaction causally, the version
  * read replaced the other one. One number per session says which transactions precede a given one; such a row of
  * numbers is kept only while a direct successor is still to come. */
+#include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
-#include "sim/check/recorded/memory.h"
 #include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
@@ -52,8 +52,8 @@ static bool is_cause(const struct edge *edge) {
 
 static void number_sessions(struct causal *causal) {
     const struct txn_history *history = causal->history;
-    uint32_t *of_process = memory_alloc(history->recorded->document.values.count, sizeof *of_process);
-    uint32_t *count = memory_alloc((size_t)history->txn_count + 1, sizeof *count);
+    uint32_t *of_process = memory_new(history->recorded->document.values.count, sizeof *of_process);
+    uint32_t *count = memory_new((size_t)history->txn_count + 1, sizeof *count);
     for (uint32_t t = 0; t < history->txn_count; t++) {
         value_id process = history->txns[t].process;
         if (process == VALUE_NIL || of_process[process] == 0) { /* a transaction without a process is its own session */
@@ -85,7 +85,7 @@ static int compare_writes(const void *left, const void *right) {
 static void list_writes(struct causal *causal) {
     const struct txn_history *history = causal->history;
     uint32_t value_count = history->recorded->document.values.count, count = 0, groups = 0;
-    struct key_write *all = memory_alloc(history->contact_count, sizeof *all);
+    struct key_write *all = memory_new(history->contact_count, sizeof *all);
     for (uint32_t c = 0; c < history->contact_count; c++) {
         const struct txn_contact *contact = &history->contacts[c];
         if (contact->written != TXN_NONE && history->txns[contact->txn].has_happened) {
@@ -94,9 +94,9 @@ static void list_writes(struct causal *causal) {
         }
     }
     qsort(all, count, sizeof *all, compare_writes);
-    causal->written = memory_alloc(count, sizeof *causal->written);
-    causal->writes = memory_alloc(count, sizeof *causal->writes);
-    causal->first_writes = memory_alloc((size_t)value_count + 1, sizeof *causal->first_writes);
+    causal->written = memory_new(count, sizeof *causal->written);
+    causal->writes = memory_new(count, sizeof *causal->writes);
+    causal->first_writes = memory_new((size_t)value_count + 1, sizeof *causal->first_writes);
     for (uint32_t i = 0, key = 0; i <= count; i++) {
         for (; i == count ? key <= value_count : key <= all[i].key; key++) {
             causal->first_writes[key] = groups;
@@ -116,7 +116,7 @@ static void list_writes(struct causal *causal) {
 /* Allocates the table of replaced versions. Returns false if it would be too large. */
 static bool make_table(struct causal *causal) {
     const struct txn_history *history = causal->history;
-    causal->replaced_at = memory_alloc(history->version_count, sizeof *causal->replaced_at);
+    causal->replaced_at = memory_new(history->version_count, sizeof *causal->replaced_at);
     for (uint32_t v = 0; v < history->version_count; v++) {
         value_id key = history->versions[v].key;
         causal->replaced_at[v] = causal->replaced_count;
@@ -127,7 +127,7 @@ static bool make_table(struct causal *causal) {
     if (causal->replaced_count > MOST_NUMBERS) {
         return false;
     }
-    causal->replaced = memory_alloc(causal->replaced_count, sizeof *causal->replaced);
+    causal->replaced = memory_new(causal->replaced_count, sizeof *causal->replaced);
     return true;
 }
 
@@ -140,7 +140,7 @@ static uint32_t *take_clock(struct causal *causal) {
         return clock;
     }
     causal->clock_count++;
-    return memory_alloc(causal->session_count, sizeof(uint32_t));
+    return memory_new(causal->session_count, sizeof(uint32_t));
 }
 
 /* The contact with the session's last write that precedes the transaction, or TXN_NONE. */
@@ -234,8 +234,8 @@ static void pass_on(struct causal *causal, uint32_t t, uint32_t next) {
 static bool walk(struct causal *causal) {
     struct txn_history *history = causal->history;
     const struct graph *graph = &history->graph;
-    uint32_t *ready = memory_alloc(history->txn_count, sizeof *ready), count = 0;
-    uint32_t *first_contact = memory_alloc(history->txn_count, sizeof *first_contact);
+    uint32_t *ready = memory_new(history->txn_count, sizeof *ready), count = 0;
+    uint32_t *first_contact = memory_new(history->txn_count, sizeof *first_contact);
     for (uint32_t c = history->contact_count; c-- > 0;) {
         first_contact[history->contacts[c].txn] = c;
     }
@@ -276,10 +276,10 @@ static bool walk(struct causal *causal) {
 bool txn_look_at_causes(struct txn_history *history) {
     uint32_t count = history->txn_count;
     struct causal causal = {.history = history,
-                            .session = memory_alloc(count, sizeof(uint32_t)),
-                            .place = memory_alloc(count, sizeof(uint32_t)),
-                            .rows = memory_alloc(count, sizeof(struct row)),
-                            .spare = memory_alloc((size_t)count + 1, sizeof(uint32_t *))};
+                            .session = memory_new(count, sizeof(uint32_t)),
+                            .place = memory_new(count, sizeof(uint32_t)),
+                            .rows = memory_new(count, sizeof(struct row)),
+                            .spare = memory_new((size_t)count + 1, sizeof(uint32_t *))};
     number_sessions(&causal);
     list_writes(&causal);
     bool is_done = make_table(&causal) && walk(&causal);

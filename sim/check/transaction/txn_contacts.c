@@ -1,5 +1,5 @@
 /* Finds each transaction's contacts: its effects on keys, seen from outside. */
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
@@ -30,7 +30,7 @@ uint32_t txn_version_read(struct txn_history *history, uint32_t m) {
 }
 
 void txn_find_contacts(struct txn_history *history) {
-    uint32_t *contact_at = memory_alloc(history->recorded->document.values.count, sizeof *contact_at);
+    uint32_t *contact_at = memory_new(history->recorded->document.values.count, sizeof *contact_at);
     for (uint32_t t = 0; t < history->txn_count; t++) {
         const struct txn *txn = &history->txns[t];
         uint32_t first = history->contact_count;

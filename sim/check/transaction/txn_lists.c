@@ -2,7 +2,7 @@
  * the longest list read gives the order of a key's versions (Elle, section 4). */
 #include "sim/check/transaction/txn.h"
 
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -54,7 +54,7 @@ static void find_longest(struct list_orders *orders) {
 static void order_versions(struct list_orders *orders, value_id key) {
     struct txn_history *history = orders->history;
     const struct datum *list = orders->longest[key];
-    orders->order[key] = memory_alloc(length_of(list), sizeof(uint32_t));
+    orders->order[key] = memory_new(length_of(list), sizeof(uint32_t));
     for (uint32_t i = 0; i < length_of(list); i++) {
         uint32_t version = txn_version(history, key, element_at(history, list, i));
         if (history->versions[version].position == 0) {
@@ -276,16 +276,16 @@ static void add_edges(struct list_orders *orders) {
     struct txn_history *history = orders->history;
     struct key_readers readers = {0};
     gather_readers(history, &readers);
-    uint32_t *first_reader = memory_alloc((size_t)history->version_count + 1, sizeof *first_reader);
+    uint32_t *first_reader = memory_new((size_t)history->version_count + 1, sizeof *first_reader);
     for (uint32_t v = 0, i = 0; v <= history->version_count; v++) {
         while (i < readers.count && readers.items[i].version < v) {
             i++;
         }
         first_reader[v] = i;
     }
-    uint32_t *txns = memory_alloc(readers.count, sizeof *txns);
-    struct successors unseen = {.writers = memory_alloc(history->version_count, sizeof *unseen.writers),
-                                .values = memory_alloc(history->version_count, sizeof *unseen.values)};
+    uint32_t *txns = memory_new(readers.count, sizeof *txns);
+    struct successors unseen = {.writers = memory_new(history->version_count, sizeof *unseen.writers),
+                                .values = memory_new(history->version_count, sizeof *unseen.values)};
     for (uint32_t k = 0; k < history->key_count; k++) {
         value_id key = history->keys[k];
         find_unseen(history, key, &unseen);
@@ -304,11 +304,11 @@ static void add_edges(struct list_orders *orders) {
 void txn_look_at_lists(struct txn_history *history) {
     uint32_t value_count = history->recorded->document.values.count;
     struct list_orders orders = {.history = history,
-                                 .longest = memory_alloc(value_count, sizeof(const struct datum *)),
-                                 .longest_by = memory_alloc(value_count, sizeof(uint32_t)),
-                                 .order = memory_alloc(value_count, sizeof(uint32_t *)),
-                                 .order_count = memory_alloc(value_count, sizeof(uint32_t)),
-                                 .last_read_of = memory_alloc(value_count, sizeof(uint32_t))};
+                                 .longest = memory_new(value_count, sizeof(const struct datum *)),
+                                 .longest_by = memory_new(value_count, sizeof(uint32_t)),
+                                 .order = memory_new(value_count, sizeof(uint32_t *)),
+                                 .order_count = memory_new(value_count, sizeof(uint32_t)),
+                                 .last_read_of = memory_new(value_count, sizeof(uint32_t))};
     find_longest(&orders);
     for (uint32_t k = 0; k < history->key_count; k++) {
         order_versions(&orders, history->keys[k]);

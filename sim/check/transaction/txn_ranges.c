@@ -1,7 +1,7 @@
 /* Reads of ranges of keys. A transaction that reads a range learns the value of each key in it, or that the key has
  * none. So a range equals a read of each of its keys, and all rules for reads apply: if a key was missing and another
  * transaction writes it, that is an anti-dependency like any other (Adya 1999, 4.4: by predicates). */
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
@@ -37,7 +37,7 @@ static value_id at_of_pair(const struct document *document, const struct datum *
 static struct rows list_rows(const struct txn_history *history) {
     const struct document *document = &history->recorded->document;
     struct rows rows = {0};
-    bool *is_known = memory_alloc(document->values.count, sizeof *is_known);
+    bool *is_known = memory_new(document->values.count, sizeof *is_known);
     for (uint32_t m = 0; m < history->micro_count; m++) {
         const struct micro *micro = &history->micros[m];
         if (micro->kind != MICRO_RANGE) {
@@ -94,7 +94,7 @@ void txn_spread_ranges(struct txn_history *history) {
     }
     struct rows rows = list_rows(history);
     struct micro_list micros = {0};
-    value_id *found = memory_alloc(history->recorded->document.values.count, sizeof *found);
+    value_id *found = memory_new(history->recorded->document.values.count, sizeof *found);
     uint32_t ranges = 0;
     for (uint32_t t = 0; t < history->txn_count; t++) {
         struct txn *txn = &history->txns[t];

@@ -2,7 +2,7 @@
 #include "sim/check/transaction/txn.h"
 
 #include "sim/base/hash.h"
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -28,7 +28,7 @@ static uint32_t *find_bucket(const struct txn_history *history, value_id key, va
 static void grow_buckets(struct txn_history *history) {
     free(history->buckets);
     history->bucket_count = history->bucket_count == 0 ? FIRST_BUCKETS : history->bucket_count * 2;
-    history->buckets = memory_alloc(history->bucket_count, sizeof *history->buckets);
+    history->buckets = memory_new(history->bucket_count, sizeof *history->buckets);
     for (uint32_t i = 0; i < history->version_count; i++) {
         *find_bucket(history, history->versions[i].key, history->versions[i].value) = i + 1;
     }
@@ -90,8 +90,8 @@ static void note_write(struct txn_history *history, uint32_t txn, uint32_t micro
 /* Chains the micro-operations of each transaction on the same key. */
 static void link_same_keys(struct txn_history *history) {
     uint32_t value_count = history->recorded->document.values.count;
-    uint32_t *last = memory_alloc(value_count, sizeof *last); /* by key: micro-operation + 1 */
-    history->same_key = memory_alloc(history->micro_count, sizeof *history->same_key);
+    uint32_t *last = memory_new(value_count, sizeof *last); /* by key: micro-operation + 1 */
+    history->same_key = memory_new(history->micro_count, sizeof *history->same_key);
     for (uint32_t t = 0; t < history->txn_count; t++) {
         const struct txn *txn = &history->txns[t];
         for (uint32_t m = txn->first; m < txn->first + txn->count; m++) {
@@ -125,7 +125,7 @@ bool txn_read_history(struct txn_history *history, struct txn_way *way, struct r
     struct recorded *recorded = history->recorded;
     struct micro_list micros = {0};
     bool has_lists = history->options->model == JUDGE_LIST_APPEND;
-    history->txns = memory_alloc(recorded->count, sizeof *history->txns);
+    history->txns = memory_new(recorded->count, sizeof *history->txns);
     bool is_read = true;
     for (uint32_t i = 0; i < recorded->count && is_read; i++) {
         const struct recorded_operation *operation = &recorded->operations[i];
@@ -154,7 +154,7 @@ bool txn_read_history(struct txn_history *history, struct txn_way *way, struct r
     if (!has_lists) {
         txn_tell_apart(history, initial, way);
     }
-    history->first_of_key = memory_alloc(recorded->document.values.count, sizeof *history->first_of_key);
+    history->first_of_key = memory_new(recorded->document.values.count, sizeof *history->first_of_key);
     for (uint32_t m = 0; m < history->micro_count; m++) {
         struct micro *micro = &history->micros[m];
         if (micro->kind == MICRO_READ && micro->value == initial) {
@@ -261,7 +261,7 @@ void txn_check_read(struct txn_history *history, uint32_t txn, uint32_t micro, u
 
 void txn_note_update(struct txn_history *history, uint32_t txn, uint32_t version) {
     if (history->updater == NULL) {
-        history->updater = memory_alloc(history->version_count, sizeof *history->updater);
+        history->updater = memory_new(history->version_count, sizeof *history->updater);
         memset(history->updater, 0xff, history->version_count * sizeof *history->updater);
     }
     uint32_t other = history->updater[version];

@@ -8,8 +8,8 @@
  *
  * A cycle that uses edges of a tier (enum txn_tier) shows that the system broke a guarantee of that tier or an earlier
  * one. */
+#include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
-#include "sim/check/recorded/memory.h"
 #include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
@@ -207,14 +207,14 @@ static void order_in_processes(struct register_orders *orders, const uint32_t *m
 static void order_keys(struct register_orders *orders) {
     struct txn_history *history = orders->history;
     enum judge_level level = history->options->level;
-    uint32_t *keys = memory_alloc(history->contact_count, sizeof *keys);
+    uint32_t *keys = memory_new(history->contact_count, sizeof *keys);
     for (uint32_t c = 0; c < history->contact_count; c++) {
         keys[c] = history->contacts[c].key;
     }
     struct groups groups = groups_make(keys, history->contact_count, history->recorded->document.values.count);
-    struct moment *moments = memory_alloc((size_t)history->contact_count * 2, sizeof *moments);
-    uint32_t *frontier = memory_alloc(history->contact_count, sizeof *frontier);
-    uint32_t *last_of = memory_alloc(history->recorded->document.values.count, sizeof *last_of);
+    struct moment *moments = memory_new((size_t)history->contact_count * 2, sizeof *moments);
+    uint32_t *frontier = memory_new(history->contact_count, sizeof *frontier);
+    uint32_t *last_of = memory_new(history->recorded->document.values.count, sizeof *last_of);
     for (uint32_t k = 0; k < history->key_count; k++) {
         uint32_t first = groups.first[history->keys[k]], count = groups.first[history->keys[k] + 1] - first;
         if (level_has_sessions(level)) {
@@ -237,10 +237,10 @@ static void order_keys(struct register_orders *orders) {
 /* Drops the edges of a tier for each key on which they form a cycle with those of earlier tiers. */
 static void drop_circles(struct register_orders *orders, uint8_t tier) {
     struct txn_history *history = orders->history;
-    uint32_t *from = memory_alloc(orders->edge_count, sizeof *from);
-    uint32_t *to = memory_alloc(orders->edge_count, sizeof *to);
-    uint32_t *component = memory_alloc(history->version_count, sizeof *component);
-    bool *is_circular = memory_alloc(history->recorded->document.values.count, sizeof *is_circular);
+    uint32_t *from = memory_new(orders->edge_count, sizeof *from);
+    uint32_t *to = memory_new(orders->edge_count, sizeof *to);
+    uint32_t *component = memory_new(history->version_count, sizeof *component);
+    bool *is_circular = memory_new(history->recorded->document.values.count, sizeof *is_circular);
     uint32_t count = 0, kept = 0;
     for (uint32_t i = 0; i < orders->edge_count; i++) {
         if (orders->edges[i].tier <= tier) {
@@ -360,9 +360,9 @@ static void link_read_versions(struct register_orders *orders, uint32_t index, s
 
 static void add_dependencies(struct register_orders *orders) {
     struct txn_history *history = orders->history;
-    uint32_t *read = memory_alloc(history->contact_count, sizeof *read);
-    uint32_t *reader = memory_alloc(history->contact_count, sizeof *reader);
-    uint32_t *single = memory_alloc(history->version_count, sizeof *single);
+    uint32_t *read = memory_new(history->contact_count, sizeof *read);
+    uint32_t *reader = memory_new(history->contact_count, sizeof *reader);
+    uint32_t *single = memory_new(history->version_count, sizeof *single);
     uint32_t read_count = 0, next = 0;
     for (int are_ranges = 0; are_ranges < 2; are_ranges++) {
         for (uint32_t c = 0; c < history->contact_count; c++) {
@@ -381,8 +381,8 @@ static void add_dependencies(struct register_orders *orders) {
     if (orders->edge_count > 0) {
         qsort(orders->edges, orders->edge_count, sizeof *orders->edges, compare_edges);
     }
-    struct successors after = {.writers = memory_alloc(history->version_count, sizeof *after.writers),
-                               .values = memory_alloc(history->version_count, sizeof *after.values)};
+    struct successors after = {.writers = memory_new(history->version_count, sizeof *after.writers),
+                               .values = memory_new(history->version_count, sizeof *after.values)};
     for (uint32_t v = 0; v < history->version_count; v++) {
         struct version_readers own = {readers.members + readers.first[v], readers.first[v + 1] - readers.first[v],
                                       single[v]};

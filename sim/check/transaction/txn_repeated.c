@@ -1,7 +1,7 @@
 /* Values that several transactions wrote to one key, or that were also its initial value: a transaction that read one
  * may have read it from any of them. If there are few possible assignments of reads to writes, each is tried: every
  * write gets a unique value, and every read gets the value of its assigned write. */
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/transaction/txn.h"
 
 #include <inttypes.h>
@@ -33,7 +33,7 @@ static int compare_mentions(const void *left, const void *right) {
 }
 
 static struct mention *list_mentions(const struct txn_history *history, uint32_t *count) {
-    struct mention *mentions = memory_alloc(history->micro_count, sizeof *mentions);
+    struct mention *mentions = memory_new(history->micro_count, sizeof *mentions);
     for (uint32_t t = 0; t < history->txn_count; t++) {
         const struct txn *txn = &history->txns[t];
         for (uint32_t m = txn->first; m < txn->first + txn->count; m++) {
@@ -60,7 +60,7 @@ static value_id rename_value(struct txn_history *history, const struct mention *
  * it. */
 static void choose(struct txn_history *history, const struct mention *mentions, uint32_t writes, uint32_t count,
                    bool may_be_initial, value_id initial, uint64_t *number) {
-    value_id *values = memory_alloc((size_t)writes + 1, sizeof *values);
+    value_id *values = memory_new((size_t)writes + 1, sizeof *values);
     for (uint32_t w = 0; w < writes; w++) {
         values[w] = rename_value(history, &mentions[w]);
         history->micros[mentions[w].micro].value = values[w];

@@ -1,6 +1,6 @@
 /* Transactions that vanish: once a transaction has seen a write of another one, it should see all writes of that one
  * from then on (monotonic atomic view; Bailis and others, Highly Available Transactions, VLDB 2014). */
-#include "sim/check/recorded/memory.h"
+#include "sim/base/memory.h"
 #include "sim/check/transaction/txn.h"
 
 #include <stdlib.h>
@@ -79,8 +79,8 @@ static void look_at(struct txn_history *history, uint32_t t, const uint32_t *fir
 }
 
 void txn_look_for_vanished(struct txn_history *history) {
-    struct duty *duties = memory_alloc(history->recorded->document.values.count, sizeof *duties);
-    uint32_t *first_contact = memory_alloc((size_t)history->txn_count + 1, sizeof *first_contact);
+    struct duty *duties = memory_new(history->recorded->document.values.count, sizeof *duties);
+    uint32_t *first_contact = memory_new((size_t)history->txn_count + 1, sizeof *first_contact);
     for (uint32_t c = 0; c < history->contact_count; c++) {
         first_contact[history->contacts[c].txn + 1]++;
     }
