@@ -1,8 +1,8 @@
 /* Writes a first scenario from manifests alone. They say which services exist and which refer to each other, but
  * nothing about times and load. These are assumed, and the scenario says so. */
 #include "sim/base/memory.h"
+#include "sim/base/name_table.h"
 #include "sim/learn/manifests/deploy.h"
-#include "sim/learn/manifests/name_table.h"
 #include "sim/learn/manifests/scenario_edit.h"
 #include "sim/scenario/read/reader.h"
 

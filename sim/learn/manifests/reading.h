@@ -5,8 +5,8 @@
 #ifndef SIM_LEARN_MANIFESTS_READING_H
 #define SIM_LEARN_MANIFESTS_READING_H
 
+#include "sim/base/name_table.h"
 #include "sim/learn/manifests/manifests.h"
-#include "sim/learn/manifests/name_table.h"
 #include "sim/learn/manifests/yaml_tree.h"
 
 /* A value, with the keys that lead to it. */

@@ -1,7 +1,7 @@
 #include "sim/learn/manifests/yaml_tree.h"
 
+#include "sim/base/name_table.h"
 #include "sim/learn/manifests/manifests.h"
-#include "sim/learn/manifests/name_table.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -22,34 +22,14 @@ struct reading {
 
 /* ---- Words ---- */
 
-static void words_enlarge(struct words *words) {
-    words->table_size = words->table_size == 0 ? 256 : 2 * words->table_size;
-    free(words->table);
-    words->table = memory_new(words->table_size, sizeof *words->table);
-    for (uint32_t i = 0; i < words->count; i++) {
-        uint32_t at = (uint32_t)hash_text(words->items[i]) & (words->table_size - 1);
-        while (words->table[at] != 0) {
-            at = (at + 1) & (words->table_size - 1);
-        }
-        words->table[at] = i + 1;
-    }
-}
-
 static uint32_t append_word(struct words *words, const char *text) {
-    if (2 * (words->count + 1) > words->table_size) {
-        words_enlarge(words);
-    }
-    uint32_t at = (uint32_t)hash_text(text) & (words->table_size - 1);
-    while (words->table[at] != 0) {
-        if (strcmp(words->items[words->table[at] - 1], text) == 0) {
-            return words->table[at] - 1;
-        }
-        at = (at + 1) & (words->table_size - 1);
+    uint32_t number = name_table_number(&words->numbers, text);
+    if (number != UINT32_MAX) {
+        return number;
     }
     words->items = memory_grow(words->items, words->count, sizeof *words->items);
     words->items[words->count] = memory_text(text);
-    words->table[at] = ++words->count;
-    return words->count - 1;
+    return name_table_add(&words->numbers, words->items[words->count++]);
 }
 
 uint32_t words_add(struct words *words, const char *text) {
@@ -64,7 +44,7 @@ void words_free(struct words *words) {
         free(words->items[i]);
     }
     free(words->items);
-    free(words->table);
+    name_table_free(&words->numbers);
     *words = (struct words){0};
 }
 

@@ -5,6 +5,7 @@
 #ifndef SIM_LEARN_TRACES_SPANS_READ_H
 #define SIM_LEARN_TRACES_SPANS_READ_H
 
+#include "sim/base/name_table.h"
 #include "sim/base/text.h"
 #include "sim/engine/world.h"
 
@@ -39,8 +40,7 @@ struct seen_span {
 struct words {
     char **items;
     uint32_t count;
-    uint32_t *table; /* word + 1 by hash; 0: free */
-    uint32_t table_size;
+    struct name_table numbers;
 };
 
 uint32_t words_add(struct words *words, const char *text);

@@ -1,5 +1,5 @@
 /* The graph of followers, from a list of edges: users have the names that the list gives them. */
-#include "sim/base/hash.h"
+#include "sim/base/name_table.h"
 #include "sim/base/text.h"
 #include "sim/format/csv.h"
 #include "sim/inputs/graph.h"
@@ -16,36 +16,19 @@ struct edges {
     uint32_t edge_count, edge_capacity;
     const char **names;
     uint32_t name_count, name_capacity;
-    uint32_t *places; /* hash table with open addressing: name numbers plus 1 */
-    uint32_t place_count;
+    struct name_table numbers;
 };
-
-static uint32_t *place_of(const struct edges *edges, const char *name) {
-    uint32_t at = (uint32_t)hash_text(name) & (edges->place_count - 1);
-    while (edges->places[at] != 0 && strcmp(edges->names[edges->places[at] - 1], name) != 0) {
-        at = (at + 1) & (edges->place_count - 1);
-    }
-    return &edges->places[at];
-}
 
 static uint32_t number_of(struct edges *edges, const char *name) {
     struct arena *arena = edges->reader->arena;
-    if (2 * (edges->name_count + 1) > edges->place_count) {
-        arena_free(arena, edges->places, edges->place_count * sizeof *edges->places);
-        edges->place_count = edges->place_count == 0 ? 1024 : 2 * edges->place_count;
-        edges->places = arena_alloc(arena, edges->place_count * sizeof *edges->places);
-        for (uint32_t i = 0; i < edges->name_count; i++) {
-            *place_of(edges, edges->names[i]) = i + 1;
-        }
+    uint32_t number = name_table_number(&edges->numbers, name);
+    if (number != UINT32_MAX) {
+        return number;
     }
-    uint32_t *place = place_of(edges, name);
-    if (*place == 0) {
-        edges->names =
-            arena_array_reserve(arena, edges->names, edges->name_count, &edges->name_capacity, sizeof *edges->names);
-        edges->names[edges->name_count++] = arena_text(arena, name);
-        *place = edges->name_count;
-    }
-    return *place - 1;
+    edges->names =
+        arena_array_reserve(arena, edges->names, edges->name_count, &edges->name_capacity, sizeof *edges->names);
+    edges->names[edges->name_count] = arena_text(arena, name);
+    return name_table_add(&edges->numbers, edges->names[edges->name_count++]);
 }
 
 static void add_edge(struct edges *edges, const char *follower, const char *followee) {
@@ -280,6 +263,7 @@ void read_edges(struct reader *reader, cJSON *graph_item, struct graph_config *g
         read_edge_array(&edges, item);
     }
     reader_leave(reader, mark);
+    name_table_free(&edges.numbers);
     take_over(&edges, graph);
     graph->file = cJSON_IsString(item) ? arena_text(reader->arena, item->valuestring) : NULL;
     if (cJSON_IsString(item) && reader->source->problems.count == before) {

@@ -1,8 +1,9 @@
-#include "sim/learn/manifests/name_table.h"
+#include "sim/base/name_table.h"
 
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,17 +27,34 @@ static void grow_table(struct name_table *table) {
     free(old.entries);
 }
 
-void name_table_put(struct name_table *table, const char *name, const void *thing) {
+static struct name_entry *take_entry(struct name_table *table, const char *name) {
     if (2 * table->count >= table->size) {
         grow_table(table);
     }
     struct name_entry *entry = find_entry(table, name);
     table->count += entry->name == NULL;
-    *entry = (struct name_entry){.name = name, .thing = thing};
+    entry->name = name;
+    return entry;
+}
+
+void name_table_put(struct name_table *table, const char *name, const void *thing) {
+    take_entry(table, name)->thing = thing;
 }
 
 const void *name_table_get(const struct name_table *table, const char *name) {
     return table->size == 0 ? NULL : find_entry(table, name)->thing;
+}
+
+uint32_t name_table_add(struct name_table *table, const char *name) {
+    uint32_t number = table->count;
+    take_entry(table, name)->number = number;
+    assert(table->count > number);
+    return number;
+}
+
+uint32_t name_table_number(const struct name_table *table, const char *name) {
+    const struct name_entry *entry = table->size > 0 ? find_entry(table, name) : NULL;
+    return entry != NULL && entry->name != NULL ? entry->number : UINT32_MAX;
 }
 
 void name_table_free(struct name_table *table) {
