@@ -13,6 +13,7 @@ base_lib = static_library('base',
     'text.c',
     'units.c',
     'visible.c',
+    'wall_clock.c',
     'ziggurat.c',
   ],
   include_directories: root_includes)

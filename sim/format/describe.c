@@ -13,29 +13,35 @@ static size_t width_of(const char *text, size_t length) {
     return width;
 }
 
-/* Adds the words to a line that has reached column `at`; further lines begin after `indent` blanks. */
-static void add_words(const struct description *to, size_t at, size_t indent, const char *words) {
-    bool is_first = true;
-    while (*words != '\0') {
-        size_t length = strcspn(words, " "), width = width_of(words, length);
-        if (!is_first && at + 1 + width > to->width) {
-            text_add(to->out, "\n%*s", (int)indent, "");
-            at = indent;
-        } else if (!is_first) {
-            text_add(to->out, " ");
-            at++;
+size_t describe_line_bytes(const char *text, size_t columns) {
+    size_t at = 0, column = 0, end = 0;
+    while (text[at] != '\0' && text[at] != '\n') {
+        if (text[at] == ' ') {
+            end = at;
         }
-        text_add(to->out, "%.*s", (int)length, words);
-        at += width;
-        words += length + strspn(words + length, " ");
-        is_first = false;
+        column += ((unsigned char)text[at] & 0xc0) != 0x80; /* UTF-8 continuation bytes take no column */
+        if (column > columns && end > 0) {
+            return end;
+        }
+        at++;
     }
-    text_add(to->out, "\n");
+    return at;
+}
+
+/* Adds the words to a line that has reached column `indent`; further lines begin after `indent` blanks. */
+static void add_words(const struct description *to, size_t indent, const char *words) {
+    do {
+        size_t length = describe_line_bytes(words, to->width > indent ? to->width - indent : 0);
+        const char *next = words + length + (words[length] == '\n');
+        next += strspn(next, " ");
+        text_add(to->out, "%.*s\n%*s", (int)length, words, *next != '\0' ? (int)indent : 0, "");
+        words = next;
+    } while (*words != '\0');
 }
 
 void describe_words(const struct description *to, size_t indent, const char *words) {
     text_add(to->out, "%*s", (int)indent, "");
-    add_words(to, indent, indent, words);
+    add_words(to, indent, words);
 }
 
 void describe_term(const struct description *to, const char *term, const char *words) {
@@ -48,6 +54,6 @@ void describe_term(const struct description *to, const char *term, const char *w
         describe_words(to, DESCRIBE_COLUMN, words);
     } else {
         text_add(to->out, "%*s", (int)(DESCRIBE_COLUMN - end), "");
-        add_words(to, DESCRIBE_COLUMN, DESCRIBE_COLUMN, words);
+        add_words(to, DESCRIBE_COLUMN, words);
     }
 }

@@ -12,6 +12,10 @@ struct description {
     size_t width;
 };
 
+/* How many bytes of `text` go on a line with room for `columns` characters. The line ends at a space or a line break,
+ * so a longer word is not split. */
+size_t describe_line_bytes(const char *text, size_t columns);
+
 /* Wraps words into lines, each indented by `indent` spaces. A word that is too long gets its own line. */
 void describe_words(const struct description *to, size_t indent, const char *words);
 

@@ -1,7 +1,5 @@
 #include "sim/format/file.h"
 
-#include "sim/base/text.h"
-
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -81,4 +79,22 @@ size_t file_stem_length(const char *path) {
     const char *dot = strrchr(path, '.');
     bool has_ending = dot != NULL && dot != path && (strcmp(dot, ".json") == 0 || strcmp(dot, ".jsonc") == 0);
     return has_ending ? (size_t)(dot - path) : strlen(path);
+}
+
+bool file_read_bytes(const char *path, size_t most, struct text *out) {
+    char block[65536];
+    size_t length;
+    text_add_bytes(out, "", 0);
+    FILE *file = fopen(path, "rb");
+    if (file == NULL) {
+        return false;
+    }
+    while (out->length <= most && (length = fread(block, 1, sizeof block, file)) > 0) {
+        text_add_bytes(out, block, length);
+    }
+    int reason = errno;
+    bool is_read = ferror(file) == 0;
+    fclose(file);
+    errno = reason;
+    return is_read;
 }

@@ -2,7 +2,7 @@
 #ifndef SIM_FORMAT_FILE_H
 #define SIM_FORMAT_FILE_H
 
-#include <stddef.h>
+#include "sim/base/text.h"
 
 /* The file's bytes, unpacked if they are gzip, and converted to UTF-8 if they are UTF-16 or have a byte order mark.
  * They are NUL-terminated; the caller frees them. On an error, returns NULL with the reason. It is also an error if the
@@ -10,5 +10,9 @@
 char *file_read(const char *path, size_t most, size_t *length, const char **problem);
 
 size_t file_stem_length(const char *path); /* without the ending ".json" or ".jsonc", if it has one */
+
+/* Adds a file's bytes as they are, and a NUL even if there are none. It stops soon after `out` has more than `most`
+ * bytes. On an error, returns false with the reason in errno. */
+bool file_read_bytes(const char *path, size_t most, struct text *out);
 
 #endif

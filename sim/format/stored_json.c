@@ -1,5 +1,7 @@
 #include "sim/format/stored_json.h"
 
+#include "sim/format/file.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,23 +33,12 @@ bool stored_json_parse(struct stored_json *stored, const char *name, const char 
 }
 
 bool stored_json_read(struct stored_json *stored, const char *path, const char *expected, struct text *error) {
-    char block[65536];
-    size_t length;
     *stored = (struct stored_json){.tree = NULL};
-    text_add_bytes(&stored->text, "", 0);
-    FILE *file = fopen(path, "rb");
-    while (file != NULL && stored->text.length <= JSON_MOST_STORED_BYTES &&
-           (length = fread(block, 1, sizeof block, file)) > 0) {
-        text_add_bytes(&stored->text, block, length);
-    }
-    bool is_read = file != NULL && !ferror(file);
-    if (!is_read) {
+    if (!file_read_bytes(path, JSON_MOST_STORED_BYTES, &stored->text)) {
         text_add(error, "cannot read %s: %s; expected %s\n", path, strerror(errno), expected);
+        return false;
     }
-    if (file != NULL) {
-        fclose(file);
-    }
-    return is_read && parse(stored, path, error);
+    return parse(stored, path, error);
 }
 
 void stored_json_free(struct stored_json *stored) {

@@ -1,5 +1,6 @@
 #include "sim/host/workers.h"
 
+#include "sim/base/wall_clock.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/worker_process.h"
@@ -7,7 +8,6 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 enum { PATIENCE_MS = 500 /* wait limit, because a signal may arrive just before the wait begins */ };
 
@@ -36,12 +36,6 @@ struct worker {
     struct text output;
 };
 
-static double now(void) {
-    struct timespec time;
-    clock_gettime(CLOCK_MONOTONIC, &time);
-    return (double)time.tv_sec + (double)time.tv_nsec * 1e-9;
-}
-
 /* Each part is preceded by its length. */
 void worker_part(struct worker_parts *parts, const char *bytes, size_t length) {
     uint64_t size = length;
@@ -67,7 +61,7 @@ static int work(const void *context, uint64_t number, struct worker_line *line) 
 }
 
 static void start(struct worker *worker, uint64_t number, const struct job *job) {
-    double time = now();
+    double time = wall_seconds();
     *worker = (struct worker){
         .process = worker_process_new(work, job, number), .task = number, .born = time, .started = time};
 }
@@ -105,13 +99,13 @@ static bool take_report(const struct worker *worker, struct worker_result *resul
                                      .bytes = worker->output.bytes + sizeof report,
                                      .length = report.length,
                                      .note = "",
-                                     .wall_s = now() - worker->started};
+                                     .wall_s = wall_seconds() - worker->started};
     return worker->output.length == sizeof report + report.length;
 }
 
 /* Gives another task to a process that has completed one; false if the process has to end. */
 static bool give(struct worker *worker, uint64_t number) {
-    double time = now();
+    double time = wall_seconds();
     bool is_given = time - worker->born < worker_process_young_s && worker_process_give(worker->process, number);
     worker->task = is_given ? number : worker->task;
     worker->started = time;
@@ -127,7 +121,7 @@ static struct worker_result reap(struct worker *worker) {
         .signal = end.signal,
         .bytes = "",
         .note = worker_process_note(worker->process),
-        .wall_s = now() - worker->started,
+        .wall_s = wall_seconds() - worker->started,
     };
 }
 

@@ -2,13 +2,13 @@
 
 #include "sim/base/text.h"
 #include "sim/base/units.h"
+#include "sim/base/wall_clock.h"
 
 #include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <time.h>
 
 enum { KINDS = 64 };
 
@@ -38,12 +38,6 @@ static struct {
 void slow_run_tell(void (*say)(const char *line)) {
     slow.is_said = mmap(NULL, sizeof *slow.is_said, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     slow.say = slow.is_said != MAP_FAILED ? say : NULL;
-}
-
-static double wall_clock(void) {
-    struct timespec time;
-    clock_gettime(CLOCK_MONOTONIC, &time);
-    return (double)time.tv_sec + (double)time.tv_nsec * 1e-9;
 }
 
 /* ---- The events that keep a run busy ---- */
@@ -156,14 +150,14 @@ void slow_run_begin(const struct run *run) {
             world_watch(run->world, count_event, run->cluster);
         }
     }
-    slow.began = wall_clock();
+    slow.began = wall_seconds();
 }
 
 void slow_run_end(const struct run *run) {
     if (slow.say == NULL || slow.run != run) {
         return;
     }
-    slow.passed += wall_clock() - slow.began;
+    slow.passed += wall_seconds() - slow.began;
     slow.now = world_now(run->world);
     if (slow.counts) {
         slow.counts = false;

@@ -1,4 +1,5 @@
 /* Reads results of many runs from the JSON of a comparison. */
+#include "sim/format/json.h"
 #include "sim/format/stored_json.h"
 #include "sim/study/sweep/compare.h"
 #include "viz/many/many.h"
@@ -9,10 +10,6 @@
 #include <string.h>
 
 enum { FORMAT = 1, MOST_DECISIVE = 16, MOST_DESIGNS = 10000 };
-
-static const cJSON *member(const cJSON *object, const char *key) {
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
 
 static double number(const cJSON *item) {
     return cJSON_IsNumber(item) ? item->valuedouble : (double)NAN;
@@ -35,11 +32,11 @@ static void take_estimate(const cJSON *array, double *value, double *low, double
 
 /* The length of the prefix that all designs' names share, up to a space. Labels can omit it. */
 static size_t common_start(const cJSON *designs) {
-    const char *first = cJSON_GetStringValue(member(cJSON_GetArrayItem(designs, 0), "name"));
+    const char *first = cJSON_GetStringValue(json_get(cJSON_GetArrayItem(designs, 0), "name"));
     size_t common = first != NULL ? strlen(first) : 0;
     const cJSON *design;
     cJSON_ArrayForEach(design, designs) {
-        const char *name = cJSON_GetStringValue(member(design, "name"));
+        const char *name = cJSON_GetStringValue(json_get(design, "name"));
         size_t same = 0;
         while (name != NULL && same < common && name[same] == first[same]) {
             same++;
@@ -80,13 +77,13 @@ static void take_labels(struct many *many, struct many_point *point, const cJSON
     struct many_label *kept = arena_alloc(&many->arena, ((size_t)cJSON_GetArraySize(labels) + 1) * sizeof *kept);
     const cJSON *label;
     cJSON_ArrayForEach(label, labels) {
-        const char *name = cJSON_GetStringValue(member(label, "name")),
+        const char *name = cJSON_GetStringValue(json_get(label, "name")),
                    *colon = name != NULL ? strstr(name, ": ") : NULL;
         if (colon != NULL) {
             kept[point->label_count++] =
                 (struct many_label){.system = arena_format(&many->arena, "%.*s", (int)(colon - name), name),
                                     .label = arena_text(&many->arena, colon + 2),
-                                    .runs = count_of(member(label, "runs"))};
+                                    .runs = count_of(json_get(label, "runs"))};
         }
     }
     point->labels = kept;
@@ -99,13 +96,13 @@ static void take_designs(struct many *many, const cJSON *designs) {
     many->has_front = true;
     const cJSON *design;
     cJSON_ArrayForEach(design, designs) {
-        const char *name = cJSON_GetStringValue(member(design, "name"));
+        const char *name = cJSON_GetStringValue(json_get(design, "name"));
         many->points[many->point_count++] =
             (struct many_point){.name = short_name(many, name, common),
-                                .runs = count_of(member(design, "runs")),
-                                .holds = count_of(member(design, "holds")),
-                                .is_dominated = cJSON_IsFalse(member(design, "on_front"))};
-        take_labels(many, &many->points[many->point_count - 1], member(member(design, "pacelc"), "labels"));
+                                .runs = count_of(json_get(design, "runs")),
+                                .holds = count_of(json_get(design, "holds")),
+                                .is_dominated = cJSON_IsFalse(json_get(design, "on_front"))};
+        take_labels(many, &many->points[many->point_count - 1], json_get(json_get(design, "pacelc"), "labels"));
     }
 }
 
@@ -120,11 +117,11 @@ static void take_metric(struct many *many, const cJSON *from, const char *window
     const cJSON *design;
     cJSON_ArrayForEach(design, from) {
         struct many_value *value = &metric->values[p++];
-        value->runs = count_of(member(design, "runs"));
-        value->pairs = count_of(member(design, "pairs"));
-        value->is_different = cJSON_IsTrue(member(design, "different"));
-        take_estimate(member(design, "mean"), &value->mean, &value->low, &value->high);
-        take_estimate(member(design, "difference"), &value->difference, &value->difference_low,
+        value->runs = count_of(json_get(design, "runs"));
+        value->pairs = count_of(json_get(design, "pairs"));
+        value->is_different = cJSON_IsTrue(json_get(design, "different"));
+        take_estimate(json_get(design, "mean"), &value->mean, &value->low, &value->high);
+        take_estimate(json_get(design, "difference"), &value->difference, &value->difference_low,
                       &value->difference_high);
         value->runs = isnan(value->mean) ? 0 : value->runs;
     }
@@ -153,14 +150,14 @@ static void take_decisive(struct many *many, const cJSON *designs, uint32_t most
     uint32_t point = 0;
     const cJSON *design, *entry;
     cJSON_ArrayForEach(design, designs) {
-        cJSON_ArrayForEach(entry, member(member(design, "pacelc"), "metrics")) {
-            const char *name = cJSON_GetStringValue(member(entry, "metric"));
-            const char *window = cJSON_GetStringValue(member(entry, "window"));
+        cJSON_ArrayForEach(entry, json_get(json_get(design, "pacelc"), "metrics")) {
+            const char *name = cJSON_GetStringValue(json_get(entry, "metric"));
+            const char *window = cJSON_GetStringValue(json_get(entry, "window"));
             struct many_metric *metric = name != NULL && window != NULL ? metric_of(many, name, window, most) : NULL;
             if (metric != NULL && metric->values[point].runs == 0) {
                 struct many_value *value = &metric->values[point];
-                take_estimate(member(entry, "mean"), &value->mean, &value->low, &value->high);
-                value->runs = isnan(value->mean) ? 0 : count_of(member(entry, "runs"));
+                take_estimate(json_get(entry, "mean"), &value->mean, &value->low, &value->high);
+                value->runs = isnan(value->mean) ? 0 : count_of(json_get(entry, "runs"));
             }
         }
         point++;
@@ -180,17 +177,17 @@ static void take_objectives(struct many *many, const cJSON *objectives) {
 }
 
 static void take_all(struct many *many, const cJSON *json) {
-    const cJSON *metrics = member(json, "metrics"), *metric;
-    const char *window = cJSON_GetStringValue(member(json, "window"));
+    const cJSON *metrics = json_get(json, "metrics"), *metric;
+    const char *window = cJSON_GetStringValue(json_get(json, "window"));
     window = arena_text(&many->arena, window != NULL ? window : "all");
-    take_designs(many, member(json, "designs"));
+    take_designs(many, json_get(json, "designs"));
     uint32_t most = (uint32_t)cJSON_GetArraySize(metrics) + MOST_DECISIVE;
     many->metrics = arena_alloc(&many->arena, most * sizeof *many->metrics);
     cJSON_ArrayForEach(metric, metrics) {
         take_metric(many, metric, window);
     }
-    take_decisive(many, member(json, "designs"), most);
-    take_objectives(many, member(json, "objectives"));
+    take_decisive(many, json_get(json, "designs"), most);
+    take_objectives(many, json_get(json, "objectives"));
     many->title = arena_format(&many->arena, "%u designs on the same seeds", many->point_count);
     many->source = arena_format(&many->arena, "%" PRIu64 " runs each", many->points[0].runs);
 }
@@ -198,7 +195,7 @@ static void take_all(struct many *many, const cJSON *json) {
 /* ---- Required members ---- */
 
 static bool check_all(struct stored_json *stored) {
-    const cJSON *root = stored->tree, *designs = member(root, "designs"), *metrics = member(root, "metrics"), *item;
+    const cJSON *root = stored->tree, *designs = json_get(root, "designs"), *metrics = json_get(root, "metrics"), *item;
     static const char whole[] = "the output of spacelike compare --json, with \"designs\" and \"metrics\"";
     int count = cJSON_GetArraySize(designs);
     char expected[100];
@@ -213,7 +210,7 @@ static bool check_all(struct stored_json *stored) {
         return stored_json_fail(stored, root, designs, expected);
     }
     cJSON_ArrayForEach(item, designs) {
-        if (!cJSON_IsString(member(item, "name"))) {
+        if (!cJSON_IsString(json_get(item, "name"))) {
             return stored_json_fail(stored, designs, item, "a design, an object with \"name\"");
         }
     }

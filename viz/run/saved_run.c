@@ -1,6 +1,7 @@
 #include "viz/run/saved_run.h"
 
 #include "sim/base/memory.h"
+#include "sim/format/file.h"
 
 #include <errno.h>
 #include <math.h>
@@ -9,10 +10,6 @@
 #include <string.h>
 
 enum { FORMAT = 1 }; /* version of summary.json and the files beside it */
-
-static const cJSON *member(const cJSON *object, const char *key) {
-    return cJSON_GetObjectItemCaseSensitive(object, key);
-}
 
 static double number(const cJSON *item) {
     return cJSON_IsNumber(item) ? item->valuedouble : (double)NAN;
@@ -31,21 +28,11 @@ static void path_of(const struct saved_run *saved, const char *name, struct text
 /* Reads the whole file, and appends a NUL. */
 static bool read_file(const struct saved_run *saved, const char *name, struct text *bytes, struct text *error) {
     struct text path = {0};
-    char part[65536];
-    size_t got;
     path_of(saved, name, &path);
-    FILE *file = fopen(path.bytes, "rb");
-    while (file != NULL && (got = fread(part, 1, sizeof part, file)) > 0) {
-        text_add_bytes(bytes, part, got);
-    }
-    bool is_good = file != NULL && !ferror(file);
+    bool is_good = file_read_bytes(path.bytes, SIZE_MAX, bytes);
     if (!is_good) {
         text_add(error, "%s: %s; expected a file written by spacelike run --out\n", path.bytes, strerror(errno));
     }
-    if (file != NULL) {
-        fclose(file);
-    }
-    text_add_bytes(bytes, "", 0);
     text_free(&path);
     return is_good;
 }
@@ -105,13 +92,13 @@ static bool take_seed(struct saved_run *saved, const cJSON *seed) {
 static void take_summary(struct saved_run *saved) {
     struct stored_json *summary = &saved->summary;
     const cJSON *root = summary->tree;
-    const char *scenario = cJSON_GetStringValue(member(root, "scenario"));
-    const char *trace = cJSON_GetStringValue(member(root, "trace_hash"));
-    const char *replay = cJSON_GetStringValue(member(root, "replay"));
+    const char *scenario = cJSON_GetStringValue(json_get(root, "scenario"));
+    const char *trace = cJSON_GetStringValue(json_get(root, "trace_hash"));
+    const char *replay = cJSON_GetStringValue(json_get(root, "replay"));
     if (scenario == NULL || trace == NULL || replay == NULL) {
         stored_json_fail(summary, root, root, "a summary of a run, with scenario, seed, trace_hash and replay");
-    } else if (!take_seed(saved, member(root, "seed"))) {
-        stored_json_fail(summary, root, member(root, "seed"), "a seed, a whole number from 0 to 2^64 - 1");
+    } else if (!take_seed(saved, json_get(root, "seed"))) {
+        stored_json_fail(summary, root, json_get(root, "seed"), "a seed, a whole number from 0 to 2^64 - 1");
     } else if (stored_json_check_format(summary, root, "schema", "summary of a run", FORMAT)) {
         saved->scenario = strdup(scenario);
         saved->trace_hash = strtoull(trace, NULL, 16);
@@ -267,41 +254,41 @@ static bool take_series(const struct saved_run *saved, struct facts *facts, stru
 }
 
 static void take_faults(const struct saved_run *saved, struct facts *facts) {
-    const cJSON *list = member(saved->summary.tree, "faults"), *fault;
+    const cJSON *list = json_get(saved->summary.tree, "faults"), *fault;
     facts->faults = memory_new((size_t)cJSON_GetArraySize(list) + 1, sizeof *facts->faults);
     cJSON_ArrayForEach(fault, list) {
-        const char *name = cJSON_GetStringValue(member(fault, "name"));
-        sim_time until = nanoseconds(number(member(fault, "until_s")), facts->duration);
+        const char *name = cJSON_GetStringValue(json_get(fault, "name"));
+        sim_time until = nanoseconds(number(json_get(fault, "until_s")), facts->duration);
         facts->faults[facts->fault_count++] =
             (struct fact_fault){.name = name != NULL ? name : "?",
-                                .from = nanoseconds(number(member(fault, "at_s")), 0),
+                                .from = nanoseconds(number(json_get(fault, "at_s")), 0),
                                 .until = until < facts->duration ? until : facts->duration,
-                                .touched = count_of(member(member(fault, "touched"), "total"))};
+                                .touched = count_of(json_get(json_get(fault, "touched"), "total"))};
     }
 }
 
 static void take_absences(const struct saved_run *saved, struct facts *facts) {
-    const cJSON *list = member(saved->summary.tree, "absences"), *absence;
+    const cJSON *list = json_get(saved->summary.tree, "absences"), *absence;
     facts->absences = memory_new((size_t)cJSON_GetArraySize(list) + 1, sizeof *facts->absences);
     cJSON_ArrayForEach(absence, list) {
-        const char *name = cJSON_GetStringValue(member(absence, "consumer"));
-        sim_time until = nanoseconds(number(member(absence, "until_s")), facts->duration);
+        const char *name = cJSON_GetStringValue(json_get(absence, "consumer"));
+        sim_time until = nanoseconds(number(json_get(absence, "until_s")), facts->duration);
         facts->absences[facts->absence_count++] =
             (struct fact_absence){.name = name != NULL ? name : "?",
-                                  .from = nanoseconds(number(member(absence, "at_s")), 0),
+                                  .from = nanoseconds(number(json_get(absence, "at_s")), 0),
                                   .until = until < facts->duration ? until : facts->duration};
     }
 }
 
 static bool saved_metric(const void *context, const char *name, double *value) {
     const struct saved_run *saved = context;
-    *value = number(member(member(member(saved->summary.tree, "metrics"), name), "all"));
+    *value = number(json_get(json_get(json_get(saved->summary.tree, "metrics"), name), "all"));
     return !isnan(*value);
 }
 
 struct facts *saved_run_facts(struct saved_run *saved, const struct run *run, struct text *error) {
     struct facts *facts = facts_of_prepared(run);
-    const char *verdict = cJSON_GetStringValue(member(saved->summary.tree, "verdict"));
+    const char *verdict = cJSON_GetStringValue(json_get(saved->summary.tree, "verdict"));
     facts->seed = saved->seed;
     for (int v = 0; v <= VERDICT_INCONCLUSIVE && verdict != NULL; v++) {
         if (strcmp(verdict_name((enum verdict)v), verdict) == 0) {
@@ -312,8 +299,8 @@ struct facts *saved_run_facts(struct saved_run *saved, const struct run *run, st
     take_absences(saved, facts);
     facts_take_staleness(facts, saved_metric, saved);
     const cJSON *check;
-    cJSON_ArrayForEach(check, member(saved->summary.tree, "checks")) {
-        const char *found = cJSON_GetStringValue(member(check, "verdict"));
+    cJSON_ArrayForEach(check, json_get(saved->summary.tree, "checks")) {
+        const char *found = cJSON_GetStringValue(json_get(check, "verdict"));
         facts->has_violation = facts->has_violation || (found != NULL && strcmp(found, "violated") == 0);
     }
     if (!take_operations(saved, facts, error) || !take_series(saved, facts, error)) {

@@ -3,6 +3,7 @@
 #define SIM_COMMAND_BASE_COMMAND_H
 
 #include "sim/base/text.h"
+#include "sim/base/wall_clock.h"
 #include "sim/command/base/terminal.h"
 #include "sim/scenario/scenario.h"
 #include "sim/spacelike.h"
@@ -101,7 +102,6 @@ enum exit_status options_check_metrics(const char *command, const char *const *m
 
 /* ---- Output ---- */
 
-double wall_seconds(void);           /* from a monotonic clock */
 const char *build_description(void); /* "release gcc 12.2.0 x86_64" */
 
 /*

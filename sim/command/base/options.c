@@ -157,12 +157,6 @@ bool options_read_range(const char *command, const char *option, const char *tex
     return true;
 }
 
-double wall_seconds(void) {
-    struct timespec now;
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    return (double)now.tv_sec + (double)now.tv_nsec * 1e-9;
-}
-
 const char *build_description(void) {
     return SPACELIKE_BUILD " "
 #if defined(__clang__)

@@ -16,6 +16,7 @@
 #include "sim/command/report/report_summary.h"
 #include "sim/command/report/report_unused.h"
 #include "sim/command/report/report_uses.h"
+#include "sim/format/describe.h"
 #include "sim/measure/evidence.h"
 #include "sim/run/expectation.h"
 #include "sim/run/story.h"
@@ -51,26 +52,10 @@ void report_heading(const struct report_style *style, FILE *to, const char *text
 
 /* ---- Text ---- */
 
-/* The number of bytes that fit in `columns` columns, breaking at a space. A longer word is not split. */
-static size_t bytes_of_line(const char *text, size_t columns) {
-    size_t at = 0, column = 0, end = 0;
-    while (text[at] != '\0' && text[at] != '\n') {
-        if (text[at] == ' ') {
-            end = at;
-        }
-        column += ((unsigned char)text[at] & 0xc0) != 0x80; /* UTF-8 continuation bytes take no column */
-        if (column > columns && end > 0) {
-            return end;
-        }
-        at++;
-    }
-    return at;
-}
-
 void report_wrapped(FILE *to, const char *text, size_t column, size_t indent) {
     size_t width = terminal_width(to) < LINE_COLUMNS ? terminal_width(to) : LINE_COLUMNS;
     for (;;) {
-        size_t length = bytes_of_line(text, width > column + 20 ? width - column : 20);
+        size_t length = describe_line_bytes(text, width > column + 20 ? width - column : 20);
         fprintf(to, "%.*s\n", (int)length, text);
         text += length;
         text += *text == ' ' || *text == '\n';

@@ -1,6 +1,7 @@
 /* spacelike reproduce: compares simulated results with published figures and closed-form results. */
 #include "sim/base/memory.h"
 #include "sim/command/reproduce/reproduce_files.h"
+#include "sim/format/file.h"
 #include "sim/format/output.h"
 
 #include <dirent.h>
@@ -251,12 +252,12 @@ static enum exit_status keep_index(const struct reproduce_arguments *arguments, 
     for (uint32_t i = 0; i < all->count; i++) {
         struct text path = {0};
         text_add(&path, "%s/%s/README.md", arguments->folder, all->items[i]);
-        reproduce_read_file(path.bytes, &pages[i]);
+        file_read_bytes(path.bytes, SIZE_MAX, &pages[i]);
         texts[i] = pages[i].bytes != NULL ? pages[i].bytes : "";
         text_free(&path);
     }
     text_add(&head_path, "%s/head.md", arguments->folder);
-    reproduce_read_file(head_path.bytes, &head);
+    file_read_bytes(head_path.bytes, SIZE_MAX, &head);
     reproduction_index(head.bytes != NULL ? head.bytes : "# Results\n", (const char *const *)all->items, texts,
                        all->count, &index.content);
     enum exit_status status = EXIT_HELD;

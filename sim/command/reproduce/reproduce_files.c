@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/command/reproduce/reproduce_plot.h"
+#include "sim/format/file.h"
 #include "sim/format/output.h"
 
 #include <inttypes.h>
@@ -12,23 +13,10 @@ void reproduce_complain(const struct reproduce_arguments *arguments, const struc
     fprintf(stderr, "spacelike %s: %s", arguments->command, error->bytes != NULL ? error->bytes : "it failed\n");
 }
 
-bool reproduce_read_file(const char *path, struct text *content) {
-    FILE *file = fopen(path, "rb");
-    char block[65536];
-    size_t length;
-    while (file != NULL && (length = fread(block, 1, sizeof block, file)) > 0) {
-        text_add_bytes(content, block, length);
-    }
-    if (file != NULL) {
-        fclose(file);
-    }
-    return file != NULL;
-}
-
 enum exit_status reproduce_compare_file(const char *folder, const char *name, const struct text *content) {
     struct text path = {0}, there = {0};
     text_add(&path, "%s/%s", folder, name);
-    bool is_there = reproduce_read_file(path.bytes, &there);
+    bool is_there = file_read_bytes(path.bytes, SIZE_MAX, &there);
     bool is_same = is_there && there.length == content->length &&
                    (there.length == 0 || memcmp(there.bytes, content->bytes, there.length) == 0);
     if (!is_there) {
@@ -69,7 +57,7 @@ enum exit_status reproduce_plot_again(const struct reproduce_work *work) {
     struct text path = {0}, figures = {0};
     text_add(&path, "%s/figures.csv", work->reproduction->folder);
     enum exit_status status = EXIT_HELD;
-    if (reproduce_read_file(path.bytes, &figures)) {
+    if (file_read_bytes(path.bytes, SIZE_MAX, &figures)) {
         status = keep_plot(work, &figures);
     } else {
         fprintf(stderr, "%s has no figures yet: spacelike reproduce %s\n", work->reproduction->name,
@@ -137,7 +125,7 @@ enum exit_status reproduce_keep_times(const struct reproduce_work *work) {
     }
     struct text path = {0}, lines = {0}, error = {0};
     text_add(&path, "%s/host-times.tsv", work->arguments->folder);
-    if (!reproduce_read_file(path.bytes, &lines) || lines.length == 0) {
+    if (!file_read_bytes(path.bytes, SIZE_MAX, &lines) || lines.length == 0) {
         text_add(&lines, "%s", head);
     }
     add_times(work, &lines);

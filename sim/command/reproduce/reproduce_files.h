@@ -21,7 +21,6 @@ struct reproduce_work {
 };
 
 void reproduce_complain(const struct reproduce_arguments *arguments, const struct text *error);
-bool reproduce_read_file(const char *path, struct text *content); /* false if it does not exist */
 /* Reports on stderr if the existing file differs. */
 enum exit_status reproduce_compare_file(const char *folder, const char *name, const struct text *content);
 

@@ -1,6 +1,7 @@
 #include "sim/search/hunt/hunt.h"
 
 #include "sim/base/memory.h"
+#include "sim/base/wall_clock.h"
 #include "sim/format/json.h"
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
@@ -12,7 +13,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 /* Seeds per process: starting a process costs as much as several short runs. */
 enum { SHORT_BATCH = 16, LONG_BATCH = 64 };
@@ -37,12 +37,6 @@ struct hunt {
     double started;
     bool is_stopped;
 };
-
-static double now(void) {
-    struct timespec time;
-    clock_gettime(CLOCK_MONOTONIC, &time);
-    return (double)time.tv_sec + (double)time.tv_nsec * 1e-9;
-}
 
 /* ---- In the worker ---- */
 
@@ -109,7 +103,7 @@ static void add_finding(struct hunt *hunt, const struct seed_report *report) {
     if (report->seed < finding->seed || finding->seeds == 1) {
         finding->seed = report->seed;
         finding->trial = report->trial;
-        finding->wall_s = now() - hunt->started;
+        finding->wall_s = wall_seconds() - hunt->started;
     }
 }
 
@@ -125,7 +119,7 @@ static uint64_t lowest_failing(const struct hunt *hunt) {
 static bool goes_on(struct hunt *hunt) {
     const struct hunt_options *options = hunt->options;
     struct hunt_progress *totals = &hunt->result->totals;
-    totals->wall_s = now() - hunt->started;
+    totals->wall_s = wall_seconds() - hunt->started;
     while (hunt->settled < hunt->batch_count && hunt->batches[hunt->settled].is_done) {
         hunt->settled++;
     }
@@ -175,7 +169,7 @@ static bool part_done(void *context, uint64_t task, const char *bytes, size_t le
     if (length == sizeof report) {
         memcpy(&report, bytes, sizeof report);
         hunt->batches[task].next = report.seed + 1;
-        hunt->batches[task].heard = now();
+        hunt->batches[task].heard = wall_seconds();
         record_seed(hunt, &report);
     }
     return goes_on(hunt);
@@ -198,7 +192,7 @@ static bool is_idle(void *context) {
 static void batch_cut(void *context, const struct worker_result *result) {
     struct hunt *hunt = context;
     const struct batch *batch = &hunt->batches[result->task];
-    double ran_s = batch->heard > 0 ? now() - batch->heard : result->wall_s;
+    double ran_s = batch->heard > 0 ? wall_seconds() - batch->heard : result->wall_s;
     if (hunt->options->seconds > 0 && ran_s > hunt->options->seconds / 2 && result->note[0] != '\0') {
         struct text why = {0};
         text_add(&why, "%s, when --for ended the hunt", result->note);
@@ -313,7 +307,7 @@ static uint64_t missing(const struct hunt_options *options, const struct hunt_re
 
 void hunt_run(const struct hunt_options *options, struct hunt_result *result) {
     const uint64_t round = 1 << 20; /* seeds */
-    struct hunt hunt = {.options = options, .result = result, .started = now()};
+    struct hunt hunt = {.options = options, .result = result, .started = wall_seconds()};
     memset(result, 0, sizeof *result);
     list_goals(options, result);
     uint64_t end = options->seed_last;
@@ -326,7 +320,7 @@ void hunt_run(const struct hunt_options *options, struct hunt_result *result) {
         }
         first = last + 1;
     }
-    result->totals.wall_s = now() - hunt.started;
+    result->totals.wall_s = wall_seconds() - hunt.started;
     if (result->doubt_count > 0) {
         qsort(result->doubts, result->doubt_count, sizeof *result->doubts, doubts_by_seed);
     }

@@ -1,5 +1,7 @@
 #include "sim/search/trial/decisions.h"
 
+#include "sim/format/file.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -73,17 +75,10 @@ void decisions_path(const char *scenario, struct text *out) {
 }
 
 static char *read_all(const char *path) {
-    FILE *file = fopen(path, "rb");
     struct text text = {0};
-    char buffer[65536];
-    if (file == NULL) {
-        return NULL;
+    if (!file_read_bytes(path, SIZE_MAX, &text)) {
+        text_free(&text);
     }
-    text_add(&text, "%s", "");
-    for (size_t got; (got = fread(buffer, 1, sizeof buffer, file)) > 0;) {
-        text_add_bytes(&text, buffer, got);
-    }
-    fclose(file);
     return text.bytes;
 }
 

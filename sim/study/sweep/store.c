@@ -1,6 +1,7 @@
 #include "sim/study/sweep/store_internal.h"
 
 #include "sim/base/memory.h"
+#include "sim/base/wall_clock.h"
 #include "sim/scenario/identity.h"
 
 #include <inttypes.h>
@@ -8,7 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 enum { SETTLING_SHARE = 100 }; /* moving the log may take at most 1/SETTLING_SHARE of the time */
 
@@ -236,18 +236,12 @@ static bool put_record(struct store *store, const struct record *record, struct 
     return is_put;
 }
 
-static double now(void) {
-    struct timespec time;
-    clock_gettime(CLOCK_MONOTONIC, &time);
-    return (double)time.tv_sec + (double)time.tv_nsec / 1e9;
-}
-
 void store_settle(struct store *store) {
     if (!store->is_settled) {
-        double began = now();
+        double began = wall_seconds();
         sqlite3_wal_checkpoint_v2(store->database, NULL, SQLITE_CHECKPOINT_PASSIVE, NULL, NULL);
         store->is_settled = true;
-        store->settled_at = now();
+        store->settled_at = wall_seconds();
         store->settling_s = store->settled_at - began;
     }
 }
@@ -259,7 +253,7 @@ bool store_put(struct store *store, const struct record *record, struct text *er
     bool is_put = put_record(store, record, error);
     is_put = store_execute(store, is_put ? "COMMIT" : "ROLLBACK", error) && is_put;
     store->is_settled = false;
-    if (now() - store->settled_at > SETTLING_SHARE * store->settling_s) {
+    if (wall_seconds() - store->settled_at > SETTLING_SHARE * store->settling_s) {
         store_settle(store);
     }
     return is_put;
