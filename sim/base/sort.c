@@ -2,6 +2,8 @@
  * insertion. */
 #include "sim/base/sort.h"
 
+#include "sim/base/compare.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -57,13 +59,8 @@ void sort_entries(struct sort_entry *entries, struct sort_entry *spare, uint32_t
     }
 }
 
-static int compare_integers(const void *a, const void *b) {
-    const int64_t *one = a, *other = b;
-    return (*one > *other) - (*one < *other);
-}
-
 void sort_integers(int64_t *numbers, size_t count) {
     if (count > 1) {
-        qsort(numbers, count, sizeof *numbers, compare_integers);
+        qsort(numbers, count, sizeof *numbers, compare_int64s);
     }
 }

@@ -1,5 +1,6 @@
 #include "sim/check/isolation.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/transaction/anomaly.h"
 
@@ -36,13 +37,8 @@ struct writer {
  * at that instant. */
 static int compare_events(const void *left, const void *right) {
     const struct moment *a = left, *b = right;
-    if (a->at != b->at) {
-        return a->at < b->at ? -1 : 1;
-    }
-    if (a->is_end != b->is_end) {
-        return a->is_end ? 1 : -1;
-    }
-    return (a->operation > b->operation) - (a->operation < b->operation);
+    int order = compare_then(compare_signed(a->at, b->at), compare_unsigned(a->is_end, b->is_end));
+    return compare_then(order, compare_unsigned(a->operation, b->operation));
 }
 
 static struct moment *list_events(const struct history *history, uint16_t workload, uint32_t *count) {

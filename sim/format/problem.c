@@ -1,5 +1,6 @@
 #include "sim/format/problem.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/visible.h"
 
 #include <stdarg.h>
@@ -32,13 +33,8 @@ void problems_add(struct problems *problems, uint32_t file, uint32_t line, uint3
 
 static int compare(const void *left, const void *right) {
     const struct problem *a = left, *b = right;
-    if (a->file != b->file) {
-        return a->file < b->file ? -1 : 1;
-    }
-    if (a->line != b->line) {
-        return a->line < b->line ? -1 : 1;
-    }
-    return (a->column > b->column) - (a->column < b->column);
+    int order = compare_then(compare_unsigned(a->file, b->file), compare_unsigned(a->line, b->line));
+    return compare_then(order, compare_unsigned(a->column, b->column));
 }
 
 /* Stable, unlike qsort, so that problems at one position stay in the order in which they were found. */

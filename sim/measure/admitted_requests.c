@@ -1,5 +1,6 @@
 #include "sim/measure/admitted_requests.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -12,8 +13,7 @@ struct turn {
 
 static int compare_turns(const void *a, const void *b) {
     const struct turn *one = a, *other = b;
-    return one->user != other->user ? (one->user > other->user) - (one->user < other->user)
-                                    : (one->operation > other->operation) - (one->operation < other->operation);
+    return compare_then(compare_unsigned(one->user, other->user), compare_unsigned(one->operation, other->operation));
 }
 
 /* Only the limiter knows when it admitted a request. Observers know only that it happened between invocation and reply.
@@ -25,9 +25,8 @@ struct admission {
 
 static int compare_admissions(const void *a, const void *b) {
     const struct admission *one = a, *other = b;
-    return one->completed != other->completed
-               ? (one->completed > other->completed) - (one->completed < other->completed)
-               : (one->operation > other->operation) - (one->operation < other->operation);
+    return compare_then(compare_signed(one->completed, other->completed),
+                        compare_unsigned(one->operation, other->operation));
 }
 
 /* `admitted` is in the order of invocations, and no request took as long as the limit's window. So to count the

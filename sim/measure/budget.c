@@ -1,5 +1,6 @@
 #include "sim/measure/budget.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -39,7 +40,7 @@ bool budget_is_bad(const struct objective_config *objective, const struct operat
 
 static int by_time(const void *a, const void *b) {
     const struct answer *x = a, *y = b;
-    return x->at != y->at ? (x->at > y->at) - (x->at < y->at) : (x->invoked > y->invoked) - (x->invoked < y->invoked);
+    return compare_then(compare_signed(x->at, y->at), compare_signed(x->invoked, y->invoked));
 }
 
 static struct answers answers_of(const struct evidence *evidence, uint32_t workload) {
@@ -175,7 +176,7 @@ static void ring(struct budget *budget, const struct answers *answers, const str
 
 static int by_beginning(const void *a, const void *b) {
     const struct budget_alarm *x = a, *y = b;
-    return x->from != y->from ? (x->from > y->from) - (x->from < y->from) : (x->kind > y->kind) - (x->kind < y->kind);
+    return compare_then(compare_signed(x->from, y->from), compare_unsigned(x->kind, y->kind));
 }
 
 /* Matches each alarm with the incidents in its long window. */

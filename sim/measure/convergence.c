@@ -1,14 +1,10 @@
 #include "sim/measure/convergence.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-static int compare_keys(const void *left, const void *right) {
-    uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
-    return (a > b) - (a < b);
-}
 
 /* The distinct keys that clients wrote, ascending; free() the result. */
 static uint64_t *written_keys(const struct cluster *cluster, const struct history *history,
@@ -25,7 +21,7 @@ static uint64_t *written_keys(const struct cluster *cluster, const struct histor
             keys[found++] = it->key;
         }
     }
-    qsort(keys, found, sizeof *keys, compare_keys);
+    qsort(keys, found, sizeof *keys, compare_uint64s);
     for (uint32_t i = 0; i < found; i++) {
         if (*count == 0 || keys[*count - 1] != keys[i]) {
             keys[(*count)++] = keys[i];

@@ -1,18 +1,14 @@
 #include "sim/measure/derived_messages.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
 
 static int compare(const void *a, const void *b) {
     const struct derived_message *one = a, *other = b;
-    if (one->process != other->process) {
-        return one->process < other->process ? -1 : 1;
-    }
-    if (one->of != other->of) {
-        return one->of < other->of ? -1 : 1;
-    }
-    return (one->operation > other->operation) - (one->operation < other->operation);
+    int order = compare_then(compare_unsigned(one->process, other->process), compare_signed(one->of, other->of));
+    return compare_then(order, compare_unsigned(one->operation, other->operation));
 }
 
 struct derived_messages derived_messages_collect(const struct history *history) {

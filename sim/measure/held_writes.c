@@ -1,5 +1,6 @@
 #include "sim/measure/held_writes.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -19,18 +20,13 @@ static void tell(void *context, uint64_t session, uint64_t sequence) {
     }
 }
 
-static int compare(const void *left, const void *right) {
-    uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
-    return (a > b) - (a < b);
-}
-
 void held_writes_collect(struct held_writes *held, const struct cluster *cluster, uint32_t system) {
     const struct system_config *config = cluster_system(cluster, system);
     for (node_id node = config->first_node; node < config->first_node + config->nodes; node++) {
         cluster_writes(cluster, node, tell, held);
     }
     if (held->count > 0) {
-        qsort(held->names, held->count, sizeof *held->names, compare);
+        qsort(held->names, held->count, sizeof *held->names, compare_uint64s);
     }
     held->is_made = true;
 }
@@ -42,5 +38,5 @@ void held_writes_free(struct held_writes *held) {
 
 bool held_writes_has(const struct held_writes *held, const struct load *load, const struct operation *operation) {
     uint64_t name = name_of(load_session_of(load, operation->process), operation->sequence);
-    return held->count > 0 && bsearch(&name, held->names, held->count, sizeof name, compare) != NULL;
+    return held->count > 0 && bsearch(&name, held->names, held->count, sizeof name, compare_uint64s) != NULL;
 }

@@ -1,6 +1,7 @@
 /* Interval algebra. Intervals are half open, so that neighbours share no instant and lengths add up. */
 #include "sim/measure/interval.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -15,10 +16,7 @@ void intervals_add(struct intervals *set, sim_time from, sim_time until) {
 
 static int compare_intervals(const void *left, const void *right) {
     const struct interval *a = left, *b = right;
-    if (a->from != b->from) {
-        return a->from < b->from ? -1 : 1;
-    }
-    return (a->until > b->until) - (a->until < b->until);
+    return compare_then(compare_signed(a->from, b->from), compare_signed(a->until, b->until));
 }
 
 void intervals_tidy(struct intervals *set) {

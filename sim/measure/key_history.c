@@ -1,6 +1,7 @@
 /* Grouping a history by key. */
 #include "sim/measure/key_history.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 
@@ -67,16 +68,9 @@ static enum key_history_kind kind_of(const struct evidence *evidence, const stru
  * system gets the benefit of the doubt. */
 static int compare_versions(const void *left, const void *right) {
     const struct version *a = left, *b = right;
-    if (a->value != b->value) {
-        return a->value < b->value ? -1 : 1;
-    }
-    if (a->is_acked != b->is_acked) {
-        return a->is_acked ? 1 : -1;
-    }
-    if (a->acked_at != b->acked_at) {
-        return a->acked_at > b->acked_at ? -1 : 1;
-    }
-    return (a->operation < b->operation) - (a->operation > b->operation);
+    int order = compare_then(compare_signed(a->value, b->value), compare_unsigned(a->is_acked, b->is_acked));
+    return compare_then(
+        order, compare_then(compare_signed(b->acked_at, a->acked_at), compare_unsigned(b->operation, a->operation)));
 }
 
 /* Whether a write can have expired by the end. The last such write gives the key a version in which it is empty again.

@@ -1,5 +1,6 @@
 #include "sim/measure/messages.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/measure/derived_messages.h"
 
@@ -27,13 +28,8 @@ static const struct operation *operation_at(const struct tracing *tracing, uint3
 
 static int compare_sendings(const void *a, const void *b) {
     const struct sending *one = a, *other = b;
-    if (one->system != other->system) {
-        return one->system < other->system ? -1 : 1;
-    }
-    if (one->topic != other->topic) {
-        return one->topic < other->topic ? -1 : 1;
-    }
-    return (one->message > other->message) - (one->message < other->message);
+    int order = compare_then(compare_unsigned(one->system, other->system), compare_unsigned(one->topic, other->topic));
+    return compare_then(order, compare_signed(one->message, other->message));
 }
 
 static void collect_sendings(struct tracing *tracing) {

@@ -1,6 +1,8 @@
 /* Collects the samples of model metrics during a run. */
 #include "sim/measure/model_metrics.h"
 
+#include "sim/base/compare.h"
+
 #include <stdlib.h>
 
 /* Values up to LINEAR have a bucket each. Above that, each doubling is divided into HALF buckets of equal width, and a
@@ -155,10 +157,7 @@ void model_metrics_add(struct model_metrics_samples *samples, uint32_t system, u
 
 static int compare_samples(const void *left, const void *right) {
     const struct model_metrics_sample *a = left, *b = right;
-    if (a->value != b->value) {
-        return a->value < b->value ? -1 : 1;
-    }
-    return (a->at > b->at) - (a->at < b->at);
+    return compare_then(compare_signed(a->value, b->value), compare_signed(a->at, b->at));
 }
 
 /* The samples of the newest instant stay exact, because the run may end right before them. */

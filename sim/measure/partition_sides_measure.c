@@ -1,6 +1,7 @@
 /* Counting the operations of each side. */
 #include "sim/measure/partition_sides.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/measure/interval.h"
 #include "sim/measure/operations.h"
@@ -38,13 +39,8 @@ struct timed {
 
 static int compare_timed(const void *left, const void *right) {
     const struct timed *a = left, *b = right;
-    if (a->side != b->side) {
-        return a->side < b->side ? -1 : 1;
-    }
-    if (a->kind != b->kind) {
-        return a->kind < b->kind ? -1 : 1;
-    }
-    return (a->latency > b->latency) - (a->latency < b->latency);
+    int order = compare_then(compare_unsigned(a->side, b->side), compare_unsigned(a->kind, b->kind));
+    return compare_then(order, compare_signed(a->latency, b->latency));
 }
 
 static double rank_of(const struct timed *times, uint32_t count, uint32_t permille) {
@@ -71,10 +67,7 @@ struct asker {
 
 static int compare_askers(const void *left, const void *right) {
     const struct asker *a = left, *b = right;
-    if (a->side != b->side) {
-        return a->side < b->side ? -1 : 1;
-    }
-    return (a->process > b->process) - (a->process < b->process);
+    return compare_then(compare_unsigned(a->side, b->side), compare_unsigned(a->process, b->process));
 }
 
 static void count_clients(struct asker *askers, uint32_t count, struct partition_side *sides) {

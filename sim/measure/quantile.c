@@ -1,6 +1,7 @@
 /* Exact quantiles by sorting. */
 #include "sim/measure/quantile.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
 
@@ -78,12 +79,7 @@ bool chosen_quantile(const struct chosen *chosen, uint32_t permille, int64_t *va
     return chosen->count > 0;
 }
 
-static int compare_numbers(const void *left, const void *right) {
-    int64_t a = *(const int64_t *)left, b = *(const int64_t *)right;
-    return (a > b) - (a < b);
-}
-
 int64_t quantile_of(int64_t *values, uint32_t count, uint32_t permille) {
-    qsort(values, count, sizeof *values, compare_numbers);
+    qsort(values, count, sizeof *values, compare_int64s);
     return values[quantile_rank(count, permille) - 1];
 }

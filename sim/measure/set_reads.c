@@ -1,13 +1,13 @@
 #include "sim/measure/set_reads.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
 
 static int compare_elements(const void *a, const void *b) {
     const struct set_element *one = a, *other = b;
-    return one->key != other->key ? (one->key > other->key) - (one->key < other->key)
-                                  : (one->value > other->value) - (one->value < other->value);
+    return compare_then(compare_unsigned(one->key, other->key), compare_signed(one->value, other->value));
 }
 
 static void collect_elements(struct set_reads *seen, const struct filter *filter) {

@@ -1,6 +1,7 @@
 /* Staleness in time and in versions, in O(n log n) for each key. */
 #include "sim/measure/staleness.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -23,10 +24,7 @@ struct by_time {
 
 static int compare_times(const void *left, const void *right) {
     const struct by_time *a = left, *b = right;
-    if (a->completed != b->completed) {
-        return a->completed < b->completed ? -1 : 1;
-    }
-    return (a->place > b->place) - (a->place < b->place);
+    return compare_then(compare_signed(a->completed, b->completed), compare_unsigned(a->place, b->place));
 }
 
 static void order_by_completion(struct judge *judge) {

@@ -1,5 +1,6 @@
 #include "sim/measure/window_edges.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/measure/windows.h"
 
@@ -117,10 +118,7 @@ void window_edges_read(struct window_edges *edges) {
 
 static int compare_heals(const void *left, const void *right) {
     const struct heal *a = left, *b = right;
-    if (a->at != b->at) {
-        return a->at < b->at ? -1 : 1;
-    }
-    return (a->system > b->system) - (a->system < b->system);
+    return compare_then(compare_signed(a->at, b->at), compare_unsigned(a->system, b->system));
 }
 
 struct heal *window_edges_heals(const struct window_edges *edges, uint32_t *count, bool *sees) {

@@ -1,5 +1,6 @@
 #include "sim/run/model_story.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/measure/metric.h"
@@ -32,10 +33,7 @@ static bool has(const struct teller *teller, const char *place) {
 
 static int by_time(const void *a, const void *b) {
     const struct model_metrics_sample *one = a, *other = b;
-    if (one->at != other->at) {
-        return one->at < other->at ? -1 : 1;
-    }
-    return (one->value > other->value) - (one->value < other->value);
+    return compare_then(compare_signed(one->at, other->at), compare_signed(one->value, other->value));
 }
 
 static int by_node(const void *a, const void *b) {

@@ -1,5 +1,6 @@
 #include "sim/statistics/statistics.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <gsl/gsl_cdf.h>
@@ -165,11 +166,6 @@ struct estimate statistics_quantile_interval(const double *sorted, size_t count,
 
 /* ---- Bootstrap ---- */
 
-static int ascending(const void *a, const void *b) {
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 /* Efron's acceleration, computed by leaving out each value in turn. */
 static double acceleration(const double *values, size_t count, const struct bootstrap *bootstrap, double *work) {
     double *without = memory_new(count, sizeof(double));
@@ -210,7 +206,7 @@ struct estimate statistics_bootstrap(const double *values, size_t count, const s
         results[r] = bootstrap->statistic(bootstrap->context, work, count);
         below += results[r] < estimate.value ? 1 : results[r] == estimate.value ? 0.5 : 0;
     }
-    qsort(results, bootstrap->resamples, sizeof *results, ascending);
+    qsort(results, bootstrap->resamples, sizeof *results, compare_doubles);
     /* If all or none are below, the correction would be infinite. */
     double share = fmin(fmax(below, 0.5), bootstrap->resamples - 0.5) / bootstrap->resamples;
     double bias = gsl_cdf_ugaussian_Pinv(share);

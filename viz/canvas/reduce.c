@@ -1,18 +1,14 @@
 #include "viz/canvas/reduce.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <math.h>
 #include <stdlib.h>
 
-static int ascending(const void *a, const void *b) {
-    double one = *(const double *)a, other = *(const double *)b;
-    return one < other ? -1 : one > other;
-}
-
 void sort_numbers(double *numbers, size_t count) {
     if (count > 0) {
-        qsort(numbers, count, sizeof *numbers, ascending);
+        qsort(numbers, count, sizeof *numbers, compare_doubles);
     }
 }
 
@@ -93,10 +89,7 @@ struct wish {
 
 static int by_wish(const void *a, const void *b) {
     const struct wish *one = a, *other = b;
-    if (one->at != other->at) {
-        return one->at < other->at ? -1 : 1;
-    }
-    return one->index < other->index ? -1 : one->index > other->index;
+    return compare_then(compare_real(one->at, other->at), compare_unsigned(one->index, other->index));
 }
 
 void place_labels(double *at, uint32_t count, double spacing, double low, double high) {

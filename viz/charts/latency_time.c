@@ -1,5 +1,6 @@
 /* How long operations took over time: one point per operation, coloured by its outcome, or a heat map of the
  * successful ones if there are many. Reads and writes have separate panels. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/measure/evidence.h"
 #include "viz/charts/charts.h"
@@ -22,11 +23,6 @@ struct latency_panel {
     double least, most;
 };
 
-static int by_value(const void *a, const void *b) {
-    double one = *(const double *)a, other = *(const double *)b;
-    return one < other ? -1 : one > other;
-}
-
 static void take_quantiles(struct latency_panel *panel, double warmup) {
     double *values = memory_new(panel->count + 1, sizeof *values);
     size_t count = 0;
@@ -38,7 +34,7 @@ static void take_quantiles(struct latency_panel *panel, double warmup) {
             values[count++] = panel->samples[i].value;
         }
     }
-    qsort(values, count, sizeof *values, by_value);
+    qsort(values, count, sizeof *values, compare_doubles);
     panel->p50 = count > 0 ? quantile_at(values, count, 0.5) : (double)NAN;
     panel->p99 = count > 0 ? quantile_at(values, count, 0.99) : (double)NAN;
     free(values);

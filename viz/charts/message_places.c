@@ -1,4 +1,5 @@
 /* Where messages wait: one row per partition, darker where more messages wait. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
@@ -27,17 +28,12 @@ static int compare_ways(const void *a, const void *b) {
     return (one->key > other->key) - (one->key < other->key);
 }
 
-static int compare_numbers(const void *a, const void *b) {
-    int64_t one = *(const int64_t *)a, other = *(const int64_t *)b;
-    return (one > other) - (one < other);
-}
-
 static void list_rows(struct places *places) {
     int64_t *all = memory_new(places->way_count + 1, sizeof *all);
     for (uint32_t i = 0; i < places->way_count; i++) {
         all[i] = places->ways[i].place;
     }
-    qsort(all, places->way_count, sizeof *all, compare_numbers);
+    qsort(all, places->way_count, sizeof *all, compare_int64s);
     for (uint32_t i = 0; i < places->way_count; i++) {
         if (i > 0 && all[i] == all[i - 1]) {
             continue;
@@ -70,7 +66,7 @@ static uint32_t row_of(const struct places *places, int64_t key) {
     const struct way wanted = {.key = key};
     const struct way *way = bsearch(&wanted, places->ways, places->way_count, sizeof wanted, compare_ways);
     const int64_t *row =
-        way != NULL ? bsearch(&way->place, places->rows, places->count, sizeof *row, compare_numbers) : NULL;
+        way != NULL ? bsearch(&way->place, places->rows, places->count, sizeof *row, compare_int64s) : NULL;
     return row != NULL ? (uint32_t)(row - places->rows) : UINT32_MAX;
 }
 

@@ -1,4 +1,5 @@
 /* How many readers have received an item, against the time since it was published. */
+#include "sim/base/compare.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"
 
@@ -29,11 +30,6 @@ static void draw_one(const struct chart *chart, const struct dissemination *reac
     chart_steps(chart, points, reach->count, pen);
 }
 
-static int ascending(const void *a, const void *b) {
-    double one = *(const double *)a, other = *(const double *)b;
-    return (one > other) - (one < other);
-}
-
 /* The median of time_until over the items of one class. */
 static double median_until(const struct disseminations *disseminations, uint32_t class, double share) {
     double times[DISSEMINATION_KEPT] = {0};
@@ -43,7 +39,7 @@ static double median_until(const struct disseminations *disseminations, uint32_t
         times[count] = isnan(time) ? INFINITY : time;
         count++;
     }
-    qsort(times, count, sizeof *times, ascending);
+    qsort(times, count, sizeof *times, compare_doubles);
     return count > 0 && isfinite(times[count / 2]) ? times[count / 2] : NAN;
 }
 

@@ -1,4 +1,5 @@
 /* The causal past of events, computed only from the messages in a slice (Lamport 1978: happened before). */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "viz/run/tracer.h"
 
@@ -8,10 +9,7 @@
 static int later_arrival_first(const void *a, const void *b) {
     const struct message_transit *one = *(const struct message_transit *const *)a,
                                  *other = *(const struct message_transit *const *)b;
-    if (one->ends != other->ends) {
-        return one->ends > other->ends ? -1 : 1;
-    }
-    return one->sent > other->sent ? -1 : one->sent < other->sent;
+    return compare_then(compare_signed(other->ends, one->ends), compare_signed(other->sent, one->sent));
 }
 
 static uint32_t count_endpoints(const struct trace_slice *slice) {

@@ -2,7 +2,7 @@
  * 2017). */
 #include "sim/check/consistency/consistency.h"
 
-#include "sim/check/compare.h"
+#include "sim/base/compare.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -157,11 +157,6 @@ static enum causal_answer judge_sources(struct causal *causal, uint32_t settled)
 /* ---- All ----------------------------------------------------------------------------------------------------------
  */
 
-static int compare_numbers(const void *left, const void *right) {
-    const uint32_t *a = left, *b = right;
-    return compare_unsigned(*a, *b);
-}
-
 /* The result of an unanswered operation does not matter: no client learned it. */
 static void list_readers(struct causal *causal) {
     const struct history *history = causal->check->history;
@@ -177,7 +172,7 @@ static void list_readers(struct causal *causal) {
             }
         }
     }
-    qsort(causal->clients, count, sizeof *causal->clients, compare_numbers);
+    qsort(causal->clients, count, sizeof *causal->clients, compare_uint32s);
     for (uint32_t i = 0; i < count; i++) {
         if (i == 0 || causal->clients[i] != causal->clients[i - 1]) {
             causal->clients[kept++] = causal->clients[i];

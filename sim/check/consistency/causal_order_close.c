@@ -1,7 +1,7 @@
 /* Computes clocks from edges, and infers new edges from clocks. */
 #include "sim/check/consistency/causal_order.h"
 
-#include "sim/check/compare.h"
+#include "sim/base/compare.h"
 
 #include <stdlib.h>
 #include <string.h>

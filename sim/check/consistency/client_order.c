@@ -1,7 +1,7 @@
 #include "sim/check/consistency/client_order.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/sort.h"
-#include "sim/check/compare.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 #include "sim/check/consistency/consistency.h"
 
-#include "sim/check/compare.h"
+#include "sim/base/compare.h"
 #include "sim/check/consistency/client_order.h"
 #include "sim/check/linear/linear.h"
 

@@ -3,8 +3,8 @@
  * overall. */
 #include "sim/check/consistency/session.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/sort.h"
-#include "sim/check/compare.h"
 #include "sim/check/consistency/client_order.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #include "sim/check/data/counters.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
-#include "sim/check/compare.h"
 #include "sim/check/data/final_reads.h"
 
 #include <inttypes.h>

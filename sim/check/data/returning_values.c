@@ -1,7 +1,7 @@
 #include "sim/check/data/returning_values.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
-#include "sim/check/compare.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #include "sim/check/data/timelines.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
-#include "sim/check/compare.h"
 #include "sim/inputs/graph.h"
 
 #include <inttypes.h>

@@ -6,6 +6,7 @@
  * concurrent. */
 #include "sim/check/history/recorded.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <ctype.h>
@@ -198,10 +199,7 @@ static bool read_operation(struct csv_reader *reader) {
 
 static int compare_invocations(const void *left, const void *right) {
     const struct operation *a = left, *b = right;
-    if (a->invoked != b->invoked) {
-        return a->invoked < b->invoked ? -1 : 1;
-    }
-    return (a->sequence > b->sequence) - (a->sequence < b->sequence);
+    return compare_then(compare_signed(a->invoked, b->invoked), compare_unsigned(a->sequence, b->sequence));
 }
 
 /* Keys are unsigned, unlike other numbers. */

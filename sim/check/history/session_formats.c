@@ -8,6 +8,7 @@
  * about transactions of different sessions. */
 #include "sim/check/history/recorded.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <inttypes.h>
@@ -125,21 +126,17 @@ struct dump_line {
     uint32_t first_line; /* first line of its transaction */
 };
 
-static int compare_numbers(int64_t a, int64_t b) {
-    return (a > b) - (a < b);
-}
-
 static int compare_transactions(const void *left, const void *right) {
     const struct dump_line *a = left, *b = right;
-    int order = compare_numbers(a->numbers[2], b->numbers[2]);
-    order = order != 0 ? order : compare_numbers(a->numbers[3], b->numbers[3]);
-    return order != 0 ? order : compare_numbers(a->line, b->line);
+    int order = compare_signed(a->numbers[2], b->numbers[2]);
+    order = order != 0 ? order : compare_signed(a->numbers[3], b->numbers[3]);
+    return order != 0 ? order : compare_signed(a->line, b->line);
 }
 
 static int compare_lines(const void *left, const void *right) {
     const struct dump_line *a = left, *b = right;
-    int order = compare_numbers(a->first_line, b->first_line);
-    return order != 0 ? order : compare_numbers(a->line, b->line);
+    int order = compare_signed(a->first_line, b->first_line);
+    return order != 0 ? order : compare_signed(a->line, b->line);
 }
 
 /* Groups the lines of each transaction together, at the position of its first line. */

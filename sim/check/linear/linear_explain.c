@@ -3,7 +3,7 @@
  * pending. */
 #include "sim/check/linear/linear_explain.h"
 
-#include "sim/check/compare.h"
+#include "sim/base/compare.h"
 #include "sim/check/linear/linear_search.h"
 
 #include <inttypes.h>

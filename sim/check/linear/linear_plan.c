@@ -1,9 +1,9 @@
 /* Builds the plan of one key in O(n log n). The result does not depend on memory addresses. */
 #include "sim/check/linear/linear_plan.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/hash.h"
 #include "sim/base/sort.h"
-#include "sim/check/compare.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Finds the operations in conflict: a set from which no operation can be left out. Uses delta debugging by halves
  * (Zeller and Hildebrandt, 2002). It looks at the last completions first, since the conflict is nearly always there. */
-#include "sim/check/compare.h"
+#include "sim/base/compare.h"
 #include "sim/check/linear/linear_explain.h"
 #include "sim/check/linear/linear_search.h"
 

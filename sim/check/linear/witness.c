@@ -1,6 +1,6 @@
 #include "sim/check/linear/witness.h"
 
-#include "sim/check/compare.h"
+#include "sim/base/compare.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -129,14 +129,9 @@ static void label(const struct operation *operation, bool is_own, char text[stat
     }
 }
 
-static int compare_pairs(const void *left, const void *right) {
-    const uint32_t *a = left, *b = right;
-    return compare_unsigned(*a, *b);
-}
-
 /* Whether the sorted numbers include this one. */
 static bool holds(const uint32_t *numbers, uint32_t count, uint32_t number) {
-    return count > 0 && bsearch(&number, numbers, count, sizeof *numbers, compare_pairs) != NULL;
+    return count > 0 && bsearch(&number, numbers, count, sizeof *numbers, compare_uint32s) != NULL;
 }
 
 bool witness_of_history(struct witness *witness, const struct history *history, const struct linear_witness *found) {

@@ -1,7 +1,7 @@
 #include "sim/check/message/message_transactions.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
-#include "sim/check/compare.h"
 #include "sim/measure/messages.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #include "sim/check/message/stuck_messages.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
-#include "sim/check/compare.h"
 #include "sim/check/progress/progress.h"
 #include "sim/measure/messages.h"
 

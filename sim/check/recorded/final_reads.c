@@ -4,6 +4,7 @@
  * Additions still open when the read ended count as unknown. */
 #include "sim/check/recorded/counter.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <inttypes.h>
@@ -20,11 +21,6 @@ struct sums {
 
 enum { MOST_SUMS = 1 << 16 };
 
-static int compare_sums(const void *left, const void *right) {
-    const int64_t *a = left, *b = right;
-    return (*a > *b) - (*a < *b);
-}
-
 /* Adds an amount that may or may not have been applied. */
 static void add_doubtful(struct sums *sums, int64_t amount) {
     int64_t *bound = amount < 0 ? &sums->low : &sums->high;
@@ -35,7 +31,7 @@ static void add_doubtful(struct sums *sums, int64_t amount) {
     for (uint32_t i = 0; i < sums->count; i++) {
         sums->items[sums->count + i] = counter_sum(sums->items[i], amount);
     }
-    qsort(sums->items, 2 * (size_t)sums->count, sizeof *sums->items, compare_sums);
+    qsort(sums->items, 2 * (size_t)sums->count, sizeof *sums->items, compare_int64s);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < 2 * sums->count; i++) {
         if (i == 0 || sums->items[i] != sums->items[kept - 1]) {
@@ -86,7 +82,7 @@ void judge_final_reads(struct recorded *recorded, const int64_t *amounts, int64_
         if (is_possible && sums.is_full) {
             judgement_doubt(judgement, "Too many additions have an unknown outcome to try all possible sums.");
         } else if (!is_possible ||
-                   bsearch(&amounts[i], sums.items, sums.count, sizeof *sums.items, compare_sums) == NULL) {
+                   bsearch(&amounts[i], sums.items, sums.count, sizeof *sums.items, compare_int64s) == NULL) {
             struct text *out = judgement_find(judgement, "wrong in the end", NULL);
             char line[RECORDED_LINE_BYTES];
             if (out != NULL) {

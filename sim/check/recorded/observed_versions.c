@@ -1,5 +1,6 @@
 #include "sim/check/recorded/observed_versions.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/transaction/graph.h"
 
@@ -48,10 +49,7 @@ struct moment {
 
 static int compare_moments(const void *left, const void *right) {
     const struct moment *a = left, *b = right;
-    if (a->time != b->time) {
-        return a->time < b->time ? -1 : 1;
-    }
-    return (a->node > b->node) - (a->node < b->node);
+    return compare_then(compare_signed(a->time, b->time), compare_unsigned(a->node, b->node));
 }
 
 static void link_in_time(struct version_graph *graph) {

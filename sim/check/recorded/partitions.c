@@ -12,6 +12,7 @@
  *
  * The last rule also applies to the offsets that a producer gets. It does not apply to a consumer that subscribes,
  * because its partitions may change at any time. When a consumer assigns itself partitions, its order starts again. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
 #include "sim/check/recorded/judge.h"
@@ -161,31 +162,27 @@ static void report_record(struct partitioned_log *log, const char *name, const s
     }
 }
 
-static int compare(int64_t a, int64_t b) {
-    return (a > b) - (a < b);
-}
-
 static int compare_offsets(const void *left, const void *right) {
     const struct record *a = left, *b = right;
-    int order = compare(a->partition, b->partition);
-    order = order != 0 ? order : compare(a->offset, b->offset);
-    return order != 0 ? order : compare(a->place, b->place);
+    int order = compare_signed(a->partition, b->partition);
+    order = order != 0 ? order : compare_signed(a->offset, b->offset);
+    return order != 0 ? order : compare_signed(a->place, b->place);
 }
 
 static int compare_values(const void *left, const void *right) {
     const struct record *a = left, *b = right;
-    int order = compare(a->partition, b->partition);
-    order = order != 0 ? order : compare(a->value, b->value);
-    order = order != 0 ? order : compare(a->is_polled, b->is_polled); /* sends first */
-    return order != 0 ? order : compare(a->place, b->place);
+    int order = compare_signed(a->partition, b->partition);
+    order = order != 0 ? order : compare_signed(a->value, b->value);
+    order = order != 0 ? order : compare_signed(a->is_polled, b->is_polled); /* sends first */
+    return order != 0 ? order : compare_signed(a->place, b->place);
 }
 
 static int compare_sessions(const void *left, const void *right) {
     const struct record *a = left, *b = right;
-    int order = compare(a->partition, b->partition);
-    order = order != 0 ? order : compare(a->process, b->process);
-    order = order != 0 ? order : compare(a->is_polled, b->is_polled);
-    return order != 0 ? order : compare(a->place, b->place);
+    int order = compare_signed(a->partition, b->partition);
+    order = order != 0 ? order : compare_signed(a->process, b->process);
+    order = order != 0 ? order : compare_signed(a->is_polled, b->is_polled);
+    return order != 0 ? order : compare_signed(a->place, b->place);
 }
 
 /* Judges the records with one partition and value. */

@@ -1,5 +1,6 @@
 #include "sim/check/recorded/queue_matching.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -11,10 +12,7 @@ struct ending {
 
 static int compare_endings(const void *left, const void *right) {
     const struct ending *a = left, *b = right;
-    if (a->completed != b->completed) {
-        return a->completed < b->completed ? -1 : 1;
-    }
-    return (a->dequeue > b->dequeue) - (a->dequeue < b->dequeue);
+    return compare_then(compare_unsigned(a->completed, b->completed), compare_unsigned(a->dequeue, b->dequeue));
 }
 
 static void append(uint32_t *next, uint32_t *previous, uint32_t head, uint32_t item) {

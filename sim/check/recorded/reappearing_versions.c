@@ -1,6 +1,7 @@
 /* Finds versions that reappear. A session that reads 1, then 2, then 1 again has gone back in time, in whatever order
  * the values were written. session.h orders versions only by real time, so it misses this case when the two writes were
  * concurrent. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/recorded/observed_versions.h"
 #include "sim/check/recorded/registers.h"
@@ -11,21 +12,13 @@ enum { NONE = UINT32_MAX, MOST_STEPS = 1000000000 };
 
 static int compare_sights(const void *left, const void *right) {
     const struct sight *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    if (a->process != b->process) {
-        return a->process < b->process ? -1 : 1;
-    }
-    return (a->operation > b->operation) - (a->operation < b->operation);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->process, b->process));
+    return compare_then(order, compare_unsigned(a->operation, b->operation));
 }
 
 static int compare_writes(const void *left, const void *right) {
     const struct sight *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    return (a->value > b->value) - (a->value < b->value);
+    return compare_then(compare_unsigned(a->key, b->key), compare_signed(a->value, b->value));
 }
 
 /* How often the value was written to the key: 0, 1, or 2 for more. */

@@ -6,6 +6,7 @@
  * there is one. */
 #include "sim/check/transaction/graph.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -166,13 +167,8 @@ struct start {
 
 static int compare_starts(const void *left, const void *right) {
     const struct start *a = left, *b = right;
-    if (a->component != b->component) {
-        return a->component < b->component ? -1 : 1;
-    }
-    if (a->edge != b->edge) {
-        return a->edge < b->edge ? -1 : 1;
-    }
-    return (a->place > b->place) - (a->place < b->place);
+    int order = compare_then(compare_unsigned(a->component, b->component), compare_unsigned(a->edge, b->edge));
+    return compare_then(order, compare_unsigned(a->place, b->place));
 }
 
 /* Lists the edges of kind `first_kind` whose ends are in the same component, grouped by component. */

@@ -3,6 +3,7 @@
  *
  * Each key is written only once; a read covers a whole group of keys. The keys that a read found written are a set, and
  * without forks these sets form a chain: sorted by size, each is part of the next. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/history/micro_operations.h"
 #include "sim/check/recorded/groups.h"
@@ -37,13 +38,8 @@ static int compare_micros(const void *left, const void *right) {
 
 static int compare_reads(const void *left, const void *right) {
     const struct fork_read *a = left, *b = right;
-    if (a->group != b->group) {
-        return a->group < b->group ? -1 : 1;
-    }
-    if (a->seen_count != b->seen_count) {
-        return a->seen_count < b->seen_count ? -1 : 1;
-    }
-    return (a->recorded > b->recorded) - (a->recorded < b->recorded);
+    int order = compare_then(compare_unsigned(a->group, b->group), compare_unsigned(a->seen_count, b->seen_count));
+    return compare_then(order, compare_unsigned(a->recorded, b->recorded));
 }
 
 /* Turns the keys of a read into one value, which is the same for all reads of these keys. */

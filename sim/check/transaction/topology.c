@@ -1,5 +1,6 @@
 #include "sim/check/transaction/topology.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -114,11 +115,6 @@ bool topology_way(struct topology *topology, uint32_t from, uint32_t to) {
 
 /* ---- Arrows ------------------------------------------------------------------------------------------------------ */
 
-static int compare_numbers(const void *left, const void *right) {
-    const uint32_t *a = left, *b = right;
-    return (*a > *b) - (*a < *b);
-}
-
 /* Fills `found` with the sorted positions of the nodes between `low` and `high` that can be reached from `start`. */
 static uint32_t gather(struct topology *topology, uint32_t start, uint32_t low, uint32_t high, bool is_forward,
                        uint32_t *found) {
@@ -141,7 +137,7 @@ static uint32_t gather(struct topology *topology, uint32_t start, uint32_t low, 
     for (uint32_t i = 0; i < count; i++) {
         found[i] = topology->place[found[i]];
     }
-    qsort(found, count, sizeof *found, compare_numbers);
+    qsort(found, count, sizeof *found, compare_uint32s);
     return count;
 }
 
@@ -154,7 +150,7 @@ void topology_add(struct topology *topology, uint32_t from, uint32_t to, uint32_
         for (uint32_t i = 0; i < count; i++) {
             moved[i] = topology->node_at[places[i]];
         }
-        qsort(places, count, sizeof *places, compare_numbers);
+        qsort(places, count, sizeof *places, compare_uint32s);
         for (uint32_t i = 0; i < count; i++) {
             topology->place[moved[i]] = places[i];
             topology->node_at[places[i]] = moved[i];

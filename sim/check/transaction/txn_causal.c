@@ -6,6 +6,7 @@
  * So if a transaction reads one version of a key and another version precedes the transaction causally, the version
  * read replaced the other one. One number per session says which transactions precede a given one; such a row of
  * numbers is kept only while a direct successor is still to come. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
 #include "sim/check/transaction/txn.h"
@@ -73,13 +74,8 @@ struct key_write {
 
 static int compare_writes(const void *left, const void *right) {
     const struct key_write *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    if (a->session != b->session) {
-        return a->session < b->session ? -1 : 1;
-    }
-    return (a->place > b->place) - (a->place < b->place);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->session, b->session));
+    return compare_then(order, compare_unsigned(a->place, b->place));
 }
 
 static void list_writes(struct causal *causal) {

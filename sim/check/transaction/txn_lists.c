@@ -2,6 +2,7 @@
  * the longest list read gives the order of a key's versions (Elle, section 4). */
 #include "sim/check/transaction/txn.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <stdlib.h>
@@ -183,10 +184,7 @@ struct key_readers {
 
 static int compare_readers(const void *left, const void *right) {
     const struct list_reader *a = left, *b = right;
-    if (a->version != b->version) {
-        return a->version < b->version ? -1 : 1;
-    }
-    return (a->txn > b->txn) - (a->txn < b->txn);
+    return compare_then(compare_unsigned(a->version, b->version), compare_unsigned(a->txn, b->txn));
 }
 
 /* Lists the committed reads by version, each transaction once. A read identifies no version if its last element was

@@ -8,6 +8,7 @@
  *
  * A cycle that uses edges of a tier (enum txn_tier) shows that the system broke a guarantee of that tier or an earlier
  * one. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/recorded/groups.h"
 #include "sim/check/transaction/txn.h"
@@ -141,10 +142,7 @@ struct moment {
 
 static int compare_moments(const void *left, const void *right) {
     const struct moment *a = left, *b = right;
-    if (a->position != b->position) {
-        return a->position < b->position ? -1 : 1;
-    }
-    return (a->contact > b->contact) - (a->contact < b->contact);
+    return compare_then(compare_unsigned(a->position, b->position), compare_unsigned(a->contact, b->contact));
 }
 
 /* Builds the transitive reduction of "completed before it was invoked" on one key: a transaction follows those that had
@@ -287,13 +285,8 @@ static void drop_circles(struct register_orders *orders, uint8_t tier) {
 
 static int compare_edges(const void *left, const void *right) {
     const struct version_edge *a = left, *b = right;
-    if (a->from != b->from) {
-        return a->from < b->from ? -1 : 1;
-    }
-    if (a->tier != b->tier) {
-        return a->tier < b->tier ? -1 : 1;
-    }
-    return (a->to > b->to) - (a->to < b->to);
+    int order = compare_then(compare_unsigned(a->from, b->from), compare_unsigned(a->tier, b->tier));
+    return compare_then(order, compare_unsigned(a->to, b->to));
 }
 
 static bool is_known_writer(const struct version *version) {

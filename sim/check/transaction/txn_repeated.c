@@ -1,6 +1,7 @@
 /* Values that several transactions wrote to one key, or that were also its initial value: a transaction that read one
  * may have read it from any of them. If there are few possible assignments of reads to writes, each is tried: every
  * write gets a unique value, and every read gets the value of its assigned write. */
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/transaction/txn.h"
 
@@ -20,16 +21,9 @@ struct mention {
 
 static int compare_mentions(const void *left, const void *right) {
     const struct mention *a = left, *b = right;
-    if (a->key != b->key) {
-        return a->key < b->key ? -1 : 1;
-    }
-    if (a->value != b->value) {
-        return a->value < b->value ? -1 : 1;
-    }
-    if (a->is_read != b->is_read) {
-        return a->is_read ? 1 : -1;
-    }
-    return (a->micro > b->micro) - (a->micro < b->micro);
+    int order = compare_then(compare_unsigned(a->key, b->key), compare_unsigned(a->value, b->value));
+    return compare_then(order,
+                        compare_then(compare_unsigned(a->is_read, b->is_read), compare_unsigned(a->micro, b->micro)));
 }
 
 static struct mention *list_mentions(const struct txn_history *history, uint32_t *count) {

@@ -2,6 +2,7 @@
  * count. */
 #include "sim/command/bench/bench.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 
 #include <errno.h>
@@ -107,11 +108,6 @@ static void add_pair(struct comparison *comparison, const char *name, const cJSO
     }
 }
 
-static int by_size(const void *a, const void *b) {
-    double one = *(const double *)a, other = *(const double *)b;
-    return (one > other) - (one < other);
-}
-
 static void show(struct comparison *comparison, bool json) {
     cJSON *all = cJSON_CreateObject();
     if (!json) {
@@ -119,7 +115,7 @@ static void show(struct comparison *comparison, bool json) {
     }
     for (uint32_t i = 0; i < comparison->count; i++) {
         struct figure *figure = &comparison->figures[i];
-        qsort(figure->ratios, comparison->pairs, sizeof figure->ratios[0], by_size);
+        qsort(figure->ratios, comparison->pairs, sizeof figure->ratios[0], compare_doubles);
         double median = figure->ratios[comparison->pairs / 2], least = figure->ratios[0],
                greatest = figure->ratios[comparison->pairs - 1];
         cJSON *group = bench_group(all, figure->name);

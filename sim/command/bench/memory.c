@@ -1,6 +1,7 @@
 /* The state of a run: the time to save and restore it, and the memory for each of its parts. */
 #include "sim/command/bench/bench.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/units.h"
 
 #include <stdlib.h>
@@ -10,13 +11,8 @@
 enum { SNAPSHOTS = 21 };
 #define SNAPSHOT_AT (12500 * SIM_MILLISECOND)
 
-static int by_size(const void *a, const void *b) {
-    double one = *(const double *)a, other = *(const double *)b;
-    return (one > other) - (one < other);
-}
-
 static double median_of(double *seconds) {
-    qsort(seconds, SNAPSHOTS, sizeof *seconds, by_size);
+    qsort(seconds, SNAPSHOTS, sizeof *seconds, compare_doubles);
     return seconds[SNAPSHOTS / 2];
 }
 

@@ -1,5 +1,6 @@
 #include "sim/command/report/state.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/command/base/table.h"
@@ -159,13 +160,8 @@ static void collect(void *context, sim_time at, uint64_t order, const struct eve
 
 static int by_time(const void *left, const void *right) {
     const struct coming *a = left, *b = right;
-    if (a->is_delivery != b->is_delivery) {
-        return a->is_delivery ? -1 : 1;
-    }
-    if (a->at != b->at) {
-        return a->at < b->at ? -1 : 1;
-    }
-    return (a->order > b->order) - (a->order < b->order);
+    int order = compare_then(compare_unsigned(b->is_delivery, a->is_delivery), compare_signed(a->at, b->at));
+    return compare_then(order, compare_unsigned(a->order, b->order));
 }
 
 /*

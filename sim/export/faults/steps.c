@@ -1,5 +1,6 @@
 #include "sim/export/faults/steps.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/export/faults/schedule.h"
 
@@ -13,8 +14,7 @@ void staged_steps_add(struct steps *steps, sim_time at, char *command) {
 
 static int compare(const void *a, const void *b) {
     const struct step *left = a, *right = b;
-    return left->at != right->at ? (left->at > right->at) - (left->at < right->at)
-                                 : (left->order > right->order) - (left->order < right->order);
+    return compare_then(compare_signed(left->at, right->at), compare_unsigned(left->order, right->order));
 }
 
 void staged_steps_write(struct steps *steps, const char *wait, const char *wait_end, const char *between,

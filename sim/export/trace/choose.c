@@ -1,5 +1,6 @@
 #include "sim/export/trace/choose.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/export/trace/sampling.h"
@@ -47,15 +48,10 @@ static void add(struct choice *choice, uint32_t index) {
     choice->indices[choice->count++] = index;
 }
 
-static int by_index(const void *left, const void *right) {
-    uint32_t a = *(const uint32_t *)left, b = *(const uint32_t *)right;
-    return (a > b) - (a < b);
-}
-
 static void put_in_order(struct choice *choice) {
     uint32_t kept = 0;
     if (choice->count > 0) {
-        qsort(choice->indices, choice->count, sizeof *choice->indices, by_index);
+        qsort(choice->indices, choice->count, sizeof *choice->indices, compare_uint32s);
     }
     for (uint32_t i = 0; i < choice->count; i++) {
         if (kept == 0 || choice->indices[kept - 1] != choice->indices[i]) {

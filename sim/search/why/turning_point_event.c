@@ -3,6 +3,7 @@
  * this: a message takes longer or is lost, or a timer waits for a different time. */
 #include "sim/search/why/turning_point_event.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/run/branch.h"
@@ -215,11 +216,6 @@ static double enough_to_tell(const struct comparison *comparison, uint32_t first
     return fmin(2 * sqrt((fails + holds + 1) / (3 * fails * holds)), 0.9);
 }
 
-static int by_length(const void *a, const void *b) {
-    const sim_time *one = a, *other = b;
-    return *one < *other ? -1 : *one > *other;
-}
-
 /* Leaves out a tenth of the times at each end, because some branches hold for other reasons. */
 static struct random_effect drawn_of(const struct comparison *comparison, const struct row *row, double telling) {
     struct random_effect drawn = {.after = row->times[comparison->futures], .least = SIM_NEVER, .telling = telling};
@@ -235,7 +231,7 @@ static struct random_effect drawn_of(const struct comparison *comparison, const 
         }
     }
     if (count > 0) {
-        qsort(times, count, sizeof *times, by_length);
+        qsort(times, count, sizeof *times, compare_int64s);
         drawn.least = times[count / 10];
         drawn.most = times[count - 1 - count / 10];
     }

@@ -1,5 +1,6 @@
 #include "sim/study/practice/moment.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/units.h"
 #include "sim/export/trace/critical_paths.h"
 #include "sim/run/story.h"
@@ -113,11 +114,6 @@ static uint32_t choose_slowest(const struct run *run, sim_time from, sim_time un
     return count;
 }
 
-static int compare_indices(const void *a, const void *b) {
-    const uint32_t *left = a, *right = b;
-    return (*left > *right) - (*left < *right);
-}
-
 /* "The slowest operations then took 2.1 s, 86% of it waiting for a core of database/1." */
 static void tell_waits(const struct run *run, struct deciding_moment *moment) {
     const double worth_telling = 0.5; /* minimum share of their time; a smaller share explains nothing */
@@ -128,7 +124,7 @@ static void tell_waits(const struct run *run, struct deciding_moment *moment) {
         return;
     }
     sim_time longest = latency_of(&load_history(run->load)->operations[chosen[0]]), total = 0, most = 0;
-    qsort(chosen, count, sizeof *chosen, compare_indices);
+    qsort(chosen, count, sizeof *chosen, compare_uint32s);
     struct critical_paths paths = critical_paths_of(run, chosen, count);
     uint32_t nodes = cluster_node_count(run->cluster);
     sim_time *sums = calloc((size_t)nodes * PART_COUNT, sizeof *sums);

@@ -1,5 +1,6 @@
 #include "sim/study/sweep/study_metrics.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/check/isolation.h"
 #include "sim/measure/budget.h"
@@ -64,11 +65,6 @@ static void measure_batch_means(const struct run *run, void (*add)(void *context
 
 /* ---- Coverage of intervals from independent values ---- */
 
-static int compare(const void *a, const void *b) {
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 static double mean_of(const void *context, const double *values, size_t count) {
     (void)context;
     return statistics_mean(values, count);
@@ -88,7 +84,7 @@ static void measure_sample(const double *values, size_t count, double mean, uint
         others[i] = values[count + i];
         longer += values[i] > mean;
     }
-    qsort(sorted, count, sizeof *sorted, compare);
+    qsort(sorted, count, sizeof *sorted, compare_doubles);
     struct bootstrap bootstrap = {.statistic = mean_of, .resamples = 1000, .key = draw_key(seed, DRAW_RESAMPLE, count)};
     covered[0] = covers(statistics_mean_t(values, count, INTERVAL_LEVEL), mean);
     covered[1] = covers(statistics_bootstrap(values, count, &bootstrap, INTERVAL_LEVEL), mean);

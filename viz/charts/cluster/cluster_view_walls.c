@@ -4,6 +4,8 @@
  */
 #include "viz/charts/cluster/cluster_view_walls.h"
 
+#include "sim/base/compare.h"
+
 #include <math.h>
 #include <stdlib.h>
 
@@ -61,11 +63,6 @@ static uint32_t count_cuts(const struct walls *walls, uint32_t node) {
     return count;
 }
 
-static int ascending(const void *a, const void *b) {
-    double one = *(const double *)a, other = *(const double *)b;
-    return one < other ? -1 : one > other;
-}
-
 /* A wall lies beyond the node's text, but at most halfway to the nearest node on the other side. */
 static double wall_radius(const struct walls *walls, uint32_t node) {
     static const double wanted[] = {[DETAIL_DOTS] = 4, [DETAIL_NAMES] = 40, [DETAIL_FULL] = 68};
@@ -85,7 +82,7 @@ static void draw_arcs(const struct walls *walls, uint32_t node, double *angles, 
     static const double half = 0.30; /* radians on each side of a direction */
     struct point here = walls->layout->places[node];
     double radius = wall_radius(walls, node);
-    qsort(angles, count, sizeof *angles, ascending);
+    qsort(angles, count, sizeof *angles, compare_doubles);
     /* Starts after the widest gap between directions, so that no arc is split in two. */
     uint32_t first = 0;
     double widest = angles[0] + 2 * M_PI - angles[count - 1];

@@ -1,6 +1,6 @@
 /* Helpers for qsort and bsearch comparators, and a search in sorted arrays. */
-#ifndef SIM_CHECK_COMPARE_H
-#define SIM_CHECK_COMPARE_H
+#ifndef SIM_BASE_COMPARE_H
+#define SIM_BASE_COMPARE_H
 
 #include <stddef.h>
 #include <stdint.h>
@@ -13,9 +13,30 @@ static inline int compare_signed(int64_t a, int64_t b) {
     return (a > b) - (a < b);
 }
 
+static inline int compare_real(double a, double b) {
+    return (a > b) - (a < b);
+}
+
 /* The second comparison decides if the first one is a tie. */
 static inline int compare_then(int first, int second) {
     return first != 0 ? first : second;
+}
+
+/* Comparators for arrays of plain numbers, in ascending order. */
+static inline int compare_uint32s(const void *a, const void *b) {
+    return compare_unsigned(*(const uint32_t *)a, *(const uint32_t *)b);
+}
+
+static inline int compare_uint64s(const void *a, const void *b) {
+    return compare_unsigned(*(const uint64_t *)a, *(const uint64_t *)b);
+}
+
+static inline int compare_int64s(const void *a, const void *b) {
+    return compare_signed(*(const int64_t *)a, *(const int64_t *)b);
+}
+
+static inline int compare_doubles(const void *a, const void *b) {
+    return compare_real(*(const double *)a, *(const double *)b);
 }
 
 /* The index of the first of `count` sorted items that is not below `wanted`; `count` if there is none. */
