@@ -322,6 +322,9 @@ void node_send_request(struct node *node, node_id to, struct request request);
 /* Kills the process of a node of another system, as an agent on its machine would, and starts it again after
  * `pause`. False, without any effect, if the process is not running, or if a partition blocks the command. */
 bool node_restart(struct node *node, node_id server, sim_time pause);
+/* How long an average core of any node has been busy since the run began, as an agent on its machine would report it.
+ * Negative while that node is down. */
+sim_time node_core_time(const struct node *node, node_id of);
 
 /* Finds the nodes of the system that the scenario assigns to the dependency `use` ("uses": {"db": "store"}). Returns
  * the first id, and their number in `*count`; ids are consecutive. NODE_NONE if the scenario assigns no system. */
@@ -367,8 +370,11 @@ void **node_lasting(struct node *node);
  * system's first `report` becomes the explanation: one line that says what happened, then lines with evidence. */
 void node_report_exit(struct node *node, const char *report);
 /* Whether this client's process is down. For models whose nodes hold the state of a library that runs in the
- * client's process, and crashes with it. False for nodes. */
+ * client's process, and crashes with it. The client may be a calling node. */
 bool node_has_client_crashed(const struct node *node, node_id client);
+bool node_is_client_paused(const struct node *node, node_id client);
+/* How often a calling node has started, from 1; 0 for a client of a workload, which starts a new session instead. */
+uint32_t node_client_boots(const struct node *node, node_id client);
 
 /* ---- Inputs: read-only data for all nodes ---------------------------------------------------------------------- */
 
@@ -1054,6 +1060,10 @@ struct model {
     /* For models whose ids are numbers that represent strings: returns the string, valid until the next call. May be
      * NULL. */
     const char *(*id_text)(int64_t id);
+    /* For reports of what is full: tells which share of each limited thing is in use at this moment. `name` is static:
+     * "threads". `number` tells several of one name apart, from 1; 0: there is only one. May be NULL. */
+    void (*usage)(const void *state, const void *params,
+                  void (*tell)(void *context, const char *name, uint32_t number, double share), void *context);
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

@@ -22,11 +22,23 @@ static void remove(struct node *node, struct lg_library *library, struct lg_cons
     node_table_remove(node, &library->consumers, consumer);
 }
 
+static bool is_of_node(const struct lg_consumer *consumer) {
+    return consumer->boots != 0;
+}
+
+/* A node may have crashed and restarted since its consumer was last looked at. */
+static bool has_crashed(const struct node *node, const struct lg_consumer *consumer) {
+    return node_has_client_crashed(node, consumer->client) ||
+           node_client_boots(node, consumer->client) != consumer->boots;
+}
+
 /* ---- Handing out ---- */
 
-/* Returns a token that is greater than the client's, and that no other application can issue. */
-static uint64_t next_token(const struct node *node, uint64_t last) {
-    return (last / node_count(node) + 1) * node_count(node) + node_index(node);
+/* Returns a token that is greater than the client's, and that no other application can issue. A node may read several
+ * topics in one session, so their tokens differ too. */
+static uint64_t next_token(const struct node *node, const struct lg_consumer *consumer, uint64_t last) {
+    uint64_t topics = is_of_node(consumer) ? (uint64_t)lg_params(node)->topics : 1, issuers = topics * node_count(node);
+    return (last / issuers + 1) * issuers + consumer->topic % topics * node_count(node) + node_index(node);
 }
 
 static void answer_poll(struct node *node, struct lg_consumer *consumer, int64_t parts) {
@@ -34,8 +46,9 @@ static void answer_poll(struct node *node, struct lg_consumer *consumer, int64_t
     consumer->has_poll = false;
     consumer->answered = poll.sequence;
     consumer->answer = parts;
+    consumer->is_answer_seen = false;
     consumer->answered_in = consumer->owned_in;
-    consumer->token = parts != 0 ? next_token(node, poll.token) : 0;
+    consumer->token = parts != 0 ? next_token(node, consumer, poll.token) : 0;
     consumer->polled_at = node_monotonic(node);
     node_reply(node, &poll, (struct reply){.status = REPLY_OK, .value = parts, .token = consumer->token});
 }
@@ -138,10 +151,14 @@ static sim_time find_due(const struct node *node, const struct lg_node *lg, cons
     return due;
 }
 
-/* A consumer that crashed with its client sends no heartbeats and no offsets: the group has to detect that. */
+/* A consumer whose client has crashed or is paused sends no heartbeats and no offsets: the group has to detect that. */
 void lg_consumer_go_on(struct node *node, struct lg_node *lg, struct lg_consumer *consumer) {
-    if (node_has_client_crashed(node, consumer->client)) {
+    if (has_crashed(node, consumer)) {
         remove(node, &lg->library, consumer);
+        return;
+    }
+    if (node_is_client_paused(node, consumer->client)) {
+        arm(node, &lg->library, node_monotonic(node));
         return;
     }
     if (consumer->has_poll && node_monotonic(node) >= consumer->poll_until) {
@@ -175,12 +192,12 @@ static uint64_t id_of(uint64_t session, uint64_t topic) {
     return probe_hash(probe_hash(0, session), topic);
 }
 
-/* A client that returns with another session has crashed in between. Its former consumer stops sending, and the
- * group has to detect that. */
+/* A workload's client that returns with another session has crashed in between. Its former consumer stops sending, and
+ * the group has to detect that. A node may have several sessions at once. */
 static void bury_former(struct node *node, struct lg_library *library, const struct request *request) {
     for (uint32_t i = library->consumers.count; i-- > 0;) {
         struct lg_consumer *consumer = &((struct lg_consumer *)library->consumers.entries)[i];
-        if (consumer->client == request->from && consumer->session != request->session) {
+        if (!is_of_node(consumer) && consumer->client == request->from && consumer->session != request->session) {
             remove(node, library, consumer);
         }
     }
@@ -190,6 +207,10 @@ static struct lg_consumer *consumer_for(struct node *node, struct lg_node *lg, c
     struct lg_library *library = &lg->library;
     uint64_t id = id_of(request->session, request->key);
     struct lg_consumer *consumer = node_table_find(&library->consumers, id);
+    if (consumer != NULL && is_of_node(consumer) && has_crashed(node, consumer)) {
+        remove(node, library, consumer);
+        consumer = NULL;
+    }
     /* A session reads a topic for one group at a time. */
     if (consumer != NULL && consumer->group != (uint64_t)request->expected) {
         lg_member_leave(node, lg, consumer);
@@ -202,6 +223,7 @@ static struct lg_consumer *consumer_for(struct node *node, struct lg_node *lg, c
         consumer->group = (uint64_t)request->expected;
         consumer->session = request->session;
         consumer->client = request->from;
+        consumer->boots = node_client_boots(node, request->from);
         consumer->topic = (uint32_t)request->key - 1;
     }
     return consumer;
@@ -221,7 +243,7 @@ void lg_receive(struct node *node, struct lg_node *lg, const struct request *req
                    (struct reply){.status = REPLY_OK, .value = consumer->answer, .token = consumer->token});
         return;
     }
-    if (consumer->answer == 0 || request->token == consumer->token) {
+    if (consumer->answer == 0 || consumer->is_answer_seen || request->token == consumer->token) {
         note_seen(consumer);
     } else {
         turn_back(consumer, false);
@@ -262,6 +284,9 @@ void lg_acknowledge(struct node *node, struct lg_node *lg, const struct request 
     bool is_taken = consumer != NULL && lg_may_acknowledge(node, consumer, parts, count, OP_SEND);
     for (uint32_t i = 0; i < count && is_taken; i++) {
         is_taken = lg_mark_done(consumer, &parts[i], false);
+    }
+    if (is_taken && is_of_node(consumer)) { /* its next request may carry the token of another topic */
+        consumer->is_answer_seen = true;
     }
     if (!is_taken || params->commit_interval > 0) {
         node_reply(node, request, (struct reply){.status = is_taken ? REPLY_OK : REPLY_FAIL, .hint = NODE_NONE});

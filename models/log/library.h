@@ -66,6 +66,7 @@ struct lg_consumer {
     uint64_t id;
     uint64_t group, session;
     node_id client;
+    uint32_t boots; /* the client's node_client_boots when the consumer began; 0: the client is not a node */
     uint32_t topic; /* from 0 */
     uint32_t generation;
     enum lg_consumer_state state;
@@ -81,6 +82,7 @@ struct lg_consumer {
     struct request poll;
     uint64_t answered; /* sequence of the last answered poll; `answer` is its reply */
     int64_t answer;
+    bool is_answer_seen; /* a node has acknowledged that reply */
     /* The generation in which it got its partitions, and the one in which it sent that reply. */
     uint32_t owned_in, answered_in;
     uint64_t token; /* sent with that reply; a client that has seen it returns the token */

@@ -394,8 +394,23 @@ uint32_t node_region(const struct node *node, size_t index) {
 
 bool node_has_client_crashed(const struct node *node, node_id client) {
     const struct cluster *cluster = node->cluster;
-    return client >= cluster->node_count && client < cluster->endpoint_count &&
-           cluster->has_client_crashed[client - cluster->node_count];
+    if (client < cluster->node_count) {
+        return !cluster_is_up(cluster, client);
+    }
+    return client < cluster->endpoint_count && cluster->has_client_crashed[client - cluster->node_count];
+}
+
+bool node_is_client_paused(const struct node *node, node_id client) {
+    return client < node->cluster->node_count && cluster_is_paused(node->cluster, client);
+}
+
+uint32_t node_client_boots(const struct node *node, node_id client) {
+    return client < node->cluster->node_count ? cluster_boots(node->cluster, client) : 0;
+}
+
+sim_time node_core_time(const struct node *node, node_id of) {
+    const struct cluster *cluster = node->cluster;
+    return cluster_is_up(cluster, of) ? cluster_core_time(cluster, of) / cluster->nodes[of].system->cores : -1;
 }
 
 uint64_t node_system_id(const struct node *node) {
