@@ -1,6 +1,7 @@
 #include "sim/command/mcp/assumed.h"
 
 #include "sim/command/base/command.h"
+#include "sim/scenario/like.h"
 
 #include <cjson/cJSON.h>
 #include <string.h>
@@ -56,7 +57,7 @@ void assumed_add(const char *path, struct text *out) {
     struct text errors = {0}, found = {0};
     const struct scenario_options reading = {.models = built_in_models()};
     struct scenario *scenario = scenario_read(path, &reading, &errors);
-    cJSON *root = scenario != NULL ? cJSON_Parse(scenario->resolved) : NULL;
+    cJSON *root = scenario != NULL ? like_parse(scenario->resolved) : NULL;
     if (root != NULL) {
         add_common(root, &found);
         const cJSON *systems = cJSON_GetObjectItemCaseSensitive(root, "systems");

@@ -3,6 +3,7 @@
 #include "sim/base/units.h"
 #include "sim/format/json.h"
 #include "sim/scenario/explain/slider.h"
+#include "sim/scenario/like.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -248,7 +249,7 @@ static void add_faults(struct json_writer *json, const struct scenario *scenario
 
 void scenario_controls(const struct scenario *scenario, const struct model_list *models, const char *key,
                        struct json_writer *json) {
-    cJSON *root = cJSON_Parse(scenario->resolved);
+    cJSON *root = like_parse(scenario->resolved);
     const cJSON *network = json_get(root, "network");
     json_begin_array_lines(json, key);
     add_systems(json, root, models, true);

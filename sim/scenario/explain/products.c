@@ -1,58 +1,9 @@
 #include "sim/scenario/explain/products.h"
 
 #include "sim/base/text.h"
-#include "sim/scenario/explain/product_settings.h"
+#include "sim/scenario/like.h"
 
 #include <string.h>
-#include <strings.h>
-
-struct product {
-    const char *names; /* separated by spaces, in lower case */
-    const char *model;
-    const char *setting;  /* how to use the model so that it resembles the product; printed after the model's name */
-    const char *scenario; /* scenario to begin with, below scenarios/ */
-};
-
-static const struct product products[] = {
-    {"redis valkey", "cache", "in front of a database, which it queries for missing keys", "cache/hot-key.json"},
-    {"redis valkey", "memory", "as a standalone store, with keys spread over nodes", "memory/failover.json"},
-    {"memcached varnish", "cache", "in front of any store", "cache/hot-key.json"},
-    {"kafka", "log", "with topics, partitions and consumer groups", "log/acks-all.json"},
-    {"redpanda", "log", "which copies a partition to its in-sync replicas, where Redpanda uses Raft",
-     "log/acks-all.json"},
-    {"rabbitmq sqs activemq", "queue", "with visibility timeouts and dead-letter queues", "queue/confirmed.json"},
-    {"sns mqtt nats", "pubsub", "with a buffer for each subscriber", "pubsub/slow-subscriber-drops.json"},
-    {"zookeeper", "zab", "with sessions, ephemeral keys and watches", "zab/healthy.json"},
-    {"etcd consul", "raft", "with keys, versions and leases", "pacelc/etcd.json"},
-    {"cockroachdb", "raft", "for one range of its keys", "raft/healthy.json"},
-    {"chubby", "paxos", "with one log for all keys", "paxos/healthy.json"},
-    {"spanner", "paxos", "for one group of its keys", "paxos/healthy.json"},
-    {"dynamo", "quorum", "without a leader, and with stand-ins for replicas that are down", "pacelc/dynamo.json"},
-    {"dynamodb", "leader",
-     "for one partition of a table: a majority stores each write, and any replica can serve reads",
-     "leader/reads-anywhere.json"},
-    {"cassandra scylladb", "quorum", "with reads and writes that wait for one replica, and hinted handoff",
-     "pacelc/cassandra.json"},
-    {"riak", "quorum", "with siblings", "pacelc/riak.json"},
-    {"mongodb mongo", "leader", "with an elected leader", "pacelc/mongodb-majority.json"},
-    {"postgresql postgres mysql", "leader", "with followers that copy its log", "leader/async-failover.json"},
-    {"postgresql postgres mysql", "transactions", "with concurrent transactions, at each isolation level",
-     "transactions/write-skew.json"},
-    {"postgresql postgres mysql", "storage", "with tables, indexes and joins", "storage/relational.json"},
-    {"bigtable hbase", "leader", "with a fenced leader for each range of keys", "pacelc/bigtable.json"},
-    {"couchdb", "multileader", "with conflicts resolved later", "pacelc/multileader.json"},
-    {"nginx haproxy envoy elb", "balancer", "at layer 4 or 7", "balancer/sticky-sessions.json"},
-    {"redlock", "lock", "with several independent stores that vote", "lock/redlock-clock.json"},
-    {"serf memberlist", "swim", "with suspicion before a node counts as failed", "gossip/swim.json"},
-    {"snowflake ulid uuid", "ids", "with clocks that jump back, and workers with the same number", "ids/restart.json"},
-    {"rocksdb leveldb", "storage", "with an LSM tree, on one disk", "storage/compaction.json"},
-    {"innodb wiredtiger sqlite", "storage", "with a B-tree, on one disk", "storage/checkpoint.json"},
-    {"vitess", "shards", "with a directory of key locations", "shards/add-directory.json"},
-    {"stripe", "provider", "with idempotency keys", "payments/keys-known.json"},
-    {"debezium", "outbox", "with an outbox, captured from the log", "outbox/captured.json"},
-    {"neo4j", "storage", "with a graph as its data model", "storage/graph.json"},
-    {"twitter", "feed", "with posts that are pushed, pulled, or both", "feed/hybrid.json"},
-};
 
 /* Most people build cache-aside from these, and no single model represents that. */
 static const char cache_aside_names[] = "redis valkey memcached postgresql postgres mysql";
@@ -62,17 +13,6 @@ static const char cache_aside_words[] =
 static const char cache_aside_systems[] =
     "\n  \"redis\": {\"model\": \"cache\", \"uses\": {\"store\": \"postgres\"}},\n"
     "  \"postgres\": {\"model\": \"leader\", \"nodes\": 2}\n";
-
-static bool has_name(const char *names, const char *name) {
-    size_t length = strlen(name);
-    for (const char *at = names; at != NULL; at = strchr(at, ' ')) {
-        at += *at == ' ';
-        if (length > 0 && strncasecmp(at, name, length) == 0 && (at[length] == ' ' || at[length] == '\0')) {
-            return true;
-        }
-    }
-    return false;
-}
 
 /* ---- Defaults ---- */
 
@@ -124,10 +64,49 @@ static void add_members(const struct product_setting *settings, const struct des
     }
 }
 
-/* Prints the product's defaults beside the model's parameters, and then a system that sets all these parameters. */
-static void explain_settings(const char *name, const struct product_settings *product, const struct description *to) {
-    struct columns columns = columns_of(product->settings);
+static void add_paragraph(const char *heading, const char *body, const struct description *to) {
+    struct text words = {0};
+    text_add(&words, "%s: %s", heading, body);
+    describe_words(to, 0, words.bytes);
+    text_free(&words);
+}
+
+/* Prints the system that "like" stands for, as the reader sees it. */
+static void explain_like(const char *name, const struct product *product, const struct description *to) {
+    static const char *const counted[] = {
+        [PRODUCT_COUNTS_AS_MODEL] = NULL,
+        [PRODUCT_IS_ONE_SERVER] = "one server, unlike ",
+        [PRODUCT_COUNTS_REPLICAS_TOO] = "beside \"like\", they are primaries and replicas together. The model's nodes, "
+                                        "which faults name, are the primaries",
+        [PRODUCT_COUNTS_BROKERS] = "beside \"like\", all are brokers"};
     bool needs_store = strcmp(product->model, "cache") == 0; /* a cache fetches missing keys from another system */
+    struct text words = {0};
+    cJSON *system = cJSON_CreateObject();
+    cJSON_AddStringToObject(system, "like", name);
+    cJSON_AddStringToObject(system, "model", product->model);
+    like_write_out(system);
+    text_add(to->out, "\n{\"like\": \"%s\"", name);
+    if (product != product_find(name, NULL)) {
+        text_add(to->out, ", \"model\": \"%s\"", product->model);
+    }
+    text_add(to->out, "%s} stands for:\n\n  \"%s\": {\"model\": \"%s\", \"nodes\": %u, %s%s%s\"params\": {\n",
+             needs_store ? ", \"uses\": {\"store\": \"store\"}" : "", name, product->model,
+             product->nodes / like_servers_per_node(system), needs_store ? "\"uses\": {\"store\": \"store\"}, " : "",
+             product->keys != NULL ? product->keys : "", product->keys != NULL ? ", " : "");
+    add_members(product->settings, to);
+    text_add(to->out, "\n  }}%s\n\n", needs_store ? ",\n  \"store\": {\"model\": \"leader\"}" : "");
+    if (counted[product->counting] != NULL) {
+        text_add(&words, "%s%s. Default: %u.", counted[product->counting],
+                 product->larger != NULL ? product->larger : "", product->nodes);
+        add_paragraph("Nodes", words.bytes, to);
+    }
+    text_free(&words);
+    cJSON_Delete(system);
+}
+
+/* Prints the product's defaults beside the model's parameters, and then a system that sets all these parameters. */
+static void explain_settings(const char *name, const struct product *product, const struct description *to) {
+    struct columns columns = columns_of(product->settings);
     struct text words = {0};
     text_add(&words, "Defaults of %s, and the matching parameters of the model %s:", name, product->model);
     text_add(to->out, "\n");
@@ -136,13 +115,14 @@ static void explain_settings(const char *name, const struct product_settings *pr
     for (const struct product_setting *setting = product->settings; setting->name != NULL; setting++) {
         explain_setting(setting, columns, to);
     }
-    text_add(to->out, "\nTo paste into \"systems\":\n\n  \"%s\": {\"model\": \"%s\", \"nodes\": %u, %s\"params\": {\n",
-             name, product->model, product->nodes, needs_store ? "\"uses\": {\"store\": \"store\"}, " : "");
-    add_members(product->settings, to);
-    text_add(to->out, "\n  }}%s\n\n", needs_store ? ",\n  \"store\": {\"model\": \"leader\"}" : "");
-    words.length = 0;
-    text_add(&words, "Source: %s", product->source);
-    describe_words(to, 0, words.bytes);
+    explain_like(name, product, to);
+    if (product->not_modelled != NULL) {
+        add_paragraph("Not modelled", product->not_modelled, to);
+    }
+    add_paragraph(
+        "Measured",
+        product->measured != NULL ? product->measured : "this entry has not been compared with a running server.", to);
+    add_paragraph("Source", product->source, to);
     text_free(&words);
 }
 
@@ -150,11 +130,10 @@ static void explain_settings(const char *name, const struct product_settings *pr
 
 bool product_explain(const char *name, const struct description *to) {
     struct text words = {0}, commands = {0};
-    for (size_t i = 0; i < sizeof products / sizeof products[0]; i++) {
-        const struct product *product = &products[i];
-        if (has_name(product->names, name)) {
+    for (const struct product *product = product_table; product->names != NULL; product++) {
+        if (product_is_named(product->names, name)) {
             text_add(&words, words.length == 0 ? "%s: the closest model is %s, %s" : "%s%s, %s",
-                     words.length == 0 ? name : "; or ", product->model, product->setting);
+                     words.length == 0 ? name : "; or ", product->model, product->how);
             text_add(&commands, "\n  spacelike explain %s\n  spacelike run scenarios/%s\n", product->model,
                      product->scenario);
         }
@@ -165,12 +144,12 @@ bool product_explain(const char *name, const struct description *to) {
         describe_words(to, 0, words.bytes);
         text_add(to->out, "%s", commands.bytes);
     }
-    for (const struct product_settings *product = product_settings; product->products != NULL; product++) {
-        if (has_name(product->products, name)) {
+    for (const struct product *product = product_table; product->names != NULL; product++) {
+        if (product->settings != NULL && product_is_named(product->names, name)) {
             explain_settings(name, product, to);
         }
     }
-    if (has_name(cache_aside_names, name)) {
+    if (product_is_named(cache_aside_names, name)) {
         text_add(to->out, "\n");
         describe_words(to, 0, cache_aside_words);
         text_add(to->out, "%s", cache_aside_systems);
@@ -182,20 +161,21 @@ bool product_explain(const char *name, const struct description *to) {
 
 bool product_models(const char *name, struct text *out) {
     size_t before = out->length;
-    for (size_t i = 0; i < sizeof products / sizeof products[0]; i++) {
-        if (has_name(products[i].names, name)) {
-            text_add(out, "%s\"%s\" (%s)", out->length > before ? ", or " : "", products[i].model, products[i].setting);
+    for (const struct product *product = product_table; product->names != NULL; product++) {
+        if (product_is_named(product->names, name)) {
+            text_add(out, "%s\"%s\" (%s)", out->length > before ? ", or " : "", product->model, product->how);
         }
     }
     return out->length > before;
 }
 
 void product_names(struct text *out) {
-    for (size_t i = 0; i < sizeof products / sizeof products[0]; i++) {
-        bool is_listed = i > 0 && strcmp(products[i].names, products[i - 1].names) == 0;
-        for (const char *at = products[i].names; at != NULL && !is_listed; at = strchr(at, ' ')) {
-            at += *at == ' ';
-            text_add(out, "%s%.*s", out->length > 0 ? ", " : "", (int)strcspn(at, " "), at);
-        }
+    struct arena arena;
+    size_t count;
+    arena_init(&arena, "the names of products", (size_t)1 << 20);
+    const char **names = product_list(&arena, false, &count);
+    for (size_t i = 0; i < count; i++) {
+        text_add(out, "%s%s", i > 0 ? ", " : "", names[i]);
     }
+    arena_free_all(&arena);
 }

@@ -1,4 +1,4 @@
-/* Products that people know by name, and the models that represent them. */
+/* Descriptions of products (sim/scenario/product.h). */
 #ifndef SIM_SCENARIO_EXPLAIN_PRODUCTS_H
 #define SIM_SCENARIO_EXPLAIN_PRODUCTS_H
 

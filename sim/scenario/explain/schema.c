@@ -3,6 +3,7 @@
  * It is a little more lenient than the reader: a file that extends another one holds only parts of objects, so keys are
  * required only where "extends" cannot supply them; and "$name" may replace any value. */
 #include "sim/check/checks.h"
+#include "sim/scenario/product.h"
 #include "sim/scenario/read/measured.h"
 
 #include <string.h>
@@ -234,8 +235,10 @@ static void write_property(const char *name, const struct field *field, bool is_
     }
     text_add(out, "\"anyOf\": [");
     write_value(field, out);
-    /* null removes a key of the extended file */
-    text_add(out, is_mergeable && !field->is_required ? ", " LET_REF ", {\"type\": \"null\"}]}" : ", " LET_REF "]}");
+    /* null removes a key of the extended file; "like" may replace its "model" */
+    text_add(out, is_mergeable && (!field->is_required || strcmp(name, "model") == 0) ? ", " LET_REF
+                                                                                        ", {\"type\": \"null\"}]}"
+                                                                                      : ", " LET_REF "]}");
 }
 
 static void write_properties(const struct object_type *type, struct text *out) {
@@ -311,12 +314,43 @@ static void write_object(const struct object_type *type, struct text *out) {
     text_add(out, "}, " LET_REF "]}");
 }
 
+static bool has_model(const struct model_list *models, const char *name) {
+    for (uint32_t i = 0; models != NULL && i < models->count; i++) {
+        if (strcmp(models->models[i]->name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Without "model", the parameters are those of the product's first model. */
+static void write_products(const struct model_list *models, struct arena *arena, struct text *out) {
+    size_t count;
+    const char **names = product_list(arena, true, &count);
+    text_add(out, ",\n  {\"properties\": {\"like\": {\"anyOf\": [" LET_REF ", {\"type\": \"null\"}");
+    for (size_t i = 0; i < count; i++) {
+        const struct product *product = product_find(names[i], NULL);
+        write_name(names[i], arena_format(arena, "the model %s, %s", product->model, product->how), false, out);
+    }
+    text_add(out, "]}}}");
+    for (size_t i = 0; i < count; i++) {
+        const char *model = product_find(names[i], NULL)->model;
+        if (has_model(models, model)) {
+            text_add(out,
+                     ",\n  {\"if\": {\"properties\": {\"like\": {\"const\": \"%s\"}, \"model\": {\"not\": {}}}, "
+                     "\"required\": [\"like\"]}, \"then\": {\"properties\": {\"params\": {\"$ref\": "
+                     "\"#/$defs/params-%s\"}}}}",
+                     names[i], model);
+        }
+    }
+}
+
 /* A system's parameters depend on its model. */
-static void write_system(const struct model_list *models, struct text *out) {
+static void write_system(const struct model_list *models, struct arena *arena, struct text *out) {
     uint32_t count = models == NULL ? 0 : models->count;
     text_add(out, "{\"anyOf\": [{");
     write_object_body(&system_type, out);
-    text_add(out, ", \"allOf\": [{\"properties\": {\"model\": {\"anyOf\": [" LET_REF);
+    text_add(out, ", \"allOf\": [{\"properties\": {\"model\": {\"anyOf\": [" LET_REF ", {\"type\": \"null\"}");
     for (uint32_t i = 0; i < count; i++) {
         write_name(models->models[i]->name, models->models[i]->summary, false, out);
     }
@@ -328,6 +362,7 @@ static void write_system(const struct model_list *models, struct text *out) {
                  "\"then\": {\"properties\": {\"params\": {\"$ref\": \"#/$defs/params-%s\"}}}}",
                  name, name);
     }
+    write_products(models, arena, out);
     text_add(out, "]}, " LET_REF "]}");
 }
 
@@ -374,7 +409,7 @@ static void write_definitions(const struct model_list *models, struct text *out)
         }
         text_add(out, ",\n\"%s\": ", type->name);
         if (type == &system_type) {
-            write_system(models, out);
+            write_system(models, &arena, out);
         } else {
             write_object(type == &fault_type ? faults : type, out);
         }
@@ -389,17 +424,16 @@ static void write_definitions(const struct model_list *models, struct text *out)
 
 /* Writes the keys that are required if the file does not extend another file. */
 static void write_whole(struct text *out) {
-    struct text scenario = {0}, system = {0}, workload = {0};
+    struct text scenario = {0}, workload = {0};
+    const char *system = "\"anyOf\": [{\"required\": [\"model\"]}, {\"required\": [\"like\"]}]";
     size_t comma = strlen(", ");
     write_required(&scenario_type, &scenario);
-    write_required(&system_type, &system);
     write_required(&workload_type, &workload);
     text_add(out,
              "{%s, \"properties\": {\"systems\": {\"additionalProperties\": {%s}}, \"workload\": {%s}, "
              "\"workloads\": {\"additionalProperties\": {%s}}}}",
-             scenario.bytes + comma, system.bytes + comma, workload.bytes + comma, workload.bytes + comma);
+             scenario.bytes + comma, system, workload.bytes + comma, workload.bytes + comma);
     text_free(&scenario);
-    text_free(&system);
     text_free(&workload);
 }
 

@@ -1,5 +1,6 @@
 /* The systems: their models, and the number and properties of their machines. */
 #include "sim/scenario/explain/products.h"
+#include "sim/scenario/product.h"
 #include "sim/scenario/read/reader.h"
 
 #include <string.h>
@@ -136,6 +137,13 @@ static const struct field system_fields[] = {
      .schema = "{\"type\": \"string\"}",
      .expected = "the name of a model",
      .meaning = "The model that runs on the nodes"},
+    {.name = "like",
+     .type = FIELD_CUSTOM,
+     .schema = "{\"type\": \"string\"}",
+     .expected = "the name of a product",
+     .meaning = "A product, such as \"postgres\", instead of \"model\". It stands for the model and the settings that "
+                "behave as the product does by default; `spacelike explain postgres` shows them. Other keys override "
+                "them, and \"params\" merge"},
     {.name = "nodes",
      .type = FIELD_COUNT,
      .offset = offsetof(struct system_config, nodes),
@@ -195,7 +203,8 @@ static bool fail_model(struct reader *reader, const cJSON *at, const char *name,
     struct text models = {0};
     bool is_product = product_models(name, &models);
     if (is_product) {
-        reader_fail(reader, at, "unknown model \"%s\"; expected %s", name, models.bytes);
+        reader_fail(reader, at, "unknown model \"%s\"; expected %s%s", name, models.bytes,
+                    product_find(name, NULL) != NULL ? "; did you mean \"like\" instead of \"model\"?" : "");
     } else if (text_suggest(name, names, count) != NULL) {
         reader_fail_unknown(reader, at, false, "model", name, names, count);
     } else {
@@ -432,6 +441,7 @@ static void read_system(struct reader *reader, const cJSON *item, struct system_
     }
     read_model(reader, item, system);
     check_system(reader, item, system);
+    system->nodes = read_like_nodes(reader, item, system->nodes);
     if (system->nodes > SCENARIO_MOST_ENDPOINTS - scenario->node_count) {
         reader_fail(reader, item, "too many nodes in total; expected at most %d", SCENARIO_MOST_ENDPOINTS);
         system->nodes = 0; /* later checks treat the number of nodes as unknown */
@@ -448,6 +458,14 @@ static void read_system(struct reader *reader, const cJSON *item, struct system_
     read_placement(reader, item, system);
 }
 
+static void read_system_like(struct reader *reader, cJSON *item, struct system_config *system) {
+    cJSON *whole = read_like(reader, item);
+    if (whole != NULL) {
+        read_system(reader, whole, system);
+        read_like_end(item, whole);
+    }
+}
+
 void read_systems(struct reader *reader, const cJSON *systems) {
     struct scenario *scenario = reader->scenario;
     if (!cJSON_IsObject(systems)) {
@@ -462,7 +480,7 @@ void read_systems(struct reader *reader, const cJSON *systems) {
     }
     uint32_t count = (uint32_t)cJSON_GetArraySize(systems), at = 0;
     reader->systems = reader_alloc(reader, count, sizeof *reader->systems);
-    const cJSON *child;
+    cJSON *child;
     cJSON_ArrayForEach(child, systems) { /* names first: systems refer to each other */
         reader->systems[at++].name = arena_text(reader->arena, child->string);
     }
@@ -478,7 +496,9 @@ void read_systems(struct reader *reader, const cJSON *systems) {
                 }
             }
         }
-        if (!reader_fail_set_name(reader, systems, child, "system", "model")) {
+        if (json_get(child, "like") != NULL) {
+            read_system_like(reader, child, &reader->systems[at]);
+        } else if (!reader_fail_set_name(reader, systems, child, "system", "model")) {
             read_system(reader, child, &reader->systems[at]);
         }
         at++;

@@ -3,6 +3,7 @@
 
 #include "sim/base/text.h"
 #include "sim/format/file.h"
+#include "sim/scenario/like.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -68,7 +69,8 @@ static const struct {
     {"delay wait interval", "latency backoff"},
     {"packet_loss drop drop_rate", "loss"},
     {"replicas instances servers machines hosts size", "nodes"},
-    {"type protocol kind product", "model kind"},
+    {"type protocol kind", "model kind"},
+    {"product", "like"},
     {"threads cpus cpu", "cores"},
     {"parameters options config settings", "params"},
     {"depends_on dependencies calls upstream", "uses"},
@@ -166,10 +168,11 @@ static const char *find_parameter(const struct reader *reader, const char *name)
     const struct model_list *models = reader->options->models;
     const cJSON *system;
     cJSON_ArrayForEach(system, json_get(reader->source->tree, "systems")) {
-        const cJSON *model = json_get(system, "model");
-        for (uint32_t i = 0; cJSON_IsString(model) && models != NULL && i < models->count; i++) {
+        const struct product *product = like_product(system);
+        const char *model = product != NULL ? product->model : cJSON_GetStringValue(json_get(system, "model"));
+        for (uint32_t i = 0; model != NULL && models != NULL && i < models->count; i++) {
             const struct parameter *parameter = models->models[i]->parameters;
-            bool is_it = strcmp(models->models[i]->name, model->valuestring) == 0;
+            bool is_it = strcmp(models->models[i]->name, model) == 0;
             for (; is_it && parameter != NULL && parameter->name != NULL; parameter++) {
                 if (strcmp(parameter->name, name) == 0) {
                     return arena_format(&reader->source->arena, "systems.%s.params.%s", system->string, name);

@@ -96,6 +96,12 @@ void read_inputs(struct reader *reader, cJSON *root);
 struct graph_config;
 void read_edges(struct reader *reader, cJSON *graph_item, struct graph_config *graph);
 void read_regions(struct reader *reader, const cJSON *network);
+/* For a system with "like": returns a copy that is written out (like.h), or NULL after a problem. */
+cJSON *read_like(struct reader *reader, const cJSON *system);
+/* The number of the model's nodes, for the `given` "nodes"; 0 after a problem. */
+uint32_t read_like_nodes(struct reader *reader, const cJSON *whole, uint32_t given);
+/* Frees the copy. The system keeps what reading has changed in its own values, such as files that were included. */
+void read_like_end(cJSON *system, cJSON *whole);
 void read_systems(struct reader *reader, const cJSON *systems);
 /* Reads the dependencies of all systems, once all systems are known. */
 void read_uses(struct reader *reader, const cJSON *systems);

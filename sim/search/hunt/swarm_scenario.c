@@ -1,6 +1,7 @@
 /* A hunted scenario keeps its systems, network and clients; drawn faults replace its own. */
 #include "sim/check/progress/members.h"
 #include "sim/format/json.h"
+#include "sim/scenario/like.h"
 #include "sim/search/hunt/swarm_internal.h"
 
 #include <string.h>
@@ -78,12 +79,15 @@ void swarm_take_scenario(struct swarm *swarm, const cJSON *expected) {
     cJSON_DeleteItemFromObjectCaseSensitive(swarm->root, "duration");
     json_set_time(swarm->root, "duration", swarm->end);
     cJSON_ArrayForEach(item, json_get(swarm->root, "systems")) {
-        const cJSON *model = json_get(item, "model"), *nodes = json_get(item, "nodes");
+        cJSON *whole = cJSON_Duplicate(item, true);
+        like_write_out(whole);
+        const cJSON *model = json_get(whole, "model"), *nodes = json_get(whole, "nodes");
         if (swarm->system_count < SWARM_MOST_SYSTEMS && cJSON_IsString(model)) {
-            swarm->systems[swarm->system_count++] =
-                (struct swarm_system){item->string, find_model(swarm->options->models, model->valuestring),
-                                      cJSON_IsNumber(nodes) ? (uint32_t)nodes->valuedouble : 1};
+            swarm->systems[swarm->system_count++] = (struct swarm_system){
+                item->string, find_model(swarm->options->models, model->valuestring),
+                cJSON_IsNumber(nodes) ? (uint32_t)nodes->valuedouble / like_servers_per_node(whole) : 1};
         }
+        cJSON_Delete(whole);
     }
 }
 

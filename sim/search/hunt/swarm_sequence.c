@@ -5,6 +5,7 @@
  * just before a timeout, and then none; a machine whose disk, power and clock fail in turn; old messages that reach
  * later leaders. */
 #include "sim/format/json.h"
+#include "sim/scenario/like.h"
 #include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
@@ -34,7 +35,9 @@ static sim_time shortest_timeout(const struct swarm *swarm) {
     sim_time shortest = SIM_NEVER;
     const cJSON *systems = cJSON_GetObjectItemCaseSensitive(swarm->root, "systems");
     for (uint32_t i = 0; i < swarm->system_count; i++) {
-        const cJSON *params = json_get(json_get(systems, swarm->systems[i].name), "params");
+        cJSON *system = cJSON_Duplicate(json_get(systems, swarm->systems[i].name), true);
+        like_write_out(system);
+        const cJSON *params = json_get(system, "params");
         for (const struct parameter *parameter = swarm->systems[i].model->parameters;
              parameter != NULL && parameter->name != NULL; parameter++) {
             bool counts = strstr(parameter->name, "timeout") != NULL || strstr(parameter->name, "lease") != NULL;
@@ -43,6 +46,7 @@ static sim_time shortest_timeout(const struct swarm *swarm) {
             shortest = counts ? shorter(given != NULL ? given : preset, shortest) : shortest;
             cJSON_Delete(preset);
         }
+        cJSON_Delete(system);
     }
     return shortest < SIM_NEVER ? shortest : (sim_time)(150 * swarm->scale) * SIM_MILLISECOND;
 }

@@ -1,5 +1,6 @@
 /* Shrinking steps: fewer faults, fewer and simpler machines, a simpler network, and round times. */
 #include "sim/format/json.h"
+#include "sim/scenario/like.h"
 #include "sim/search/shrink/shrink_internal.h"
 
 #include <stdio.h>
@@ -154,6 +155,10 @@ static void drop_node(cJSON *root, const char *name) {
 /* Tries a system without its last `less` nodes. */
 static bool try_fewer_nodes(struct shrink *shrink, int system, int less) {
     cJSON *candidate = shrink_copy(shrink), *item = cJSON_GetArrayItem(get(candidate, "systems"), system);
+    const struct product *product = like_product(item);
+    if (product != NULL && get(item, "nodes") == NULL) {
+        cJSON_AddNumberToObject(item, "nodes", product->nodes);
+    }
     cJSON *nodes = get(item, "nodes");
     int count = cJSON_IsNumber(nodes) ? (int)nodes->valuedouble : 1;
     char name[160];

@@ -6,6 +6,7 @@
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/run/expectation.h"
+#include "sim/scenario/like.h"
 #include "sim/search/trial/trial.h"
 
 #include <inttypes.h>
@@ -136,7 +137,7 @@ static void add_settings_of_system(struct setting_search *search, const struct s
 }
 
 static void find_settings(struct setting_search *search, const struct scenario *scenario) {
-    cJSON *tree = cJSON_Parse(scenario->resolved);
+    cJSON *tree = like_parse(scenario->resolved);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         const struct workload_config *workload = &scenario->workloads[i];
         uint32_t behind = scenario_pods_behind(scenario, workload->target);

@@ -1,0 +1,91 @@
+#include "sim/scenario/like.h"
+
+#include <assert.h>
+
+enum { USUAL_REPLICATION = 3 };
+
+const struct product *like_product(const cJSON *system) {
+    const cJSON *like = json_get(system, "like"), *model = json_get(system, "model");
+    return cJSON_IsString(like) ? product_find(like->valuestring, cJSON_GetStringValue(model)) : NULL;
+}
+
+/* A whole number from 0 to a million; otherwise `preset`, and the reader reports the value. */
+static uint32_t count_at(const cJSON *object, const char *key, uint32_t preset) {
+    const cJSON *item = json_get(object, key);
+    return cJSON_IsNumber(item) && item->valuedouble >= 0 && item->valuedouble <= 1e6 ? (uint32_t)item->valuedouble
+                                                                                      : preset;
+}
+
+static cJSON *defaults_of(const struct product *product, const cJSON *system) {
+    struct text text = {0};
+    const char *comma = "";
+    text_add(&text, "{\"model\": \"%s\", \"nodes\": %u, %s%s\"params\": {", product->model, product->nodes,
+             product->keys != NULL ? product->keys : "", product->keys != NULL ? ", " : "");
+    for (const struct product_setting *setting = product->settings; setting->name != NULL; setting++) {
+        if (setting->params != NULL) {
+            text_add(&text, "%s%s", comma, setting->params);
+            comma = ", ";
+        }
+    }
+    if (product->counting == PRODUCT_COUNTS_BROKERS) {
+        uint32_t brokers = count_at(json_get(system, "params"), "brokers", count_at(system, "nodes", product->nodes));
+        brokers = brokers > 0 ? brokers : 1;
+        text_add(&text, "%s\"brokers\": %u, \"replication\": %u", comma, brokers,
+                 brokers < USUAL_REPLICATION ? brokers : (uint32_t)USUAL_REPLICATION);
+    }
+    text_add(&text, "}}");
+    cJSON *defaults = cJSON_Parse(text.bytes);
+    assert(defaults != NULL);
+    text_free(&text);
+    return defaults;
+}
+
+static void place_at(cJSON *item, const cJSON *like) {
+    item->valueint = like->valueint;
+    for (cJSON *child = item->child; child != NULL; child = child->next) {
+        place_at(child, like);
+    }
+}
+
+/* Moves the members that `to` lacks out of `from`. */
+static void fill(cJSON *to, cJSON *from) {
+    for (cJSON *child = from->child, *next; child != NULL; child = next) {
+        next = child->next;
+        if (json_get(to, child->string) == NULL) {
+            cJSON_AddItemToArray(to, cJSON_DetachItemViaPointer(from, child)); /* keeps its key */
+        }
+    }
+}
+
+/* Objects such as "params" and "disk" merge. Their members do not, because one may be a distribution. */
+void like_write_out(cJSON *system) {
+    const struct product *product = like_product(system);
+    if (product == NULL) {
+        return;
+    }
+    cJSON *defaults = defaults_of(product, system), *part;
+    place_at(defaults, json_get(system, "like"));
+    cJSON_ArrayForEach(part, defaults) {
+        cJSON *given = cJSON_GetObjectItemCaseSensitive(system, part->string);
+        if (cJSON_IsObject(given) && cJSON_IsObject(part)) {
+            fill(given, part);
+        }
+    }
+    fill(system, defaults);
+    cJSON_Delete(defaults);
+}
+
+cJSON *like_parse(const char *resolved) {
+    cJSON *root = cJSON_Parse(resolved), *system;
+    const cJSON *systems = json_get(root, "systems");
+    cJSON_ArrayForEach(system, systems) {
+        like_write_out(system);
+    }
+    return root;
+}
+
+uint32_t like_servers_per_node(const cJSON *system) {
+    const struct product *product = like_product(system);
+    bool has_replicas = product != NULL && product->counting == PRODUCT_COUNTS_REPLICAS_TOO;
+    return 1 + (has_replicas ? count_at(json_get(system, "params"), "copies", 0) : 0);
+}

@@ -1,0 +1,54 @@
+/* Products that people know by name: the models that resemble them, and their default settings. One table serves the
+ * key "like" of a system (like.h) and `spacelike explain PRODUCT`. */
+#ifndef SIM_SCENARIO_PRODUCT_H
+#define SIM_SCENARIO_PRODUCT_H
+
+#include "sim/base/arena.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct product_setting {
+    const char *name;   /* as the product calls it */
+    const char *value;  /* the product's default */
+    const char *params; /* the model's equivalent, as members of "params"; NULL: the model has no such parameter */
+    const char *note;   /* how the model differs; may be NULL if `params` is set */
+};
+
+/* What "nodes" means beside "like". */
+enum product_counting {
+    PRODUCT_COUNTS_AS_MODEL,
+    PRODUCT_IS_ONE_SERVER,
+    PRODUCT_COUNTS_REPLICAS_TOO, /* the model's nodes are the primaries, each with `copies` replicas */
+    PRODUCT_COUNTS_BROKERS       /* all nodes are `brokers`, and `replication` does not exceed their number */
+};
+
+struct product {
+    const char *names; /* separated by spaces, in lower case */
+    const char *model;
+    const char *how;      /* how the model resembles the product; printed after the model's name */
+    const char *scenario; /* scenario to begin with, below scenarios/ */
+
+    /* The defaults; ends with a row without a name. NULL: they are not recorded, so `like` refuses the product, and the
+     * remaining fields are zero. */
+    const struct product_setting *settings;
+    uint32_t nodes; /* the default of "nodes" */
+    enum product_counting counting;
+    const char *larger;       /* with PRODUCT_IS_ONE_SERVER: the products that have several servers, quoted */
+    const char *keys;         /* other members of the system, such as "disk"; may be NULL */
+    const char *source;       /* of the defaults: product version, document and address */
+    const char *measured;     /* what was compared with the running product; NULL: nothing */
+    const char *not_modelled; /* behaviour that the model lacks, beyond the settings' notes; may be NULL */
+};
+
+extern const struct product product_table[]; /* ends with a row without names */
+
+bool product_is_named(const char *names, const char *name); /* whether `name` is one of `names`, in any case */
+
+/* The product's first row that has settings, for `model` unless that is NULL. Returns NULL if there is none. */
+const struct product *product_find(const char *name, const char *model);
+
+/* The names of all products, or of those that have settings; each once. */
+const char **product_list(struct arena *arena, bool needs_settings, size_t *count);
+
+#endif
