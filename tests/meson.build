@@ -428,6 +428,7 @@ foreach name : [
   'command/test/pipelines',
   'command/mcp/talking',
   'command/run/faults_as',
+  'command/run/toxiproxy',
   'command/run/links',
   'command/run/aliases',
   'command/run/branches',

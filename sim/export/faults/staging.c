@@ -1,6 +1,5 @@
 #include "sim/export/faults/staging.h"
 
-#include "sim/base/dist.h"
 #include "sim/base/memory.h"
 #include "sim/export/faults/schedule.h"
 #include "sim/run/story.h"
@@ -19,6 +18,7 @@ struct staging {
     struct links {
         struct cut *cuts;
         uint32_t count;
+        bool hits_clients;
     } * links;
     uint32_t count;
 };
@@ -82,6 +82,19 @@ static void find_cuts(const struct cluster *cluster, uint32_t occurrence, struct
     join_directions(links);
 }
 
+static bool hits_clients(const struct cluster *cluster, uint32_t occurrence) {
+    uint32_t nodes = cluster_node_count(cluster), endpoints = nodes + cluster_configuration(cluster)->client_count;
+    for (node_id client = nodes; client < endpoints; client++) {
+        for (node_id node = 0; node < nodes; node++) {
+            if (cluster_occurrence_acts(cluster, occurrence, client, node) ||
+                cluster_occurrence_acts(cluster, occurrence, node, client)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void on_fault(void *context, uint32_t occurrence, bool starts) {
     struct staging *staging = context;
     const struct cluster *cluster = staging->run->cluster;
@@ -92,6 +105,7 @@ static void on_fault(void *context, uint32_t occurrence, bool starts) {
     const struct fault_config *fault = &staging->run->scenario->faults[cluster_occurrence(cluster, occurrence)->fault];
     if (starts && fault_kinds[fault->kind].acts_on == FAULT_ON_LINKS) {
         find_cuts(cluster, occurrence, &staging->links[occurrence]);
+        staging->links[occurrence].hits_clients = hits_clients(cluster, occurrence);
     }
 }
 
@@ -142,7 +156,8 @@ void staging_write(const struct staging *staging, const char *format, struct tex
                                                    .targets = occurrence->targets,
                                                    .target_count = occurrence->target_count,
                                                    .cuts = links->cuts,
-                                                   .cut_count = links->count};
+                                                   .cut_count = links->count,
+                                                   .hits_clients = links->hits_clients};
     }
     if (count > 1) {
         qsort(schedule.faults, count, sizeof *schedule.faults, compare);
@@ -155,24 +170,4 @@ void staging_write(const struct staging *staging, const char *format, struct tex
         free((char *)(uintptr_t)schedule.faults[i].story); // NOLINT(performance-no-int-to-ptr)
     }
     free(schedule.faults);
-}
-
-double staged_seconds(sim_time time) {
-    return (double)time / (double)SIM_SECOND;
-}
-
-void schedule_note(const struct schedule *schedule, const struct staged_fault *fault, const char *mark, const char *but,
-                   struct text *out) {
-    (void)schedule;
-    text_add(out, "%s %.3f s: %s%s%s\n", mark, staged_seconds(fault->start), fault->story, but[0] != '\0' ? ": " : "",
-             but);
-}
-
-sim_time staged_disk_delay(const struct schedule *schedule, const struct staged_fault *fault) {
-    const struct cluster *cluster = schedule->run->cluster;
-    if (fault->target_count == 0) {
-        return 0;
-    }
-    const struct system_config *system = cluster_system(cluster, cluster_system_of(cluster, fault->targets[0]));
-    return (sim_time)(dist_mean(&system->disk_sync) * (fault->config->times - 1));
 }
