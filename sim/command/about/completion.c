@@ -1,59 +1,45 @@
 /* spacelike completion: prints a script for tab completion in a shell. */
-#include "sim/command/about/groups.h"
-#include "sim/command/about/option_words.h"
+#include "sim/command/about/commands.h"
 #include "sim/command/teach/practice_find.h"
 
 #include <string.h>
 
-enum { MOST_OPTIONS = 64 };
-
 typedef void print_shell(void);
 
-/* Prints the text, escaped for use between shell quotes. */
-static void print_inside(const char *text) {
-    for (const char *at = text; *at != '\0'; at++) {
-        if (*at == '\'') {
-            printf("'\\''");
-        } else {
-            putchar(*at);
-        }
-    }
-}
-
 static void print_quoted(const char *text) {
-    putchar('\'');
-    print_inside(text);
-    putchar('\'');
+    struct text word = {0};
+    shell_word(&word, text);
+    fputs(word.bytes, stdout);
+    text_free(&word);
 }
 
 /* Calls `print` for each command. */
 static void each_command(void (*print)(const struct command *command)) {
-    for (int i = 0; i < COMMAND_GROUPS; i++) {
-        for (const struct command *const *it = command_groups[i].commands; *it != NULL; it++) {
-            print(*it);
-        }
+    for (const struct command *const *it = all_commands; *it != NULL; it++) {
+        print(*it);
     }
 }
 
 static void each_option(const struct command *command,
-                        void (*print)(const struct command *command, const struct option_words *option)) {
-    struct option_words options[MOST_OPTIONS];
-    size_t count = option_words_read(command->help, options, MOST_OPTIONS);
-    for (size_t i = 0; i < count; i++) {
-        print(command, &options[i]);
+                        void (*print)(const struct command *command, const struct option_row *option)) {
+    const struct option_row *const tables[] = {command->options, command->takes_plugins ? plugin_rows : NULL};
+    for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
+        for (const struct option_row *row = tables[i]; row != NULL && row->name != NULL; row++) {
+            print(command, row);
+        }
     }
 }
 
-/* What a command's operand can be, other than a file name. */
-enum names { NAMES_NONE, NAMES_MODELS, NAMES_CHALLENGES };
-static const char *const variables[] = {"", "models", "challenges"};
-
-static enum names names_of(const struct command *command) {
-    bool is_model = strstr(command->arguments, "MODEL") != NULL || strstr(command->arguments, "TOPIC") != NULL;
-    return is_model ? NAMES_MODELS : command == &command_practice ? NAMES_CHALLENGES : NAMES_NONE;
+static void print_choices(const struct option_row *option) {
+    for (size_t i = 0; i < option_choice_count(option); i++) {
+        printf("%s%s", i > 0 ? " " : "", option->choices[i]);
+    }
 }
 
-static void print_names(enum names names) {
+/* The shell's variables for each value of enum operand_names. */
+static const char *const variables[] = {"", "models", "challenges"};
+
+static void print_names(enum operand_names names) {
     const struct model_list *models = built_in_models();
     for (size_t i = 0; i < models->count && names == NAMES_MODELS; i++) {
         printf("%s%s", i > 0 ? " " : "", models->models[i]->name);
@@ -69,16 +55,28 @@ static void print_name(const struct command *command) {
     printf("%s ", command->name);
 }
 
-static void bash_option(const struct command *command, const struct option_words *option) {
+static void bash_option(const struct command *command, const struct option_row *option) {
     (void)command;
-    printf("--%s ", option->name);
+    printf("%s ", option->name);
 }
 
 static void bash_case(const struct command *command) {
     printf("    %s) options='", command->name);
     each_option(command, bash_option);
-    enum names names = names_of(command);
+    enum operand_names names = command->operands.names;
     printf("--help'%s%s ;;\n", names != NAMES_NONE ? " names=$" : "", variables[names]);
+}
+
+static void bash_choice(const struct command *command, const struct option_row *option) {
+    if (option->choices != NULL) {
+        printf("    '%s %s') COMPREPLY=($(compgen -W '", command->name, option->name);
+        print_choices(option);
+        printf("' -- \"$word\")); return ;;\n");
+    }
+}
+
+static void bash_choices(const struct command *command) {
+    each_option(command, bash_choice);
 }
 
 static void print_bash(void) {
@@ -95,6 +93,9 @@ static void print_bash(void) {
     printf("--help --version' -- \"$word\"))\n"
            "        return\n"
            "    fi\n"
+           "    case \"${COMP_WORDS[1]} ${COMP_WORDS[COMP_CWORD - 1]}\" in\n");
+    each_command(bash_choices);
+    printf("    esac\n"
            "    case ${COMP_WORDS[1]} in\n");
     each_command(bash_case);
     printf("    esac\n"
@@ -109,30 +110,41 @@ static void print_bash(void) {
 /* ---- zsh ---- */
 
 /* A name and what it means. */
-static void zsh_entry(const char *dashes, const char *name, const char *meaning) {
-    printf("'%s%s:", dashes, name);
-    print_inside(meaning);
-    putchar('\'');
+static void zsh_entry(const char *name, const char *meaning) {
+    printf("%s:", name);
+    print_quoted(meaning);
 }
 
 static void zsh_command(const struct command *command) {
     printf("        ");
-    zsh_entry("", command->name, command->summary);
+    zsh_entry(command->name, command->summary);
     putchar('\n');
 }
 
-static void zsh_option(const struct command *command, const struct option_words *option) {
+static void zsh_option(const struct command *command, const struct option_row *option) {
     (void)command;
     putchar(' ');
-    zsh_entry("--", option->name, option->meaning);
+    zsh_entry(option->name, option->help);
 }
 
 static void zsh_case(const struct command *command) {
     printf("    %s) options=(", command->name);
     each_option(command, zsh_option);
-    enum names names = names_of(command);
+    enum operand_names names = command->operands.names;
     printf(" '--help:describe the command')%s%s%s ;;\n", names != NAMES_NONE ? "; names=($=" : "", variables[names],
            names != NAMES_NONE ? ")" : "");
+}
+
+static void zsh_choice(const struct command *command, const struct option_row *option) {
+    if (option->choices != NULL) {
+        printf("    '%s %s') compadd ", command->name, option->name);
+        print_choices(option);
+        printf("; return ;;\n");
+    }
+}
+
+static void zsh_choices(const struct command *command) {
+    each_option(command, zsh_choice);
 }
 
 static void print_zsh(void) {
@@ -151,6 +163,9 @@ static void print_zsh(void) {
            "        _describe command commands\n"
            "        return\n"
            "    fi\n"
+           "    case \"$words[2] $words[CURRENT-1]\" in\n");
+    each_command(zsh_choices);
+    printf("    esac\n"
            "    case $words[2] in\n");
     each_command(zsh_case);
     printf("    esac\n"
@@ -166,10 +181,17 @@ static void print_zsh(void) {
 
 /* ---- fish ---- */
 
-static void fish_option(const struct command *command, const struct option_words *option) {
-    printf("complete -c spacelike -n '__fish_seen_subcommand_from %s' -l %s%s -d ", command->name, option->name,
-           option->takes_value ? " -r" : "");
-    print_quoted(option->meaning);
+static void fish_option(const struct command *command, const struct option_row *option) {
+    printf("complete -c spacelike -n '__fish_seen_subcommand_from %s' -l %s", command->name, option->name + 2);
+    if (option->choices != NULL) {
+        printf(" -x -a '");
+        print_choices(option);
+        putchar('\'');
+    } else if (option->type != OPTION_FLAG) {
+        printf(option->path != PATH_NONE || option->type == OPTION_TEXT ? " -r" : " -x");
+    }
+    printf(" -d ");
+    print_quoted(option->help);
     putchar('\n');
 }
 
@@ -177,9 +199,9 @@ static void fish_command(const struct command *command) {
     printf("complete -c spacelike -f -n __fish_use_subcommand -a %s -d ", command->name);
     print_quoted(command->summary);
     putchar('\n');
-    if (names_of(command) != NAMES_NONE) {
+    if (command->operands.names != NAMES_NONE) {
         printf("complete -c spacelike -n '__fish_seen_subcommand_from %s' -a '", command->name);
-        print_names(names_of(command));
+        print_names(command->operands.names);
         printf("'\n");
     }
     each_option(command, fish_option);
@@ -192,31 +214,28 @@ static void print_fish(void) {
 
 /* ---- The command ---- */
 
-static enum exit_status run_completion(int argc, char **argv) {
+static enum exit_status run_completion(const struct invocation *line) {
     static const struct {
         const char *name;
         print_shell *print;
     } shells[] = {{"bash", print_bash}, {"zsh", print_zsh}, {"fish", print_fish}};
-    const struct option_spec specs[] = {{.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands < 0) {
-        return EXIT_INPUT;
-    }
-    for (size_t i = 0; operands == 1 && i < sizeof shells / sizeof shells[0]; i++) {
-        if (strcmp(argv[1], shells[i].name) == 0) {
+    for (size_t i = 0; i < sizeof shells / sizeof shells[0]; i++) {
+        if (strcmp(line->operands[0], shells[i].name) == 0) {
             shells[i].print();
             return EXIT_HELD;
         }
     }
-    return usage_error(argv[0], "expected a shell: bash, zsh or fish");
+    return usage_error(line->command, "expected a shell: bash, zsh or fish");
 }
 
 const struct command command_completion = {
     .name = "completion",
+    .group = COMMANDS_OTHERS,
     .arguments = "bash|zsh|fish",
     .summary = "print a script that lets the Tab key complete commands",
-    .help = "An installed Spacelike already has this script. To load it in a checkout:\n"
-            "\n"
-            "  source <(spacelike completion bash)\n",
+    .about = "An installed Spacelike already has this script. To load it in a checkout:\n"
+             "\n"
+             "  source <(spacelike completion bash)\n",
+    .operands = {.least = 1, .most = 1, .missing = "a shell: bash, zsh or fish"},
     .run = run_completion,
 };

@@ -2,7 +2,9 @@
 #include "models/templates/templates.h"
 #include "sim/base/text.h"
 #include "sim/check/transaction/anomaly.h"
+#include "sim/command/about/commands.h"
 #include "sim/command/about/formats.h"
+#include "sim/command/about/help.h"
 #include "sim/command/base/command.h"
 #include "sim/export/trace/critical_path.h"
 #include "sim/format/describe.h"
@@ -227,6 +229,9 @@ static enum exit_status unknown_name(const char *command, const char *name) {
     for (uint32_t i = 0; i < list->count && count < MOST_NAMES; i++) {
         names[count++] = list->models[i]->name;
     }
+    for (const struct command *const *it = all_commands; *it != NULL && count < MOST_NAMES; it++) {
+        names[count++] = (*it)->name;
+    }
     count += scenario_topics(names + count, MOST_NAMES - count);
     size_t metric_count;
     const char **metrics = metric_list(&metric_count);
@@ -277,6 +282,17 @@ static bool explain(const char *name, const struct description *to) {
            explain_wait(to, name) || format_explain(name, to) || product_explain(name, to);
 }
 
+/* Some names, such as "check", are both a command and a scenario key. Then the key's description points to the help. */
+static bool explain_command(const char *name, bool is_explained, struct text *out) {
+    const struct command *command = find_command(name);
+    if (command != NULL && is_explained) {
+        text_add(out, "\nFor the command of this name: spacelike %s --help\n", name);
+    } else if (command != NULL) {
+        help_add_command(command, out);
+    }
+    return command != NULL;
+}
+
 static void list_topics(void) {
     struct text out = {0};
     const struct description to = {&out, terminal_width(stdout)};
@@ -294,6 +310,7 @@ static void list_topics(void) {
                   "scenario, systems, network, workload, faults, expect, let, prices; any key");
     describe_term(&to, "what is measured", "metrics, checks, sometimes, critical-path; any metric or check");
     describe_term(&to, "data formats", "formats, schemas");
+    describe_term(&to, "a command", "run, hunt, ...; spacelike help --all lists them");
     fwrite(out.bytes, 1, out.length, stdout);
     text_free(&models);
     text_free(&products);
@@ -311,78 +328,70 @@ static enum exit_status explain_as_json(const char *command, const char *name) {
     return usage_error(command, "--json describes a model, and there is no model \"%s\"", name);
 }
 
-static enum exit_status run_explain(int argc, char **argv) {
-    const char *sample = NULL, *folder = NULL;
-    bool is_scenario = false, json = false, replaces = false;
-    const struct option_spec specs[] = {
-        {.name = "--json", .flag = &json},
-        {.name = "--template", .takes_value = true, .value = &sample},
-        {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FOLDER, .value = &folder},
-        {.name = "--scenario", .flag = &is_scenario},
-        {.name = "--replace", .flag = &replaces},
-        {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands >= 0 && json && (operands == 0 || sample != NULL)) {
-        return usage_error(argv[0], "--json describes a model");
+static enum exit_status run_explain(const struct invocation *line) {
+    const char *name = line->operands[0];
+    if (option_given(line, "--template")) {
+        return show_template(line->command, option_text(line, "--template"), option_given(line, "--scenario"),
+                             option_text(line, "--out"), option_given(line, "--replace"));
     }
-    if (operands == 0 && sample != NULL) {
-        return show_template(argv[0], sample, is_scenario, folder, replaces);
-    }
-    if (operands >= 0 && (folder != NULL || is_scenario || replaces || sample != NULL)) {
-        return usage_error(argv[0], sample != NULL ? "expected either a model or --template"
-                                                   : "--out, --replace and --scenario need --template");
-    }
-    if (operands == 0) {
+    if (name == NULL) {
         list_topics();
         return EXIT_HELD;
     }
-    if (operands != 1) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "unexpected \"%s\": expected one name", argv[2]);
-    }
-    if (json) {
-        return explain_as_json(argv[0], argv[1]);
+    if (option_given(line, "--json")) {
+        return explain_as_json(line->command, name);
     }
     struct text out = {0};
     const struct description to = {&out, terminal_width(stdout)};
-    bool is_known = explain(argv[1], &to);
+    bool is_known = explain(name, &to);
+    is_known = explain_command(name, is_known, &out) || is_known;
     fwrite(out.bytes != NULL ? out.bytes : "", 1, out.length, stdout);
     text_free(&out);
-    return is_known ? EXIT_HELD : unknown_name(argv[0], argv[1]);
+    return is_known ? EXIT_HELD : unknown_name(line->command, name);
 }
+
+static const struct option_row rows[] = {
+    {ROW_JSON_FOR("print a model as JSON"), .needs = "NAME"},
+    {.name = "--template",
+     .type = OPTION_TEXT,
+     .value = "NAME",
+     .excludes = "NAME",
+     .help = "print the source of a plug-in to start from: pingpong is the smallest that sends messages, "
+             "primary-backup keeps data on disks, gateway calls another system"},
+    {.name = "--scenario", .needs = "--template", .excludes = "--out", .help = "print the template's scenario instead"},
+    {ROW_OUT_FOLDER, .needs = "--template",
+     .help = "write source and scenario there, and say how to build, run and check them"},
+    {ROW_REPLACE},
+    {0},
+};
 
 const struct command command_explain = {
     .name = "explain",
+    .group = COMMANDS_RUN,
     .arguments = "[NAME [--json]] | --template NAME [options]",
     .summary = "describe a model, a scenario setting, a fault or a metric",
-    .help = "Describes a model or a part of a scenario. Without a name, it lists the names.\n"
-            "\n"
-            "  a model            its parameters with type, default, range and meaning; its\n"
-            "                     messages and timers; what it guarantees, under which\n"
-            "                     faults, and what breaks the guarantees\n"
-            "  a part of a scenario   scenario, network, systems, workload, faults, expect,\n"
-            "                         prices, ...: the keys it can have\n"
-            "  a kind of fault    crash, lose-disk, ...; a check, such as linearizable; or\n"
-            "                     any key of a scenario\n"
-            "  metrics, checks    what a run measures, and what it can check\n"
-            "  redis, kafka, ...  the model that behaves like this product\n"
-            "  formats, schemas   JSON, Protocol Buffers, Avro, ...: the size of records, and\n"
-            "                     what happens when their schema changes\n"
-            "\n"
-            "  --json             print a model as JSON\n"
-            "  --template NAME    print the source of a plug-in to start from: pingpong is\n"
-            "                     the smallest that sends messages, primary-backup keeps data\n"
-            "                     on disks, gateway calls another system\n"
-            "  --scenario         print the template's scenario instead\n"
-            "  --out DIR          write source and scenario there, and say how to build, run\n"
-            "                     and check them\n"
-            "  --replace          with --out: overwrite files that you have changed\n"
-            "\n"
-            "examples:\n"
-            "  spacelike explain raft\n"
-            "  spacelike explain network\n"
-            "  spacelike explain lose-disk\n"
-            "  spacelike explain --template pingpong > pingpong.c\n"
-            "  spacelike explain --template primary-backup --out .\n",
+    .about = "Describes a model or a part of a scenario. Without a name, it lists the names.\n"
+             "\n"
+             "  a model            its parameters with type, default, range and meaning; its\n"
+             "                     messages and timers; what it guarantees, under which\n"
+             "                     faults, and what breaks the guarantees\n"
+             "  a part of a scenario   scenario, network, systems, workload, faults, expect,\n"
+             "                         prices, ...: the keys it can have\n"
+             "  a kind of fault    crash, lose-disk, ...; a check, such as linearizable; or\n"
+             "                     any key of a scenario\n"
+             "  metrics, checks    what a run measures, and what it can check\n"
+             "  redis, kafka, ...  the model that behaves like this product\n"
+             "  formats, schemas   JSON, Protocol Buffers, Avro, ...: the size of records, and\n"
+             "                     what happens when their schema changes\n"
+             "  a command          its help\n",
+    .notes = "examples:\n"
+             "  spacelike explain raft\n"
+             "  spacelike explain network\n"
+             "  spacelike explain lose-disk\n"
+             "  spacelike explain --template pingpong > pingpong.c\n"
+             "  spacelike explain --template primary-backup --out .\n",
+    .operands = {.most = 1, .too_many = "one name", .names = NAMES_MODELS},
+    .options = rows,
     .run = run_explain,
     .takes_plugins = true,
 };

@@ -1,46 +1,23 @@
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
-#include "sim/command/about/groups.h"
+#include "sim/command/about/commands.h"
+#include "sim/command/about/help.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/one_scenario.h"
-#include "sim/command/base/plugin.h"
 #include "sim/command/base/program.h"
 #include "sim/command/base/stopped.h"
-#include "sim/command/base/user_programs.h"
 #include "sim/run/crash.h"
 #include "sim/run/slow_run.h"
 
 #include <gsl/gsl_errno.h>
+#include <stdlib.h>
 #include <string.h>
 
-static void print_help(FILE *to) {
-    fprintf(to, "Spacelike, a laboratory for distributed systems.\n"
-                "It runs a whole system in one deterministic event loop, checks that the protocol\n"
-                "keeps its guarantees, and measures what they cost in latency, consistency and\n"
-                "availability.\n\n"
-                "usage: spacelike COMMAND ...\n");
-    for (int i = 0; i < COMMAND_GROUPS; i++) {
-        fprintf(to, "\n%s\n", command_groups[i].title);
-        for (const struct command *const *it = command_groups[i].commands; *it != NULL; it++) {
-            fprintf(to, "  %-10s  %s\n", (*it)->name, (*it)->summary);
-        }
-    }
-    fprintf(to, "\n"
-                "For details: spacelike COMMAND --help\n"
-                "For the version: spacelike --version\n"
-                "\n"
-                "Start with:  spacelike demo\n"
-                "then:        spacelike run scenarios/raft/leader-partition.json\n"
-                "\n"
-                "exit status: 0 everything held; 1 an invariant or expectation was violated;\n"
-                "             2 bad command line or input; 3 inconclusive; 4 an error in\n"
-                "             Spacelike itself\n");
-}
-
 static void print_command_help(const struct command *command) {
-    printf("usage: spacelike %s %s\n\n%s", command->name, command->arguments, command->help);
-    if (command->takes_plugins) {
-        printf("\nPlug-ins and programs:\n%s%s", plugin_help, user_programs_help);
-    }
+    struct text help = {0};
+    help_add_command(command, &help);
+    fputs(help.bytes, stdout);
+    text_free(&help);
 }
 
 static bool asks_help(int argc, char **argv) {
@@ -53,39 +30,39 @@ static bool asks_help(int argc, char **argv) {
 }
 
 static enum exit_status unknown_command(const char *name) {
-    const char *names[COMMAND_GROUPS * COMMANDS_IN_A_GROUP];
+    const char **names = NULL;
     size_t count = 0;
-    for (int i = 0; i < COMMAND_GROUPS; i++) {
-        for (const struct command *const *it = command_groups[i].commands; *it != NULL; it++) {
-            names[count++] = (*it)->name;
-        }
+    for (; all_commands[count] != NULL; count++) {
+        names = memory_grow(names, count, sizeof *names);
+        names[count] = all_commands[count]->name;
     }
     const char *near = text_suggest(name, names, count);
     fprintf(stderr, "spacelike: there is no command \"%s\"", name);
     if (near != NULL) {
         fprintf(stderr, "; did you mean \"%s\"?", near);
     }
-    fprintf(stderr, "\nspacelike --help lists all commands\n");
+    fprintf(stderr, "\nspacelike help --all lists all commands\n");
+    free(names);
     return EXIT_INPUT;
 }
 
-static enum exit_status run_command(const struct command *command, int argc, char **argv) {
-    enum exit_status status = command->takes_plugins ? plugins_take(&argc, argv) : EXIT_HELD;
-    if (command->takes_plugins && status == EXIT_HELD) {
-        status = user_programs_take(&argc, argv);
-    }
-    stopped_remember(argc, argv);
-    return status == EXIT_HELD ? command->run(argc, argv) : status;
+static enum exit_status run_command(const struct command *command, char *const *words, int count) {
+    struct invocation line;
+    stopped_remember(&line);
+    enum exit_status status = options_read(command, words, count, &line) ? command->run(&line) : EXIT_INPUT;
+    stopped_remember(NULL);
+    options_free(&line);
+    return status;
 }
 
 static enum exit_status dispatch(int argc, char **argv) {
     if (argc < 2) {
-        print_help(stderr);
+        help_print_program(stderr, false);
         return EXIT_INPUT;
     }
-    bool is_help = strcmp(argv[1], "help") == 0;
-    if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 || (is_help && argc == 2)) {
-        print_help(stdout);
+    bool is_help = strcmp(argv[1], "help") == 0, wants_all = argc > 2 && strcmp(argv[2], "--all") == 0;
+    if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 || (is_help && (argc == 2 || wants_all))) {
+        help_print_program(stdout, wants_all);
         return EXIT_HELD;
     }
     if (strcmp(argv[1], "--version") == 0) {
@@ -101,7 +78,7 @@ static enum exit_status dispatch(int argc, char **argv) {
         print_command_help(command);
         return EXIT_HELD;
     }
-    return run_command(command, argc - 1, argv + 1);
+    return run_command(command, argv + 2, argc - 2);
 }
 
 int main(int argc, char **argv) {

@@ -1,10 +1,19 @@
-/* spacelike manual: all help texts as one page for man. */
-#include "sim/command/about/groups.h"
-#include "sim/command/base/plugin.h"
-#include "sim/command/base/user_programs.h"
+/* spacelike manual: the help of all commands as one page, for man or in Markdown. */
+#include "sim/command/about/commands.h"
+#include "sim/command/about/help.h"
+
+#include <string.h>
+
+static const char *const statuses[] = {[EXIT_HELD] = "Everything held.",
+                                       [EXIT_BROKE] = "An invariant or an expectation was violated.",
+                                       [EXIT_INPUT] = "The command line or the input is wrong.",
+                                       [EXIT_INCONCLUSIVE] = "A verdict is inconclusive.",
+                                       [EXIT_OWN_FAULT] = "An error in Spacelike itself."};
+
+/* ---- For man ---- */
 
 /* In roff, a line that begins with a dot or an apostrophe is a request, and a backslash begins an escape. */
-static void print_text(const char *text) {
+static void print_roff(const char *text) {
     bool is_at_begin = true;
     for (const char *at = text; *at != '\0'; at++) {
         if (is_at_begin && (*at == '.' || *at == '\'')) {
@@ -21,22 +30,29 @@ static void print_text(const char *text) {
     }
 }
 
-static void print_command(const struct command *command) {
+static void print_roff_body(const char *about, const struct option_row *rows, const char *notes) {
+    struct text body = {0};
+    text_add(&body, "%s", about);
+    help_add_rows(rows, &body);
+    if (notes != NULL) {
+        text_add(&body, "\n%s", notes);
+    }
+    printf(".nf\n");
+    print_roff(body.bytes);
+    printf(".fi\n");
+    text_free(&body);
+}
+
+static void print_roff_command(const struct command *command) {
     printf(".SS \"spacelike %s ", command->name);
     for (const char *at = command->arguments; *at != '\0'; at++) {
         printf(*at == '"' ? "\\(dq" : "%c", *at);
     }
-    printf("\"\n.nf\n");
-    print_text(command->help);
-    printf(".fi\n");
+    printf("\"\n");
+    print_roff_body(command->about, command->options, command->notes);
 }
 
-static enum exit_status run_manual(int argc, char **argv) {
-    const struct option_spec specs[] = {{.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands != 0) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "expected nothing more");
-    }
+static void print_man_page(void) {
     printf(".TH SPACELIKE 1 \"\" \"Spacelike %s\"\n"
            ".SH NAME\nspacelike \\- laboratory for distributed systems\n"
            ".SH SYNOPSIS\n.B spacelike\n.I COMMAND\n.RI [ options ]\n"
@@ -44,31 +60,120 @@ static enum exit_status run_manual(int argc, char **argv) {
            "Runs a whole distributed system in one deterministic event loop, checks that the protocol keeps its\n"
            "guarantees, and measures what they cost in latency, consistency and availability.\n",
            SPACELIKE_VERSION);
-    for (int i = 0; i < COMMAND_GROUPS; i++) {
-        printf(".SH \"%s\"\n", command_groups[i].title);
-        for (const struct command *const *it = command_groups[i].commands; *it != NULL; it++) {
-            print_command(*it);
+    for (unsigned group = 0; group < COMMAND_GROUPS; group++) {
+        printf(".SH \"%s\"\n", group_titles[group]);
+        for (const struct command *const *it = all_commands; *it != NULL; it++) {
+            if ((*it)->group == group) {
+                print_roff_command(*it);
+            }
         }
     }
-    printf(".SH PLUG\\-INS\n.nf\n");
-    print_text(plugin_help);
-    print_text(user_programs_help);
-    printf(".fi\n"
-           ".SH EXIT STATUS\n"
-           ".TP\n0\nEverything held.\n"
-           ".TP\n1\nAn invariant or an expectation was violated.\n"
-           ".TP\n2\nThe command line or the input is wrong.\n"
-           ".TP\n3\nA verdict is inconclusive.\n"
-           ".TP\n4\nAn error in Spacelike itself.\n");
+    printf(".SH PLUG\\-INS\n");
+    print_roff_body("Commands that use models also have these options.\n", plugin_rows, NULL);
+    printf(".SH EXIT STATUS\n");
+    for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++) {
+        printf(".TP\n%zu\n%s\n", i, statuses[i]);
+    }
+}
+
+/* ---- In Markdown ---- */
+
+static void print_escaped(const char *text, size_t length) {
+    for (size_t i = 0; i < length; i++) {
+        printf("%s%c", strchr("\\|*<", text[i]) != NULL ? "\\" : "", text[i]);
+    }
+}
+
+/* Indented lines are examples or tables, and keep their layout. */
+static void print_markdown_text(const char *text) {
+    bool is_in_block = false;
+    printf("\n");
+    for (const char *line = text; *line != '\0';) {
+        size_t length = strcspn(line, "\n");
+        if ((line[0] == ' ') != is_in_block) {
+            is_in_block = !is_in_block;
+            printf(is_in_block ? "```text\n" : "```\n");
+        }
+        if (is_in_block) {
+            printf("%.*s", (int)length - 2, line + 2);
+        } else {
+            print_escaped(line, length);
+        }
+        printf("\n");
+        line += length + (line[length] == '\n');
+    }
+    printf("%s", is_in_block ? "```\n" : "");
+}
+
+static void print_markdown_rows(const struct option_row *rows) {
+    for (const struct option_row *row = rows; row != NULL && row->name != NULL; row++) {
+        struct text term = {0}, meaning = {0};
+        if (row == rows || row->heading != NULL) {
+            printf("\n| %s | Meaning |\n|---|---|\n", row->heading != NULL ? row->heading : "Option");
+        }
+        help_add_term(row, &term);
+        help_add_meaning(row, &meaning);
+        printf("| `%s` | ", term.bytes);
+        print_escaped(meaning.bytes, meaning.length);
+        printf(" |\n");
+        text_free(&term);
+        text_free(&meaning);
+    }
+}
+
+static void print_markdown_command(const struct command *command) {
+    printf("\n## %s\n\n```text\nspacelike %s%s%s\n```\n", command->name, command->name,
+           command->arguments[0] != '\0' ? " " : "", command->arguments);
+    print_markdown_text(command->about);
+    print_markdown_rows(command->options);
+    if (command->takes_plugins) {
+        printf("\nIt also takes [`--plugin` and `--program`](#plug-ins-and-programs).\n");
+    }
+    if (command->notes != NULL) {
+        print_markdown_text(command->notes);
+    }
+}
+
+static void print_markdown(void) {
+    printf(
+        "# Commands\n\n"
+        "`spacelike manual --markdown` writes this page. `spacelike COMMAND --help` prints the part for one "
+        "command.\n\n"
+        "An option is `--name`, `--name VALUE` or `--name=VALUE`, and `--` ends the options. If an option is given\n"
+        "twice, the last value counts, unless its description says that it may be given again. An option that would\n"
+        "have no effect together with the others is refused with exit status 2.\n");
+    for (unsigned group = 0; group < COMMAND_GROUPS; group++) {
+        printf("\n| %s | |\n|---|---|\n", group_titles[group]);
+        for (const struct command *const *it = all_commands; *it != NULL; it++) {
+            if ((*it)->group == group) {
+                printf("| [`%s`](#%s) | %s |\n", (*it)->name, (*it)->name, (*it)->summary);
+            }
+        }
+    }
+    for (const struct command *const *it = all_commands; *it != NULL; it++) {
+        print_markdown_command(*it);
+    }
+    printf("\n## Plug-ins and programs\n");
+    print_markdown_rows(plugin_rows);
+}
+
+/* ---- The command ---- */
+
+static enum exit_status run_manual(const struct invocation *line) {
+    (option_given(line, "--markdown") ? print_markdown : print_man_page)();
     return EXIT_HELD;
 }
 
+static const struct option_row rows[] = {{.name = "--markdown", .help = "print Markdown instead"}, {0}};
+
 const struct command command_manual = {
     .name = "manual",
-    .arguments = "",
+    .group = COMMANDS_OTHERS,
+    .arguments = "[--markdown]",
     .summary = "print the help of all commands as a man page",
-    .help = "If Spacelike is installed, use man spacelike. In a checkout:\n"
-            "\n"
-            "  spacelike manual | man -l -\n",
+    .about = "If Spacelike is installed, use man spacelike. In a checkout:\n"
+             "\n"
+             "  spacelike manual | man -l -\n",
+    .options = rows,
     .run = run_manual,
 };

@@ -2,13 +2,8 @@
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
 
-static enum exit_status run_models(int argc, char **argv) {
-    bool json = false;
-    const struct option_spec specs[] = {{.name = "--json", .flag = &json}, {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands != 0) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "unexpected \"%s\"", argv[1]);
-    }
+static enum exit_status run_models(const struct invocation *line) {
+    bool json = option_given(line, "--json");
     const struct model_list *list = built_in_models();
     struct text out = {0};
     for (uint32_t i = 0; i < list->count; i++) {
@@ -35,12 +30,8 @@ static enum exit_status run_models(int argc, char **argv) {
     return EXIT_HELD;
 }
 
-static enum exit_status run_schema(int argc, char **argv) {
-    const struct option_spec specs[] = {{.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands != 0) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "unexpected \"%s\"", argv[1]);
-    }
+static enum exit_status run_schema(const struct invocation *line) {
+    (void)line;
     struct text out = {0};
     scenario_schema(built_in_models(), &out);
     fwrite(out.bytes, 1, out.length, stdout);
@@ -48,21 +39,31 @@ static enum exit_status run_schema(int argc, char **argv) {
     return EXIT_HELD;
 }
 
+static const struct option_row rows[] = {
+    {ROW_JSON},
+    {0},
+};
+
 const struct command command_models = {
     .name = "models",
+    .group = COMMANDS_OTHERS,
     .arguments = "[--json]",
     .summary = "list the protocols and systems you can run",
-    .help = "Lists the built-in models and those of plug-ins, one per line.\n\n  --json   as JSON\n",
+    .about = "Lists the built-in models and those of plug-ins, one per line.\n",
+    .options = rows,
     .run = run_models,
     .takes_plugins = true,
 };
 
 const struct command command_schema = {
     .name = "schema",
+    .group = COMMANDS_OTHERS,
     .arguments = "",
     .summary = "print the JSON Schema of scenario files",
-    .help = "Prints the JSON Schema (2020-12) of scenario files. Editors use it to complete\nkeys and to check "
-            "values.\n\nexample: spacelike schema > schema.json\n",
+    .about = "Prints the JSON Schema (2020-12) of scenario files. Editors use it to complete\n"
+             "keys and to check values.\n"
+             "\n"
+             "example: spacelike schema > schema.json\n",
     .run = run_schema,
     .takes_plugins = true,
 };

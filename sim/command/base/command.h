@@ -4,10 +4,12 @@
 
 #include "sim/base/text.h"
 #include "sim/base/wall_clock.h"
+#include "sim/command/base/options.h"
 #include "sim/command/base/terminal.h"
 #include "sim/scenario/scenario.h"
 #include "sim/spacelike.h"
 
+#include <limits.h>
 #include <stdio.h>
 
 enum exit_status {
@@ -21,84 +23,38 @@ enum exit_status {
 /* Returns the more severe of two exit statuses. From most to least severe: 4, 2, 1, 3, 0. */
 enum exit_status exit_worse(enum exit_status a, enum exit_status b);
 
+/* The parts of the list in --help, which leaves out COMMANDS_OTHERS. */
+enum command_group { COMMANDS_START, COMMANDS_RUN, COMMANDS_COMPARE, COMMANDS_BUGS, COMMANDS_OTHERS, COMMAND_GROUPS };
+
+/* What the Tab key offers for an operand, besides files. */
+enum operand_names { NAMES_NONE, NAMES_MODELS, NAMES_CHALLENGES };
+
+/* The words of a command line that are not options. All zero: there are none. */
+struct operands {
+    int least, most;      /* `most` INT_MAX: any number */
+    const char *missing;  /* follows "expected" if there are too few: "the path of a scenario" */
+    const char *too_many; /* follows "expected" if there are too many: "one scenario"; may be NULL */
+    enum operand_names names;
+};
+
+#define ONE_SCENARIO .least = 1, .most = 1, .missing = "the path of a scenario", .too_many = "one scenario"
+
+/* A command is one file that defines `const struct command command_NAME`, and one line in sim/command/meson.build. */
 struct command {
     const char *name;
-    const char *arguments;                          /* "SCENARIO [options]" */
-    const char *summary;                            /* one line, for the list */
-    const char *help;                               /* what it does, options, examples */
-    enum exit_status (*run)(int argc, char **argv); /* argv[0] is the command's name */
-    bool takes_plugins;                             /* the command uses models, so it accepts `--plugin` */
+    enum command_group group;
+    const char *arguments;     /* "SCENARIO [options]" */
+    const char *summary;       /* one line, for the list */
+    const char *about, *notes; /* the help before and after the options, in lines of 80 characters; notes may be NULL */
+    struct operands operands;
+    const struct option_row *options; /* NULL: none */
+    /* Called only with a command line that satisfies `operands` and `options`. */
+    enum exit_status (*run)(const struct invocation *line);
+    bool takes_plugins; /* the command uses models, so it accepts --plugin and --program */
 };
-
-extern const struct command command_baseline;
-extern const struct command command_bench;
-extern const struct command command_check;
-extern const struct command command_compare;
-extern const struct command command_completion;
-extern const struct command command_course;
-extern const struct command command_demo;
-extern const struct command command_diff;
-extern const struct command command_explain;
-extern const struct command command_explore;
-extern const struct command command_gameday;
-extern const struct command command_hunt;
-extern const struct command command_learn;
-extern const struct command command_manual;
-extern const struct command command_mcp;
-extern const struct command command_merge;
-extern const struct command command_models;
-extern const struct command command_new;
-extern const struct command command_page;
-extern const struct command command_practice;
-extern const struct command command_query;
-extern const struct command command_rare;
-extern const struct command command_reproduce;
-extern const struct command command_run;
-extern const struct command command_schema;
-extern const struct command command_shrink;
-extern const struct command command_sweep;
-extern const struct command command_test;
-extern const struct command command_validate;
-extern const struct command command_view;
-extern const struct command command_why;
-
-/* ---- Options ---- */
-
-enum option_output { OPTION_READS, OPTION_WRITES_FILE, OPTION_WRITES_FOLDER };
-
-/* Parsed options of a subcommand. Every option is `--name` or `--name VALUE` or `--name=VALUE`; "--" ends them. */
-struct option_spec {
-    const char *name;  /* "--seed"; a row with NULL ends the table */
-    const char *alias; /* another name, or NULL */
-    bool takes_value;
-    const char **value;  /* for options with a value */
-    bool *flag;          /* set by options without a value */
-    const char **values; /* instead of `value`, for options that may be repeated; needs room for argc entries */
-    uint32_t *value_count;
-    enum option_output output; /* for an output path: checked for writability before the work starts */
-    bool is_metric;            /* the value is a metric name, which metric_released_name replaces */
-};
-
-/* Whether the output of this option can be written to `path`; if not, says why on stderr. */
-bool option_can_write(const char *command, const struct option_spec *spec, const char *path);
-
-/*
- * Stores the options' values, and moves the operands to the front of argv, starting at argv[1]. Returns the number of
- * operands, or -1 after a message on stderr.
- */
-int options_parse(int argc, char **argv, const struct option_spec *specs);
 
 /* Prints a message on stderr ("spacelike run: ..."), and returns EXIT_INPUT. */
 enum exit_status usage_error(const char *command, const char *format, ...) __attribute__((format(printf, 2, 3)));
-
-/* Reads an unsigned 64-bit integer. On failure, prints a message and returns false. */
-bool options_read_u64(const char *command, const char *option, const char *text, uint64_t *value);
-
-/* Reads a range such as "3" or "1-100". */
-bool options_read_range(const char *command, const char *option, const char *text, uint64_t *first, uint64_t *last);
-
-/* Prints a message and returns EXIT_INPUT if one of these metrics does not exist. */
-enum exit_status options_check_metrics(const char *command, const char *const *metrics, uint32_t count);
 
 /* ---- Output ---- */
 

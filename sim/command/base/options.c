@@ -1,220 +1,378 @@
-#include "sim/base/arena.h"
-#include "sim/base/text.h"
-#include "sim/command/base/command.h"
-#include "sim/command/base/paths.h"
-#include "sim/format/output.h"
+#include "sim/command/base/options.h"
 
-#include <errno.h>
-#include <stdarg.h>
+#include "sim/base/arena.h"
+#include "sim/base/memory.h"
+#include "sim/command/base/command.h"
+#include "sim/command/base/outputs.h"
+#include "sim/command/base/paths.h"
+#include "sim/command/base/plugin.h"
+#include "sim/command/base/user_programs.h"
+#include "sim/measure/metric.h"
+#include "sim/run/summary.h"
+
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
-enum exit_status exit_worse(enum exit_status a, enum exit_status b) {
-    static const int rank[] = {
-        [EXIT_HELD] = 0, [EXIT_INCONCLUSIVE] = 1, [EXIT_BROKE] = 2, [EXIT_INPUT] = 3, [EXIT_OWN_FAULT] = 4};
-    return rank[a] >= rank[b] ? a : b;
+const struct option_row plugin_rows[] = {
+    {.name = "--plugin",
+     .type = OPTION_TEXT,
+     .value = "FILE.so",
+     .path = PATH_INPUT,
+     .repeats = true,
+     .heading = "Plug-ins and programs",
+     .help = "also load the models of this library (to write one, see spacelike explain --template)"},
+    {.name = "--program",
+     .type = OPTION_TEXT,
+     .value = "COMMAND",
+     .repeats = true,
+     .help = "run your own program on nodes whose model is \"program\"; use SYSTEM=COMMAND for one system only (see "
+             "spacelike explain program)"},
+    {0}};
+
+static bool is_for_plugins(const struct option_state *option) {
+    return option->row == &plugin_rows[0] || option->row == &plugin_rows[1];
 }
 
-enum exit_status usage_error(const char *command, const char *format, ...) {
-    fprintf(stderr, "spacelike %s: ", command);
-    va_list arguments;
-    va_start(arguments, format);
-    vfprintf(stderr, format, arguments);
-    va_end(arguments);
-    fprintf(stderr, "\nFor help: spacelike %s --help\n", command);
-    return EXIT_INPUT;
+static bool is_word(const char *word, const char *text, size_t length) {
+    return word != NULL && strlen(word) == length && strncmp(word, text, length) == 0;
 }
 
-static int unknown_option(const char *command, const char *option, const struct option_spec *specs) {
-    const char *names[64];
-    size_t count = 0;
-    for (; count < 63 && specs->name != NULL; specs++) {
-        names[count++] = specs->name;
-        if (specs->alias != NULL) {
-            names[count++] = specs->alias;
+/* ---- Values ---- */
+
+static struct option_state *find(const struct invocation *line, const char *name, size_t length) {
+    for (size_t i = 0; i < line->option_count; i++) {
+        if (is_word(line->options[i].row->name, name, length)) {
+            return &line->options[i];
         }
     }
-    const char *near = text_suggest(option, names, count);
-    if (near != NULL) {
-        usage_error(command, "there is no option %s; did you mean %s?", option, near);
-    } else {
-        usage_error(command, "there is no option %s", option);
-    }
-    return -1;
+    return NULL;
 }
 
-/* Lives as long as the process. */
-static struct arena metric_names;
+static const struct option_state *state_of(const struct invocation *line, const char *name) {
+    const struct option_state *option = find(line, name, strlen(name));
+    assert(option != NULL);
+    return option;
+}
+
+static union option_value value_of(const struct invocation *line, const char *name, enum option_type type) {
+    const struct option_state *option = state_of(line, name);
+    assert(option->row->type == type);
+    (void)type;
+    return option->value;
+}
+
+static const char *text_of(const struct option_state *option) {
+    return option->texts.count > 0 ? option->texts.items[option->texts.count - 1] : option->row->usual;
+}
+
+bool option_exists(const struct invocation *line, const char *name) {
+    return find(line, name, strlen(name)) != NULL;
+}
+
+bool option_given(const struct invocation *line, const char *name) {
+    return state_of(line, name)->typed != NULL;
+}
+
+const char *option_text(const struct invocation *line, const char *name) {
+    return text_of(state_of(line, name));
+}
+
+struct option_list option_list(const struct invocation *line, const char *name) {
+    return state_of(line, name)->texts;
+}
+
+uint64_t option_number(const struct invocation *line, const char *name) {
+    return value_of(line, name, OPTION_NUMBER).number;
+}
+
+uint32_t option_choice(const struct invocation *line, const char *name) {
+    return (uint32_t)value_of(line, name, OPTION_CHOICE).number;
+}
+
+int64_t option_integer(const struct invocation *line, const char *name) {
+    return value_of(line, name, OPTION_INTEGER).integer;
+}
+
+sim_time option_duration(const struct invocation *line, const char *name) {
+    return value_of(line, name, OPTION_DURATION).integer;
+}
+
+double option_share(const struct invocation *line, const char *name) {
+    return value_of(line, name, OPTION_SHARE).share;
+}
+
+struct seed_range option_seeds(const struct invocation *line, const char *name) {
+    return value_of(line, name, OPTION_RANGE).seeds;
+}
+
+uint32_t options_jobs(const struct invocation *line) {
+    uint64_t jobs = option_number(line, "--jobs");
+    return jobs < MOST_WORKERS ? (uint32_t)jobs : MOST_WORKERS;
+}
+
+struct scenario_options options_reading(const struct invocation *line) {
+    struct scenario_options reading = {.models = built_in_models()};
+    if (option_exists(line, "--set")) {
+        reading.sets = option_list(line, "--set").items;
+        reading.set_count = option_list(line, "--set").count;
+    }
+    if (option_exists(line, "--seed")) {
+        reading.has_seed = option_given(line, "--seed");
+        reading.seed = option_seeds(line, "--seed").first;
+    }
+    return reading;
+}
+
+void options_write(const struct invocation *line, const char *without, struct text *out) {
+    text_add(out, "spacelike %s", line->command);
+    for (int i = 0; i < line->word_count; i++) {
+        const struct option_state *owner = line->word_owner[i];
+        if (owner == NULL || !(is_for_plugins(owner) || (without != NULL && strcmp(owner->row->name, without) == 0))) {
+            text_add(out, " ");
+            shell_word(out, line->words[i]);
+        }
+    }
+    text_add(out, "%s", summary_plugins());
+}
+
+/* ---- Words ---- */
+
+static void add_rows(struct invocation *line, const struct option_row *rows) {
+    for (; rows != NULL && rows->name != NULL; rows++) {
+        assert(!option_exists(line, rows->name) && (rows->type == OPTION_FLAG) == (rows->value == NULL));
+        line->options = memory_grow(line->options, line->option_count, sizeof *line->options);
+        line->options[line->option_count++] =
+            (struct option_state){.row = rows, .texts.items = memory_new((size_t)line->word_count + 1, sizeof(char *))};
+    }
+}
+
+static void tell_unknown(const struct invocation *line, const char *word, size_t length) {
+    const char **names = memory_new(2 * line->option_count, sizeof *names);
+    char *name = memory_part(word, length);
+    size_t count = 0;
+    for (size_t i = 0; i < line->option_count; i++) {
+        const struct option_row *row = line->options[i].row;
+        names[count++] = row->name;
+        names[count++] = row->alias != NULL ? row->alias : row->name;
+    }
+    const char *near = text_suggest(name, names, count);
+    if (near != NULL) {
+        usage_error(line->command, "there is no option %s; did you mean %s?", name, near);
+    } else {
+        usage_error(line->command, "there is no option %s", name);
+    }
+    free(name);
+    free(names);
+}
+
+/* Stores the option at words[*at], and advances past its value. */
+static bool take_option(struct invocation *line, int *at) {
+    const char *word = line->words[*at];
+    size_t length = strcspn(word, "=");
+    struct option_state *option = find(line, word, length);
+    for (size_t i = 0; i < line->option_count && option == NULL; i++) {
+        option = is_word(line->options[i].row->alias, word, length) ? &line->options[i] : NULL;
+    }
+    if (option == NULL) {
+        tell_unknown(line, word, length);
+        return false;
+    }
+    const struct option_row *row = option->row;
+    option->typed = is_word(row->name, word, length) ? row->name : row->alias;
+    line->word_owner[*at] = option;
+    if (row->type == OPTION_FLAG) {
+        if (word[length] == '=') {
+            usage_error(line->command, "%s takes no value", option->typed);
+        }
+        return word[length] != '=';
+    }
+    if (word[length] != '=' && *at + 1 == line->word_count) {
+        usage_error(line->command, "%s needs a value: %s", option->typed, row->value);
+        return false;
+    }
+    option->texts.count = row->repeats ? option->texts.count : 0;
+    option->texts.items[option->texts.count++] = word[length] == '=' ? word + length + 1 : line->words[++*at];
+    line->word_owner[*at] = option;
+    return true;
+}
+
+static bool take_words(struct invocation *line) {
+    bool has_options = true;
+    for (int i = 0; i < line->word_count; i++) {
+        char *word = line->words[i];
+        if (has_options && strcmp(word, "--") == 0) {
+            has_options = false;
+        } else if (has_options && word[0] == '-' && word[1] != '\0') {
+            if (!take_option(line, &i)) {
+                return false;
+            }
+        } else if (paths_check_name(line->command, word) != EXIT_HELD) {
+            return false;
+        } else {
+            line->operands[line->operand_count++] = shipped_path(word);
+        }
+    }
+    return true;
+}
+
+static bool count_operands(const struct invocation *line, const struct operands *operands) {
+    int count = line->operand_count;
+    if (count < operands->least) {
+        usage_error(line->command, "expected %s", operands->missing);
+    } else if (count > operands->most && operands->too_many != NULL) {
+        usage_error(line->command, "expected %s, not %d", operands->too_many, count);
+    } else if (count > operands->most) {
+        usage_error(line->command, "unexpected \"%s\"", line->operands[operands->most]);
+    }
+    return count >= operands->least && count <= operands->most;
+}
 
 static const char *released_metric(const char *name) {
-    if (metric_names.base == NULL) {
-        arena_init(&metric_names, "names of metrics", 1 << 20);
+    static struct arena names; /* lives as long as the process */
+    if (names.base == NULL) {
+        arena_init(&names, "names of metrics", 1 << 20);
     }
-    return metric_released_name(name, &metric_names);
+    return metric_released_name(name, &names);
 }
 
-static bool is_called(const struct option_spec *spec, const char *name) {
-    return strcmp(spec->name, name) == 0 || (spec->alias != NULL && strcmp(spec->alias, name) == 0);
-}
-
-bool option_can_write(const char *command, const struct option_spec *spec, const char *path) {
-    struct text error = {0};
-    bool is_good =
-        spec->output == OPTION_READS ||
-        (spec->output == OPTION_WRITES_FILE ? output_check_file(path, &error) : output_check_folder(path, &error));
-    if (!is_good) {
-        fprintf(stderr, "spacelike %s: %s: %s", command, spec->name, error.bytes);
+static bool read_values(const char *command, struct option_state *option) {
+    const struct option_row *row = option->row;
+    bool is_good = row->usual == NULL || option_read_value(command, row->name, row, row->usual, &option->value);
+    assert(is_good);
+    for (uint32_t i = 0; i < option->texts.count && is_good; i++) {
+        const char **text = &option->texts.items[i];
+        *text = row->type == OPTION_METRIC ? released_metric(*text) : *text;
+        is_good = option_read_value(command, option->typed, row, *text, &option->value);
     }
-    text_free(&error);
     return is_good;
 }
 
-/* Stores the option at argv[*at], and advances past its value. */
-static int take_option(int argc, char **argv, int *at, const struct option_spec *specs) {
-    char name[64];
-    const char *equals = strchr(argv[*at], '=');
-    size_t length = equals != NULL ? (size_t)(equals - argv[*at]) : strlen(argv[*at]);
-    snprintf(name, sizeof name, "%.*s", (int)length, argv[*at]);
-    const struct option_spec *spec = specs;
-    while (spec->name != NULL && !is_called(spec, name)) {
-        spec++;
-    }
-    if (spec->name == NULL) {
-        return unknown_option(argv[0], name, specs);
-    }
-    if (!spec->takes_value) {
-        if (equals != NULL) {
-            usage_error(argv[0], "%s takes no value", name);
-            return -1;
-        }
-        *spec->flag = true;
-        return 0;
-    }
-    const char *value = equals != NULL ? equals + 1 : *at + 1 < argc ? argv[++*at] : NULL;
-    if (value == NULL) {
-        usage_error(argv[0], "%s needs a value", name);
-        return -1;
-    }
-    if (!option_can_write(argv[0], spec, value)) {
-        return -1;
-    }
-    value = spec->is_metric ? released_metric(value) : value;
-    if (spec->values != NULL) {
-        spec->values[(*spec->value_count)++] = value;
-    } else {
-        *spec->value = value;
-    }
-    return 0;
+/* ---- What options need and exclude ---- */
+
+/* Returns the condition after this one; it is empty at the end. */
+static const char *next_condition(const char *condition) {
+    condition += strcspn(condition, " ");
+    return condition + strspn(condition, " ");
 }
 
-int options_parse(int argc, char **argv, const struct option_spec *specs) {
-    int operands = 0;
-    bool only_operands = false;
-    for (int i = 1; i < argc; i++) {
-        if (!only_operands && strcmp(argv[i], "--") == 0) {
-            only_operands = true;
-        } else if (!only_operands && argv[i][0] == '-' && argv[i][1] != '\0') {
-            if (take_option(argc, argv, &i, specs) != 0) {
-                return -1;
-            }
-        } else if (paths_check_name(argv[0], argv[i]) != EXIT_HELD) {
-            return -1;
-        } else {
-            argv[++operands] = shipped_path(argv[i]);
+static void add_condition(const char *condition, struct text *out) {
+    size_t length = strcspn(condition, " "), name = strcspn(condition, "= ");
+    text_add(out, "%.*s", (int)name, condition);
+    if (name < length) {
+        text_add(out, " %.*s", (int)(length - name - 1), condition + name + 1);
+    }
+}
+
+void option_add_conditions(const char *conditions, const char *last, struct text *out) {
+    const char *before = NULL;
+    for (const char *at = conditions; *at != '\0'; before = at, at = next_condition(at)) {
+        size_t name = strcspn(at, "= ");
+        if (before != NULL) {
+            text_add(out, *next_condition(at) == '\0' ? " %s " : ", ", last);
+        }
+        bool is_same_option = before != NULL && at[name] == '=' && strncmp(before, at, name + 1) == 0;
+        add_condition(is_same_option ? at + name + 1 : at, out);
+    }
+}
+
+static bool is_met(const struct invocation *line, const char *condition) {
+    size_t length = strcspn(condition, " "), name = strcspn(condition, "= ");
+    if (condition[0] != '-') {
+        bool is_any = condition[0] >= 'A' && condition[0] <= 'Z';
+        return line->operand_count > 0 && (is_any || is_word(line->operands[0], condition, length));
+    }
+    const struct option_state *other = find(line, condition, name);
+    assert(other != NULL);
+    return other->typed != NULL && (name == length || is_word(text_of(other), condition + name + 1, length - name - 1));
+}
+
+static const char *first_met(const struct invocation *line, const char *conditions) {
+    for (const char *at = conditions; at != NULL && *at != '\0'; at = next_condition(at)) {
+        if (is_met(line, at)) {
+            return at;
         }
     }
-    return operands;
+    return NULL;
 }
 
-static bool read_u64(const char *text, uint64_t *value) {
-    char *end;
-    errno = 0;
-    *value = strtoull(text, &end, 10);
-    return text[0] >= '0' && text[0] <= '9' && *end == '\0' && errno == 0;
-}
-
-bool options_read_u64(const char *command, const char *option, const char *text, uint64_t *value) {
-    if (!read_u64(text, value)) {
-        usage_error(command, "%s %s: expected a whole number from 0 to 18446744073709551615", option, text);
-        return false;
-    }
-    return true;
-}
-
-bool options_read_range(const char *command, const char *option, const char *text, uint64_t *first, uint64_t *last) {
-    const char *dash = strchr(text, '-');
-    char low[24];
-    snprintf(low, sizeof low, "%.*s", (int)(dash != NULL && dash - text < 23 ? dash - text : 23), text);
-    if (!read_u64(low, first) || !read_u64(dash != NULL ? dash + 1 : text, last)) {
-        usage_error(command, "%s %s: expected a whole number such as 3, or a range such as 1-100", option, text);
-        return false;
-    }
-    if (*first > *last) {
-        usage_error(command, "%s %s: expected a first number that is not greater than the last", option, text);
-        return false;
-    }
-    return true;
-}
-
-const char *build_description(void) {
-    return SPACELIKE_BUILD " "
-#if defined(__clang__)
-                           "clang " __clang_version__
-#else
-                           "gcc " __VERSION__
-#endif
-                           " "
-#if defined(__x86_64__)
-                           "x86-64";
-#elif defined(__aarch64__)
-                           "aarch64";
-#elif defined(__s390x__)
-                           "s390x";
-#elif defined(__wasm__)
-                           "WebAssembly";
-#else
-                           "other";
-#endif
-}
-
-void shell_word(struct text *out, const char *word) {
-    if (word[0] != '\0' && word[strcspn(word, " \t\n\r\"'$&|;<>()*?[]{}\\`!#~")] == '\0') {
-        text_add(out, "%s", word);
-        return;
-    }
-    text_add(out, "'");
-    for (; *word != '\0'; word++) {
-        text_add(out, *word == '\'' ? "'\\''" : "%c", *word);
-    }
-    text_add(out, "'");
-}
-
-/* ---- Metrics ---- */
-
-static bool is_of_a_model(const char *name) {
-    const struct model_list *list = built_in_models();
-    for (uint32_t i = 0; i < list->count; i++) {
-        if (metric_is_of_model(name, list->models[i])) {
-            return true;
+static const char *first_not_allowed(const struct invocation *line, const struct option_state *option) {
+    for (size_t i = 0; i < line->option_count && option->row->allows != NULL; i++) {
+        const struct option_state *other = &line->options[i];
+        if (other != option && other->typed != NULL && !is_for_plugins(other) &&
+            !text_has_word(option->row->allows, other->row->name)) {
+            return other->typed;
         }
     }
-    return false;
+    return NULL;
 }
 
-enum exit_status options_check_metrics(const char *command, const char *const *metrics, uint32_t count) {
-    for (uint32_t i = 0; i < count; i++) {
-        const char *slash = strrchr(metrics[i], '/');
-        const char *name = slash != NULL ? slash + 1 : metrics[i];
-        if (!metric_is_known(name) && !is_of_a_model(name)) {
-            size_t known;
-            const char **names = metric_list(&known), *near = text_suggest(name, names, known);
-            enum exit_status status =
-                usage_error(command, "there is no metric \"%s\"%s%s%s", name, near != NULL ? "; did you mean \"" : "",
-                            near != NULL ? near : "", near != NULL ? "\"?" : "");
-            free(names);
-            return status;
+static void find_conflict(const struct invocation *line, const struct option_state *option, struct text *problem) {
+    const struct option_row *row = option->row;
+    const char *excluded = first_met(line, row->excludes), *other = first_not_allowed(line, option);
+    if (other != NULL) {
+        text_add(problem, "found %s, but %s can only be combined with ", other, option->typed);
+        option_add_conditions(row->allows, "and", problem);
+    } else if (excluded != NULL && excluded[0] != '-') {
+        text_add(problem, "%s cannot be combined with \"%s\"", option->typed, line->operands[0]);
+    } else if (excluded != NULL) {
+        text_add(problem, "%s cannot be combined with ", option->typed);
+        add_condition(excluded, problem);
+    } else if (row->needs != NULL && first_met(line, row->needs) == NULL) {
+        const struct option_state *needed = find(line, row->needs, strlen(row->needs));
+        text_add(problem, "%s needs ", option->typed);
+        option_add_conditions(row->needs, "or", problem);
+        if (needed != NULL && needed->row->value != NULL) {
+            text_add(problem, " %s", needed->row->value);
         }
     }
-    return EXIT_HELD;
+}
+
+static bool check_together(const struct invocation *line) {
+    struct text problem = {0};
+    for (size_t i = 0; i < line->option_count && problem.length == 0; i++) {
+        const struct option_state *option = &line->options[i];
+        if (option->typed != NULL) {
+            find_conflict(line, option, &problem);
+        } else if (option->row->is_required) {
+            text_add(&problem, "expected %s %s", option->row->name, option->row->value);
+        }
+    }
+    bool is_good = problem.length == 0;
+    if (!is_good) {
+        usage_error(line->command, "%s", problem.bytes);
+    }
+    text_free(&problem);
+    return is_good;
+}
+
+/* ---- The whole line ---- */
+
+bool options_read(const struct command *command, char *const *words, int count, struct invocation *line) {
+    *line = (struct invocation){.command = command->name,
+                                .operands = memory_new((size_t)count + 1, sizeof *line->operands),
+                                .words = words,
+                                .word_owner = memory_new((size_t)count, sizeof(struct option_state *)),
+                                .word_count = count};
+    add_rows(line, command->options);
+    add_rows(line, command->takes_plugins ? plugin_rows : NULL);
+    bool is_good = take_words(line);
+    if (is_good && command->takes_plugins) { /* before the values, because plug-ins bring metrics */
+        is_good = plugins_load(line->command, option_list(line, "--plugin")) &&
+                  user_programs_set(line->command, option_list(line, "--program"));
+    }
+    is_good = is_good && count_operands(line, &command->operands);
+    for (size_t i = 0; i < line->option_count && is_good; i++) {
+        is_good = read_values(line->command, &line->options[i]);
+    }
+    return is_good && check_together(line) && outputs_check(line);
+}
+
+void options_free(struct invocation *line) {
+    for (size_t i = 0; i < line->option_count; i++) {
+        free(line->options[i].texts.items);
+    }
+    free(line->options);
+    free(line->operands);
+    free(line->word_owner);
 }

@@ -1,27 +1,10 @@
 #include "sim/command/base/page.h"
 
 #include "sim/format/output.h"
-#include "sim/run/summary.h"
 #include "viz/report/html_many.h"
 
-#include <string.h>
-
-void page_command_without(int argc, char *const *argv, const char *option, struct text *out) {
-    size_t length = option != NULL ? strlen(option) : 0;
-    text_add(out, "spacelike %s", argv[0]);
-    for (int i = 1; i < argc; i++) {
-        if (option != NULL && strcmp(argv[i], option) == 0) {
-            i++;
-        } else if (option == NULL || strncmp(argv[i], option, length) != 0 || argv[i][length] != '=') {
-            text_add(out, " ");
-            shell_word(out, argv[i]);
-        }
-    }
-    text_add(out, "%s", summary_plugins());
-}
-
-void page_command(int argc, char *const *argv, struct text *out) {
-    page_command_without(argc, argv, "--report", out);
+void page_command(const struct invocation *line, struct text *out) {
+    options_write(line, "--report", out);
 }
 
 struct page_origin page_origin_of(const char *command, double wall_s) {

@@ -7,13 +7,8 @@
 #include "viz/many/many.h"
 #include "viz/report/html_page.h"
 
-/*
- * Writes the command line without --report, quoted for a shell: "spacelike sweep scenarios/raft/healthy.json --seeds
- * 1-20".
- */
-void page_command(int argc, char *const *argv, struct text *out);
-/* Like page_command, but also omits `option` and its value. */
-void page_command_without(int argc, char *const *argv, const char *option, struct text *out);
+/* The command line for a page, which is without --report: "spacelike sweep shop.json --seeds 1-20". */
+void page_command(const struct invocation *line, struct text *out);
 
 struct page_origin page_origin_of(const char *command, double wall_s);
 

@@ -40,6 +40,26 @@ static bool is_scenario(const char *path) {
     return is_it;
 }
 
+bool paths_holds_scenario(const char *path) {
+    static const char *const keys[] = {"systems", "extends", "workload", "workloads", "duration", "network", "faults"};
+    const char *error;
+    size_t length = 0;
+    char *text = file_read(path, JSON_MOST_BYTES, &length, &error);
+    if (text == NULL) {
+        return false;
+    }
+    cJSON_Minify(text); /* removes the comments */
+    cJSON *tree = cJSON_Parse(text);
+    bool is_it = tree == NULL && text[0] == '{' &&
+                 (strstr(text, "\"systems\":{") != NULL || strstr(text, "\"extends\":") != NULL);
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        is_it = is_it || (json_get(tree, keys[i]) != NULL && json_get(tree, "schema") == NULL); /* results have one */
+    }
+    cJSON_Delete(tree);
+    free(text);
+    return is_it;
+}
+
 enum exit_status paths_check_name(const char *command, const char *path) {
     if (strpbrk(path, "\n\r") == NULL) {
         return EXIT_HELD;

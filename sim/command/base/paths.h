@@ -17,6 +17,8 @@ struct path_list {
 enum exit_status paths_find(const char *command, struct path_list *list, char **operands, int count);
 /* Prints a message and returns EXIT_INPUT if the name contains line breaks, which could fake lines of a report. */
 enum exit_status paths_check_name(const char *command, const char *path);
+/* Whether the file is recognisably a scenario, even a damaged one. */
+bool paths_holds_scenario(const char *path);
 
 /* Drops the paths before `path`. Prints a message and returns EXIT_INPUT if it is not in the list. */
 enum exit_status paths_begin_with(const char *command, struct path_list *list, const char *path);

@@ -40,14 +40,6 @@ void playable_free(struct playable *playable) {
     text_free(&playable->files);
 }
 
-bool playable_check(const char *command, bool has_player, const char *report) {
-    if (has_player && report == NULL) {
-        usage_error(command, "--player needs a page; expected --report FILE.html too");
-        return false;
-    }
-    return true;
-}
-
 bool playable_page(const char *command, const struct playable *playable, struct text *page) {
     static const char mark[] = "@FILES@";
     size_t length = 0;

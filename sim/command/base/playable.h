@@ -19,9 +19,6 @@ void playable_add(struct playable *playable, const char *name, const char *text)
 void playable_add_run(struct playable *playable, const char *name, const struct scenario *scenario, uint64_t tie_salt);
 void playable_free(struct playable *playable);
 
-/* Prints a message and returns false if a player is requested without a report to contain it. */
-bool playable_check(const char *command, bool has_player, const char *report);
-
 /* Makes a page that opens the first scenario. Prints a message and returns false if this program was built without the
  * module for web pages. */
 bool playable_page(const char *command, const struct playable *playable, struct text *page);

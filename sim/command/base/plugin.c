@@ -14,9 +14,6 @@
 
 enum { MOST_PLUGINS = 32, MOST_MODELS = 1024 };
 
-const char plugin_help[] = "  --plugin FILE.so   also load the models of this library; may be given again\n"
-                           "                     (to write one, see spacelike explain --template)\n";
-
 /* Lives as long as the process; libraries stay loaded until its end. */
 static struct {
     const char *paths[MOST_PLUGINS];
@@ -179,30 +176,19 @@ static bool load(const char *path) {
     return true;
 }
 
-enum exit_status plugins_take(int *argc, char **argv) {
-    const char option[] = "--plugin";
-    const size_t length = sizeof option - 1;
-    int kept = 1;
-    bool is_over = false;
+bool plugins_load(const char *command, struct option_list paths) {
     built_in_models();
     crash_origin(origin_of);
-    for (int i = 1; i < *argc; i++) {
-        is_over = is_over || strcmp(argv[i], "--") == 0;
-        if (is_over || strncmp(argv[i], option, length) != 0 || (argv[i][length] != '\0' && argv[i][length] != '=')) {
-            argv[kept++] = argv[i];
-            continue;
+    for (uint32_t i = 0; i < paths.count; i++) {
+        if (paths.items[i][0] == '\0') {
+            usage_error(command, "--plugin needs a value: the path of a shared library");
+            return false;
         }
-        const char *path = argv[i][length] == '=' ? argv[i] + length + 1 : i + 1 < *argc ? argv[++i] : "";
-        if (path[0] == '\0') {
-            return usage_error(argv[0], "--plugin needs a value: the path of a shared library");
-        }
-        if (!load(path)) {
-            return EXIT_INPUT;
+        if (!load(paths.items[i])) {
+            return false;
         }
     }
-    argv[kept] = NULL;
-    *argc = kept;
-    return EXIT_HELD;
+    return true;
 }
 
 const char *plugins_description(void) {

@@ -4,12 +4,9 @@
 
 #include "sim/command/base/command.h"
 
-/* The end of the help of every command that takes `--plugin`. */
-extern const char plugin_help[];
-
-/* Removes `--plugin FILE` and `--plugin=FILE` from argv, and loads each plug-in once. Prints a message and returns
- * EXIT_INPUT if one is not a library, has no models, was built for another interface, or has invalid tables. */
-enum exit_status plugins_take(int *argc, char **argv);
+/* Loads each plug-in once. Prints a message and returns false if one is not a library, has no models, was built for
+ * another interface, or has invalid tables. */
+bool plugins_load(const char *command, struct option_list paths);
 
 /*
  * Records where results come from: returns ", plug-in mine.so 0123456789abcdef" for each loaded plug-in, with the hash

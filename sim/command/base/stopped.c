@@ -1,23 +1,14 @@
 #include "sim/command/base/stopped.h"
 
-#include "sim/base/memory.h"
 #include "sim/command/base/one_scenario.h"
-#include "sim/command/base/page.h"
 #include "sim/host/stop.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
-#include <string.h>
 
-/* A copy of the command line, because options_parse reorders argv. Kept until the process ends. */
-static char **typed;
-static int typed_count;
+static const struct invocation *typed;
 
-void stopped_remember(int argc, char *const *argv) {
-    free(typed);
-    typed = memory_new((size_t)argc, sizeof *typed);
-    memcpy(typed, argv, (size_t)argc * sizeof *typed);
-    typed_count = argc;
+void stopped_remember(const struct invocation *line) {
+    typed = line;
 }
 
 void stopped_tell(const char *format, ...) {
@@ -32,7 +23,7 @@ void stopped_tell(const char *format, ...) {
 
 static void tell_command(const char *what, const char *option, const char *format, va_list arguments) {
     struct text command = {0};
-    page_command_without(typed_count, typed, option, &command);
+    options_write(typed, option, &command);
     fprintf(stderr, "%s: %s%s", what, program_folder(), command.bytes);
     if (option != NULL) {
         fprintf(stderr, " %s ", option);

@@ -5,8 +5,8 @@
 #include "sim/command/base/command.h"
 #include "sim/run/run.h"
 
-/* Stores the command as it was typed. Call it before options_parse. */
-void stopped_remember(int argc, char *const *argv);
+/* Notes the command line for the functions below. It must stay valid while they are used. */
+void stopped_remember(const struct invocation *line);
 
 /* Prints "stopped after 3 of 40 runs" on stderr, after all other output. */
 void stopped_tell(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -8,10 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-const char user_programs_help[] = "  --program COMMAND  run your own program on nodes whose model is \"program\";\n"
-                                  "                     use SYSTEM=COMMAND for one system only; may be given again\n"
-                                  "                     (see spacelike explain program)\n";
-
 /* Lives as long as the process. */
 static struct text description;
 
@@ -55,24 +51,13 @@ static enum exit_status take(const char *command, const char *value) {
     return is_set ? EXIT_HELD : usage_error(command, "--program %s: %s", value, error);
 }
 
-enum exit_status user_programs_take(int *argc, char **argv) {
-    const char option[] = "--program";
-    const size_t length = sizeof option - 1;
+bool user_programs_set(const char *command, struct option_list values) {
     enum exit_status status = EXIT_HELD;
-    int kept = 1;
-    bool is_over = false;
     commands_are_needed(true);
-    for (int i = 1; i < *argc && status == EXIT_HELD; i++) {
-        is_over = is_over || strcmp(argv[i], "--") == 0;
-        if (is_over || strncmp(argv[i], option, length) != 0 || (argv[i][length] != '\0' && argv[i][length] != '=')) {
-            argv[kept++] = argv[i];
-        } else {
-            status = take(argv[0], argv[i][length] == '=' ? argv[i] + length + 1 : i + 1 < *argc ? argv[++i] : "");
-        }
+    for (uint32_t i = 0; i < values.count && status == EXIT_HELD; i++) {
+        status = take(command, values.items[i]);
     }
-    argv[kept] = NULL;
-    *argc = kept;
-    return status;
+    return status == EXIT_HELD;
 }
 
 const char *user_programs_description(void) {

@@ -6,10 +6,8 @@
 
 #include "sim/command/base/command.h"
 
-extern const char user_programs_help[];
-
-/* Removes `--program COMMAND` from argv. Prints a message and returns EXIT_INPUT if a command cannot be run. */
-enum exit_status user_programs_take(int *argc, char **argv);
+/* Takes the values of --program. Prints a message and returns false if one cannot be run. */
+bool user_programs_set(const char *command, struct option_list values);
 
 /*
  * Records where results come from: returns ", program mine 0123456789abcdef" for each program, with a hash of its

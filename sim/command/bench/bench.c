@@ -70,21 +70,12 @@ static void measure_speed(struct bench *bench) {
     bench_memory(bench);
 }
 
-static enum exit_status run_bench(int argc, char **argv) {
-    struct bench bench = {0};
-    const char *other = NULL;
-    bool is_growth = false;
-    const struct option_spec specs[] = {{.name = "--json", .flag = &bench.json},
-                                        {.name = "--quick", .flag = &bench.quick},
-                                        {.name = "--growth", .flag = &is_growth},
-                                        {.name = "--compare", .takes_value = true, .value = &other},
-                                        {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands < 0 || (operands > 0 && !is_growth)) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "unexpected \"%s\"", argv[1]);
-    }
-    if (other != NULL && is_growth) {
-        return usage_error(argv[0], "found --growth and --compare; expected one of them");
+static enum exit_status run_bench(const struct invocation *line) {
+    struct bench bench = {.json = option_given(line, "--json"), .quick = option_given(line, "--quick")};
+    const char *other = option_text(line, "--compare");
+    bool is_growth = option_given(line, "--growth");
+    if (line->operand_count > 0 && !is_growth) {
+        return usage_error(line->command, "unexpected \"%s\"", line->operands[0]);
     }
     if (other != NULL) {
         return bench_compare(other, bench.quick, bench.json);
@@ -92,7 +83,7 @@ static enum exit_status run_bench(int argc, char **argv) {
     enum exit_status status = EXIT_HELD;
     bench.figures = cJSON_CreateObject();
     if (is_growth) {
-        status = bench_growth(&bench, argv + 1, operands);
+        status = bench_growth(&bench, line->operands, line->operand_count);
     } else {
         measure_speed(&bench);
     }
@@ -103,46 +94,54 @@ static enum exit_status run_bench(int argc, char **argv) {
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_JSON},
+    {.name = "--quick", .help = "measure less: seconds instead of minutes"},
+    {.name = "--compare",
+     .type = OPTION_TEXT,
+     .value = "PROGRAM",
+     .path = PATH_INPUT,
+     .excludes = "--growth",
+     .help = "run another build of Spacelike and this one alternately, five times each (three with --quick), and print "
+             "this one's figures divided by the other's: median, minimum and maximum"},
+    {.name = "--growth",
+     .help = "instead, run each model at one and at ten times its size, and print how much more time and memory that "
+             "takes. Further cases have restarts, phases, overload, cancelled calls and traces. Each CASE selects the "
+             "cases whose names start with it, such as raft or restarts"},
+    {0},
+};
+
 const struct command command_bench = {
     .name = "bench",
+    .group = COMMANDS_OTHERS,
     .arguments = "[--json] [--quick] [--compare PROGRAM|--growth [CASE...]]",
     .summary = "measure how fast this build is, and how much memory it needs",
-    .help = "Measures on one core, with the trace hash on, as in every run:\n"
-            "\n"
-            "  engine           events at 1024 places, each of which schedules the next:\n"
-            "                   queue and event loop, no nodes\n"
-            "  phold            events are timers of nodes, ten per node. Each is set again\n"
-            "                   when it fires, for 0.1 plus an exponential time with mean\n"
-            "                   0.9. Nodes have 64 bytes of state; 1000 to 10,000,000 events\n"
-            "                   are pending. The floor is the same handler in a bare loop\n"
-            "                   over a first-in-first-out ring of 16-byte entries, without\n"
-            "                   order, dispatch or hash\n"
-            "  message          nodes forward a message of 32 bytes, and set a timer for\n"
-            "                   each; 100 to 100,000 nodes, with four messages per node in\n"
-            "                   flight\n"
-            "  raft             five nodes of Raft with disks, network and all invariants, at\n"
-            "                   2000 and 500 operations per second\n"
-            "  station, quorum  operations of an M/M/1 queue, and of a replicated store\n"
-            "  linearizability  checking the history of that store\n"
-            "  snapshot         the state of five nodes of Raft after 12.5 s at 500\n"
-            "                   operations per second: its size, and the times to save and\n"
-            "                   restore it. Saving is also timed when an earlier snapshot\n"
-            "                   shares most of the state\n"
-            "  memory           bytes that a run needs per node, client and operation\n"
-            "\n"
-            "Timings vary between runs. To compare two builds, use --compare, which runs them\n"
-            "alternately.\n"
-            "\n"
-            "  --json              print JSON\n"
-            "  --quick             measure less: seconds instead of minutes\n"
-            "  --compare PROGRAM   run another build of Spacelike and this one alternately,\n"
-            "                      five times each (three with --quick), and print this one's\n"
-            "                      figures divided by the other's: median, minimum and\n"
-            "                      maximum\n"
-            "  --growth            instead, run each model at one and at ten times its size,\n"
-            "                      and print how much more time and memory that takes.\n"
-            "                      Further cases have restarts, phases, overload, cancelled\n"
-            "                      calls and traces. Each CASE selects the cases whose names\n"
-            "                      start with it, such as raft or restarts\n",
+    .about = "Measures on one core, with the trace hash on, as in every run:\n"
+             "\n"
+             "  engine           events at 1024 places, each of which schedules the next:\n"
+             "                   queue and event loop, no nodes\n"
+             "  phold            events are timers of nodes, ten per node. Each is set again\n"
+             "                   when it fires, for 0.1 plus an exponential time with mean\n"
+             "                   0.9. Nodes have 64 bytes of state; 1000 to 10,000,000 events\n"
+             "                   are pending. The floor is the same handler in a bare loop\n"
+             "                   over a first-in-first-out ring of 16-byte entries, without\n"
+             "                   order, dispatch or hash\n"
+             "  message          nodes forward a message of 32 bytes, and set a timer for\n"
+             "                   each; 100 to 100,000 nodes, with four messages per node in\n"
+             "                   flight\n"
+             "  raft             five nodes of Raft with disks, network and all invariants, at\n"
+             "                   2000 and 500 operations per second\n"
+             "  station, quorum  operations of an M/M/1 queue, and of a replicated store\n"
+             "  linearizability  checking the history of that store\n"
+             "  snapshot         the state of five nodes of Raft after 12.5 s at 500\n"
+             "                   operations per second: its size, and the times to save and\n"
+             "                   restore it. Saving is also timed when an earlier snapshot\n"
+             "                   shares most of the state\n"
+             "  memory           bytes that a run needs per node, client and operation\n"
+             "\n"
+             "Timings vary between runs. To compare two builds, use --compare, which runs them\n"
+             "alternately.\n",
+    .operands = {.most = INT_MAX},
+    .options = rows,
     .run = run_bench,
 };

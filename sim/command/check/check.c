@@ -9,7 +9,6 @@
 #include "sim/format/output.h"
 #include "viz/charts/witness.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -197,205 +196,176 @@ static enum exit_status check_file(struct check_run *run, const char *path) {
 
 /* ---- Options ----------------------------------------------------------------------------------------------------- */
 
-static bool read_name(const char *command, const char *option, const char *text, const char *const *names,
-                      uint32_t count, uint32_t *place) {
-    for (*place = 0; *place < count; ++*place) {
-        if (strcmp(names[*place], text) == 0) {
-            return true;
-        }
-    }
-    const char *near = text_suggest(text, names, count);
-    struct text known = {0};
-    for (uint32_t i = 0; i < count; i++) {
-        text_add(&known, "%s%s", i > 0 ? ", " : "", names[i]);
-    }
-    if (near != NULL) {
-        usage_error(command, "%s has no \"%s\"; did you mean \"%s\"?", option, text, near);
-    } else {
-        usage_error(command, "%s has no \"%s\"; expected one of %s", option, text, known.bytes);
-    }
-    text_free(&known);
-    return false;
+static bool read_level_among(const struct invocation *line, const char *const *names, uint32_t count, uint32_t *place) {
+    const struct option_row row = {.type = OPTION_CHOICE, .choices = names, .most = count};
+    union option_value value = {0};
+    bool is_read = option_read_value(line->command, "--level", &row, option_text(line, "--level"), &value);
+    *place = (uint32_t)value.number;
+    return is_read;
 }
 
 /* For transactions, an isolation level; for registers, a consistency level. */
-static bool read_level(const char *command, const char *text, enum judge_model model, struct judge_options *options) {
-    uint32_t place;
-    if (model == JUDGE_LIST_APPEND || model == JUDGE_RW_REGISTER) {
-        if (!read_name(command, "--level", text != NULL ? text : "strict-serializable", judge_level_names, LEVEL_COUNT,
-                       &place)) {
-            return false;
-        }
+static bool read_level(const struct invocation *line, struct judge_options *options) {
+    if (options->model == JUDGE_LIST_APPEND || options->model == JUDGE_RW_REGISTER) {
+        uint32_t place = LEVEL_STRICT_SERIALIZABLE;
+        bool is_read = !option_given(line, "--level") || read_level_among(line, judge_level_names, LEVEL_COUNT, &place);
         options->level = (enum judge_level)place;
-        return true;
-    }
-    if (text == NULL) {
-        return true;
-    }
-    if (model != JUDGE_REGISTER && model != JUDGE_CAS_REGISTER) {
-        usage_error(command, "--level needs --model register, cas-register, list-append or rw-register");
-        return false;
+        return is_read;
     }
     const char *names[JUDGE_REGISTER_LEVEL_COUNT];
     for (uint32_t i = 0; i < JUDGE_REGISTER_LEVEL_COUNT; i++) {
         names[i] = judge_register_level_name(i);
     }
-    return read_name(command, "--level", text, names, JUDGE_REGISTER_LEVEL_COUNT, &options->register_level);
+    return !option_given(line, "--level") ||
+           read_level_among(line, names, JUDGE_REGISTER_LEVEL_COUNT, &options->register_level);
 }
 
-static bool read_total(const char *command, const char *text, struct judge_options *options) {
-    char *end;
-    errno = 0;
-    long long total = strtoll(text, &end, 10);
-    options->has_total = true;
-    options->total = total;
-    if (*text == '\0' || *end != '\0' || errno != 0) {
-        usage_error(command, "--total %s: expected a whole number", text);
-        return false;
-    }
-    return true;
+static struct judge_options judge_options_of(const struct invocation *line) {
+    return (struct judge_options){.model = (enum judge_model)option_choice(line, "--model"),
+                                  .initial = option_text(line, "--initial"),
+                                  .is_strict = option_given(line, "--strict"),
+                                  .is_keyed = option_given(line, "--keyed"),
+                                  .is_unordered = option_given(line, "--unordered"),
+                                  .is_drained = option_given(line, "--drained"),
+                                  .is_final = option_given(line, "--final"),
+                                  .is_linearizable = option_given(line, "--linearizable"),
+                                  .has_total = option_given(line, "--total"),
+                                  .total = option_integer(line, "--total"),
+                                  .allows_negative_balances = option_given(line, "--negative-balances"),
+                                  .group = (uint32_t)option_number(line, "--group"),
+                                  .max_steps = option_number(line, "--steps")};
 }
 
-/* `again` is the command line as it was typed. */
-static enum exit_status check_files(int argc, char **argv, const char *again) {
-    const char *model = NULL, *level = NULL, *total = NULL, *group = "0", *steps = "0";
-    const char *report = NULL;
-    struct check_run run = {0};
-    const struct option_spec specs[] = {
-        {.name = "--model", .takes_value = true, .value = &model},
-        {.name = "--level", .takes_value = true, .value = &level},
-        {.name = "--initial", .takes_value = true, .value = &run.options.initial},
-        {.name = "--strict", .flag = &run.options.is_strict},
-        {.name = "--keyed", .flag = &run.options.is_keyed},
-        {.name = "--unordered", .flag = &run.options.is_unordered},
-        {.name = "--drained", .flag = &run.options.is_drained},
-        {.name = "--final", .flag = &run.options.is_final},
-        {.name = "--linearizable", .flag = &run.options.is_linearizable},
-        {.name = "--total", .takes_value = true, .value = &total},
-        {.name = "--negative-balances", .flag = &run.options.allows_negative_balances},
-        {.name = "--group", .takes_value = true, .value = &group},
-        {.name = "--steps", .takes_value = true, .value = &steps},
-        {.name = "--report", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &report},
-        {.name = "--json", .flag = &run.is_json},
-        {.name = "--svg", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &run.svg},
-        {.name = "--png", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &run.png},
-        {.name = "--dark", .flag = &run.is_dark},
-        {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    uint32_t model_place;
-    uint64_t group_size;
-    if (operands < 0) {
+static enum exit_status run_check(const struct invocation *line) {
+    const char *report = option_text(line, "--report");
+    struct check_run run = {.options = judge_options_of(line),
+                            .is_json = option_given(line, "--json"),
+                            .is_dark = option_given(line, "--dark"),
+                            .svg = option_text(line, "--svg"),
+                            .png = option_text(line, "--png")};
+    if (line->operand_count > 1 && (run.svg != NULL || run.png != NULL)) {
+        return usage_error(line->command, "--svg and --png draw one history; found %d", line->operand_count);
+    }
+    if (!read_level(line, &run.options)) {
         return EXIT_INPUT;
     }
-    if (operands == 0 || model == NULL) {
-        return usage_error(argv[0], "expected files and --model");
-    }
-    if (operands > 1 && (run.svg != NULL || run.png != NULL)) {
-        return usage_error(argv[0], "--svg and --png draw one history; found %d", operands);
-    }
-    if (!read_name(argv[0], "--model", model, judge_model_names, JUDGE_MODEL_COUNT, &model_place) ||
-        !read_level(argv[0], level, (enum judge_model)model_place, &run.options) ||
-        !options_read_u64(argv[0], "--group", group, &group_size) ||
-        !options_read_u64(argv[0], "--steps", steps, &run.options.max_steps) ||
-        (total != NULL && !read_total(argv[0], total, &run.options))) {
-        return EXIT_INPUT;
-    }
-    run.options.model = (enum judge_model)model_place;
-    run.options.group = (uint32_t)group_size;
     run.page = report != NULL ? check_page_new() : NULL;
     double start = wall_seconds();
     enum exit_status status = EXIT_HELD;
-    for (int i = 1; i <= operands; i++) {
-        status = exit_worse(status, check_file(&run, argv[i]));
+    for (int i = 0; i < line->operand_count; i++) {
+        status = exit_worse(status, check_file(&run, line->operands[i]));
     }
     if (run.is_json) {
         printf("]\n");
     }
     if (report != NULL) {
-        struct page_origin origin = page_origin_of(again, wall_seconds() - start);
-        status = exit_worse(status, check_page_write(run.page, report, model, &origin, run.is_json ? stderr : stdout));
+        struct text again = {0};
+        page_command(line, &again);
+        struct page_origin origin = page_origin_of(again.bytes, wall_seconds() - start);
+        status = exit_worse(status, check_page_write(run.page, report, option_text(line, "--model"), &origin,
+                                                     run.is_json ? stderr : stdout));
+        text_free(&again);
     }
     check_page_free(run.page);
     text_free(&run.out);
     return status;
 }
 
-static enum exit_status run_check(int argc, char **argv) {
-    struct text again = {0};
-    page_command(argc, argv, &again);
-    enum exit_status status = check_files(argc, argv, again.bytes);
-    text_free(&again);
-    return status;
-}
+static const struct option_row rows[] = {
+    {.name = "--model",
+     .type = OPTION_CHOICE,
+     .value = "NAME",
+     .choices = judge_model_names,
+     .most = JUDGE_MODEL_COUNT,
+     .is_required = true,
+     .help = "what the operations work on"},
+    {.name = "--level",
+     .type = OPTION_TEXT,
+     .value = "LEVEL",
+     .otherwise = "the strongest",
+     .needs = "--model=register --model=cas-register --model=list-append --model=rw-register",
+     .help = "for transactions: read-uncommitted, read-committed, transactional-causal, snapshot-isolation, "
+             "strong-session-snapshot-isolation, serializable, strong-session-serializable or strict-serializable. For "
+             "registers: linearizable; sequential (one order explains all results and keeps each client's order); "
+             "sequential-per-key; causal, which is causal-memory (one order per client) or causal-convergence (the "
+             "last writer wins); sessions, or one of its parts: read-your-writes, monotonic-reads, monotonic-writes, "
+             "writes-follow-reads"},
+    {.name = "--initial",
+     .type = OPTION_TEXT,
+     .value = "VALUE",
+     .otherwise = "nil; or 0, if only that explains the history, and the output says so; for kv \"\", for counters 0",
+     .excludes = "--model=mutex --model=queue --model=log --model=set --model=set-full --model=bank --model=long-fork "
+                 "--model=unique-ids",
+     .help = "initial value, as EDN"},
+    {.name = "--strict",
+     .needs = "--model=register --model=cas-register --model=multi-register",
+     .help = "a read of nil found no value, and a failed cas found another value, as in Porcupine. By default neither "
+             "proves anything, as in Knossos"},
+    {.name = "--keyed",
+     .help = "values are pairs [KEY VALUE], and each key is checked by itself (jepsen.independent). This is detected "
+             "from the jepsen.independent tag, or if every value is a pair and there is a read of [KEY nil] or a cas "
+             "of [KEY [OLD NEW]]"},
+    {.name = "--unordered", .needs = "--model=queue", .help = "elements may leave in any order"},
+    {.name = "--drained",
+     .needs = "--model=queue --model=log",
+     .help = "everything that entered must have left by the end of the history"},
+    {.name = "--final", .needs = "--model=counter", .help = "only reads marked :final? count"},
+    {.name = "--linearizable", .needs = "--model=set-full", .help = "stale reads are violations too"},
+    {.name = "--total",
+     .type = OPTION_INTEGER,
+     .value = "N",
+     .otherwise = "that of the first read",
+     .needs = "--model=bank",
+     .help = "the expected total"},
+    {.name = "--negative-balances", .needs = "--model=bank", .help = "accounts may be overdrawn"},
+    {.name = "--group",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .most = UINT32_MAX,
+     .otherwise = "as many as the first read",
+     .needs = "--model=long-fork",
+     .help = "keys that each read covers"},
+    {.name = "--steps",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .otherwise = "200 million, and more for many transactions",
+     .help = "step limit of a search"},
+    {ROW_REPORT, .help = "write a page with all verdicts and findings"},
+    {ROW_JSON},
+    {ROW_FILE("--svg", PATH_RESULT),
+     .help = "draw why a history is not linearizable: operations as bars over time, the impossible one marked, and the "
+             "longest order that explains the others"},
+    {ROW_FILE("--png", PATH_RESULT), .help = "the same as PNG"},
+    {.name = "--dark", .needs = "--svg --png", .help = "use a dark background"},
+    {0},
+};
 
 const struct command command_check = {
     .name = "check",
+    .group = COMMANDS_BUGS,
     .arguments = "HISTORY... --model NAME [options]",
     .summary = "find consistency bugs in recorded operations, such as Jepsen logs",
-    .help = "Checks each history against one model, and prints a verdict per file: holds,\n"
-            "violated (with the error and the operations that show it), or inconclusive. It\n"
-            "reads Jepsen's EDN, JSON and logs (history.txt; lines such as `3 :ok :read 1`),\n"
-            "Porcupine's kv files, dumps of sessions (lines such as\n"
-            "`r(KEY,VALUE,SESSION,TXN)`, dbcop's JSON), and the ops.csv of spacelike run\n"
-            "--out. Files may be compressed with gzip. For formats, models and levels, see\n"
-            "docs/how-to/check-a-history.md.\n"
-            "\n"
-            "  --model NAME         register, cas-register, multi-register, kv, mutex:\n"
-            "                       linearizability\n"
-            "                       queue: lost, duplicated, reordered and phantom elements\n"
-            "                       log: the same for partitions whose records have offsets\n"
-            "                       (Jepsen's kafka)\n"
-            "                       set, set-full, counter, bank, long-fork, unique-ids: like\n"
-            "                       Jepsen's checkers of these names\n"
-            "                       list-append, rw-register: isolation of transactions\n"
-            "  --level LEVEL        for transactions: read-uncommitted, read-committed,\n"
-            "                       transactional-causal, snapshot-isolation,\n"
-            "                       strong-session-snapshot-isolation, serializable,\n"
-            "                       strong-session-serializable, strict-serializable (the\n"
-            "                       default)\n"
-            "                       for register and cas-register: linearizable (the\n"
-            "                       default); sequential: one order explains all results and\n"
-            "                       keeps each client's order; sequential-per-key; causal:\n"
-            "                       causal-memory (one order per client) or\n"
-            "                       causal-convergence (the last writer wins); sessions:\n"
-            "                       read-your-writes, monotonic-reads, monotonic-writes,\n"
-            "                       writes-follow-reads, or one of these\n"
-            "  --initial VALUE      initial value of registers, as EDN (default nil; or 0, if\n"
-            "                       only that explains the history, and the output says so);\n"
-            "                       for kv \\\"\\\", for counters 0\n"
-            "  --strict             for registers: a read of nil found no value, and a failed\n"
-            "                       cas found another value, as in Porcupine. By default\n"
-            "                       neither proves anything, as in Knossos\n"
-            "  --keyed              values are pairs [KEY VALUE], and each key is checked by\n"
-            "                       itself (jepsen.independent). This is detected from the\n"
-            "                       jepsen.independent tag, or if every value is a pair and\n"
-            "                       there is a read of [KEY nil] or a cas of [KEY [OLD NEW]]\n"
-            "  --unordered          elements may leave a queue in any order\n"
-            "  --drained            everything that entered a queue or log must have left it\n"
-            "                       by the end of the history\n"
-            "  --final              for a counter: only reads marked :final? count\n"
-            "  --linearizable       for set-full: stale reads are violations too\n"
-            "  --total N            for the bank: the expected total (default: that of the\n"
-            "                       first read)\n"
-            "  --negative-balances  for the bank: accounts may be overdrawn\n"
-            "  --group N            for long-fork: keys that each read covers (default: as\n"
-            "                       many as the first read)\n"
-            "  --steps N            step limit of a search (default: 200 million, and more\n"
-            "                       for many transactions)\n"
-            "  --report FILE.html   write a page with all verdicts and findings\n"
-            "  --json               print JSON\n"
-            "  --svg FILE           draw why a history is not linearizable: operations as\n"
-            "                       bars over time, the impossible one marked, and the\n"
-            "                       longest order that explains the others; --png FILE draws\n"
-            "                       the same\n"
-            "  --dark               use a dark background\n"
-            "\n"
-            "exit status: 0 all histories hold; 1 a history is violated; 3 a history is\n"
-            "inconclusive; 2 a file cannot be read. The worst result counts.\n"
-            "\n"
-            "examples (the first needs spacelike run scenarios/raft/healthy.json --out\n"
-            "healthy):\n"
-            "  spacelike check healthy/ops.csv --model kv\n"
-            "  spacelike check history.edn --model cas-register --initial 0\n",
+    .about = "Checks each history against one model, and prints a verdict per file: holds,\n"
+             "violated (with the error and the operations that show it), or inconclusive. It\n"
+             "reads Jepsen's EDN, JSON and logs (history.txt; lines such as `3 :ok :read 1`),\n"
+             "Porcupine's kv files, dumps of sessions (lines such as\n"
+             "`r(KEY,VALUE,SESSION,TXN)`, dbcop's JSON), and the ops.csv of spacelike run\n"
+             "--out. Files may be compressed with gzip. For formats, models and levels, see\n"
+             "docs/how-to/check-a-history.md.\n"
+             "\n"
+             "  register, cas-register, multi-register, kv, mutex: linearizability\n"
+             "  queue: lost, duplicated, reordered and phantom elements\n"
+             "  log: the same for partitions whose records have offsets (Jepsen's kafka)\n"
+             "  set, set-full, counter, bank, long-fork, unique-ids: like Jepsen's checkers\n"
+             "  list-append, rw-register: isolation of transactions\n",
+    .notes = "exit status: 0 all histories hold; 1 a history is violated; 3 a history is\n"
+             "inconclusive; 2 a file cannot be read. The worst result counts.\n"
+             "\n"
+             "examples (the first needs spacelike run scenarios/raft/healthy.json --out\n"
+             "healthy):\n"
+             "  spacelike check healthy/ops.csv --model kv\n"
+             "  spacelike check history.edn --model cas-register --initial 0\n",
+    .operands = {.least = 1, .most = INT_MAX, .missing = "files and --model"},
+    .options = rows,
     .run = run_check,
 };

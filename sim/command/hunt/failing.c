@@ -1,11 +1,13 @@
 #include "sim/command/hunt/failing.h"
 
-#include "sim/command/base/command.h"
+#include "sim/base/memory.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/format/json.h"
 #include "sim/search/trial/trial.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 
 /*
  * Writes an "expect=[...]" setting that requires the checks with expected violations to hold, so that the run counts as
@@ -38,32 +40,26 @@ static enum failure failure_of(const struct scenario *scenario) {
     return trial.fingerprint.text[0] == '\0' ? FAILS_NOT : is_check ? FAILS_TO_BE_VIOLATED : FAILS_OTHERWISE;
 }
 
-struct scenario *failing_read(int operands, char **argv, const struct failing_order *order, bool says_so) {
-    struct scenario_options reading = {.models = built_in_models(),
-                                       .sets = order->sets,
-                                       .set_count = order->set_count,
-                                       .has_seed = order->seed != NULL};
-    if (operands >= 0 && operands != 1) {
-        usage_error(argv[0], operands == 0 ? "expected the path of a scenario" : "expected one scenario, not %d",
-                    operands);
-    }
-    if (operands != 1 || (order->seed != NULL && !options_read_u64(argv[0], "--seed", order->seed, &reading.seed))) {
-        return NULL;
-    }
-    struct scenario *scenario = single_read(argv[1], &reading);
+struct scenario *failing_read(const struct invocation *line) {
+    struct scenario_options reading = options_reading(line);
+    const char **sets = memory_new((size_t)reading.set_count + 1, sizeof *sets);
+    memcpy(sets, reading.sets, reading.set_count * sizeof *sets);
+    reading.sets = sets;
+    struct scenario *scenario = single_read(line->operands[0], &reading);
     struct text set = {0};
     enum failure failure = scenario != NULL && expect_to_hold(scenario, &set) ? failure_of(scenario) : FAILS_OTHERWISE;
     if (failure != FAILS_OTHERWISE) {
-        if (says_so) {
+        if (!option_given(line, "--json")) {
             printf(failure == FAILS_NOT
                        ? "%s expects a violation, which counts as a failure here\n"
                        : "%s expects a violation that does not happen; `spacelike run` reports that as violated\n",
-                   argv[1]);
+                   line->operands[0]);
         }
-        order->sets[reading.set_count++] = set.bytes;
+        sets[reading.set_count++] = set.bytes;
         scenario_free(scenario);
-        scenario = single_read(argv[1], &reading);
+        scenario = single_read(line->operands[0], &reading);
     }
     text_free(&set);
+    free(sets);
     return scenario;
 }

@@ -2,18 +2,12 @@
 #ifndef SIM_COMMAND_HUNT_FAILING_H
 #define SIM_COMMAND_HUNT_FAILING_H
 
-#include "sim/scenario/scenario.h"
-
-struct failing_order {
-    const char *seed;  /* --seed; NULL: the scenario's */
-    const char **sets; /* values of --set; the array has room for one more */
-    uint32_t set_count;
-};
+#include "sim/command/base/command.h"
 
 /*
- * Reads the single scenario that a command was given; `operands` is the number that options_parse found. An expected
- * violation is treated as a failure; with `says_so`, a note says so. On failure, prints a message and returns NULL.
+ * Reads the single scenario that a command was given, with --seed and --set. An expected violation is treated as a
+ * failure; unless --json was given, a note says so. On failure, prints a message and returns NULL.
  */
-struct scenario *failing_read(int operands, char **argv, const struct failing_order *order, bool says_so);
+struct scenario *failing_read(const struct invocation *line);
 
 #endif

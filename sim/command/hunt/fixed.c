@@ -128,7 +128,7 @@ enum exit_status proof_plan(const struct proof_order *order, uint64_t *clean) {
     const char *found = order->found;
     uint64_t seed = 0;
     bool is_number = found[0] != '\0' && strspn(found, "0123456789") == strlen(found);
-    if (is_number && !options_read_u64(order->command, "--fixed", found, &seed)) {
+    if (is_number && !option_read_number(order->command, "--fixed", found, &seed)) {
         return EXIT_INPUT;
     }
     enum exit_status status = is_number ? EXIT_HELD : ask_file(order, &seed);

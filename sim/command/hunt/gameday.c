@@ -182,13 +182,6 @@ static void print_json(const struct scenario *scenario, const struct gameday *da
 
 /* ---- The command ---- */
 
-struct arguments {
-    const char *seeds, *together, *jobs, *out;
-    const char **sets;
-    uint32_t set_count;
-    bool json;
-};
-
 /* Without --seeds: the scenario's own seed, and the next two. */
 static void choose_seeds(const struct scenario *scenario, struct gameday_options *options) {
     options->first = scenario->seed;
@@ -207,14 +200,14 @@ static void tell_stop(const struct gameday *day, const struct gameday_options *o
 }
 
 static enum exit_status play(const struct scenario *scenario, const struct gameday_options *options,
-                             const struct arguments *arguments) {
-    bool json = arguments->json;
+                             const struct invocation *line) {
+    bool json = option_given(line, "--json");
     if (scenario->fault_count == 0 && scenario->expectation_count == 0 && scenario->workload_count > 0) {
-        return arguments->together != NULL
+        return option_given(line, "--together")
                    ? usage_error("gameday", "--together: %s has no faults to combine", scenario->path)
-                   : gameday_recovery(scenario, options, arguments->out, json);
+                   : gameday_recovery(scenario, options, line);
     }
-    if (arguments->out != NULL) {
+    if (option_given(line, "--out")) {
         return usage_error("gameday", "--out: %s has faults or expectations; expected a scenario with neither",
                            scenario->path);
     }
@@ -251,87 +244,69 @@ static enum exit_status play(const struct scenario *scenario, const struct gamed
     return status;
 }
 
-static enum exit_status run_gameday(int argc, char **argv) {
-    struct arguments arguments = {0};
-    arguments.sets = calloc((size_t)argc, sizeof *arguments.sets);
-    const struct option_spec specs[] = {
-        {.name = "--seeds", .takes_value = true, .value = &arguments.seeds},
-        {.name = "--together", .takes_value = true, .value = &arguments.together},
-        {.name = "--set", .takes_value = true, .values = arguments.sets, .value_count = &arguments.set_count},
-        {.name = "--jobs", .takes_value = true, .value = &arguments.jobs},
-        {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.out},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    struct gameday_options options = {.progress = is_terminal(stderr) ? show_progress : NULL};
-    struct scenario_options reading = {
-        .models = built_in_models(), .sets = arguments.sets, .set_count = arguments.set_count};
-    uint64_t together = 0, jobs = 0;
-    if (operands >= 0 && operands != 1) {
-        usage_error(argv[0], operands == 0 ? "expected the path of a scenario" : "expected one scenario, not %d",
-                    operands);
-    } else if (operands == 1 &&
-               (arguments.seeds == NULL ||
-                options_read_range(argv[0], "--seeds", arguments.seeds, &options.first, &options.last)) &&
-               (arguments.together == NULL || options_read_u64(argv[0], "--together", arguments.together, &together)) &&
-               (arguments.jobs == NULL || options_read_u64(argv[0], "--jobs", arguments.jobs, &jobs))) {
-        if (options.last - options.first >= MOST_SEEDS) {
-            usage_error(argv[0], "--seeds %s: expected at most %d seeds", arguments.seeds, MOST_SEEDS);
-        } else if (jobs > 256 || together > MOST_TOGETHER || (arguments.together != NULL && together == 0)) {
-            usage_error(argv[0], jobs > 256 ? "--jobs: expected at most 256" : "--together: expected 1 to 6");
-        } else {
-            options.jobs = (uint32_t)jobs;
-            options.least = together > 0 ? (uint32_t)together : 2;
-            options.most = together > 0 ? (uint32_t)together : 3;
-            struct scenario *scenario = single_read(argv[1], &reading);
-            if (scenario != NULL && arguments.seeds == NULL) {
-                choose_seeds(scenario, &options);
-            }
-            status = scenario != NULL ? play(scenario, &options, &arguments) : status;
-            scenario_free(scenario);
-        }
+static enum exit_status run_gameday(const struct invocation *line) {
+    const struct scenario_options reading = options_reading(line);
+    uint32_t together = (uint32_t)option_number(line, "--together");
+    struct gameday_options options = {.first = option_seeds(line, "--seeds").first,
+                                      .last = option_seeds(line, "--seeds").last,
+                                      .jobs = options_jobs(line),
+                                      .least = together > 0 ? together : 2,
+                                      .most = together > 0 ? together : 3,
+                                      .progress = is_terminal(stderr) ? show_progress : NULL};
+    struct scenario *scenario = single_read(line->operands[0], &reading);
+    if (scenario != NULL && !option_given(line, "--seeds")) {
+        choose_seeds(scenario, &options);
     }
-    free(arguments.sets);
+    enum exit_status status = scenario != NULL ? play(scenario, &options, line) : EXIT_INPUT;
+    scenario_free(scenario);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_SEEDS, .most = MOST_SEEDS, .otherwise = "the scenario's own and the next two",
+     .help = "seeds for each combination"},
+    {.name = "--together",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .least = 1,
+     .most = MOST_TOGETHER,
+     .help = "try up to N faults at the same time, even if fewer have broken the system"},
+    {ROW_SET},
+    {ROW_JOBS},
+    {ROW_OUT_FILE(PATH_SCENARIO), .otherwise = "NAME.collapse.json", .help = "file for a collapse"},
+    {ROW_REPLACE},
+    {ROW_JSON},
+    {0},
+};
+
 const struct command command_gameday = {
     .name = "gameday",
+    .group = COMMANDS_BUGS,
     .arguments = "SCENARIO [options]",
     .summary = "find out which faults a system survives, alone and together",
-    .help = "First it checks the steady state: without faults, everything that the scenario\n"
-            "expects has to hold. Then each fault happens alone, then every pair, and then\n"
-            "every triple if nothing has broken the system yet. A combination is skipped if\n"
-            "part of it already breaks the system, so those listed are minimal. The faults of\n"
-            "a combination start together: at the time of the scenario's first fault, or\n"
-            "after a tenth of the run if none has a fixed time. A random fault lasts for its\n"
-            "mean duration. If no combination breaks the system, the scenario runs unchanged.\n"
-            "\n"
-            "If the scenario expects a violation, that violation counts as the failure, and\n"
-            "faults keep their own times. Expectations of metrics and faults are ignored\n"
-            "then.\n"
-            "\n"
-            "If a scenario has neither faults nor expectations, as after spacelike learn,\n"
-            "gameday adds faults: for 10 s, each system loses a node, sends messages late, or\n"
-            "is slow. A minute later, operations have to succeed again. If they do not, that\n"
-            "is a collapse, and gameday writes a scenario file that reproduces it.\n"
-            "\n"
-            "  --seeds A-B      seeds for each combination (default: the scenario's own and\n"
-            "                   the next two)\n"
-            "  --together N     try up to N faults at the same time, even if fewer have\n"
-            "                   broken the system\n"
-            "  --set PATH=V     change a value of the scenario; may be given again\n"
-            "  --jobs N         worker processes (default: one per core)\n"
-            "  --out FILE       file for a collapse (default: NAME.collapse.json)\n"
-            "  --json           print JSON\n"
-            "\n"
-            "Exit status: 0 if nothing breaks the system, 1 if something does, 3 if no fault\n"
-            "could have broken it.\n"
-            "\n"
-            "example:\n"
-            "  spacelike gameday scenarios/availability/game-day.json\n",
+    .about = "First it checks the steady state: without faults, everything that the scenario\n"
+             "expects has to hold. Then each fault happens alone, then every pair, and then\n"
+             "every triple if nothing has broken the system yet. A combination is skipped if\n"
+             "part of it already breaks the system, so those listed are minimal. The faults of\n"
+             "a combination start together: at the time of the scenario's first fault, or\n"
+             "after a tenth of the run if none has a fixed time. A random fault lasts for its\n"
+             "mean duration. If no combination breaks the system, the scenario runs unchanged.\n"
+             "\n"
+             "If the scenario expects a violation, that violation counts as the failure, and\n"
+             "faults keep their own times. Expectations of metrics and faults are ignored\n"
+             "then.\n"
+             "\n"
+             "If a scenario has neither faults nor expectations, as after spacelike learn,\n"
+             "gameday adds faults: for 10 s, each system loses a node, sends messages late, or\n"
+             "is slow. A minute later, operations have to succeed again. If they do not, that\n"
+             "is a collapse, and gameday writes a scenario file that reproduces it.\n",
+    .notes = "Exit status: 0 if nothing breaks the system, 1 if something does, 3 if no fault\n"
+             "could have broken it.\n"
+             "\n"
+             "example:\n"
+             "  spacelike gameday scenarios/availability/game-day.json\n",
+    .operands = {ONE_SCENARIO},
+    .options = rows,
     .run = run_gameday,
     .takes_plugins = true,
 };

@@ -1,10 +1,10 @@
 #include "sim/command/hunt/gameday_recovery.h"
 
 #include "sim/base/units.h"
+#include "sim/command/base/outputs.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/command/report/report.h"
-#include "sim/format/output.h"
 #include "sim/host/stop.h"
 #include "sim/run/summary.h"
 #include "sim/search/gameday/recovery.h"
@@ -96,35 +96,14 @@ static void print_json(const struct scenario *scenario, const struct recovery *r
     text_free(&out);
 }
 
-/*
- * "shop.json" becomes "shop.collapse.json". For a scenario that comes with the program, the file goes to the current
- * folder.
- */
-static void choose_path(const char *path, const struct text *content, struct text *out) {
-    const char *slash = strrchr(path, '/');
-    struct text usual = {0};
-    path = slash != NULL && is_shipped(path) ? slash + 1 : path;
-    size_t length = strlen(path);
-    bool has_ending = length > 5 && strcmp(path + length - 5, ".json") == 0;
-    text_add(&usual, "%.*s%scollapse.json", has_ending ? (int)(length - 5) : 0, path, has_ending ? "." : "");
-    output_unused_path(usual.bytes, content, out);
-    text_free(&usual);
-}
-
-static bool write_collapse(const struct scenario *scenario, const struct recovery *recovery, const char *out,
-                           bool is_quiet) {
+static bool write_collapse(const struct scenario *scenario, const struct recovery *recovery,
+                           const struct invocation *line) {
     const struct recovery_case *worst = recovery_worst(scenario, recovery);
-    struct text content = {0}, path = {0}, error = {0};
+    struct text content = {0}, path = {0}, usual = {0};
     recovery_write(scenario, recovery, worst, worst->seed, &content);
-    if (out != NULL) {
-        text_add(&path, "%s", out);
-    } else {
-        choose_path(scenario->path, &content, &path);
-    }
-    bool is_written = output_write_file(path.bytes, &content, &error);
-    if (!is_written) {
-        fprintf(stderr, "spacelike gameday: %s", error.bytes);
-    } else if (!is_quiet) {
+    outputs_name_after(scenario->path, "collapse", &usual);
+    bool is_written = outputs_write_scenario(line, usual.bytes, &content, &path);
+    if (path.length > 0 && !option_given(line, "--json")) {
         struct text word = {0};
         shell_word(&word, path.bytes);
         printf("Wrote %s, in which %s. To see the collapse: %sspacelike run %s%s\n", path.bytes, worst->words,
@@ -134,12 +113,13 @@ static bool write_collapse(const struct scenario *scenario, const struct recover
     }
     text_free(&content);
     text_free(&path);
-    text_free(&error);
+    text_free(&usual);
     return is_written;
 }
 
 enum exit_status gameday_recovery(const struct scenario *scenario, const struct gameday_options *options,
-                                  const char *out, bool json) {
+                                  const struct invocation *line) {
+    bool json = option_given(line, "--json");
     stop_watch();
     struct recovery recovery = recovery_run(scenario, built_in_models(), options);
     int stopped = stop_end();
@@ -156,7 +136,7 @@ enum exit_status gameday_recovery(const struct scenario *scenario, const struct 
         status = EXIT_OWN_FAULT;
     } else {
         (json ? print_json : print_recovery)(scenario, &recovery, options->last - options->first + 1);
-        if (has_collapsed && (out != NULL || !json) && !write_collapse(scenario, &recovery, out, json)) {
+        if (has_collapsed && (option_given(line, "--out") || !json) && !write_collapse(scenario, &recovery, line)) {
             status = EXIT_INPUT;
         }
     }

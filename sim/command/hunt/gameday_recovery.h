@@ -9,10 +9,10 @@
 #include "sim/search/gameday/gameday.h"
 
 /*
- * `out`: where to write the scenario of a collapse. If it is NULL, the file goes beside the scenario, or is not written
- * with `json`.
+ * The scenario of a collapse goes to --out. Without that option, it goes beside the scenario, or is not written
+ * with --json.
  */
 enum exit_status gameday_recovery(const struct scenario *scenario, const struct gameday_options *options,
-                                  const char *out, bool json);
+                                  const struct invocation *line);
 
 #endif

@@ -5,7 +5,7 @@
 #include "sim/command/base/command.h"
 #include "sim/command/base/decisions_format.h"
 #include "sim/command/base/one_scenario.h"
-#include "sim/command/base/playable.h"
+#include "sim/command/base/page.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/fixed.h"
 #include "sim/command/hunt/hunt_page.h"
@@ -20,11 +20,11 @@
 #include <string.h>
 
 struct arguments {
-    const char *duration, *seeds, *jobs, *out, *report, *fixed;
+    const char *duration, *seeds, *out, *report, *fixed;
     struct text again; /* the command as it was given */
     const char **sets, **expects;
     uint32_t set_count, expect_count;
-    bool all, beyond, goals, json, player;
+    bool beyond, goals, json, player;
 };
 
 /* ---- Progress ---- */
@@ -171,39 +171,6 @@ static const struct model *find_model(const char *name) {
     return NULL;
 }
 
-static enum exit_status check_arguments(const char *command, const struct arguments *arguments,
-                                        struct hunt_options *options) {
-    uint64_t jobs = 0;
-    int64_t duration = 0;
-    char error[160];
-    options->seed_first = 1;
-    options->seed_last = UINT64_MAX;
-    if (arguments->duration != NULL && !units_read_duration(arguments->duration, &duration, error, sizeof error)) {
-        return usage_error(command, "--for %s: %s", arguments->duration, error);
-    }
-    if (arguments->duration != NULL && duration <= 0) {
-        return usage_error(command, "--for %s: expected more than 0", arguments->duration);
-    }
-    if ((arguments->seeds != NULL &&
-         !options_read_range(command, "--seeds", arguments->seeds, &options->seed_first, &options->seed_last)) ||
-        (arguments->jobs != NULL && !options_read_u64(command, "--jobs", arguments->jobs, &jobs))) {
-        return EXIT_INPUT;
-    }
-    if (jobs > 256) {
-        return usage_error(command, "--jobs %s: expected at most 256", arguments->jobs);
-    }
-    if (arguments->fixed != NULL && arguments->seeds != NULL) {
-        return usage_error(command, "--fixed chooses the seeds itself; remove --seeds");
-    }
-    const double otherwise_s = 300;
-    options->seconds = arguments->duration != NULL                                    ? (double)duration / 1e9
-                       : options->seed_last != UINT64_MAX || arguments->fixed != NULL ? 0
-                                                                                      : otherwise_s;
-    options->jobs = (uint32_t)jobs;
-    options->finds_all = arguments->all;
-    return EXIT_HELD;
-}
-
 /* Errors in a goal refer to a generated scenario, so their line and column are left out. */
 static void complain(const char *errors) {
     static const char place[] = ": expect.";
@@ -233,7 +200,7 @@ static bool choose_folder(const char *operand, const struct arguments *arguments
     struct text error = {0};
     if (arguments->out != NULL) {
         text_add(folder, "%s", arguments->out);
-        return true; /* options_parse has already checked the folder */
+        return true; /* options_read has already checked the folder */
     }
     default_folder(operand, arguments, folder);
     bool is_good = output_check_folder(folder->bytes, &error);
@@ -394,99 +361,101 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
     return status;
 }
 
-static enum exit_status run_hunt(int argc, char **argv) {
-    struct arguments arguments = {0};
-    struct hunt_options options = {0};
-    arguments.sets = calloc((size_t)argc, sizeof *arguments.sets);
-    arguments.expects = calloc((size_t)argc, sizeof *arguments.expects);
-    page_command(argc, argv, &arguments.again);
-    const struct option_spec specs[] = {
-        {.name = "--for", .takes_value = true, .value = &arguments.duration},
-        {.name = "--seeds", .takes_value = true, .value = &arguments.seeds},
-        {.name = "--fixed", .takes_value = true, .value = &arguments.fixed},
-        {.name = "--jobs", .takes_value = true, .value = &arguments.jobs},
-        {.name = "--set", .takes_value = true, .values = arguments.sets, .value_count = &arguments.set_count},
-        {.name = "--expect", .takes_value = true, .values = arguments.expects, .value_count = &arguments.expect_count},
-        {.name = "--goals", .flag = &arguments.goals},
-        {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FOLDER, .value = &arguments.out},
-        {.name = "--report", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.report},
-        {.name = "--player", .flag = &arguments.player},
-        {.name = "--all", .flag = &arguments.all},
-        {.name = "--beyond", .flag = &arguments.beyond},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    if (operands >= 0 && operands != 1) {
-        usage_error(argv[0],
-                    operands == 0 ? "expected a model or the path of a scenario"
-                                  : "expected one model or scenario, not %d",
-                    operands);
-    } else if (operands == 1) {
-        bool may_play = playable_check(argv[0], arguments.player, arguments.report);
-        status = may_play ? check_arguments(argv[0], &arguments, &options) : EXIT_INPUT;
-        status = status == EXIT_HELD ? hunt_operand(argv[1], &arguments, &options) : status;
-    }
-    free(arguments.sets);
-    free(arguments.expects);
+static enum exit_status run_hunt(const struct invocation *line) {
+    const double otherwise_s = 300;
+    const struct option_list sets = option_list(line, "--set"), expects = option_list(line, "--expect");
+    struct arguments arguments = {.duration = option_text(line, "--for"),
+                                  .seeds = option_text(line, "--seeds"),
+                                  .out = option_text(line, "--out"),
+                                  .report = option_text(line, "--report"),
+                                  .fixed = option_text(line, "--fixed"),
+                                  .sets = sets.items,
+                                  .set_count = sets.count,
+                                  .expects = expects.items,
+                                  .expect_count = expects.count,
+                                  .beyond = option_given(line, "--beyond"),
+                                  .goals = option_given(line, "--goals"),
+                                  .json = option_given(line, "--json"),
+                                  .player = option_given(line, "--player")};
+    struct seed_range seeds =
+        arguments.seeds != NULL ? option_seeds(line, "--seeds") : (struct seed_range){1, UINT64_MAX};
+    bool has_end = arguments.duration != NULL || seeds.last != UINT64_MAX || arguments.fixed != NULL;
+    const struct hunt_options options = {.seed_first = seeds.first,
+                                         .seed_last = seeds.last,
+                                         .seconds =
+                                             has_end ? (double)option_duration(line, "--for") / 1e9 : otherwise_s,
+                                         .jobs = options_jobs(line),
+                                         .finds_all = option_given(line, "--all")};
+    page_command(line, &arguments.again);
+    enum exit_status status = hunt_operand(line->operands[0], &arguments, &options);
     text_free(&arguments.again);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_FOR, .least = 1, .otherwise = "5min, or until all --seeds are done", .help = "time limit"},
+    {ROW_SEEDS, .otherwise = "from 1", .help = "try these seeds"},
+    {.name = "--fixed",
+     .type = OPTION_TEXT,
+     .value = "SEED",
+     .path = PATH_INPUT,
+     .excludes = "--seeds",
+     .help = "after a bug fix: run enough seeds to be confident that the bug is gone. SEED is the first seed that "
+             "found the bug, or the file that the hunt saved for that seed"},
+    {ROW_SET_FOR("change a value of the scenario; for a model, PATH is the name of a parameter")},
+    {.name = "--expect",
+     .type = OPTION_TEXT,
+     .value = "WORDS",
+     .repeats = true,
+     .help = "what else has to hold, in the words of reports: 'write.availability in healing at least 90%', 'PA/EL', "
+             "'linearizable holds'; or as in a scenario's \"expect\""},
+    {.name = "--goals", .help = "for a SCENARIO: also check its expectations of metrics and labels under any faults"},
+    {.name = "--all", .help = "continue after a failure, and count distinct failures"},
+    {.name = "--beyond", .help = "also use faults under which the model guarantees nothing"},
+    {ROW_JOBS},
+    {ROW_OUT_FOLDER, .otherwise = "hunt-NAME",
+     .help = "where to save failures; other scenarios there are not overwritten"},
+    {ROW_REPORT, .help = "write a page with the failures, and the stories of the first three"},
+    {ROW_PLAYER},
+    {ROW_JSON},
+    {0},
+};
+
 const struct command command_hunt = {
     .name = "hunt",
+    .group = COMMANDS_BUGS,
     .arguments = "MODEL|SCENARIO [options]",
     .summary = "try random faults from random seeds until something breaks",
-    .help = "Generates a scenario from each seed (nodes, parameters, clients, network, and a\n"
-            "mix of faults), runs it, and checks what the model guarantees: invariants,\n"
-            "linearizability, no lost writes, correct counters, and progress once the faults\n"
-            "are over. The first failure ends the hunt. It is saved as a scenario that\n"
-            "reproduces it. All random decisions are saved next to it in FILE.decisions, so\n"
-            "that spacelike diff FILE can compare a later run. Of the bugs in results/bugs,\n"
-            "half are found within 20 seeds and nine in ten within 250, but some take\n"
-            "thousands.\n"
-            "\n"
-            "For a SCENARIO, systems, network and workloads stay as they are, and only the\n"
-            "faults are generated. Violations that it expects are not failures (unless you\n"
-            "--set expect=[]). Progress and similar checks, which need sufficient timeouts\n"
-            "and capacity, apply only if the scenario asks for them.\n"
-            "\n"
-            "  --for TIME      time limit (default: 5min, or until all --seeds are done)\n"
-            "  --seeds A-B     try these seeds (default: from 1)\n"
-            "  --fixed SEED    after a bug fix: run enough seeds to be confident that the bug\n"
-            "                  is gone. SEED is the first seed that found the bug, or the\n"
-            "                  file that the hunt saved for that seed\n"
-            "  --set NAME=V    for a model: set a parameter; for a scenario: PATH=VALUE; may\n"
-            "                  be given again\n"
-            "  --expect WORDS  what else has to hold, in the words of reports:\n"
-            "                  'write.availability in healing at least 90%', 'PA/EL',\n"
-            "                  'linearizable holds'; or as in a scenario's \"expect\"; may be\n"
-            "                  given again\n"
-            "  --goals         for a SCENARIO: also check its expectations of metrics and\n"
-            "                  labels under any faults\n"
-            "  --all           continue after a failure, and count distinct failures\n"
-            "  --beyond        also use faults under which the model guarantees nothing\n"
-            "  --jobs N        worker processes (default: one per core)\n"
-            "  --out DIR       where to save failures (default: hunt-NAME); other scenarios\n"
-            "                  there are not overwritten\n"
-            "  --report FILE.html   write a page with the failures, and the stories of the\n"
-            "                       first three\n"
-            "  --player        with --report: people can play the failures in the page, which\n"
-            "                  adds 1.3 MB\n"
-            "  --json          print JSON\n"
-            "\n"
-            "The report lists states that no run reached (spacelike explain sometimes);\n"
-            "--json has the whole table. Inconclusive runs are counted and listed, and do not\n"
-            "change the exit status: 0 nothing failed, 1 something did, 3 nothing was tested.\n"
-            "Status 3 means that no run had anything to check, that no fault affected\n"
-            "anything, or that what --expect asks for had no samples or was not reached.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike hunt raft --seeds 1-200\n"
-            "  spacelike hunt raft --set bug=R02 --for 2min\n"
-            "  spacelike hunt scenarios/raft/healthy.json --seeds 1-50\n"
-            "  spacelike hunt raft --expect 'write.availability in healing at least 90%'\n",
+    .about = "Generates a scenario from each seed (nodes, parameters, clients, network, and a\n"
+             "mix of faults), runs it, and checks what the model guarantees: invariants,\n"
+             "linearizability, no lost writes, correct counters, and progress once the faults\n"
+             "are over. The first failure ends the hunt. It is saved as a scenario that\n"
+             "reproduces it. All random decisions are saved next to it in FILE.decisions, so\n"
+             "that spacelike diff FILE can compare a later run. Of the bugs in results/bugs,\n"
+             "half are found within 20 seeds and nine in ten within 250, but some take\n"
+             "thousands.\n"
+             "\n"
+             "For a SCENARIO, systems, network and workloads stay as they are, and only the\n"
+             "faults are generated. Violations that it expects are not failures (unless you\n"
+             "--set expect=[]). Progress and similar checks, which need sufficient timeouts\n"
+             "and capacity, apply only if the scenario asks for them.\n",
+    .notes = "The report lists states that no run reached (spacelike explain sometimes);\n"
+             "--json has the whole table. Inconclusive runs are counted and listed, and do not\n"
+             "change the exit status: 0 nothing failed, 1 something did, 3 nothing was tested.\n"
+             "Status 3 means that no run had anything to check, that no fault affected\n"
+             "anything, or that what --expect asks for had no samples or was not reached.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike hunt raft --seeds 1-200\n"
+             "  spacelike hunt raft --set bug=R02 --for 2min\n"
+             "  spacelike hunt scenarios/raft/healthy.json --seeds 1-50\n"
+             "  spacelike hunt raft --expect 'write.availability in healing at least 90%'\n",
+    .operands = {.least = 1,
+                 .most = 1,
+                 .missing = "a model or the path of a scenario",
+                 .too_many = "one model or scenario",
+                 .names = NAMES_MODELS},
+    .options = rows,
     .run = run_hunt,
     .takes_plugins = true,
 };

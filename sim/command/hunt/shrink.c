@@ -1,9 +1,9 @@
 /* spacelike shrink: finds a smaller scenario that fails in the same way. */
 #include "sim/search/shrink/shrink.h"
 #include "sim/base/memory.h"
-#include "sim/base/units.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/decisions_format.h"
+#include "sim/command/base/outputs.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/why_settings.h"
@@ -15,11 +15,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-
-struct arguments {
-    struct failing_order failing;
-    const char *out, *runs, *duration;
-};
 
 /* A run of real programs takes seconds, so shrinking is limited by time as well as by the number of runs. */
 static const double PROGRAMS_LIMIT_S = 240;
@@ -58,16 +53,6 @@ static void print_size(const char *label, const struct shrink_size *size) {
     printf("%.4g s, %" PRIu64 " bytes\n", (double)size->duration / 1e9, size->bytes);
 }
 
-/* "figure-8.json" becomes "figure-8.small.json". For scenarios that come with the program, the file goes to the
- * current folder. */
-static void default_path(const char *path, struct text *out) {
-    const char *slash = strrchr(path, '/');
-    path = slash != NULL && is_shipped(path) ? slash + 1 : path;
-    size_t length = strlen(path);
-    bool has_ending = length > 5 && strcmp(path + length - 5, ".json") == 0;
-    text_add(out, "%.*s.small.json", (int)(has_ending ? length - 5 : length), path);
-}
-
 static void tell_story(const char *path) {
     struct scenario_options reading = {.models = built_in_models()};
     struct text errors = {0};
@@ -99,20 +84,13 @@ static void explain_no_failure(const struct scenario *scenario) {
     free(difference);
 }
 
-static enum exit_status write_and_tell(const struct scenario *scenario, const struct arguments *arguments,
+static enum exit_status write_and_tell(const struct scenario *scenario, const struct invocation *line,
                                        const struct shrink_result *result, bool is_stopped, bool is_late) {
-    struct text path = {0}, error = {0}, usual = {0};
-    if (arguments->out != NULL) {
-        text_add(&path, "%s", arguments->out);
-    } else {
-        default_path(scenario->path, &usual);
-        output_unused_path(usual.bytes, &result->scenario, &path);
-    }
-    enum exit_status status = EXIT_BROKE;
-    if (!output_write_file(path.bytes, &result->scenario, &error)) {
-        fprintf(stderr, "spacelike shrink: %s", error.bytes);
-        status = EXIT_INPUT;
-    } else {
+    struct text path = {0}, usual = {0};
+    outputs_name_after(scenario->path, "small", &usual);
+    enum exit_status status =
+        outputs_write_scenario(line, usual.bytes, &result->scenario, &path) ? EXIT_BROKE : EXIT_INPUT;
+    if (path.length > 0) {
         printf("%.*s\n", fingerprint_title(&result->fingerprint), result->fingerprint.text);
         print_size("before:", &result->before);
         print_size("after:", &result->after);
@@ -132,7 +110,7 @@ static enum exit_status write_and_tell(const struct scenario *scenario, const st
         }
         printf("\nrun it: %sspacelike run %s%s\n", program_folder(), path.bytes, summary_plugins());
         if (!is_stopped && strncmp(result->fingerprint.text, "expected ", 9) == 0) { /* no check broke */
-            why_settings_suggest(scenario, scenario->path, &arguments->failing);
+            why_settings_suggest(scenario, scenario->path, line);
         }
         if (is_stopped) {
             stopped_tell("stopped early, after %" PRIu64 " runs", result->runs);
@@ -140,15 +118,14 @@ static enum exit_status write_and_tell(const struct scenario *scenario, const st
         }
     }
     text_free(&path);
-    text_free(&error);
     text_free(&usual);
     return status;
 }
 
-static bool can_write(const struct scenario *scenario, const struct arguments *arguments) {
+static bool can_write(const struct scenario *scenario, const struct invocation *line) {
     struct text path = {0}, error = {0};
-    default_path(scenario->path, &path);
-    bool is_good = arguments->out != NULL || output_check_file(path.bytes, &error);
+    outputs_name_after(scenario->path, "small", &path);
+    bool is_good = option_given(line, "--out") || output_check_file(path.bytes, &error);
     if (!is_good) {
         fprintf(stderr, "spacelike shrink: %s", error.bytes);
     }
@@ -157,13 +134,15 @@ static bool can_write(const struct scenario *scenario, const struct arguments *a
     return is_good;
 }
 
-static enum exit_status shrink(const struct scenario *scenario, const struct arguments *arguments, uint64_t most_runs,
-                               double seconds) {
+static enum exit_status shrink(const struct scenario *scenario, const struct invocation *line) {
+    double seconds = (double)option_duration(line, "--for") / 1e9;
     seconds = seconds == 0 && scenario_has_programs(scenario) ? PROGRAMS_LIMIT_S : seconds;
     struct watch watch = {.ends_at = seconds > 0 ? wall_seconds() + seconds : 0};
     struct shrink_result result;
-    struct shrink_options options = {
-        .models = built_in_models(), .most_runs = most_runs, .progress = show_progress, .progress_context = &watch};
+    struct shrink_options options = {.models = built_in_models(),
+                                     .most_runs = option_number(line, "--runs"),
+                                     .progress = show_progress,
+                                     .progress_context = &watch};
     stop_watch();
     shrink_scenario(scenario, &options, &result);
     int stopped = stop_end();
@@ -172,7 +151,7 @@ static enum exit_status shrink(const struct scenario *scenario, const struct arg
     }
     enum exit_status status = EXIT_HELD;
     if (result.fingerprint.text[0] != '\0') {
-        status = write_and_tell(scenario, arguments, &result, stopped != 0, watch.is_late);
+        status = write_and_tell(scenario, line, &result, stopped != 0, watch.is_late);
     } else if (stopped != 0) {
         stopped_tell("stopped before the first run ended");
         stopped_begin_again(NULL, "%s", "");
@@ -184,73 +163,47 @@ static enum exit_status shrink(const struct scenario *scenario, const struct arg
     return status;
 }
 
-static bool read_limit(const char *command, const char *text, double *seconds) {
-    char error[200] = "expected more than 0";
-    int64_t duration = 0;
-    if (text != NULL && (!units_read_duration(text, &duration, error, sizeof error) || duration <= 0)) {
-        usage_error(command, "--for %s: %s", text, error);
-        return false;
-    }
-    *seconds = (double)duration / 1e9;
-    return true;
-}
-
-static enum exit_status run_shrink(int argc, char **argv) {
-    struct arguments arguments = {0};
-    uint64_t most_runs = 0;
-    double seconds = 0;
-    arguments.failing.sets = calloc((size_t)argc + 1, sizeof *arguments.failing.sets);
-    const struct option_spec specs[] = {
-        {.name = "--seed", .takes_value = true, .value = &arguments.failing.seed},
-        {.name = "--set",
-         .takes_value = true,
-         .values = arguments.failing.sets,
-         .value_count = &arguments.failing.set_count},
-        {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.out},
-        {.name = "--runs", .takes_value = true, .value = &arguments.runs},
-        {.name = "--for", .takes_value = true, .value = &arguments.duration},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    if ((arguments.runs == NULL || options_read_u64(argv[0], "--runs", arguments.runs, &most_runs)) &&
-        read_limit(argv[0], arguments.duration, &seconds)) {
-        struct scenario *scenario = failing_read(operands, argv, &arguments.failing, true);
-        status = scenario != NULL && can_write(scenario, &arguments) ? shrink(scenario, &arguments, most_runs, seconds)
-                                                                     : status;
-        scenario_free(scenario);
-    }
-    free(arguments.failing.sets);
+static enum exit_status run_shrink(const struct invocation *line) {
+    struct scenario *scenario = failing_read(line);
+    enum exit_status status = scenario != NULL && can_write(scenario, line) ? shrink(scenario, line) : EXIT_INPUT;
+    scenario_free(scenario);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_SEED},
+    {ROW_SET},
+    {ROW_OUT_FILE(PATH_SCENARIO),
+     .otherwise = "NAME.small.json next to the scenario, or in the current folder if the scenario came with Spacelike; "
+                  "NAME.small-2.json if that name is taken",
+     .help = "output file"},
+    {ROW_REPLACE},
+    {.name = "--runs", .type = OPTION_NUMBER, .value = "N", .usual = "10000", .help = "maximum number of runs"},
+    {ROW_FOR, .least = 1, .otherwise = "none; with --program, 4min", .help = "time limit"},
+    {0},
+};
+
 const struct command command_shrink = {
     .name = "shrink",
+    .group = COMMANDS_BUGS,
     .arguments = "SCENARIO [options]",
     .summary = "reduce a failing scenario to a small one that fails the same way",
-    .help = "Takes a scenario that fails, and replaces its random faults by the single faults\n"
-            "that happened, at fixed times on named nodes. Then it removes everything that\n"
-            "the failure does not need: faults, operations, clients, nodes and parameters. It\n"
-            "also makes distributions constant and rounds times. The failure stays the same:\n"
-            "the same violated check, or the same expectation. If few faults remain, every\n"
-            "smaller set of them is tried too, and the output says so. If the scenario\n"
-            "expects a violation, that violation counts as the failure. The result is written\n"
-            "to a file, and its story is printed.\n"
-            "\n"
-            "  --seed N         use this seed instead of the scenario's\n"
-            "  --set PATH=V     change a value of the scenario; may be given again\n"
-            "  --out FILE       output file (default: NAME.small.json next to the scenario,\n"
-            "                   or in the current folder if the scenario came with Spacelike;\n"
-            "                   NAME.small-2.json if that name is taken)\n"
-            "  --runs N         maximum number of runs (default 10000)\n"
-            "  --for TIME       time limit (default: none; with --program, 4min)\n"
-            "\n"
-            "Exit status: 1 if the scenario fails, and so does the result; 0 if it does not\n"
-            "fail.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike shrink scenarios/raft/vote-not-durable.json --out small.json\n"
-            "  spacelike hunt raft --set bug=R02 --out found && spacelike shrink found/*.json\n",
+    .about = "Takes a scenario that fails, and replaces its random faults by the single faults\n"
+             "that happened, at fixed times on named nodes. Then it removes everything that\n"
+             "the failure does not need: faults, operations, clients, nodes and parameters. It\n"
+             "also makes distributions constant and rounds times. The failure stays the same:\n"
+             "the same violated check, or the same expectation. If few faults remain, every\n"
+             "smaller set of them is tried too, and the output says so. If the scenario\n"
+             "expects a violation, that violation counts as the failure. The result is written\n"
+             "to a file, and its story is printed.\n",
+    .notes = "Exit status: 1 if the scenario fails, and so does the result; 0 if it does not\n"
+             "fail.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike shrink scenarios/raft/vote-not-durable.json --out small.json\n"
+             "  spacelike hunt raft --set bug=R02 --out found && spacelike shrink found/*.json\n",
+    .operands = {ONE_SCENARIO},
+    .options = rows,
     .run = run_shrink,
     .takes_plugins = true,
 };

@@ -16,9 +16,9 @@
 #include <string.h>
 
 struct arguments {
-    struct failing_order failing;
-    const char *futures, *jobs, *png, *svg;
-    bool json, settings;
+    const struct invocation *line;
+    const char *png, *svg;
+    bool json;
 };
 
 /* ---- For people ---- */
@@ -239,90 +239,80 @@ static enum exit_status find(const struct scenario *scenario, const struct turni
     } else if (turning->count > 0 && !show_run(scenario, turning, arguments)) {
         status = EXIT_INPUT;
     } else if (turning->count > 0 && turning->trial.expectation >= 0 && !arguments->json) {
-        why_settings_suggest(scenario, scenario->path, &arguments->failing);
+        why_settings_suggest(scenario, scenario->path, arguments->line);
     }
     free(turning);
     stop_as(stopped);
     return status;
 }
 
-static enum exit_status run_why(int argc, char **argv) {
-    struct arguments arguments = {0};
-    uint64_t futures = 0, jobs = 0;
-    arguments.failing.sets = calloc((size_t)argc + 1, sizeof *arguments.failing.sets);
-    const struct option_spec specs[] = {
-        {.name = "--seed", .takes_value = true, .value = &arguments.failing.seed},
-        {.name = "--set",
-         .takes_value = true,
-         .values = arguments.failing.sets,
-         .value_count = &arguments.failing.set_count},
-        {.name = "--futures", .takes_value = true, .value = &arguments.futures},
-        {.name = "--jobs", .takes_value = true, .value = &arguments.jobs},
-        {.name = "--settings", .flag = &arguments.settings},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = "--png", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.png},
-        {.name = "--svg", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.svg},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    bool is_read = (arguments.futures == NULL || options_read_u64(argv[0], "--futures", arguments.futures, &futures)) &&
-                   (arguments.jobs == NULL || options_read_u64(argv[0], "--jobs", arguments.jobs, &jobs));
-    if (is_read && ((arguments.futures != NULL && (futures < 4 || futures > 10000)) || jobs > 256)) {
-        usage_error(argv[0], jobs > 256 ? "--jobs %s: expected at most 256" : "--futures %s: expected 4 to 10000",
-                    jobs > 256 ? arguments.jobs : arguments.futures);
-    } else if (arguments.settings && (arguments.futures != NULL || arguments.png != NULL || arguments.svg != NULL)) {
-        usage_error(argv[0], "--settings starts no branches and draws nothing; remove --futures, --png and --svg");
-    } else if (is_read) {
-        struct scenario *scenario = failing_read(operands, argv, &arguments.failing, !arguments.json);
-        struct turning_options options = {.futures = (uint32_t)futures,
-                                          .jobs = (uint32_t)jobs,
-                                          .progress = is_terminal(stderr) ? progress_show_futures : NULL};
-        if (scenario != NULL) {
-            status = arguments.settings ? why_settings(scenario, &arguments.failing, options.jobs, arguments.json)
-                                        : find(scenario, &options, &arguments);
-        }
-        scenario_free(scenario);
+static enum exit_status run_why(const struct invocation *line) {
+    const struct arguments arguments = {.line = line,
+                                        .png = option_text(line, "--png"),
+                                        .svg = option_text(line, "--svg"),
+                                        .json = option_given(line, "--json")};
+    const struct turning_options options = {.futures = (uint32_t)option_number(line, "--futures"),
+                                            .jobs = options_jobs(line),
+                                            .progress = is_terminal(stderr) ? progress_show_futures : NULL};
+    struct scenario *scenario = failing_read(line);
+    if (scenario == NULL) {
+        return EXIT_INPUT;
     }
-    free(arguments.failing.sets);
+    enum exit_status status = option_given(line, "--settings")
+                                  ? why_settings(scenario, line, options.jobs, arguments.json)
+                                  : find(scenario, &options, &arguments);
+    scenario_free(scenario);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {.name = "--settings",
+     .excludes = "--futures --png --svg",
+     .help = "find the timeout or retry setting that causes the failure"},
+    {ROW_SEED},
+    {ROW_SET},
+    {.name = "--futures",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .least = 4,
+     .most = 10000,
+     .usual = "24",
+     .help = "branches from each moment: more of them reveal smaller differences"},
+    {ROW_JOBS},
+    {ROW_JSON},
+    {ROW_FILE("--png", PATH_RESULT), .help = "also draw a picture"},
+    {ROW_FILE("--svg", PATH_RESULT), .help = "the same as SVG"},
+    {0},
+};
+
 const struct command command_why = {
     .name = "why",
+    .group = COMMANDS_BUGS,
     .arguments = "SCENARIO [options]",
     .summary = "find the moment or the setting that decided a failure",
-    .help = "Goes back to many moments of a failing run, and starts branches there: the same\n"
-            "state, but new randomness. Early branches fail in the same way as rarely as\n"
-            "fresh runs of the scenario do; late branches nearly all fail. The failure was\n"
-            "decided where the share of failing branches rises most. The search narrows this\n"
-            "down, if possible to a single event. If branches that do not fail contain the\n"
-            "same event, its random outcome decided the failure: for example, a message took\n"
-            "longer.\n"
-            "\n"
-            "Branches run past the failure by one second, or by a fifth of the time until the\n"
-            "failure if that is longer. Final checks run at the end of each branch. If the\n"
-            "scenario expects a violation, that violation counts as the failure. In the\n"
-            "window of spacelike view, press Y for the same search.\n"
-            "\n"
-            "With --settings, it looks for a setting instead: it repeats the run with one\n"
-            "timeout, number of attempts or probe changed at a time, and names the setting\n"
-            "whose change makes the run hold.\n"
-            "\n"
-            "  --settings       find the timeout or retry setting that causes the failure\n"
-            "  --seed N         use this seed instead of the scenario's\n"
-            "  --set PATH=V     change a value of the scenario; may be given again\n"
-            "  --futures N      branches from each moment (default 24): more of them reveal\n"
-            "                   smaller differences\n"
-            "  --jobs N         worker processes (default: one per core)\n"
-            "  --json           print JSON\n"
-            "  --png FILE, --svg FILE   also draw a picture\n"
-            "\n"
-            "Exit status: 1 if the scenario fails, 0 if it does not.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike why scenarios/raft/vote-not-durable.json\n"
-            "  spacelike hunt raft --set bug=R02 --out found && spacelike why found/*.json\n",
+    .about = "Goes back to many moments of a failing run, and starts branches there: the same\n"
+             "state, but new randomness. Early branches fail in the same way as rarely as\n"
+             "fresh runs of the scenario do; late branches nearly all fail. The failure was\n"
+             "decided where the share of failing branches rises most. The search narrows this\n"
+             "down, if possible to a single event. If branches that do not fail contain the\n"
+             "same event, its random outcome decided the failure: for example, a message took\n"
+             "longer.\n"
+             "\n"
+             "Branches run past the failure by one second, or by a fifth of the time until the\n"
+             "failure if that is longer. Final checks run at the end of each branch. If the\n"
+             "scenario expects a violation, that violation counts as the failure. In the\n"
+             "window of spacelike view, press Y for the same search.\n"
+             "\n"
+             "With --settings, it looks for a setting instead: it repeats the run with one\n"
+             "timeout, number of attempts or probe changed at a time, and names the setting\n"
+             "whose change makes the run hold.\n",
+    .notes = "Exit status: 1 if the scenario fails, 0 if it does not.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike why scenarios/raft/vote-not-durable.json\n"
+             "  spacelike hunt raft --set bug=R02 --out found && spacelike why found/*.json\n",
+    .operands = {ONE_SCENARIO},
+    .options = rows,
     .run = run_why,
     .takes_plugins = true,
 };

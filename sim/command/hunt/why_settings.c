@@ -12,54 +12,54 @@
 /* ---- Commands ---- */
 
 /* Writes a command such as "spacelike run shop.json", with the options that selected this run. */
-static void add_command(const char *command, const char *path, const struct failing_order *order, struct text *out) {
+static void add_command(const char *command, const char *path, const struct invocation *line, struct text *out) {
     text_add(out, "%sspacelike %s %s", program_folder(), command, path[0] == '-' ? "./" : "");
     shell_word(out, path);
-    if (order != NULL && order->seed != NULL) {
-        summary_add_option(out, "--seed", order->seed);
+    if (line != NULL && option_given(line, "--seed")) {
+        summary_add_option(out, "--seed", option_text(line, "--seed"));
     }
-    for (uint32_t i = 0; order != NULL && i < order->set_count; i++) {
-        summary_add_option(out, "--set", order->sets[i]);
+    for (uint32_t i = 0; line != NULL && i < option_list(line, "--set").count; i++) {
+        summary_add_option(out, "--set", option_list(line, "--set").items[i]);
     }
     text_add(out, "%s", summary_plugins());
 }
 
-void why_settings_suggest(const struct scenario *scenario, const char *path, const struct failing_order *order) {
+void why_settings_suggest(const struct scenario *scenario, const char *path, const struct invocation *line) {
     struct text command = {0};
     if (setting_search_applies(scenario)) {
-        add_command("why", path, order, &command);
+        add_command("why", path, line, &command);
         printf("To see whether a timeout or retries cause it: %s --settings\n", command.bytes);
     }
     text_free(&command);
 }
 
-static void print_commands(const struct scenario *scenario, const struct failing_order *order,
+static void print_commands(const struct scenario *scenario, const struct invocation *line,
                            const struct setting *cause) {
-    struct text line = {0}, file = {0};
+    struct text lines = {0}, file = {0};
     if (cause != NULL) {
-        text_add(&line, "To see the run hold: ");
-        add_command("run", scenario->path, order, &line);
+        text_add(&lines, "To see the run hold: ");
+        add_command("run", scenario->path, line, &lines);
         for (uint32_t i = 0; i < cause->path_count; i++) {
             struct text set = {0};
             text_add(&set, "%s=%s", cause->paths[i], cause->best.value);
-            summary_add_option(&line, "--set", set.bytes);
+            summary_add_option(&lines, "--set", set.bytes);
             text_free(&set);
         }
-        text_add(&line, "\n");
+        text_add(&lines, "\n");
     }
     if (scenario->fault_count > 0) {
         const char *slash = strrchr(scenario->path, '/'), *name = slash != NULL ? slash + 1 : scenario->path;
         size_t length = strlen(name);
         length -= length > 5 && strcmp(name + length - 5, ".json") == 0 ? 5 : 0;
         text_add(&file, "%.*s.chaos.yaml", (int)(length < 100 ? length : 100), name);
-        text_add(&line, "To repeat the faults in staging%s: ", cause != NULL ? ", before and after the change" : "");
-        add_command("run", scenario->path, order, &line);
-        text_add(&line, " --faults-as chaos-mesh > ");
-        shell_word(&line, file.bytes);
-        text_add(&line, "\n");
+        text_add(&lines, "To repeat the faults in staging%s: ", cause != NULL ? ", before and after the change" : "");
+        add_command("run", scenario->path, line, &lines);
+        text_add(&lines, " --faults-as chaos-mesh > ");
+        shell_word(&lines, file.bytes);
+        text_add(&lines, "\n");
     }
-    printf("%s%s", line.length > 0 ? "\n" : "", line.length > 0 ? line.bytes : "");
-    text_free(&line);
+    printf("%s%s", lines.length > 0 ? "\n" : "", lines.length > 0 ? lines.bytes : "");
+    text_free(&lines);
     text_free(&file);
 }
 
@@ -125,7 +125,7 @@ static void add_cause(const struct setting_search *search, const struct setting 
     }
 }
 
-static void print_search(const struct scenario *scenario, const struct failing_order *order,
+static void print_search(const struct scenario *scenario, const struct invocation *line,
                          const struct setting_search *search) {
     const struct setting *cause = setting_search_cause(search);
     struct text words = {0};
@@ -144,7 +144,7 @@ static void print_search(const struct scenario *scenario, const struct failing_o
     }
     printf("\n");
     report_wrapped(stdout, words.bytes, 0, 0);
-    print_commands(scenario, order, cause);
+    print_commands(scenario, line, cause);
     text_free(&words);
 }
 
@@ -193,7 +193,7 @@ static void print_json(const struct scenario *scenario, const struct setting_sea
     text_free(&out);
 }
 
-enum exit_status why_settings(const struct scenario *scenario, const struct failing_order *order, uint32_t jobs,
+enum exit_status why_settings(const struct scenario *scenario, const struct invocation *line, uint32_t jobs,
                               bool json) {
     stop_watch();
     struct setting_search search = setting_search_run(scenario, built_in_models(), jobs);
@@ -212,7 +212,7 @@ enum exit_status why_settings(const struct scenario *scenario, const struct fail
         printf("%s with seed %" PRIu64 " does not fail, so there is nothing to explain\n", scenario->path,
                scenario->seed);
     } else {
-        print_search(scenario, order, &search);
+        print_search(scenario, line, &search);
     }
     setting_search_free(&search);
     stop_as(stopped);

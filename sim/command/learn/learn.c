@@ -1,7 +1,6 @@
 /* spacelike learn: builds a scenario from the traces and manifests of a real system. */
 #include "sim/learn/traces/learn.h"
 #include "sim/base/memory.h"
-#include "sim/base/units.h"
 #include "sim/command/base/command.h"
 #include "sim/command/learn/learn_files.h"
 #include "sim/format/output.h"
@@ -9,23 +8,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-
-static bool read_share(const char *command, const char *text, double *share) {
-    char error[160] = "";
-    char *end;
-    double number = strtod(text, &end);
-    if (*end == '\0' && end != text) {
-        *share = number;
-    } else if (!units_read_share(text, share, error, sizeof error)) {
-        usage_error(command, "--share %s: %s", text, error);
-        return false;
-    }
-    if (*share > 0 && *share <= 1) {
-        return true;
-    }
-    usage_error(command, "--share %s: expected more than 0, and at most 1 or 100%%", text);
-    return false;
-}
 
 static enum exit_status write_scenario(const char *command, const struct text *scenario, const char *to) {
     struct text error = {0};
@@ -143,40 +125,24 @@ static void add_last_part(struct text *names, const char *path) {
     text_add(names, "%s%.*s", names->length > 0 ? ", " : "", (int)(end - begin), path + begin);
 }
 
-static enum exit_status run_learn(int argc, char **argv) {
-    const char *share_text = "1", *skip_text = "0s";
-    struct learn_order order = {.command = argv[0]};
-    struct learn_files files = {0};
-    char problem[160];
-    const struct option_spec specs[] = {
-        {.name = "--out", .takes_value = true, .value = &order.to, .output = OPTION_WRITES_FILE},
-        {.name = "--share", .takes_value = true, .value = &share_text},
-        {.name = "--skip", .takes_value = true, .value = &skip_text},
-        {.name = "--namespace", .takes_value = true, .value = &files.namespace},
-        {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands <= 0) {
-        return operands < 0 ? EXIT_INPUT
-                            : usage_error(argv[0], "expected at least one file or folder of traces or manifests");
-    }
-    if (!read_share(argv[0], share_text, &order.share)) {
-        return EXIT_INPUT;
-    }
-    if (!units_read_duration(skip_text, &order.skip, problem, sizeof problem)) {
-        return usage_error(argv[0], "--skip %s: %s", skip_text, problem);
-    }
+static enum exit_status run_learn(const struct invocation *line) {
+    struct learn_order order = {.command = line->command,
+                                .to = option_text(line, "--out"),
+                                .share = option_share(line, "--share"),
+                                .skip = option_duration(line, "--skip")};
+    struct learn_files files = {.namespace = option_text(line, "--namespace")};
     struct text error = {0}, names = {0};
     bool is_good = true;
-    for (int i = 1; i <= operands && is_good; i++) {
-        add_last_part(&names, argv[i]);
-        is_good = learn_files_read(&files, argv[i], &error);
+    for (int i = 0; i < line->operand_count && is_good; i++) {
+        add_last_part(&names, line->operands[i]);
+        is_good = learn_files_read(&files, line->operands[i], &error);
     }
     enum exit_status status = EXIT_INPUT;
     if (is_good && (files.manifests == NULL || manifests_finish(files.manifests, &error))) {
         order.names = names.bytes;
         status = learn(&order, &files);
     } else {
-        fprintf(stderr, "spacelike %s: %s", argv[0], error.bytes);
+        fprintf(stderr, "spacelike %s: %s", line->command, error.bytes);
     }
     learn_files_free(&files);
     text_free(&error);
@@ -184,33 +150,46 @@ static enum exit_status run_learn(int argc, char **argv) {
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_OUT_FILE(PATH_SCENARIO), .otherwise = "standard output", .help = "write the scenario there"},
+    {.name = "--share",
+     .type = OPTION_SHARE,
+     .value = "SHARE",
+     .most = 1,
+     .usual = "100%",
+     .help = "the traces cover this share of all requests, such as 10%"},
+    {.name = "--skip",
+     .type = OPTION_DURATION,
+     .value = "TIME",
+     .help = "skip the requests at the start, such as the 30s in which caches filled"},
+    {.name = "--namespace",
+     .type = OPTION_TEXT,
+     .value = "NAME",
+     .help = "read only this Kubernetes namespace; objects without a namespace count as part of it"},
+    {0},
+};
+
 const struct command command_learn = {
     .name = "learn",
+    .group = COMMANDS_START,
     .arguments = "FILES... [options]",
     .summary = "write a scenario of your system from its traces and manifests",
-    .help = "Reads OpenTelemetry traces (OTLP as JSON: one object, or one on each line) and\n"
-            "Jaeger traces (JSON), optionally gzipped. Writes a scenario with the\n"
-            "services, their calls (how often, and whether in parallel), service times,\n"
-            "errors and arrivals. Comments say how many spans each value comes from,\n"
-            "and what traces cannot tell.\n"
-            "\n"
-            "Docker Compose and Kubernetes files (YAML or JSON) add replicas, cores and\n"
-            "probes to the services with the same names. Without traces, they give a\n"
-            "scenario to start from, with assumed times and load. A folder stands for all\n"
-            "traces and manifests in it and below it.\n"
-            "\n"
-            "  --out FILE     write the scenario there; by default to standard output\n"
-            "  --share SHARE  the traces cover this share of all requests, such as 10%; by\n"
-            "                 default all\n"
-            "  --skip TIME    skip the requests at the start, such as the 30s in which\n"
-            "                 caches filled\n"
-            "  --namespace NAME   read only this Kubernetes namespace; objects without a\n"
-            "                 namespace count as part of it\n"
-            "\n"
-            "examples:\n"
-            "  spacelike learn traces.json --out shop.json\n"
-            "  spacelike learn traces/ deploy/ --namespace shop --out deployed.json\n"
-            "  spacelike learn docker-compose.yml --out composed.json\n"
-            "  spacelike learn monday.json.gz tuesday.json.gz --share 1% > week.json\n",
+    .about = "Reads OpenTelemetry traces (OTLP as JSON: one object, or one on each line) and\n"
+             "Jaeger traces (JSON), optionally gzipped. Writes a scenario with the\n"
+             "services, their calls (how often, and whether in parallel), service times,\n"
+             "errors and arrivals. Comments say how many spans each value comes from,\n"
+             "and what traces cannot tell.\n"
+             "\n"
+             "Docker Compose and Kubernetes files (YAML or JSON) add replicas, cores and\n"
+             "probes to the services with the same names. Without traces, they give a\n"
+             "scenario to start from, with assumed times and load. A folder stands for all\n"
+             "traces and manifests in it and below it.\n",
+    .notes = "examples:\n"
+             "  spacelike learn traces.json --out shop.json\n"
+             "  spacelike learn traces/ deploy/ --namespace shop --out deployed.json\n"
+             "  spacelike learn docker-compose.yml --out composed.json\n"
+             "  spacelike learn monday.json.gz tuesday.json.gz --share 1% > week.json\n",
+    .operands = {.least = 1, .most = INT_MAX, .missing = "at least one file or folder of traces or manifests"},
+    .options = rows,
     .run = run_learn,
 };

@@ -97,15 +97,11 @@ static void handle(const cJSON *message) {
     }
 }
 
-static enum exit_status run_mcp(int argc, char **argv) {
-    const struct option_spec specs[] = {{.name = NULL}};
+static enum exit_status run_mcp(const struct invocation *unused) {
+    (void)unused;
     char *line = NULL;
     size_t room = 0;
     ssize_t length;
-    int operands = options_parse(argc, argv, specs);
-    if (operands != 0) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "expected no arguments");
-    }
     while ((length = getline(&line, &room, stdin)) > 0) {
         if (strspn(line, " \t\r\n") == (size_t)length) {
             continue;
@@ -124,15 +120,16 @@ static enum exit_status run_mcp(int argc, char **argv) {
 
 const struct command command_mcp = {
     .name = "mcp",
+    .group = COMMANDS_OTHERS,
     .arguments = "",
     .summary = "let an assistant simulate designs (Model Context Protocol)",
-    .help = "A server for assistants that speak the Model Context Protocol over standard\n"
-            "input and output. It offers these tools: models, explain, example, validate,\n"
-            "run, compare, hunt, why and check_history. Each reply lists the values that were\n"
-            "assumed, and ends with the command that repeats the result. Scenarios that the\n"
-            "assistant writes go to the folder spacelike-scenarios.\n"
-            "\n"
-            "Most assistants are configured with a name and a command:\n"
-            "  {\"mcpServers\": {\"spacelike\": {\"command\": \"spacelike\", \"args\": [\"mcp\"]}}}\n",
+    .about = "A server for assistants that speak the Model Context Protocol over standard\n"
+             "input and output. It offers these tools: models, explain, example, validate,\n"
+             "run, compare, hunt, why and check_history. Each reply lists the values that were\n"
+             "assumed, and ends with the command that repeats the result. Scenarios that the\n"
+             "assistant writes go to the folder spacelike-scenarios.\n"
+             "\n"
+             "Most assistants are configured with a name and a command:\n"
+             "  {\"mcpServers\": {\"spacelike\": {\"command\": \"spacelike\", \"args\": [\"mcp\"]}}}\n",
     .run = run_mcp,
 };

@@ -43,29 +43,6 @@ static bool check_wishes(const struct traces_order *order) {
 }
 
 bool traces_check(const struct traces_order *order) {
-    if (order->path == NULL &&
-        (order->format != NULL || order->calls != NULL || order->clocks != NULL || order->wish_count > 0)) {
-        usage_error(order->command, "%s needs a file; expected --traces FILE too",
-                    order->format != NULL   ? "--trace-format"
-                    : order->calls != NULL  ? "--trace-calls"
-                    : order->clocks != NULL ? "--trace-clocks"
-                                            : "--trace");
-        return false;
-    }
-    if (order->format != NULL && strcmp(order->format, "otlp") != 0 && strcmp(order->format, "otlp-lines") != 0 &&
-        strcmp(order->format, "perfetto") != 0) {
-        usage_error(order->command, "--trace-format %s: expected otlp, otlp-lines or perfetto", order->format);
-        return false;
-    }
-    if (order->clocks != NULL && strcmp(order->clocks, "own") != 0 && strcmp(order->clocks, "true") != 0) {
-        usage_error(order->command, "--trace-clocks %s: expected true or own (true time, or each host's clock)",
-                    order->clocks);
-        return false;
-    }
-    if (order->calls != NULL && !traces_have_all_calls(order) && strcmp(order->calls, "critical") != 0) {
-        usage_error(order->command, "--trace-calls %s: expected critical or all", order->calls);
-        return false;
-    }
     if (wants_own_clocks(order) && is_perfetto(order)) {
         usage_error(
             order->command,

@@ -18,7 +18,8 @@ struct traces_order {
 };
 
 bool traces_have_all_calls(const struct traces_order *order);
-bool traces_check(const struct traces_order *order); /* on failure, prints a message and returns false */
+/* Checks what the rows of the options cannot. On failure, prints a message and returns false. */
+bool traces_check(const struct traces_order *order);
 enum exit_status traces_write(const struct run *run, const struct traces_order *order, FILE *say_to);
 
 #endif

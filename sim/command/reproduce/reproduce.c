@@ -344,66 +344,58 @@ static const char *own_results(const struct reproduce_arguments *arguments) {
     return copy;
 }
 
-static enum exit_status run_reproduce(int argc, char **argv) {
-    struct reproduce_arguments arguments = {.command = argv[0]};
-    uint64_t jobs = 0;
-    const struct option_spec specs[] = {
-        {.name = "--quick", .flag = &arguments.quick},
-        {.name = "--check", .flag = &arguments.check},
-        {.name = "--list", .flag = &arguments.list},
-        {.name = "--plots", .flag = &arguments.plots},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = "--results", .takes_value = true, .value = &arguments.folder},
-        {.name = "--jobs", .takes_value = true, .value = &arguments.jobs_text},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    if (operands < 0 ||
-        (arguments.jobs_text != NULL && !options_read_u64(argv[0], "--jobs", arguments.jobs_text, &jobs))) {
-        return EXIT_INPUT;
-    }
-    if (jobs > 256) {
-        return usage_error(argv[0], "--jobs %s: expected at most 256", arguments.jobs_text);
-    }
-    if (arguments.quick && arguments.check) {
-        return usage_error(argv[0], "expected either --quick or --check: --quick makes too few runs to compare files");
-    }
-    arguments.jobs = (uint32_t)jobs;
-    arguments.folder = arguments.folder != NULL ? arguments.folder : own_results(&arguments);
-    return arguments.folder == NULL ? EXIT_INPUT : reproduce_all(&arguments, argv + 1, operands);
+static enum exit_status run_reproduce(const struct invocation *line) {
+    struct reproduce_arguments arguments = {.command = line->command,
+                                            .quick = option_given(line, "--quick"),
+                                            .list = option_given(line, "--list"),
+                                            .check = option_given(line, "--check"),
+                                            .json = option_given(line, "--json"),
+                                            .plots = option_given(line, "--plots"),
+                                            .jobs = options_jobs(line)};
+    arguments.folder = option_given(line, "--results") ? option_text(line, "--results") : own_results(&arguments);
+    return arguments.folder == NULL ? EXIT_INPUT : reproduce_all(&arguments, line->operands, line->operand_count);
 }
+
+static const struct option_row rows[] = {
+    {.name = "--list", .allows = "--results --jobs", .help = "list the reproductions"},
+    {.name = "--quick",
+     .excludes = "--check",
+     .help = "check with a few seeds each whether figures still agree; writes nothing"},
+    {.name = "--check", .help = "compare with the existing files instead of writing them"},
+    {.name = "--plots", .allows = "--results --jobs", .help = "run nothing, and redraw figures.svg from figures.csv"},
+    {ROW_JSON_FOR("print the figures as JSON")},
+    {.name = "--results",
+     .type = OPTION_TEXT,
+     .value = "DIR",
+     .path = PATH_DATABASE,
+     .otherwise = "results/ of the source tree, or a copy of the installed ones in the current folder",
+     .help = "use another folder of reproductions"},
+    {ROW_JOBS},
+    {0},
+};
 
 const struct command command_reproduce = {
     .name = "reproduce",
+    .group = COMMANDS_OTHERS,
     .arguments = "[NAME]... [options]",
     .summary = "compare simulated results with published figures and theory",
-    .help = "Runs all reproductions in results/, or the named ones, and writes their tables.\n"
-            "Each row has the figure from a paper or from theory, what Spacelike measures\n"
-            "with a 99.9% interval, and whether the two agree. The same version always writes\n"
-            "the same bytes, except in host-times.tsv, which says how long the runs took.\n"
-            "Finished runs are kept in NAME/runs/, so the same command continues after an\n"
-            "interruption.\n"
-            "\n"
-            "  --list           list the reproductions\n"
-            "  --quick          check with a few seeds each whether figures still agree;\n"
-            "                   writes nothing\n"
-            "  --check          compare with the existing files instead of writing them\n"
-            "  --plots          run nothing, and redraw figures.svg from figures.csv\n"
-            "  --json           print the figures as JSON\n"
-            "  --results DIR    use another folder of reproductions (default: results/ of the\n"
-            "                   source tree, or a copy of the installed ones in the current\n"
-            "                   folder)\n"
-            "  --jobs N         worker processes (default: one per core)\n"
-            "\n"
-            "To add a reproduction, see results/README.md.\n"
-            "\n"
-            "Exit status: 1 if a figure disagrees or if --check finds a changed file; 3 if\n"
-            "there were too few runs to decide.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike reproduce --list\n"
-            "  spacelike reproduce mm1 --quick\n"
-            "  spacelike reproduce\n",
+    .about = "Runs all reproductions in results/, or the named ones, and writes their tables.\n"
+             "Each row has the figure from a paper or from theory, what Spacelike measures\n"
+             "with a 99.9% interval, and whether the two agree. The same version always writes\n"
+             "the same bytes, except in host-times.tsv, which says how long the runs took.\n"
+             "Finished runs are kept in NAME/runs/, so the same command continues after an\n"
+             "interruption.\n",
+    .notes = "To add a reproduction, see results/README.md.\n"
+             "\n"
+             "Exit status: 1 if a figure disagrees or if --check finds a changed file; 3 if\n"
+             "there were too few runs to decide.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike reproduce --list\n"
+             "  spacelike reproduce mm1 --quick\n"
+             "  spacelike reproduce\n",
+    .operands = {.most = INT_MAX},
+    .options = rows,
     .run = run_reproduce,
     .takes_plugins = true,
 };

@@ -6,7 +6,7 @@
 #include "sim/study/reproduction/reproduction.h"
 
 struct reproduce_arguments {
-    const char *command, *folder, *jobs_text;
+    const char *command, *folder;
     bool quick, list, check, json, plots;
     uint32_t jobs;
 };

@@ -69,20 +69,13 @@ static struct scenario *read_branch(const struct branching *branching, const cha
     return scenario;
 }
 
-static bool read_moment(const struct branching *branching, const struct scenario *scenario, sim_time *at) {
-    char error[160], duration[32];
-    int64_t ns;
-    if (!units_read_duration(branching->at, &ns, error, sizeof error)) {
-        usage_error(branching->command, "--at %s: %s", branching->at, error);
-        return false;
-    }
-    if (ns < 0 || ns >= scenario->duration) {
-        usage_error(branching->command, "--at %s: expected a time from 0s to less than %s", branching->at,
+static bool is_in_run(const struct branching *branching, const struct scenario *scenario) {
+    char duration[32];
+    if (branching->at >= scenario->duration) {
+        usage_error(branching->command, "--at %s: expected a time from 0s to less than %s", branching->at_text,
                     units_write_duration(duration, sizeof duration, scenario->duration));
-        return false;
     }
-    *at = ns;
-    return true;
+    return branching->at < scenario->duration;
 }
 
 /* ---- Running ---- */
@@ -95,7 +88,7 @@ struct telling {
 static void replay_of(const struct branching *branching, const struct scenario *scenario, uint32_t branch,
                       struct text *out) {
     summary_replay(scenario, branching->reading.sets, branching->reading.set_count, &branching->options, out);
-    summary_add_option(out, "--at", branching->at);
+    summary_add_option(out, "--at", branching->at_text);
     if (branch > 0) {
         summary_add_option(out, "--branch", branching->branches[branch - 1]);
     }
@@ -185,13 +178,13 @@ static enum exit_status run_at(const struct branching *branching, const struct s
 enum exit_status branch_run(const struct branching *branching) {
     struct scenario *scenarios[MOST_BRANCHES + 1] = {NULL}; /* the first stays NULL: it is the branch without changes */
     enum exit_status status = EXIT_INPUT;
-    sim_time at = 0;
+    sim_time at = branching->at;
     if (branching->branch_count > MOST_BRANCHES) {
         return usage_error(branching->command, "found %u branches; expected at most %d", branching->branch_count,
                            MOST_BRANCHES);
     }
     struct scenario *base = single_read(branching->path, &branching->reading);
-    bool is_good = base != NULL && read_moment(branching, base, &at);
+    bool is_good = base != NULL && is_in_run(branching, base);
     for (uint32_t i = 0; i < branching->branch_count && is_good; i++) {
         scenarios[i + 1] = read_branch(branching, branching->branches[i], at);
         is_good = scenarios[i + 1] != NULL;

@@ -9,7 +9,8 @@ struct branching {
     const char *command, *path;
     struct scenario_options reading;
     struct run_options options;
-    const char *at;
+    sim_time at;
+    const char *at_text;         /* as it was typed */
     const char *const *branches; /* changes of each branch: "network.loss=0.1; faults=[...]" */
     uint32_t branch_count;
     bool json;

@@ -10,24 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct arguments {
-    const char *seeds[2];
-    const char **sets[2];
-    uint32_t set_counts[2];
-};
-
-static struct scenario *read_side(const char *command, const char *path, const struct arguments *arguments, int side) {
-    struct scenario_options options = {.models = built_in_models(),
-                                       .sets = arguments->sets[side],
-                                       .set_count = arguments->set_counts[side],
-                                       .has_seed = arguments->seeds[side] != NULL};
-    if (options.has_seed &&
-        !options_read_u64(command, side == 0 ? "--seed" : "--seed-b", arguments->seeds[side], &options.seed)) {
-        return NULL;
-    }
-    return single_read(path, &options);
-}
-
 /* ---- Two runs ---- */
 
 static const char *or_end(const char *line) {
@@ -94,65 +76,66 @@ static enum exit_status compare_with_kept(const char *command, const struct scen
     return status;
 }
 
-static enum exit_status run_diff(int argc, char **argv) {
-    struct arguments arguments = {0};
-    for (int i = 0; i < 2; i++) {
-        arguments.sets[i] = calloc((size_t)argc, sizeof *arguments.sets[i]);
-    }
-    const struct option_spec specs[] = {
-        {.name = "--seed", .takes_value = true, .value = &arguments.seeds[0]},
-        {.name = "--seed-b", .takes_value = true, .value = &arguments.seeds[1]},
-        {.name = "--set", .takes_value = true, .values = arguments.sets[0], .value_count = &arguments.set_counts[0]},
-        {.name = "--set-b", .takes_value = true, .values = arguments.sets[1], .value_count = &arguments.set_counts[1]},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
+static struct scenario *read_second(const struct invocation *line) {
+    const struct scenario_options reading = {.models = built_in_models(),
+                                             .sets = option_list(line, "--set-b").items,
+                                             .set_count = option_list(line, "--set-b").count,
+                                             .has_seed = option_given(line, "--seed-b"),
+                                             .seed = option_number(line, "--seed-b")};
+    return single_read(line->operands[line->operand_count - 1], &reading);
+}
+
+static enum exit_status run_diff(const struct invocation *line) {
+    const struct scenario_options reading = options_reading(line);
+    struct scenario *first = single_read(line->operands[0], &reading), *second = NULL;
     enum exit_status status = EXIT_INPUT;
-    struct scenario *sides[2] = {NULL, NULL};
-    bool has_b = arguments.seeds[1] != NULL || arguments.set_counts[1] > 0;
-    if (operands == 0 || operands > 2) {
-        usage_error(argv[0],
-                    operands == 0 ? "expected the paths of one or two scenarios"
-                                  : "expected one or two scenarios, not %d",
-                    operands);
-    } else if (operands > 0) {
-        sides[0] = read_side(argv[0], argv[1], &arguments, 0);
-        if (sides[0] != NULL && operands == 1 && !has_b) {
-            status = compare_with_kept(argv[0], sides[0]);
-        } else if (sides[0] != NULL) {
-            sides[1] = read_side(argv[0], argv[operands], &arguments, 1);
-            status = sides[1] != NULL ? compare(sides[0], sides[1]) : EXIT_INPUT;
-        }
+    bool has_second = line->operand_count == 2 || option_given(line, "--seed-b") || option_given(line, "--set-b");
+    if (first != NULL && !has_second) {
+        status = compare_with_kept(line->command, first);
+    } else if (first != NULL) {
+        second = read_second(line);
+        status = second != NULL ? compare(first, second) : EXIT_INPUT;
     }
-    for (int i = 0; i < 2; i++) {
-        scenario_free(sides[i]);
-        free(arguments.sets[i]);
-    }
+    scenario_free(first);
+    scenario_free(second);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_SEED},
+    {ROW_SET},
+    {.name = "--seed-b", .type = OPTION_NUMBER, .value = "N", .help = "the seed of the second run"},
+    {.name = "--set-b",
+     .type = OPTION_TEXT,
+     .value = "PATH=VALUE",
+     .repeats = true,
+     .help = "change a value for the second run"},
+    {0},
+};
+
 const struct command command_diff = {
     .name = "diff",
+    .group = COMMANDS_OTHERS,
     .arguments = "SCENARIO [SCENARIO] [options]",
     .summary = "find where two runs first differ, and which metrics changed",
-    .help = "Runs two scenarios side by side, event by event, until they differ. Options that\n"
-            "end in -b belong to the second run, the others to the first. With one scenario,\n"
-            "both runs use that scenario. With one scenario and no -b option, the run is\n"
-            "compared with the decisions that spacelike hunt saved next to the file. The\n"
-            "first difference then shows why a saved failure no longer happens.\n"
-            "\n"
-            "  --seed N, --seed-b N             the seed\n"
-            "  --set PATH=V, --set-b PATH=V     change a value of the scenario; may be given\n"
-            "                                   again\n"
-            "\n"
-            "Exit status: 0 if nothing differs, 1 if something does.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike diff scenarios/raft/healthy.json --seed-b 2\n"
-            "  spacelike diff scenarios/raft/leader-crash.json \\\n"
-            "      --set-b systems.store.params.pre_vote=false\n"
-            "  spacelike diff scenarios/raft/one-way-pre-vote.json \\\n"
-            "      scenarios/raft/one-way-no-pre-vote.json\n",
+    .about = "Runs two scenarios side by side, event by event, until they differ. Options that\n"
+             "end in -b belong to the second run, the others to the first. With one scenario,\n"
+             "both runs use that scenario. With one scenario and no -b option, the run is\n"
+             "compared with the decisions that spacelike hunt saved next to the file. The\n"
+             "first difference then shows why a saved failure no longer happens.\n",
+    .notes = "Exit status: 0 if nothing differs, 1 if something does.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike diff scenarios/raft/healthy.json --seed-b 2\n"
+             "  spacelike diff scenarios/raft/leader-crash.json \\\n"
+             "      --set-b systems.store.params.pre_vote=false\n"
+             "  spacelike diff scenarios/raft/one-way-pre-vote.json \\\n"
+             "      scenarios/raft/one-way-no-pre-vote.json\n",
+    .operands = {.least = 1,
+                 .most = 2,
+                 .missing = "the paths of one or two scenarios",
+                 .too_many = "one or two scenarios"},
+    .options = rows,
     .run = run_diff,
     .takes_plugins = true,
 };

@@ -1,44 +1,14 @@
 #include "sim/command/run/operators.h"
 
-#include "sim/base/units.h"
 #include "sim/export/monitoring/metrics.h"
 #include "sim/format/output.h"
 
-#define USUAL_DISTANCE (15 * SIM_SECOND)
-
-/* Reads an option such as "--every 15s". `least` is the minimum, and `words` describes it in error messages. */
-static bool read_duration(const char *command, const char *option, const char *value, sim_time least, const char *words,
-                          sim_time *duration) {
-    char error[200];
-    if (!units_read_duration(value, duration, error, sizeof error)) {
-        usage_error(command, "%s %s: %s", option, value, error);
-        return false;
-    }
-    if (*duration < least) {
-        usage_error(command, "%s %s: expected at least %s", option, value, words);
-        return false;
-    }
-    return true;
-}
-
-bool operators_check(struct operators *operators) {
-    operators->distance = USUAL_DISTANCE;
-    if (operators->every != NULL && operators->metrics == NULL && operators->seen == NULL) {
-        usage_error(operators->command, "--every needs a file; expected --metrics FILE too");
-        return false;
-    }
-    return (operators->every == NULL || read_duration(operators->command, "--every", operators->every, SCRAPE_LEAST,
-                                                      "10ms", &operators->distance)) &&
-           (operators->seen == NULL ||
-            read_duration(operators->command, "--time-to-detect", operators->seen, 1, "1ns", &operators->slow));
-}
-
 void operators_watch(struct operators *operators, struct run *run) {
-    if (operators->log != NULL || operators->seen != NULL) {
+    if (operators->log != NULL || operators->slow > 0) {
         log_begin(&operators->lines, run);
     }
-    if (operators->metrics != NULL || operators->seen != NULL) {
-        operators->scrapes = scrapes_run(run, operators->distance);
+    if (operators->metrics != NULL || operators->slow > 0) {
+        operators->scrapes = scrapes_run(run, operators->distance > 0 ? operators->distance : 15 * SIM_SECOND);
     } else {
         run_until(run, run->scenario->duration);
     }

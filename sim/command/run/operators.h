@@ -11,14 +11,12 @@
 struct operators {
     const char *command;
     const char *metrics, *log; /* paths; NULL: not requested */
-    const char *every;         /* a duration; NULL: the default */
-    const char *seen; /* requests slower than this count as slow; NULL: do not report what operators would have seen */
-    sim_time distance, slow;
+    sim_time distance;         /* between two scrapes; 0: 15 s */
+    sim_time slow; /* requests slower than this count as slow; 0: do not report what operators would have seen */
     struct scrapes scrapes;
     struct run_log lines;
 };
 
-bool operators_check(struct operators *operators); /* on failure, prints a message and returns false */
 /* Runs a prepared run to completion, and records the requested data. */
 void operators_watch(struct operators *operators, struct run *run);
 /* Call these two after run_conclude. */

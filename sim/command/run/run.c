@@ -31,10 +31,9 @@
 enum { LONGEST_COMPARISON_S = 10 };
 
 struct arguments {
-    const char *faults_as;
-    const char *seed, *out, *salt, *steps, *report, *at;
-    const char **sets, **branches, **metrics;
-    uint32_t set_count, branch_count, metric_count;
+    const char *faults_as, *out, *report;
+    const char *const *sets;
+    uint32_t set_count;
     bool json, check_determinism, where, verbose, player;
     struct traces_order traces;
     struct operators operators;
@@ -128,6 +127,11 @@ static enum exit_status write_page(struct run *run, const struct arguments *argu
     return status;
 }
 
+/* Where to say which files were written: stdout, unless it is meant for a program. */
+static FILE *notes_stream(const struct arguments *arguments) {
+    return arguments->json || arguments->faults_as != NULL ? stderr : stdout;
+}
+
 /* Parts of the report that are only printed on request. */
 struct answers {
     struct where where;
@@ -143,7 +147,7 @@ static void find_answers(const struct run *run, const struct arguments *argument
         answers->where = where_of(run);
         where_json(&answers->where, &json);
     }
-    if (arguments->operators.seen != NULL) {
+    if (arguments->operators.slow > 0) {
         answers->seen = operators_telemetry(&arguments->operators, run);
         telemetry_json(&answers->seen, &json);
     }
@@ -164,14 +168,15 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
                                 .is_deterministic = deterministic,
                                 .more = answers.json.bytes};
     summary_json(run, replay.bytes, &host, &summary);
-    enum exit_status status = exit_of_verdict(run->verdict);
+    /* Faults are exported from runs that fail, too; a script that saves them should go on. */
+    enum exit_status status = arguments->faults_as == NULL ? exit_of_verdict(run->verdict) : EXIT_HELD;
     if (arguments->out != NULL) {
         status = exit_worse(status, write_results(run, arguments->out, &summary));
     }
     if (arguments->json) {
         fwrite(summary.bytes, 1, summary.length, stdout);
         report_unused(run, stderr);
-    } else {
+    } else if (arguments->faults_as == NULL) {
         struct report_style style = {.colour = wants_colour(stdout),
                                      .wall_s = wall_s,
                                      .replay = replay.bytes,
@@ -179,7 +184,7 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
                                      .unchanged = unchanged,
                                      .metrics = run->options.metrics,
                                      .where = arguments->where ? &answers.where : NULL,
-                                     .seen = arguments->operators.seen != NULL ? &answers.seen : NULL};
+                                     .seen = arguments->operators.slow > 0 ? &answers.seen : NULL};
         report_run(run, &style, stdout);
         if (deterministic == 1) {
             printf("deterministic: a second run executed the same events\n");
@@ -188,11 +193,11 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
             printf("results: %s/summary.json, ops.csv, series.csv\n", arguments->out);
         }
     }
-    FILE *say_to = arguments->json ? stderr : stdout;
+    FILE *say_to = notes_stream(arguments);
     if (arguments->traces.path != NULL) {
         status = exit_worse(status, traces_write(run, &arguments->traces, say_to));
         if (!arguments->json) {
-            report_sampling(&answers.sampled, stdout);
+            report_sampling(&answers.sampled, say_to);
         }
     }
     if (arguments->report != NULL) {
@@ -212,7 +217,7 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
  */
 static struct run *run_unchanged(const struct scenario *scenario, const struct arguments *arguments,
                                  const struct run_options *options, double wall_s, struct scenario **without) {
-    if (arguments->set_count == 0 || arguments->json || wall_s > LONGEST_COMPARISON_S) {
+    if (arguments->set_count == 0 || notes_stream(arguments) != stdout || wall_s > LONGEST_COMPARISON_S) {
         return NULL;
     }
     struct text errors = {0};
@@ -243,17 +248,6 @@ static void write_faults(const struct staging *staging, const char *format) {
     text_free(&schedule);
 }
 
-static bool check_faults_as(const char *command, const char *format) {
-    size_t count = 0;
-    while (staging_formats[count] != NULL && format != NULL && strcmp(staging_formats[count], format) != 0) {
-        count++;
-    }
-    if (format != NULL && staging_formats[count] == NULL) {
-        usage_error(command, "--faults-as: found \"%s\"; expected chaos-mesh, toxiproxy or jepsen", format);
-    }
-    return format == NULL || staging_formats[count] != NULL;
-}
-
 static enum exit_status run_scenario(const struct scenario *scenario, struct arguments *arguments,
                                      const struct run_options *options) {
     int deterministic = -1;
@@ -281,15 +275,14 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     double wall_s = wall_seconds() - start;
     struct scenario *without = NULL;
     struct run *unchanged = stopped == 0 ? run_unchanged(scenario, arguments, options, wall_s, &without) : NULL;
-    if (staging == NULL) {
-        status = exit_worse(status, show(run, unchanged, arguments, wall_s, deterministic));
-    } else {
+    status = exit_worse(status, show(run, unchanged, arguments, wall_s, deterministic));
+    if (staging != NULL) {
         write_faults(staging, arguments->faults_as);
         staging_free(staging);
     }
     run_free(unchanged);
     scenario_free(without);
-    status = exit_worse(status, operators_write(&arguments->operators, run, arguments->json ? stderr : stdout));
+    status = exit_worse(status, operators_write(&arguments->operators, run, notes_stream(arguments)));
     if (run->was_stopped) {
         tell_stop(run);
     }
@@ -298,200 +291,189 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     return status;
 }
 
-static bool check_moment(const char *command, const struct arguments *arguments) {
-    if (arguments->branch_count > 0 && arguments->at == NULL) {
-        usage_error(command, "--branch needs a moment; expected --at TIME too, such as --at 12.5s");
-        return false;
-    }
-    if (arguments->at != NULL &&
-        (arguments->out != NULL || arguments->report != NULL || arguments->check_determinism || arguments->where ||
-         arguments->traces.path != NULL || arguments->operators.metrics != NULL || arguments->operators.log != NULL ||
-         arguments->operators.seen != NULL)) {
-        usage_error(command,
-                    "--at can only be combined with --seed, --set, --branch, --tie-salt, --checker-steps and --json");
-        return false;
-    }
-    return true;
+static struct arguments arguments_of(const struct invocation *line) {
+    const struct option_list sets = option_list(line, "--set"), wishes = option_list(line, "--trace");
+    return (struct arguments){.faults_as = option_text(line, "--faults-as"),
+                              .out = option_text(line, "--out"),
+                              .report = option_text(line, "--report"),
+                              .sets = sets.items,
+                              .set_count = sets.count,
+                              .json = option_given(line, "--json"),
+                              .check_determinism = option_given(line, "--check-determinism"),
+                              .where = option_given(line, "--critical-path"),
+                              .verbose = option_given(line, "--verbose"),
+                              .player = option_given(line, "--player"),
+                              .traces = {.command = line->command,
+                                         .path = option_text(line, "--traces"),
+                                         .format = option_text(line, "--trace-format"),
+                                         .calls = option_text(line, "--trace-calls"),
+                                         .clocks = option_text(line, "--trace-clocks"),
+                                         .wishes = wishes.items,
+                                         .wish_count = wishes.count},
+                              .operators = {.command = line->command,
+                                            .metrics = option_text(line, "--metrics"),
+                                            .log = option_text(line, "--log"),
+                                            .distance = option_duration(line, "--every"),
+                                            .slow = option_duration(line, "--time-to-detect")}};
 }
 
-static enum exit_status run_run(int argc, char **argv) {
-    struct arguments arguments = {0};
-    arguments.sets = calloc((size_t)argc, sizeof *arguments.sets);
-    arguments.branches = calloc((size_t)argc, sizeof *arguments.branches);
-    arguments.metrics = calloc((size_t)argc, sizeof *arguments.metrics);
-    arguments.traces.wishes = calloc((size_t)argc, sizeof *arguments.traces.wishes);
-    arguments.traces.command = arguments.operators.command = argv[0];
-    const struct option_spec specs[] = {
-        {.name = "--seed", .takes_value = true, .value = &arguments.seed},
-        {.name = "--set", .takes_value = true, .values = arguments.sets, .value_count = &arguments.set_count},
-        {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FOLDER, .value = &arguments.out},
-        {.name = "--report", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.report},
-        {.name = "--player", .flag = &arguments.player},
-        {.name = "--tie-salt", .takes_value = true, .value = &arguments.salt},
-        {.name = "--checker-steps", .takes_value = true, .value = &arguments.steps},
-        {.name = "--at", .takes_value = true, .value = &arguments.at},
-        {.name = "--branch", .takes_value = true, .values = arguments.branches, .value_count = &arguments.branch_count},
-        {.name = "--metric",
-         .takes_value = true,
-         .values = arguments.metrics,
-         .value_count = &arguments.metric_count,
-         .is_metric = true},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = "--verbose", .flag = &arguments.verbose},
-        {.name = "--check-determinism", .flag = &arguments.check_determinism},
-        {.name = "--where", .alias = "--critical-path", .flag = &arguments.where},
-        {.name = "--traces", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.traces.path},
-        {.name = "--trace",
-         .takes_value = true,
-         .values = arguments.traces.wishes,
-         .value_count = &arguments.traces.wish_count},
-        {.name = "--trace-format", .takes_value = true, .value = &arguments.traces.format},
-        {.name = "--trace-calls", .takes_value = true, .value = &arguments.traces.calls},
-        {.name = "--trace-clocks", .takes_value = true, .value = &arguments.traces.clocks},
-        {.name = "--metrics", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.operators.metrics},
-        {.name = "--every", .takes_value = true, .value = &arguments.operators.every},
-        {.name = "--log", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.operators.log},
-        {.name = "--faults-as", .takes_value = true, .value = &arguments.faults_as},
-        {.name = "--seen", .alias = "--time-to-detect", .takes_value = true, .value = &arguments.operators.seen},
-        {.name = NULL},
-    };
-    enum exit_status status = EXIT_INPUT;
-    int operands = options_parse(argc, argv, specs);
-    struct scenario_options reading = {.models = built_in_models(),
-                                       .sets = arguments.sets,
-                                       .set_count = arguments.set_count,
-                                       .has_seed = arguments.seed != NULL};
-    struct run_options options = {.keep_probes = true, .progress = stopped_watch_run, .metrics = arguments.metrics};
-    bool is_good = operands == 1;
-    if (operands >= 0 && operands != 1) {
-        usage_error(argv[0], operands == 0 ? "expected the path of a scenario" : "expected one scenario, not %d",
-                    operands);
+static enum exit_status run_run(const struct invocation *line) {
+    struct arguments arguments = arguments_of(line);
+    const struct scenario_options reading = options_reading(line);
+    const struct run_options options = {.keep_probes = true,
+                                        .progress = stopped_watch_run,
+                                        .metrics = option_list(line, "--metric").items,
+                                        .tie_salt = option_number(line, "--tie-salt"),
+                                        .linear_steps = option_number(line, "--checker-steps")};
+    if (option_given(line, "--at")) {
+        const struct branching branching = {.command = line->command,
+                                            .path = line->operands[0],
+                                            .reading = reading,
+                                            .options = options,
+                                            .at = option_duration(line, "--at"),
+                                            .at_text = option_text(line, "--at"),
+                                            .branches = option_list(line, "--branch").items,
+                                            .branch_count = option_list(line, "--branch").count,
+                                            .json = arguments.json};
+        return branch_run(&branching);
     }
-    is_good = is_good && (arguments.seed == NULL || options_read_u64(argv[0], "--seed", arguments.seed, &reading.seed));
-    is_good = is_good &&
-              (arguments.salt == NULL || options_read_u64(argv[0], "--tie-salt", arguments.salt, &options.tie_salt));
-    is_good = is_good && (arguments.steps == NULL ||
-                          options_read_u64(argv[0], "--checker-steps", arguments.steps, &options.linear_steps));
-    is_good = is_good && options_check_metrics(argv[0], arguments.metrics, arguments.metric_count) == EXIT_HELD;
-    is_good = is_good && playable_check(argv[0], arguments.player, arguments.report);
-    is_good = is_good && check_moment(argv[0], &arguments) && check_faults_as(argv[0], arguments.faults_as) &&
-              traces_check(&arguments.traces) && operators_check(&arguments.operators);
-    if (is_good && arguments.at != NULL) {
-        struct branching branching = {.command = argv[0],
-                                      .path = argv[1],
-                                      .reading = reading,
-                                      .options = options,
-                                      .at = arguments.at,
-                                      .branches = arguments.branches,
-                                      .branch_count = arguments.branch_count,
-                                      .json = arguments.json};
-        status = branch_run(&branching);
-    } else if (is_good) {
-        struct scenario *scenario = single_read(argv[1], &reading);
-        if (scenario != NULL) {
-            status = run_scenario(scenario, &arguments, &options);
-        }
-        scenario_free(scenario);
-    }
-    free(arguments.sets);
-    free(arguments.branches);
-    free(arguments.metrics);
-    free(arguments.traces.wishes);
+    struct scenario *scenario = traces_check(&arguments.traces) ? single_read(line->operands[0], &reading) : NULL;
+    enum exit_status status = scenario != NULL ? run_scenario(scenario, &arguments, &options) : EXIT_INPUT;
+    scenario_free(scenario);
     return status;
 }
 
+static const char *const trace_formats[] = {"otlp", "otlp-lines", "perfetto", NULL};
+static const char *const trace_calls[] = {"critical", "all", NULL};
+static const char *const trace_clocks[] = {"true", "own", NULL};
+
+static const struct option_row rows[] = {
+    {ROW_SEED},
+    {ROW_SET_FOR("change a value of the scenario, and show what that changes")},
+    {ROW_METRIC, .help = "also print this metric, such as read.latency.p999 or store/1/network.bytes"},
+    {.name = "--verbose", .help = "also print latencies by window, other metrics, all checks, and PACELC"},
+    {ROW_JSON_FOR("print the summary as JSON instead of the report")},
+    {ROW_OUT_FOLDER, .heading = "Files",
+     .help = "write summary.json, ops.csv and series.csv there; for workloads of kinds append and rows also "
+             "transactions.edn"},
+    {ROW_REPORT, .help = "write a page with pictures, tables and the story of each violation"},
+    {ROW_PLAYER},
+    {ROW_FILE("--metrics", PATH_RESULT), .help = "write what a monitoring system would scrape, as OpenMetrics text"},
+    {.name = "--every",
+     .type = OPTION_DURATION,
+     .value = "DURATION",
+     .least = SCRAPE_LEAST,
+     .otherwise = "15s",
+     .needs = "--metrics --time-to-detect",
+     .help = "time between two scrapes"},
+    {ROW_FILE("--log", PATH_RESULT),
+     .help = "write the logs of nodes, clients and checkers as JSON lines, with each host's own time"},
+    {.name = "--critical-path",
+     .alias = "--where",
+     .heading = "Where time goes",
+     .help = "show what the slowest 1% of the operations waited for: a core, the network, a disk, ..."},
+    {ROW_FILE("--traces", PATH_RESULT),
+     .help = "write traces of operations: OTLP JSON for Jaeger or Tempo; or trace events for ui.perfetto.dev, if the "
+             "name contains \"perfetto\" or \"chrome\""},
+    {.name = "--trace",
+     .type = OPTION_TEXT,
+     .value = "WHICH",
+     .repeats = true,
+     .otherwise = "slowest",
+     .needs = "--traces",
+     .help = "which operations: slowest (ten of each kind), median, failed, or an index in ops.csv; or a sample: "
+             "head=1% (a share of all) or tail=200ms (those that took that long or failed). The report shows what each "
+             "sample keeps and costs"},
+    {.name = "--trace-format",
+     .type = OPTION_CHOICE,
+     .value = "FORMAT",
+     .choices = trace_formats,
+     .otherwise = "by the file's name",
+     .needs = "--traces",
+     .help = "the format, where otlp-lines is one object per line, for OpenTelemetry's collector"},
+    {.name = "--trace-calls",
+     .type = OPTION_CHOICE,
+     .value = "CALLS",
+     .choices = trace_calls,
+     .usual = "critical",
+     .needs = "--traces",
+     .help = "only the calls that the operation waited for, or also the faster ones of parallel calls"},
+    {.name = "--trace-clocks",
+     .type = OPTION_CHOICE,
+     .value = "CLOCKS",
+     .choices = trace_clocks,
+     .usual = "true",
+     .needs = "--traces",
+     .help = "true time, or each node's own clock, by which a span can end before it begins"},
+    {.name = "--time-to-detect",
+     .alias = "--seen",
+     .type = OPTION_DURATION,
+     .value = "DURATION",
+     .least = 1,
+     .help = "show which of metrics, logs and traces would have revealed the first fault, and when. Requests that take "
+             "DURATION count as too slow"},
+    {.name = "--at",
+     .type = OPTION_DURATION,
+     .value = "TIME",
+     .heading = "What if?",
+     .allows = "--seed --set --branch --tie-salt --checker-steps --json",
+     .help = "stop there, and show the state of every node and the messages in flight"},
+    {.name = "--branch",
+     .type = OPTION_TEXT,
+     .value = "CHANGES",
+     .repeats = true,
+     .needs = "--at",
+     .help = "continue from there with changes, next to the unchanged run. CHANGES are PATH=VALUE, separated by "
+             "semicolons. faults=[...] adds faults; \"at\": \"+2s\" counts from the branch. These can change: latency, "
+             "loss, duplicate, bandwidth, ordered, transport, links and messages of the network; disk.sync, service "
+             "and queue of systems; arrivals, mix, value_size, deadline and retries of workloads; and seed, for other "
+             "random numbers"},
+    {.name = "--faults-as",
+     .type = OPTION_CHOICE,
+     .value = "FORMAT",
+     .choices = staging_formats,
+     .heading = "On a real system",
+     .excludes = "--json --verbose --metric --critical-path --time-to-detect",
+     .help =
+         "instead of the report, print the faults of this run, with their times and nodes, as a file for another tool"},
+    {.name = "--check-determinism",
+     .heading = "Checking Spacelike itself",
+     .help = "run twice at once, and report the first event that differs, with exit status 4"},
+    {.name = "--tie-salt",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .help = "execute events at the same instant in another order"},
+    {.name = "--checker-steps",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .help = "limit of the linearizability checker, in steps of its search"},
+    {0},
+};
+
 const struct command command_run = {
     .name = "run",
+    .group = COMMANDS_RUN,
     .arguments = "SCENARIO [options]",
     .summary = "run one scenario; report what happened and which checks held",
-    .help = "Runs a scenario with one seed. The report begins with the verdict and the\n"
-            "numbers that matter, then tells what happened. The last lines repeat exactly the\n"
-            "same run.\n"
-            "\n"
-            "  --seed N               use this seed instead of the scenario's\n"
-            "  --set PATH=VALUE       change a value of the scenario, and show what that\n"
-            "                         changes; may be given again\n"
-            "  --metric NAME          also print this metric, such as read.latency.p999 or\n"
-            "                         store/1/network.bytes; may be given again\n"
-            "  --verbose              also print latencies by window, other metrics, all\n"
-            "                         checks, and PACELC\n"
-            "  --json                 print the summary as JSON instead of the report\n"
-            "\n"
-            "Files\n"
-            "  --out DIR              write summary.json, ops.csv and series.csv there; for\n"
-            "                         workloads of kinds append and rows also\n"
-            "                         transactions.edn\n"
-            "  --report FILE.html     write a page with pictures, tables and the story of\n"
-            "                         each violation\n"
-            "  --player               with --report: people can play the run in the page,\n"
-            "                         which adds 1.3 MB\n"
-            "  --metrics FILE         write what a monitoring system would scrape, as\n"
-            "                         OpenMetrics text\n"
-            "  --every DURATION       time between two scrapes, for --metrics and\n"
-            "                         --time-to-detect (default 15s)\n"
-            "  --log FILE             write the logs of nodes, clients and checkers as JSON\n"
-            "                         lines, with each host's own time\n"
-            "\n"
-            "Where time goes\n"
-            "  --critical-path        show what the slowest 1% of the operations waited for:\n"
-            "                         a core, the network, a disk, ... (older name: --where)\n"
-            "  --traces FILE          write traces of operations: OTLP JSON for Jaeger or\n"
-            "                         Tempo; or trace events for ui.perfetto.dev, if the name\n"
-            "                         contains \"perfetto\" or \"chrome\"\n"
-            "  --trace WHICH          which operations: slowest (ten of each kind; the\n"
-            "                         default), median, failed, or an index in ops.csv; or a\n"
-            "                         sample: head=1% (a share of all) or tail=200ms (those\n"
-            "                         that took that long or failed). The report shows what\n"
-            "                         each sample keeps and costs; may be given again\n"
-            "  --trace-format FORMAT  otlp or perfetto, whatever the file's name; otlp-lines:\n"
-            "                         one object per line, for OpenTelemetry's collector\n"
-            "  --trace-calls CALLS    critical: those that the operation waited for (the\n"
-            "                         default); all: also the faster ones of parallel calls\n"
-            "  --trace-clocks CLOCKS  true: true time; own: each node's own clock, so a span\n"
-            "                         can end before it begins\n"
-            "  --time-to-detect DURATION\n"
-            "                         show which of metrics, logs and traces would have\n"
-            "                         revealed the first fault, and when. Requests that take\n"
-            "                         DURATION count as too slow (older name: --seen)\n"
-            "\n"
-            "What if?\n"
-            "  --at TIME              stop there, and show the state of every node and the\n"
-            "                         messages in flight\n"
-            "  --branch CHANGES       with --at: continue from there with changes, next to\n"
-            "                         the unchanged run; may be given again. CHANGES are\n"
-            "                         PATH=VALUE, separated by semicolons. faults=[...] adds\n"
-            "                         faults; \"at\": \"+2s\" counts from the branch. These can\n"
-            "                         change: latency, loss, duplicate, bandwidth, ordered,\n"
-            "                         transport, links and messages of the network;\n"
-            "                         disk.sync, service and queue of systems; arrivals, mix,\n"
-            "                         value_size, deadline and retries of workloads; and\n"
-            "                         seed, for other random numbers\n"
-            "\n"
-            "On a real system\n"
-            "  --faults-as FORMAT     print the faults of this run, with their times and\n"
-            "                         nodes, as a file for chaos-mesh, toxiproxy or jepsen\n"
-            "\n"
-            "Checking Spacelike itself\n"
-            "  --check-determinism    run twice at once, and report the first event that\n"
-            "                         differs (exit status 4)\n"
-            "  --tie-salt N           execute events at the same instant in another order\n"
-            "  --checker-steps N      limit of the linearizability checker, in steps of its\n"
-            "                         search\n"
-            "\n"
-            "examples:\n"
-            "  spacelike run scenarios/raft/leader-partition.json\n"
-            "  spacelike run scenarios/raft/leader-partition.json --seed 7 \\\n"
-            "      --set systems.store.nodes=3\n"
-            "  spacelike run scenarios/raft/healthy.json --json | jq .metrics\n"
-            "  spacelike run scenarios/raft/slow-disk.json --critical-path \\\n"
-            "      --traces slow.perfetto.json\n"
-            "  spacelike run scenarios/raft/leader-partition.json --metrics metrics.txt \\\n"
-            "      --log log.jsonl\n"
-            "  spacelike run scenarios/observability/one-bad-link.json --time-to-detect 100ms\n"
-            "  spacelike run scenarios/raft/healthy.json --at 12.5s\n"
-            "  spacelike run scenarios/raft/healthy.json --at 12.5s \\\n"
-            "      --branch 'faults=[{\"pause\": \"leader\"}]' \\\n"
-            "      --branch 'network.loss=0.05; network.latency=2ms'\n",
+    .about = "Runs a scenario with one seed. The report begins with the verdict and the\n"
+             "numbers that matter, then tells what happened. The last lines repeat exactly the\n"
+             "same run.\n",
+    .notes = "examples:\n"
+             "  spacelike run scenarios/raft/leader-partition.json\n"
+             "  spacelike run scenarios/raft/leader-partition.json --seed 7 \\\n"
+             "      --set systems.store.nodes=3\n"
+             "  spacelike run scenarios/raft/healthy.json --json | jq .metrics\n"
+             "  spacelike run scenarios/raft/slow-disk.json --critical-path \\\n"
+             "      --traces slow.perfetto.json\n"
+             "  spacelike run scenarios/raft/leader-partition.json --metrics metrics.txt \\\n"
+             "      --log log.jsonl\n"
+             "  spacelike run scenarios/observability/one-bad-link.json --time-to-detect 100ms\n"
+             "  spacelike run scenarios/raft/healthy.json --at 12.5s\n"
+             "  spacelike run scenarios/raft/healthy.json --at 12.5s \\\n"
+             "      --branch 'faults=[{\"pause\": \"leader\"}]' \\\n"
+             "      --branch 'network.loss=0.05; network.latency=2ms'\n",
+    .operands = {ONE_SCENARIO},
+    .options = rows,
     .run = run_run,
     .takes_plugins = true,
 };

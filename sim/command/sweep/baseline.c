@@ -1,5 +1,6 @@
 /* spacelike baseline: saves the metrics of scenarios, and compares them with later ones. */
 #include "sim/study/baseline/baseline.h"
+#include "sim/command/base/outputs.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/sweep/points_show.h"
@@ -13,7 +14,7 @@
 #include <string.h>
 
 struct arguments {
-    const char *command, *file, *band_text, *from;
+    const char *command, *file, *from;
     double band;
     bool large, json;
     struct sweep_plan *plan;
@@ -251,30 +252,12 @@ static enum exit_status take_all(struct arguments *arguments, const struct path_
     return arguments->kept == NULL ? exit_worse(status, write_baseline(arguments)) : status;
 }
 
-static bool read_band(struct arguments *arguments) {
-    arguments->band = BASELINE_BAND;
-    if (arguments->band_text != NULL) {
-        char *end;
-        double number = strtod(arguments->band_text, &end);
-        bool is_percent = strcmp(end, "%") == 0;
-        arguments->band = is_percent ? number / 100 : number;
-        if (end == arguments->band_text || (*end != '\0' && !is_percent) || !(arguments->band > 0)) {
-            usage_error(arguments->command, "--band %s: expected a share, such as 10%% or 0.1", arguments->band_text);
-            return false;
-        }
-    }
-    return true;
-}
-
 static enum exit_status save_or_check(struct arguments *arguments, bool is_check, char **paths, int count) {
     struct text error = {0};
     struct path_list list = {0};
-    enum exit_status status = sweep_plan_check(arguments->plan);
+    enum exit_status status = EXIT_HELD;
     struct sweep_options *options = &arguments->plan->options;
-    if (arguments->plan->seeds == NULL) {
-        options->seed_last = 5;
-    }
-    if (status == EXIT_HELD && is_check) {
+    if (is_check) {
         arguments->kept = baseline_read(arguments->file, &error);
         if (arguments->kept == NULL) {
             fprintf(stderr, "spacelike %s: %s", arguments->command, error.bytes);
@@ -282,10 +265,6 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
         } else {
             baseline_seeds(arguments->kept, &options->seed_first, &options->seed_last);
         }
-    }
-    if (!is_check && status == EXIT_HELD && !output_check_file(arguments->file, &error)) {
-        fprintf(stderr, "spacelike %s: %s", arguments->command, error.bytes);
-        status = EXIT_INPUT;
     }
     status = status == EXIT_HELD ? paths_find(arguments->command, &list, paths, count) : status;
     status = status == EXIT_HELD && arguments->from != NULL
@@ -303,70 +282,70 @@ static enum exit_status save_or_check(struct arguments *arguments, bool is_check
     return status;
 }
 
-static enum exit_status run_baseline(int argc, char **argv) {
+static enum exit_status run_baseline(const struct invocation *line) {
+    bool is_check = strcmp(line->operands[0], "check") == 0;
+    if (!is_check && strcmp(line->operands[0], "save") != 0) {
+        return usage_error(line->command, "found \"%s\"; expected save or check", line->operands[0]);
+    }
+    if (!is_check && !outputs_check_as(line, "--file", PATH_RESULT)) {
+        return EXIT_INPUT;
+    }
     struct sweep_plan plan;
-    sweep_plan_init(&plan, argc, argv[0]);
+    struct arguments arguments = {.command = line->command,
+                                  .file = option_text(line, "--file"),
+                                  .from = option_text(line, "--from"),
+                                  .band = option_given(line, "--band") ? option_share(line, "--band") : BASELINE_BAND,
+                                  .large = option_given(line, "--large"),
+                                  .json = option_given(line, "--json"),
+                                  .plan = &plan};
+    enum exit_status status = sweep_plan_read(&plan, line);
     plan.skips_lacking = true;
-    struct arguments arguments = {.command = argv[0], .plan = &plan};
-    const struct option_spec specs[] = {
-        {.name = "--file", .takes_value = true, .value = &arguments.file},
-        {.name = "--seeds", .takes_value = true, .value = &plan.seeds},
-        {.name = "--jobs", .takes_value = true, .value = &plan.jobs},
-        {.name = "--band", .takes_value = true, .value = &arguments.band_text},
-        {.name = "--metric",
-         .takes_value = true,
-         .values = plan.metrics,
-         .value_count = &plan.metric_count,
-         .is_metric = true},
-        {.name = "--from", .takes_value = true, .value = &arguments.from},
-        {.name = "--large", .flag = &arguments.large},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    bool is_check = operands > 0 && strcmp(argv[1], "check") == 0;
-    if (operands >= 0 && (operands < 2 || arguments.file == NULL || (!is_check && strcmp(argv[1], "save") != 0))) {
-        usage_error(argv[0], "expected save or check, scenarios or folders, and --file FILE");
-    } else if (operands > 0 && is_check && plan.seeds != NULL) {
-        usage_error(argv[0], "--seeds only applies to save: check runs the saved seeds");
-    } else if (operands > 0 && read_band(&arguments)) {
-        status = save_or_check(&arguments, is_check, argv + 2, operands - 1);
+    if (status == EXIT_HELD) {
+        status = save_or_check(&arguments, is_check, line->operands + 1, line->operand_count - 1);
     }
     sweep_plan_free(&plan);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_FILE("--file", PATH_VARIES), .is_required = true, .help = "the baseline"},
+    {ROW_SEEDS, .usual = "1-5", .needs = "save", .help = "the seeds; check runs those that were saved"},
+    {.name = "--band",
+     .type = OPTION_SHARE,
+     .value = "SHARE",
+     .needs = "check",
+     .help = "use this band, and a tenth of it for shares"},
+    {ROW_METRIC, .help = "compare this metric, in all windows, instead of the usual ones; save needs it too if runs "
+                         "count it only on request"},
+    {ROW_FILE("--from", PATH_INPUT), .help = "start with this scenario"},
+    {ROW_JOBS},
+    {.name = "--large", .help = "also run the scenarios of \"size\": \"large\""},
+    {ROW_JSON_FOR("print the findings as JSON"), .needs = "check"},
+    {0},
+};
+
 const struct command command_baseline = {
     .name = "baseline",
+    .group = COMMANDS_OTHERS,
     .arguments = "save|check PATH... --file FILE [options]",
     .summary = "save the metrics of scenarios, and find what has changed since",
-    .help = "save runs the scenarios under the paths with a few seeds and writes all their\n"
-            "metrics to FILE. check runs them again and compares. If version and commit are\n"
-            "the same, all values have to be identical to the last bit. Otherwise, check\n"
-            "compares what clients notice. A metric counts as changed if its mean moved by\n"
-            "more than the band, and by more than random variation explains; in doubt, check\n"
-            "runs more seeds. The band is 10% of the value, and one percentage point for\n"
-            "shares.\n"
-            "\n"
-            "  --file FILE    the baseline\n"
-            "  --seeds A-B    save: the seeds (default: 1-5)\n"
-            "  --band SHARE   check: use this band, and a tenth of it for shares\n"
-            "  --metric NAME  check: compare this metric, in all windows, instead of the\n"
-            "                 usual ones; may be given again\n"
-            "  --from FILE    start with this scenario\n"
-            "  --jobs N       worker processes (default: one per core)\n"
-            "  --large        also run the scenarios of \"size\": \"large\"\n"
-            "  --json         check: print the findings as JSON\n"
-            "\n"
-            "Exit status: 1 if a metric is worse, differs or is missing, or if a scenario has\n"
-            "changed; 3 if something was not compared because the baseline lacks it; 4 if a\n"
-            "run crashed. Improvements are listed, but do not count. save skips a scenario if\n"
-            "one of its runs crashes.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike baseline save scenarios/raft --file raft.baseline\n"
-            "  spacelike baseline check scenarios/raft --file raft.baseline\n",
+    .about = "save runs the scenarios under the paths with a few seeds and writes all their\n"
+             "metrics to FILE. check runs them again and compares. If version and commit are\n"
+             "the same, all values have to be identical to the last bit. Otherwise, check\n"
+             "compares what clients notice. A metric counts as changed if its mean moved by\n"
+             "more than the band, and by more than random variation explains; in doubt, check\n"
+             "runs more seeds. The band is 10% of the value, and one percentage point for\n"
+             "shares.\n",
+    .notes = "Exit status: 1 if a metric is worse, differs or is missing, or if a scenario has\n"
+             "changed; 3 if something was not compared because the baseline lacks it; 4 if a\n"
+             "run crashed. Improvements are listed, but do not count. save skips a scenario if\n"
+             "one of its runs crashes.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike baseline save scenarios/raft --file raft.baseline\n"
+             "  spacelike baseline check scenarios/raft --file raft.baseline\n",
+    .operands = {.least = 2, .most = INT_MAX, .missing = "save or check, scenarios or folders, and --file FILE"},
+    .options = rows,
     .run = run_baseline,
     .takes_plugins = true,
 };

@@ -315,85 +315,65 @@ static enum exit_status compare_all(struct comparison *comparison, const struct 
     return status;
 }
 
-static enum exit_status run_compare(int argc, char **argv) {
+static enum exit_status run_compare(const struct invocation *line) {
     struct sweep_plan plan;
-    sweep_plan_init(&plan, argc, argv[0]);
-    bool json = false;
-    uint32_t objective_count = 0;
-    const char *report = NULL;
-    struct text again = {0};
-    page_command(argc, argv, &again);
-    const char **objectives = memory_new((size_t)argc, sizeof *objectives);
-    const struct option_spec specs[] = {
-        {.name = "--seeds", .takes_value = true, .value = &plan.seeds},
-        {.name = "--vary", .takes_value = true, .values = plan.vary, .value_count = &plan.vary_count},
-        {.name = "--set", .takes_value = true, .values = plan.sets, .value_count = &plan.set_count},
-        {.name = "--metric",
-         .takes_value = true,
-         .values = plan.metrics,
-         .value_count = &plan.metric_count,
-         .is_metric = true},
-        {.name = "--objective",
-         .takes_value = true,
-         .values = objectives,
-         .value_count = &objective_count,
-         .is_metric = true},
-        {.name = "--window", .takes_value = true, .value = &plan.window},
-        {.name = "--jobs", .takes_value = true, .value = &plan.jobs},
-        {.name = "--report", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &report},
-        {.name = "--json", .flag = &json},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    if (operands == 0) {
-        usage_error(argv[0], "expected scenarios");
-    } else if (operands > 0) {
-        struct comparison comparison = {.command = argv[0],
-                                        .objectives = objective_count > 0 ? objectives : usual_objectives,
-                                        .objective_count = objective_count > 0 ? objective_count : USUAL_OBJECTIVES,
-                                        .window = plan.window != NULL ? plan.window : "all",
-                                        .report = report,
-                                        .again = again,
-                                        .started = wall_seconds()};
-        status = sweep_plan_check(&plan);
-        status = status == EXIT_HELD ? options_check_metrics(argv[0], objectives, objective_count) : status;
-        sweep_plan_count(&plan, objectives, objective_count);
-        status = status == EXIT_HELD ? compare_all(&comparison, &plan, argv + 1, operands, json) : status;
+    enum exit_status status = sweep_plan_read(&plan, line);
+    const struct option_list objectives = option_list(line, "--objective");
+    struct comparison comparison = {.command = line->command,
+                                    .objectives = objectives.count > 0 ? objectives.items : usual_objectives,
+                                    .objective_count = objectives.count > 0 ? objectives.count : USUAL_OBJECTIVES,
+                                    .window = plan.window != NULL ? plan.window : "all",
+                                    .report = option_text(line, "--report"),
+                                    .started = wall_seconds()};
+    page_command(line, &comparison.again);
+    sweep_plan_count(&plan, objectives.items, objectives.count);
+    if (status == EXIT_HELD) {
+        status = compare_all(&comparison, &plan, line->operands, line->operand_count, option_given(line, "--json"));
     }
-    free(objectives);
-    text_free(&again);
+    text_free(&comparison.again);
     sweep_plan_free(&plan);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_SEEDS, .usual = "1-20", .help = "the seeds"},
+    {.name = "--vary",
+     .type = OPTION_TEXT,
+     .value = "PATH=A,B,C",
+     .repeats = true,
+     .otherwise = "the scenario's \"vary\"",
+     .help = "the designs differ in this value, written as for spacelike sweep"},
+    {ROW_SET_FOR("change a value in all designs")},
+    {ROW_METRIC, .help = "compare this metric instead of the usual ones"},
+    {.name = "--objective",
+     .type = OPTION_METRIC,
+     .value = "NAME",
+     .repeats = true,
+     .help = "use this metric for the Pareto front"},
+    {ROW_WINDOW},
+    {ROW_JOBS},
+    {ROW_REPORT, .help = "write a page with the designs side by side, the Pareto front, and all metrics"},
+    {ROW_JSON_FOR("print the comparison as JSON, which spacelike view draws")},
+    {0},
+};
+
 const struct command command_compare = {
     .name = "compare",
+    .group = COMMANDS_COMPARE,
     .arguments = "SCENARIO... [options]",
     .summary = "compare designs on the same seeds",
-    .help = "Runs several scenarios, or the points of one scenario's grid, with the same\n"
-            "seeds, so that all designs meet the same latencies, losses and faults. For each\n"
-            "metric, it prints the mean of each design and its difference from the first\n"
-            "design, seed by seed. It also marks the Pareto front of latency, staleness and\n"
-            "availability.\n"
-            "\n"
-            "  --seeds A-B          the seeds (default: 1-20)\n"
-            "  --vary PATH=A,B,C    the designs differ in this value (as in spacelike sweep)\n"
-            "  --set PATH=VALUE     change a value in all designs; may be given again\n"
-            "  --metric NAME        compare this metric instead of the usual ones; may be\n"
-            "                       given again\n"
-            "  --objective NAME     use this metric for the Pareto front; may be given again\n"
-            "  --window NAME        window of the metrics (default: all)\n"
-            "  --jobs N             worker processes (default: one per core)\n"
-            "  --report FILE.html   write a page with the designs side by side, the Pareto\n"
-            "                       front, and all metrics\n"
-            "  --json               print the comparison as JSON (spacelike view draws it)\n"
-            "\n"
-            "examples:\n"
-            "  spacelike compare scenarios/raft/one-way-no-pre-vote.json \\\n"
-            "      scenarios/raft/one-way-pre-vote.json\n"
-            "  spacelike compare scenarios/raft/healthy.json \\\n"
-            "      --vary systems.store.params.reads=log,read_index,lease --seeds 1-10\n",
+    .about = "Runs several scenarios, or the points of one scenario's grid, with the same\n"
+             "seeds, so that all designs meet the same latencies, losses and faults. For each\n"
+             "metric, it prints the mean of each design and its difference from the first\n"
+             "design, seed by seed. It also marks the Pareto front of latency, staleness and\n"
+             "availability.\n",
+    .notes = "examples:\n"
+             "  spacelike compare scenarios/raft/one-way-no-pre-vote.json \\\n"
+             "      scenarios/raft/one-way-pre-vote.json\n"
+             "  spacelike compare scenarios/raft/healthy.json \\\n"
+             "      --vary systems.store.params.reads=log,read_index,lease --seeds 1-10\n",
+    .operands = {.least = 1, .most = INT_MAX, .missing = "scenarios"},
+    .options = rows,
     .run = run_compare,
     .takes_plugins = true,
 };

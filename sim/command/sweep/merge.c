@@ -70,46 +70,41 @@ static enum exit_status merge_files(const char *command, const char *into, char 
     return status;
 }
 
-static enum exit_status run_merge(int argc, char **argv) {
-    const char *into = NULL;
-    bool json = false;
-    const struct option_spec specs[] = {
-        {.name = "--into", .takes_value = true, .value = &into}, {.name = "--json", .flag = &json}, {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands < 0) {
-        return EXIT_INPUT;
+static enum exit_status run_merge(const struct invocation *line) {
+    const char *into = option_text(line, "--into");
+    int count = leave_out(into, line->operands, line->operand_count);
+    if (count == 0) {
+        return usage_error(line->command, "expected at least one file other than the output file");
     }
-    if (operands == 0 || into == NULL) {
-        return usage_error(argv[0], "expected the files written by sweep --shard, and --into FILE");
-    }
-    operands = leave_out(into, argv + 1, operands);
-    if (operands == 0) {
-        return usage_error(argv[0], "expected at least one file other than the output file");
-    }
-    return merge_files(argv[0], into, argv + 1, operands, json);
+    return merge_files(line->command, into, line->operands, count, option_given(line, "--json"));
 }
+
+static const struct option_row rows[] = {
+    {ROW_FILE("--into", PATH_DATABASE), .is_required = true, .help = "the output file"},
+    {ROW_JSON_FOR("print what was added as JSON")},
+    {0},
+};
 
 const struct command command_merge = {
     .name = "merge",
+    .group = COMMANDS_OTHERS,
     .arguments = "DB... --into FILE",
     .summary = "combine the results of a sweep that was split across machines",
-    .help = "spacelike sweep --shard splits a sweep into parts (shards), each with its own\n"
-            "DB file. merge combines these files.\n"
-            "\n"
-            "Copies the runs of all DB files into FILE, and creates it if necessary. The\n"
-            "result has the same rows as a sweep that was not split. It is an error if the\n"
-            "files differ in scenario, version, grid or settings, or if equal runs have\n"
-            "different results. Lists the runs that the sweep should have and no file\n"
-            "contains; the exit status is then 3.\n"
-            "\n"
-            "  --into FILE   the output file\n"
-            "  --json        print what was added as JSON\n"
-            "\n"
-            "examples:\n"
-            "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-20 --shard 1/2 \\\n"
-            "      --db one.db\n"
-            "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-20 --shard 2/2 \\\n"
-            "      --db two.db\n"
-            "  spacelike merge one.db two.db --into all.db\n",
+    .about = "spacelike sweep --shard splits a sweep into parts (shards), each with its own\n"
+             "DB file. merge combines these files.\n"
+             "\n"
+             "Copies the runs of all DB files into FILE, and creates it if necessary. The\n"
+             "result has the same rows as a sweep that was not split. It is an error if the\n"
+             "files differ in scenario, version, grid or settings, or if equal runs have\n"
+             "different results. Lists the runs that the sweep should have and no file\n"
+             "contains; the exit status is then 3.\n",
+    .notes = "examples:\n"
+             "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-20 --shard 1/2 \\\n"
+             "      --db one.db\n"
+             "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-20 --shard 2/2 \\\n"
+             "      --db two.db\n"
+             "  spacelike merge one.db two.db --into all.db\n",
+    .operands = {.least = 1, .most = INT_MAX, .missing = "the files written by sweep --shard, and --into FILE"},
+    .options = rows,
     .run = run_merge,
 };

@@ -127,7 +127,7 @@ static enum exit_status print_query(const char *command, struct store *store, co
 /* ---- Questions ---- */
 
 struct question {
-    const char *db, *sql, *window;
+    const char *sql, *window;
     const char **metrics;
     uint32_t metric_count;
     bool failing, list, checks, provenance, json, csv;
@@ -188,72 +188,68 @@ static enum exit_status run_question(const char *command, struct store *store, c
     return status == EXIT_INPUT ? status : EXIT_HELD;
 }
 
-static enum exit_status run_query(int argc, char **argv) {
-    struct question question = {0};
-    question.metrics = memory_new((size_t)argc, sizeof *question.metrics);
-    const struct option_spec specs[] = {
-        {.name = "--metric",
-         .takes_value = true,
-         .values = question.metrics,
-         .value_count = &question.metric_count,
-         .is_metric = true},
-        {.name = "--window", .takes_value = true, .value = &question.window},
-        {.name = "--sql", .takes_value = true, .value = &question.sql},
-        {.name = "--failing", .flag = &question.failing},
-        {.name = "--metrics", .flag = &question.list},
-        {.name = "--checks", .flag = &question.checks},
-        {.name = "--provenance", .flag = &question.provenance},
-        {.name = "--json", .flag = &question.json},
-        {.name = "--csv", .flag = &question.csv},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
+static enum exit_status run_query(const struct invocation *line) {
+    const struct question question = {.sql = option_text(line, "--sql"),
+                                      .window = option_text(line, "--window"),
+                                      .metrics = option_list(line, "--metric").items,
+                                      .metric_count = option_list(line, "--metric").count,
+                                      .failing = option_given(line, "--failing"),
+                                      .list = option_given(line, "--metrics"),
+                                      .checks = option_given(line, "--checks"),
+                                      .provenance = option_given(line, "--provenance"),
+                                      .json = option_given(line, "--json"),
+                                      .csv = option_given(line, "--csv")};
     enum exit_status status = EXIT_INPUT;
-    if (operands >= 0 && operands != 1) {
-        usage_error(argv[0], "expected one sweep results file");
-    } else if (operands == 1) {
-        struct text error = {0};
-        struct grid grid = {0};
-        struct store *store = store_open_existing(argv[1], &error);
-        if (store == NULL || !points_grid(store, &grid, &error) || points_tell_gaps(store, &error) == EXIT_INPUT) {
-            fprintf(stderr, "spacelike %s: %s", argv[0], error.bytes);
-        } else {
-            status = run_question(argv[0], store, &grid, &question);
-        }
-        store_close(store);
-        grid_free(&grid);
-        text_free(&error);
+    struct text error = {0};
+    struct grid grid = {0};
+    struct store *store = store_open_existing(line->operands[0], &error);
+    if (store == NULL || !points_grid(store, &grid, &error) || points_tell_gaps(store, &error) == EXIT_INPUT) {
+        fprintf(stderr, "spacelike %s: %s", line->command, error.bytes);
+    } else {
+        status = run_question(line->command, store, &grid, &question);
     }
-    free(question.metrics);
+    store_close(store);
+    grid_free(&grid);
+    text_free(&error);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_METRIC, .help = "print one line per point for this metric, with quantiles over the seeds"},
+    {ROW_WINDOW},
+    {.name = "--metrics", .allows = "--json --csv", .help = "list the metrics and their windows"},
+    {.name = "--checks", .allows = "--json --csv", .help = "list each check and expectation, by point"},
+    {.name = "--failing",
+     .allows = "--json --csv",
+     .help = "list the runs that failed, and the commands that repeat them"},
+    {.name = "--provenance", .allows = "--json --csv", .help = "show which version and scenario produced the results"},
+    {.name = "--sql",
+     .type = OPTION_TEXT,
+     .value = "TEXT",
+     .allows = "--json --csv",
+     .help = "run an SQL query. Tables: runs(point, seed, verdict, trace_hash, events, simulated_s, detail), "
+             "parameters(point, path, value), metrics(point, seed, metric, window, value), checks(point, seed, number, "
+             "kind, name, verdict, at_s, detail), provenance(key, value)"},
+    {ROW_JSON},
+    {.name = "--csv",
+     .excludes = "--json --metric --window",
+     .help = "print CSV; without a query, a row per run and a column per metric"},
+    {0},
+};
+
 const struct command command_query = {
     .name = "query",
+    .group = COMMANDS_OTHERS,
     .arguments = "DB [options]",
     .summary = "show the results of a saved sweep, or query them with SQL",
-    .help = "Without options, prints the results point by point, like sweep.\n"
-            "\n"
-            "  --metric NAME    print one line per point for this metric, with quantiles over\n"
-            "                   the seeds; may be given again\n"
-            "  --window NAME    window of the metrics (default: all)\n"
-            "  --metrics        list the metrics and their windows\n"
-            "  --checks         list each check and expectation, by point\n"
-            "  --failing        list the runs that failed, and the commands that repeat them\n"
-            "  --provenance     show which version and scenario produced the results\n"
-            "  --sql TEXT       run an SQL query. Tables: runs(point, seed, verdict,\n"
-            "                   trace_hash, events, simulated_s, detail), parameters(point,\n"
-            "                   path, value), metrics(point, seed, metric, window, value),\n"
-            "                   checks(point, seed, number, kind, name, verdict, at_s,\n"
-            "                   detail), provenance(key, value)\n"
-            "  --json, --csv    print JSON or CSV (without a query: a row per run, a column\n"
-            "                   per metric)\n"
-            "\n"
-            "examples (they need spacelike sweep scenarios/raft/leader-crash.json --seeds\n"
-            "1-20 --db crash.db):\n"
-            "  spacelike query crash.db --metric election.time.p50\n"
-            "  spacelike query crash.db \\\n"
-            "      --sql \"SELECT seed, value FROM metrics WHERE metric = 'outage.longest'\n"
-            "      AND window = 'all' ORDER BY value DESC LIMIT 5\"\n",
+    .about = "Without options, prints the results point by point, like sweep.\n",
+    .notes = "examples (they need spacelike sweep scenarios/raft/leader-crash.json --seeds\n"
+             "1-20 --db crash.db):\n"
+             "  spacelike query crash.db --metric election.time.p50\n"
+             "  spacelike query crash.db \\\n"
+             "      --sql \"SELECT seed, value FROM metrics WHERE metric = 'outage.longest'\n"
+             "      AND window = 'all' ORDER BY value DESC LIMIT 5\"\n",
+    .operands = {.least = 1, .most = 1, .missing = "one sweep results file", .too_many = "one sweep results file"},
+    .options = rows,
     .run = run_query,
 };

@@ -4,11 +4,11 @@
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/base/table.h"
+#include "sim/format/output.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/statistics/statistics.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
@@ -237,18 +237,18 @@ static void add_metric(const struct study *study, double value, double low, doub
 }
 
 /* Writes the results in the format of a comparison, so that spacelike view can draw them. */
-static void write_comparison(const struct study *studies, uint32_t count, FILE *to) {
-    struct text out = {0}, nines = {0}, costs = {0};
-    text_add(&out, "{\"schema\": 1, \"level\": 0.95, \"window\": \"all\", \"objectives\": [\"nines\", "
-                   "\"cost.per_hour\"],\n \"designs\": [");
+static void write_comparison(const struct study *studies, uint32_t count, struct text *out) {
+    struct text nines = {0}, costs = {0};
+    text_add(out, "{\"schema\": 1, \"level\": 0.95, \"window\": \"all\", \"objectives\": [\"nines\", "
+                  "\"cost.per_hour\"],\n \"designs\": [");
     for (uint32_t i = 0; i < count; i++) {
         const struct study *study = &studies[i];
         const struct estimate *share = &study->share;
         const char *comma = i > 0 ? ",\n  " : "";
         double cost = cost_per_hour(study);
-        text_add(&out, "%s{\"name\": ", comma);
-        text_add_json(&out, study->scenario->path);
-        text_add(&out, ", \"runs\": %" PRIu64 ", \"holds\": %" PRIu64 ", \"on_front\": %s}", study->count, study->count,
+        text_add(out, "%s{\"name\": ", comma);
+        text_add_json(out, study->scenario->path);
+        text_add(out, ", \"runs\": %" PRIu64 ", \"holds\": %" PRIu64 ", \"on_front\": %s}", study->count, study->count,
                  is_on_front(studies, count, study) ? "true" : "false");
         text_add(&nines, "%s", comma);
         add_metric(study, measures_nines(share->value), measures_nines(share->high), measures_nines(share->low),
@@ -256,33 +256,42 @@ static void write_comparison(const struct study *studies, uint32_t count, FILE *
         text_add(&costs, "%s", comma);
         add_metric(study, cost, cost, cost, &costs);
     }
-    text_add(&out, "],\n \"metrics\": {\"nines\": [%s]", nines.bytes);
+    text_add(out, "],\n \"metrics\": {\"nines\": [%s]", nines.bytes);
     if (count_priced(studies, count) > 0) {
-        text_add(&out, ",\n \"cost.per_hour\": [%s]", costs.bytes);
+        text_add(out, ",\n \"cost.per_hour\": [%s]", costs.bytes);
     }
-    text_add(&out, "}}\n");
-    fputs(out.bytes, to);
-    text_free(&out);
+    text_add(out, "}}\n");
     text_free(&nines);
     text_free(&costs);
 }
 
+static void print_comparison(const struct study *studies, uint32_t count) {
+    struct text out = {0};
+    write_comparison(studies, count, &out);
+    fputs(out.bytes, stdout);
+    text_free(&out);
+}
+
+static enum exit_status save_comparison(const struct study *studies, uint32_t count, const char *path) {
+    struct text out = {0}, error = {0};
+    write_comparison(studies, count, &out);
+    bool is_written = output_write_file(path, &out, &error);
+    if (!is_written) {
+        fprintf(stderr, "spacelike rare: %s", error.bytes);
+    }
+    text_free(&out);
+    text_free(&error);
+    return is_written ? EXIT_HELD : EXIT_INPUT;
+}
+
 /* ---- The command ---- */
 
-struct arguments {
-    const char *seeds, *queue_step, *jobs, *out;
-    const char **sets;
-    uint32_t set_count;
-    bool json, is_plain;
-    uint64_t first, last, queue, workers; /* parsed values of the options */
-};
-
-static struct rare_plan plan_for(const struct scenario *scenario, const struct arguments *arguments) {
-    struct rare_plan plan = {.queue_step = (uint32_t)arguments->queue};
+static struct rare_plan plan_for(const struct scenario *scenario, const struct invocation *line) {
+    struct rare_plan plan = {.queue_step = (uint32_t)option_number(line, "--queue")};
     for (uint32_t level = 0; level < RARE_LEVELS; level++) {
         plan.copies[level] = 1;
     }
-    return arguments->is_plain ? plan : rare_plan_for(scenario, plan.queue_step);
+    return option_given(line, "--plain") ? plan : rare_plan_for(scenario, plan.queue_step);
 }
 
 /* Keeps the seeds before the first unfinished one. */
@@ -295,15 +304,15 @@ static void keep_finished(struct study *study) {
     study->left = asked - study->count;
 }
 
-static enum exit_status study_scenario(const struct arguments *arguments, struct study *study) {
+static enum exit_status study_scenario(const struct invocation *line, struct study *study) {
     double started = computing_seconds();
-    study->first = arguments->first;
-    study->count = arguments->last - arguments->first + 1;
+    study->first = option_seeds(line, "--seeds").first;
+    study->count = option_seeds(line, "--seeds").last - study->first + 1;
     study->results = calloc(study->count, sizeof *study->results);
-    study->plan = plan_for(study->scenario, arguments);
+    study->plan = plan_for(study->scenario, line);
     study->seconds = computing_seconds() - started;
     stop_watch();
-    workers_run(study->count, (uint32_t)arguments->workers, run_seed, record_result, study);
+    workers_run(study->count, options_jobs(line), run_seed, record_result, study);
     study->stopped = stop_end();
     if (is_terminal(stderr)) {
         fprintf(stderr, TERMINAL_CLEAR);
@@ -353,18 +362,15 @@ static void tell_stop(const struct study *study, bool is_alone) {
     }
 }
 
-static enum exit_status study_all(const struct arguments *arguments, char **paths, uint32_t count) {
-    struct scenario_options reading = {
-        .models = built_in_models(), .sets = arguments->sets, .set_count = arguments->set_count};
+static enum exit_status run_rare(const struct invocation *line) {
+    const struct scenario_options reading = options_reading(line);
+    const uint32_t count = (uint32_t)line->operand_count;
+    bool json = option_given(line, "--json");
     struct scenario *scenarios[MOST_DESIGNS] = {NULL};
     struct study studies[MOST_DESIGNS] = {{0}};
-    FILE *out = arguments->out != NULL ? fopen(arguments->out, "w") : NULL;
     enum exit_status status = EXIT_HELD;
-    if (arguments->out != NULL && out == NULL) {
-        status = usage_error("rare", "--out %s: %s", arguments->out, strerror(errno));
-    }
     for (uint32_t i = 0; i < count && status == EXIT_HELD; i++) {
-        scenarios[i] = single_read(paths[i], &reading);
+        scenarios[i] = single_read(line->operands[i], &reading);
         studies[i].scenario = scenarios[i];
         status = scenarios[i] == NULL ? EXIT_INPUT : EXIT_HELD;
     }
@@ -372,7 +378,7 @@ static enum exit_status study_all(const struct arguments *arguments, char **path
     int stopped = 0;
     while (studied < count && status == EXIT_HELD && stopped == 0) {
         last = studied;
-        status = study_scenario(arguments, &studies[studied]);
+        status = study_scenario(line, &studies[studied]);
         stopped = studies[studied++].stopped;
     }
     if (stopped != 0 && (status != EXIT_HELD || studies[studied - 1].count < 2)) { /* too few seeds for an interval */
@@ -380,18 +386,15 @@ static enum exit_status study_all(const struct arguments *arguments, char **path
         status = studied > 0 ? EXIT_HELD : EXIT_INCONCLUSIVE;
     }
     if (status == EXIT_HELD && count == 1) {
-        (arguments->json ? print_json : print)(&studies[0]);
-    } else if (status == EXIT_HELD && arguments->json) {
-        write_comparison(studies, studied, stdout);
+        (json ? print_json : print)(&studies[0]);
+    } else if (status == EXIT_HELD && json) {
+        print_comparison(studies, studied);
     } else if (status == EXIT_HELD) {
         print_table(studies, studied);
     }
-    if (status == EXIT_HELD && out != NULL) {
-        write_comparison(studies, studied, out);
+    if (status == EXIT_HELD && option_given(line, "--out")) {
+        status = save_comparison(studies, studied, option_text(line, "--out"));
         tell_of_prices(studies, studied);
-    }
-    if (out != NULL) {
-        fclose(out);
     }
     if (stopped != 0) {
         tell_stop(&studies[last], count == 1);
@@ -404,77 +407,42 @@ static enum exit_status study_all(const struct arguments *arguments, char **path
     return status;
 }
 
-static bool read_numbers(const char *command, struct arguments *arguments) {
-    if (!options_read_range(command, "--seeds", arguments->seeds, &arguments->first, &arguments->last) ||
-        (arguments->queue_step != NULL &&
-         !options_read_u64(command, "--queue", arguments->queue_step, &arguments->queue)) ||
-        (arguments->jobs != NULL && !options_read_u64(command, "--jobs", arguments->jobs, &arguments->workers))) {
-        return false;
-    }
-    uint64_t count = arguments->last - arguments->first + 1;
-    if (count < 2 || count > MOST_SEEDS) {
-        usage_error(command, "--seeds %s: expected 2 to %d seeds", arguments->seeds, MOST_SEEDS);
-    } else if (arguments->workers > 256 || arguments->queue > 1000000) {
-        usage_error(command,
-                    arguments->workers > 256 ? "--jobs: expected at most 256" : "--queue: expected at most 1000000");
-    } else {
-        return true;
-    }
-    return false;
-}
-
-static enum exit_status run_rare(int argc, char **argv) {
-    struct arguments arguments = {.seeds = "1-32"};
-    arguments.sets = calloc((size_t)argc, sizeof *arguments.sets);
-    const struct option_spec specs[] = {
-        {.name = "--seeds", .takes_value = true, .value = &arguments.seeds},
-        {.name = "--set", .takes_value = true, .values = arguments.sets, .value_count = &arguments.set_count},
-        {.name = "--queue", .takes_value = true, .value = &arguments.queue_step},
-        {.name = "--plain", .flag = &arguments.is_plain},
-        {.name = "--jobs", .takes_value = true, .value = &arguments.jobs},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = "--out", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.out},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    if (operands == 0) {
-        usage_error(argv[0], "expected the path of a scenario");
-    } else if (operands > MOST_DESIGNS) {
-        usage_error(argv[0], "expected at most %d scenarios", MOST_DESIGNS);
-    } else if (operands > 0 && read_numbers(argv[0], &arguments)) {
-        status = study_all(&arguments, argv + 1, (uint32_t)operands);
-    }
-    free(arguments.sets);
-    return status;
-}
+static const struct option_row rows[] = {
+    {ROW_SEEDS, .least = 2, .most = MOST_SEEDS, .usual = "1-32", .help = "independent runs, which give the interval"},
+    {ROW_SET},
+    {.name = "--queue",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .most = 1000000,
+     .help = "copy runs when the longest queue at a node grows by N, not when faults coincide"},
+    {.name = "--plain", .help = "never copy runs; shows what normal runs give, and how long they take"},
+    {ROW_JOBS},
+    {ROW_JSON},
+    {ROW_OUT_FILE(PATH_RESULT), .help = "also write nines and costs to a file that spacelike view can draw"},
+    {0},
+};
 
 const struct command command_rare = {
     .name = "rare",
+    .group = COMMANDS_OTHERS,
     .arguments = "SCENARIO... [options]",
     .summary = "estimate the downtime from rare failures, in minutes a year",
-    .help = "Estimates the share of operations that fail, even if normal runs would hardly\n"
-            "ever see a failure. Whenever a fault starts while others are active, the run is\n"
-            "copied, and each copy continues with new randomness until a fault ends. So\n"
-            "dangerous states occur often. The copies are weighted so that the mean is the\n"
-            "same as for normal runs. Random faults are those with the key \"random\" in the\n"
-            "scenario. Operations with an unknown outcome count as failed, and the warm-up is\n"
-            "measured too. Several scenarios are compared side by side.\n"
-            "\n"
-            "  --seeds A-B      independent runs, which give the interval (default 1-32)\n"
-            "  --set PATH=V     change a value of the scenario; may be given again\n"
-            "  --queue N        copy runs when the longest queue at a node grows by N, not\n"
-            "                   when faults coincide\n"
-            "  --plain          never copy runs; shows what normal runs give, and how long\n"
-            "                   they take\n"
-            "  --jobs N         worker processes (default: one per core)\n"
-            "  --json           print JSON\n"
-            "  --out FILE       also write nines and costs to a file that spacelike view can\n"
-            "                   draw:\n"
-            "\n"
-            "  spacelike rare one.json two.json --out nines.json\n"
-            "  spacelike view nines.json --chart pareto --metric cost.per_hour \\\n"
-            "      --metric nines --png nines.png\n",
+    .about = "Estimates the share of operations that fail, even if normal runs would hardly\n"
+             "ever see a failure. Whenever a fault starts while others are active, the run is\n"
+             "copied, and each copy continues with new randomness until a fault ends. So\n"
+             "dangerous states occur often. The copies are weighted so that the mean is the\n"
+             "same as for normal runs. Random faults are those with the key \"random\" in the\n"
+             "scenario. Operations with an unknown outcome count as failed, and the warm-up is\n"
+             "measured too. Several scenarios are compared side by side.\n",
+    .notes = "To draw the trade-off between two designs:\n"
+             "  spacelike rare one.json two.json --out nines.json\n"
+             "  spacelike view nines.json --chart pareto --metric cost.per_hour \\\n"
+             "      --metric nines --png nines.png\n",
+    .operands = {.least = 1,
+                 .most = MOST_DESIGNS,
+                 .missing = "the path of a scenario",
+                 .too_many = "at most 26 scenarios"},
+    .options = rows,
     .run = run_rare,
     .takes_plugins = true,
 };

@@ -87,7 +87,7 @@ static enum exit_status read_shard(const char *command, const struct arguments *
                                    struct sweep_options *options) {
     uint64_t shard = 0, shards = 0;
     const char *text = arguments->shard, *slash = strchr(text, '/');
-    if (slash != NULL && !options_read_u64(command, "--shard", slash + 1, &shards)) {
+    if (slash != NULL && !option_read_number(command, "--shard", slash + 1, &shards)) {
         return EXIT_INPUT;
     }
     if (strncmp(text, "auto", 4) == 0 && (text[4] == '\0' || text[4] == '/')) {
@@ -98,7 +98,7 @@ static enum exit_status read_shard(const char *command, const struct arguments *
         char number[24];
         size_t length = slash != NULL ? (size_t)(slash - text) : 0;
         snprintf(number, sizeof number, "%.*s", (int)length, text);
-        if (length == 0 || length >= sizeof number || !options_read_u64(command, "--shard", number, &shard)) {
+        if (length == 0 || length >= sizeof number || !option_read_number(command, "--shard", number, &shard)) {
             return usage_error(command, "--shard %s: expected i/n (such as 1/4), auto or auto/n", text);
         }
     }
@@ -166,94 +166,75 @@ static enum exit_status sweep_scenario(const struct sweep_plan *plan, const char
     return status;
 }
 
-static enum exit_status run_sweep(int argc, char **argv) {
-    struct arguments arguments = {0};
+static enum exit_status run_sweep(const struct invocation *line) {
+    struct arguments arguments = {.shard = option_text(line, "--shard"),
+                                  .db = option_text(line, "--db"),
+                                  .csv = option_text(line, "--csv"),
+                                  .report = option_text(line, "--report"),
+                                  .json = option_given(line, "--json")};
     struct sweep_plan plan;
-    sweep_plan_init(&plan, argc, argv[0]);
-    page_command(argc, argv, &arguments.again);
-    const struct option_spec specs[] = {
-        {.name = "--seeds", .takes_value = true, .value = &plan.seeds},
-        {.name = "--vary", .takes_value = true, .values = plan.vary, .value_count = &plan.vary_count},
-        {.name = "--set", .takes_value = true, .values = plan.sets, .value_count = &plan.set_count},
-        {.name = "--metric",
-         .takes_value = true,
-         .values = plan.metrics,
-         .value_count = &plan.metric_count,
-         .is_metric = true},
-        {.name = "--window", .takes_value = true, .value = &plan.window},
-        {.name = "--jobs", .takes_value = true, .value = &plan.jobs},
-        {.name = "--shard", .takes_value = true, .value = &arguments.shard},
-        {.name = "--db", .takes_value = true, .value = &arguments.db},
-        {.name = "--csv", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.csv},
-        {.name = "--report", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.report},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    if (operands >= 0 && operands != 1) {
-        usage_error(argv[0], operands == 0 ? "expected the path of a scenario" : "expected one scenario, not %d",
-                    operands);
-    } else if (operands == 1 && arguments.shard != NULL && arguments.db == NULL) {
-        usage_error(argv[0], "--shard needs --db FILE, to merge the shards later");
-    } else if (operands == 1) {
-        status = sweep_plan_check(&plan);
-        if (status == EXIT_HELD && arguments.shard != NULL) {
-            status = read_shard(argv[0], &arguments, &plan.options);
-        }
-        status = status == EXIT_HELD ? sweep_scenario(&plan, argv[1], &arguments) : status;
+    page_command(line, &arguments.again);
+    enum exit_status status = sweep_plan_read(&plan, line);
+    if (status == EXIT_HELD && arguments.shard != NULL) {
+        status = read_shard(line->command, &arguments, &plan.options);
     }
+    status = status == EXIT_HELD ? sweep_scenario(&plan, line->operands[0], &arguments) : status;
     sweep_plan_free(&plan);
     text_free(&arguments.again);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_SEEDS, .usual = "1-20", .help = "the seeds"},
+    {.name = "--vary",
+     .type = OPTION_TEXT,
+     .value = "PATH=A,B,C",
+     .repeats = true,
+     .otherwise = "the scenario's \"vary\"",
+     .help =
+         "values for a path of the scenario; several options make a full grid. PATH=1ms..100ms:20:log is 20 values on "
+         "a logarithmic scale, or without :log on a linear one; PATH=1..5 is whole numbers; none varies nothing"},
+    {ROW_SET_FOR("change a value for all runs")},
+    {ROW_METRIC, .help = "print one line for this metric, with quantiles over the seeds"},
+    {ROW_WINDOW},
+    {ROW_JOBS},
+    {ROW_FILE("--db", PATH_DATABASE),
+     .help = "save the results in this SQLite file, run by run. After an interruption, the same command continues. You "
+             "can add more seeds later; only those of the current command are printed"},
+    {.name = "--shard",
+     .type = OPTION_TEXT,
+     .value = "I/N",
+     .needs = "--db",
+     .help = "run only part I of N, counted from 1, for several machines; join the parts with spacelike merge. auto/N "
+             "takes I from the task number in a Slurm job array, or from JOB_COMPLETION_INDEX in Kubernetes; a "
+             "repeated task gets the same I. auto also takes N from a complete Slurm array"},
+    {ROW_FILE("--csv", PATH_RESULT), .help = "write a row per run, a column per metric"},
+    {ROW_REPORT, .help = "write a page with line plots, heat maps, the Pareto front, tables, and what failed"},
+    {ROW_JSON_FOR("print the results of all points as JSON")},
+    {0},
+};
+
 const struct command command_sweep = {
     .name = "sweep",
+    .group = COMMANDS_COMPARE,
     .arguments = "SCENARIO [options]",
     .summary = "run a scenario over many seeds and parameter values, on all cores",
-    .help = "Runs the scenario with every seed at every point of a parameter grid, in worker\n"
-            "processes. For each point, it prints the means over the seeds with 95%\n"
-            "intervals (Student's t), the quantiles over the seeds, the share of the runs in\n"
-            "which each check held (Wilson's interval), and the commands that repeat failed\n"
-            "runs.\n"
-            "\n"
-            "  --seeds A-B          the seeds (default: 1-20)\n"
-            "  --vary PATH=A,B,C    values for a path of the scenario; several options make a\n"
-            "                       full grid (default: the scenario's \"vary\")\n"
-            "  --vary PATH=1ms..100ms:20:log   20 values on a logarithmic scale; without :log\n"
-            "                                  on a linear one; 1..5: whole numbers\n"
-            "  --vary none          ignore the scenario's \"vary\"\n"
-            "  --set PATH=VALUE     change a value for all runs; may be given again\n"
-            "  --metric NAME        print one line for this metric, with quantiles over the\n"
-            "                       seeds; may be given again\n"
-            "  --window NAME        window of the metrics: all (default), partition, healing,\n"
-            "                       connected, or the name of a fault or phase\n"
-            "  --jobs N             worker processes (default: one per available core)\n"
-            "  --db FILE            save the results in this SQLite file, run by run. After\n"
-            "                       an interruption, the same command continues. You can add\n"
-            "                       more seeds later; only those of the current command are\n"
-            "                       printed\n"
-            "  --shard I/N          run only part I of N, counted from 1, for several\n"
-            "                       machines (with --db; join the parts with spacelike merge)\n"
-            "  --shard auto/N       take I from the task number in a Slurm job array, or from\n"
-            "                       JOB_COMPLETION_INDEX in Kubernetes; a repeated task gets\n"
-            "                       the same I. --shard auto also takes N from a complete\n"
-            "                       Slurm array\n"
-            "  --csv FILE           write a row per run, a column per metric\n"
-            "  --report FILE.html   write a page with line plots, heat maps, the Pareto\n"
-            "                       front, tables, and what failed\n"
-            "  --json               print the results of all points as JSON\n"
-            "\n"
-            "Exit status: 1 if an invariant or expectation was violated in any run, 4 if a\n"
-            "run crashed; the sweep continues in both cases.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-100\n"
-            "  spacelike sweep scenarios/raft/healthy.json --seeds 1-1000 \\\n"
-            "      --metric election.first\n"
-            "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-50 \\\n"
-            "      --vary systems.store.nodes=3,5,7 --db nodes.db\n",
+    .about = "Runs the scenario with every seed at every point of a parameter grid, in worker\n"
+             "processes. For each point, it prints the means over the seeds with 95%\n"
+             "intervals (Student's t), the quantiles over the seeds, the share of the runs in\n"
+             "which each check held (Wilson's interval), and the commands that repeat failed\n"
+             "runs.\n",
+    .notes = "Exit status: 1 if an invariant or expectation was violated in any run, 4 if a\n"
+             "run crashed; the sweep continues in both cases.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-100\n"
+             "  spacelike sweep scenarios/raft/healthy.json --seeds 1-1000 \\\n"
+             "      --metric election.first\n"
+             "  spacelike sweep scenarios/raft/leader-crash.json --seeds 1-50 \\\n"
+             "      --vary systems.store.nodes=3,5,7 --db nodes.db\n",
+    .operands = {ONE_SCENARIO},
+    .options = rows,
     .run = run_sweep,
     .takes_plugins = true,
 };

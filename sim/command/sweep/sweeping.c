@@ -16,18 +16,7 @@
 
 /* ---- Plans ---- */
 
-void sweep_plan_init(struct sweep_plan *plan, int argc, const char *command) {
-    *plan = (struct sweep_plan){.command = command};
-    const char ***lists[] = {&plan->vary, &plan->sets, &plan->metrics, &plan->counted};
-    for (int i = 0; i < 4; i++) {
-        *lists[i] = memory_new((size_t)argc, sizeof ***lists);
-    }
-}
-
 void sweep_plan_free(struct sweep_plan *plan) {
-    free(plan->vary);
-    free(plan->sets);
-    free(plan->metrics);
     free(plan->counted);
 }
 
@@ -44,36 +33,42 @@ static bool is_counted(const char *metric) {
 void sweep_plan_count(struct sweep_plan *plan, const char *const *metrics, uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
         if (is_counted(metrics[i])) {
+            plan->counted = memory_resize(plan->counted, (size_t)plan->counted_count + 2, sizeof *plan->counted);
             plan->counted[plan->counted_count++] = metrics[i];
+            plan->counted[plan->counted_count] = NULL;
             plan->options.metrics = plan->counted;
         }
     }
 }
 
-enum exit_status sweep_plan_check(struct sweep_plan *plan) {
-    uint64_t jobs = 0;
-    struct sweep_options *options = &plan->options;
-    *options = (struct sweep_options){.models = built_in_models(),
-                                      .sets = plan->sets,
-                                      .set_count = plan->set_count,
-                                      .seed_first = 1,
-                                      .seed_last = 20,
-                                      .shard = 1,
-                                      .shards = 1};
-    if ((plan->seeds != NULL &&
-         !options_read_range(plan->command, "--seeds", plan->seeds, &options->seed_first, &options->seed_last)) ||
-        (plan->jobs != NULL && !options_read_u64(plan->command, "--jobs", plan->jobs, &jobs))) {
-        return EXIT_INPUT;
+static struct option_list list_if_any(const struct invocation *line, const char *name) {
+    return option_exists(line, name) ? option_list(line, name) : (struct option_list){0};
+}
+
+enum exit_status sweep_plan_read(struct sweep_plan *plan, const struct invocation *line) {
+    const struct option_list vary = list_if_any(line, "--vary"), sets = list_if_any(line, "--set"),
+                             metrics = option_list(line, "--metric");
+    const struct seed_range seeds = option_seeds(line, "--seeds");
+    *plan = (struct sweep_plan){.command = line->command,
+                                .window = option_exists(line, "--window") ? option_text(line, "--window") : NULL,
+                                .vary = vary.items,
+                                .vary_count = vary.count,
+                                .metrics = metrics.items,
+                                .metric_count = metrics.count,
+                                .options = {.models = built_in_models(),
+                                            .sets = sets.items,
+                                            .set_count = sets.count,
+                                            .seed_first = seeds.first,
+                                            .seed_last = seeds.last,
+                                            .shard = 1,
+                                            .shards = 1,
+                                            .jobs = options_jobs(line)}};
+    if (seeds.last > SWEEP_LAST_SEED || seeds.last - seeds.first >= UINT32_MAX) {
+        return usage_error(plan->command, "--seeds %s: expected at most 2^32 seeds below 2^63",
+                           option_text(line, "--seeds"));
     }
-    if (options->seed_last > SWEEP_LAST_SEED || options->seed_last - options->seed_first >= UINT32_MAX) {
-        return usage_error(plan->command, "--seeds %s: expected at most 2^32 seeds below 2^63", plan->seeds);
-    }
-    if (jobs > 256) {
-        return usage_error(plan->command, "--jobs %s: expected at most 256", plan->jobs);
-    }
-    options->jobs = (uint32_t)jobs;
     sweep_plan_count(plan, plan->metrics, plan->metric_count);
-    return options_check_metrics(plan->command, plan->metrics, plan->metric_count);
+    return EXIT_HELD;
 }
 
 /* ---- Progress ---- */

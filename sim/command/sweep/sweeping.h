@@ -7,23 +7,24 @@
 
 struct sweep_plan {
     const char *command;
-    const char *seeds, *jobs, *window; /* as given; NULL: not given */
-    const char **vary, **sets, **metrics;
+    const char *window; /* NULL: not given */
+    const char **vary, **metrics;
     const char **counted; /* metrics that runs only compute on request; ends with NULL */
     uint32_t counted_count;
-    uint32_t vary_count, set_count, metric_count;
-    struct sweep_options options; /* seeds, jobs and shard; filled in by sweep_plan_check */
+    uint32_t vary_count, metric_count;
+    struct sweep_options options; /* settings, seeds, jobs and shard; filled in by sweep_plan_read */
     /* If the scenario cannot run here (lack.h), sweeping_open says so and succeeds, with `scenario` NULL. */
     bool skips_lacking;
 };
 
-/* allocates room for argc values in each list */
-void sweep_plan_init(struct sweep_plan *plan, int argc, const char *command);
+/*
+ * Takes --seeds, --jobs and --metric, and those of --vary, --set and --window that the command has. Prints a message
+ * and returns EXIT_INPUT if the seeds cannot be stored. Call sweep_plan_free in both cases.
+ */
+enum exit_status sweep_plan_read(struct sweep_plan *plan, const struct invocation *line);
 void sweep_plan_free(struct sweep_plan *plan);
 
-/* Reads seeds and jobs, and checks that the metrics exist. On failure, prints a message and returns EXIT_INPUT. */
-enum exit_status sweep_plan_check(struct sweep_plan *plan);
-/* Enables any of these metrics that runs compute only on request. sweep_plan_check does this for plan->metrics. */
+/* Enables any of these metrics that runs compute only on request. sweep_plan_read does this for plan->metrics. */
 void sweep_plan_count(struct sweep_plan *plan, const char *const *metrics, uint32_t count);
 /*
  * For a metric with a prefix, such as "db/queue.wait.mean", checks that the scenario has a system or workload of that

@@ -1,5 +1,6 @@
 /* spacelike course: questions of a system-design course, answered by comparing scenarios. */
 #include "sim/base/text.h"
+#include "sim/base/units.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/stopped.h"
@@ -155,8 +156,10 @@ static enum exit_status answer_table(const struct course_row *rows, const struct
 
 /* Shows everything that would have alerted operators to one incident. */
 static enum exit_status answer_seen(const struct course_question *question) {
-    struct operators operators = {.command = "course", .seen = question->slow};
-    struct scenario *scenario = operators_check(&operators) ? read_row(&question->rows[0], 0) : NULL;
+    struct operators operators = {.command = "course"};
+    char error[200];
+    bool is_read = units_read_duration(question->slow, &operators.slow, error, sizeof error);
+    struct scenario *scenario = is_read ? read_row(&question->rows[0], 0) : NULL;
     if (scenario == NULL) {
         return EXIT_OWN_FAULT;
     }
@@ -243,12 +246,12 @@ static enum exit_status print_answer(const struct course_question *question) {
     return status;
 }
 
-static enum exit_status answer_number(const char *command, int operands, char **argv) {
+static enum exit_status answer_number(const char *command, int count, char **operands) {
     uint64_t number;
-    if (operands > 1) {
-        return usage_error(command, "unexpected \"%s\" after the number", argv[2]);
+    if (count > 1) {
+        return usage_error(command, "unexpected \"%s\" after the number", operands[1]);
     }
-    if (!options_read_u64(command, "NUMBER", argv[1], &number)) {
+    if (!option_read_number(command, "NUMBER", operands[0], &number)) {
         return EXIT_INPUT;
     }
     for (const struct course_question *it = course_questions; it->number != 0; it++) {
@@ -256,13 +259,13 @@ static enum exit_status answer_number(const char *command, int operands, char **
             return print_answer(it);
         }
     }
-    return usage_error(command, "there is no question %s; \"spacelike course\" lists them", argv[1]);
+    return usage_error(command, "there is no question %s; \"spacelike course\" lists them", operands[0]);
 }
 
-static enum exit_status fail_words(const char *command, int operands, char **argv) {
+static enum exit_status fail_words(const char *command, int count, char **operands) {
     struct text words = {0};
-    for (int i = 1; i <= operands; i++) {
-        text_add(&words, "%s%s", i > 1 ? " " : "", argv[i]);
+    for (int i = 0; i < count; i++) {
+        text_add(&words, "%s%s", i > 0 ? " " : "", operands[i]);
     }
     enum exit_status status = usage_error(
         command, "found neither a question nor a scenario about \"%s\"; \"spacelike course\" lists the questions",
@@ -272,61 +275,53 @@ static enum exit_status fail_words(const char *command, int operands, char **arg
 }
 
 /* Shows the answer to the question that matches words such as "stampede". If several questions match, lists them. */
-static enum exit_status answer_words(const char *command, int operands, char **argv) {
+static enum exit_status answer_words(const char *command, int count, char **operands) {
     const struct course_question *found[COURSE_QUESTIONS];
-    if (argv[1][1] == '\0') {
-        return usage_error(command, "found \"%s\"; expected the number of a question, or a word", argv[1]);
+    if (operands[0][1] == '\0') {
+        return usage_error(command, "found \"%s\"; expected the number of a question, or a word", operands[0]);
     }
-    size_t count = course_search((const char *const *)argv + 1, (size_t)operands, found);
-    if (count == 1) {
+    size_t matches = course_search((const char *const *)operands, (size_t)count, found);
+    if (matches == 1) {
         return print_answer(found[0]);
     }
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < matches; i++) {
         printf("%2d  %s\n", found[i]->number, found[i]->question);
     }
-    return count > 0 || course_list_scenarios((const char *const *)argv + 1, (size_t)operands)
+    return matches > 0 || course_list_scenarios((const char *const *)operands, (size_t)count)
                ? EXIT_HELD
-               : fail_words(command, operands, argv);
+               : fail_words(command, count, operands);
 }
 
-static enum exit_status run_course(int argc, char **argv) {
-    bool is_json = false;
-    const struct option_spec specs[] = {{.name = "--json", .flag = &is_json}, {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands < 0) {
-        return EXIT_INPUT;
-    }
-    if (is_json && operands > 0) {
-        return usage_error(argv[0], "--json lists all questions; unexpected \"%s\"", argv[1]);
-    }
-    if (is_json) {
-        print_questions_json();
+static enum exit_status run_course(const struct invocation *line) {
+    if (line->operand_count == 0) {
+        (option_given(line, "--json") ? print_questions_json : list_questions)();
         return EXIT_HELD;
     }
-    if (operands == 0) {
-        list_questions();
-        return EXIT_HELD;
-    }
-    bool is_number = strchr("0123456789", argv[1][0]) != NULL; /* or empty */
-    return is_number ? answer_number(argv[0], operands, argv) : answer_words(argv[0], operands, argv);
+    bool is_number = strchr("0123456789", line->operands[0][0]) != NULL; /* or empty */
+    return (is_number ? answer_number : answer_words)(line->command, line->operand_count, line->operands);
 }
+
+static const struct option_row rows[] = {
+    {ROW_JSON_FOR("list the questions, their answers and scenarios as JSON"), .excludes = "NUMBER WORD"},
+    {0},
+};
 
 const struct command command_course = {
     .name = "course",
+    .group = COMMANDS_START,
     .arguments = "[NUMBER | WORD ... | --json]",
     .summary = "show answers to system-design questions, backed by simulations",
-    .help = "Lists the questions with short answers. With a number, or with words from one\n"
-            "question, runs the scenarios behind its answer and shows their measurements side\n"
-            "by side. The exit status says whether all expectations of these scenarios hold.\n"
-            "If no question has these words, all scenarios are searched for them.\n"
-            "\n"
-            "On a terminal, you are asked for a guess first.\n"
-            "\n"
-            "  --json   list the questions, their answers and scenarios as JSON\n"
-            "\n"
-            "examples:\n"
-            "  spacelike course\n"
-            "  spacelike course 13\n"
-            "  spacelike course cache restart\n",
+    .about = "Lists the questions with short answers. With a number, or with words from one\n"
+             "question, runs the scenarios behind its answer and shows their measurements side\n"
+             "by side. The exit status says whether all expectations of these scenarios hold.\n"
+             "If no question has these words, all scenarios are searched for them.\n"
+             "\n"
+             "On a terminal, you are asked for a guess first.\n",
+    .notes = "examples:\n"
+             "  spacelike course\n"
+             "  spacelike course 13\n"
+             "  spacelike course cache restart\n",
+    .operands = {.most = INT_MAX},
+    .options = rows,
     .run = run_course,
 };

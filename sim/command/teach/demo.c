@@ -35,12 +35,8 @@ static enum exit_status run_story(const char *name, const char *introduction) {
     return status;
 }
 
-static enum exit_status run_demo(int argc, char **argv) {
-    const struct option_spec specs[] = {{.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands != 0) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "unexpected \"%s\"", argv[1]);
-    }
+static enum exit_status run_demo(const struct invocation *line) {
+    (void)line;
     enum exit_status first =
         run_story("raft/leader-partition.json",
                   "FIRST STORY. Five machines run Raft. Their leader is cut off from the others, and later another "
@@ -58,10 +54,11 @@ static enum exit_status run_demo(int argc, char **argv) {
 
 const struct command command_demo = {
     .name = "demo",
+    .group = COMMANDS_START,
     .arguments = "",
     .summary = "run two examples: a correct protocol, and one with a bug",
-    .help = "Runs Raft twice and explains what happened. In the first run, the cluster loses\n"
-            "its leader and recovers. The second run has a real bug, and elects two leaders\n"
-            "in one term.\n",
+    .about = "Runs Raft twice and explains what happened. In the first run, the cluster loses\n"
+             "its leader and recovers. The second run has a real bug, and elects two leaders\n"
+             "in one term.\n",
     .run = run_demo,
 };

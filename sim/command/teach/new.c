@@ -96,9 +96,6 @@ static enum exit_status write_template(const char *command, const glob_t *found,
 /* Writes the CI job to the path where GitHub or GitLab looks for it. */
 static enum exit_status write_ci(const char *command, const char *kind, const char *out) {
     bool is_github = strcmp(kind, "github") == 0;
-    if (!is_github && strcmp(kind, "gitlab") != 0) {
-        return usage_error(command, "--ci: found \"%s\"; expected github or gitlab", kind);
-    }
     struct text from = {0}, error = {0}, content = {0};
     const char *to = out != NULL ? out : is_github ? ".github/workflows/spacelike.yml" : ".gitlab-ci.yml";
     text_add(&from, "%s/new/ci/%s.yml", scenario_folder(), kind);
@@ -121,55 +118,68 @@ static enum exit_status write_ci(const char *command, const char *kind, const ch
     return is_written ? EXIT_HELD : EXIT_INPUT;
 }
 
-static enum exit_status run_new(int argc, char **argv) {
-    const char *out = NULL, *ci = NULL;
-    const struct option_spec specs[] = {{.name = "--out", .takes_value = true, .value = &out},
-                                        {.name = "--ci", .takes_value = true, .value = &ci},
-                                        {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands == 0 && ci != NULL) {
-        return write_ci(argv[0], ci, out);
+static enum exit_status run_new(const struct invocation *line) {
+    const char *out = option_text(line, "--out"), *name = line->operands[0];
+    if (option_given(line, "--ci")) {
+        return write_ci(line->command, option_text(line, "--ci"), out);
     }
-    if (operands > 0 && operands <= 2 && strcmp(argv[1], "program") == 0) {
-        return new_program(argv[0], operands == 2 ? argv[2] : NULL, out);
+    if (name != NULL && strcmp(name, "program") == 0) {
+        return new_program(line->command, line->operands[1], out);
     }
-    if (operands < 0 || operands > 1) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "expected one name, not %d", operands);
+    if (line->operand_count > 1) {
+        return usage_error(line->command, "expected one name, not %d", line->operand_count);
     }
     glob_t found = {0};
     enum exit_status status = EXIT_HELD;
     find_templates(&found);
-    if (operands == 0) {
+    if (name == NULL) {
         list_templates(&found);
     } else {
-        status = write_template(argv[0], &found, argv[1], out);
+        status = write_template(line->command, &found, name, out);
     }
     globfree(&found);
     return status;
 }
 
+static const char *const services[] = {"github", "gitlab", NULL};
+
+static const struct option_row rows[] = {
+    {.name = "--ci",
+     .type = OPTION_CHOICE,
+     .value = "SERVICE",
+     .choices = services,
+     .excludes = "NAME",
+     .help = "write a job for this service"},
+    {.name = "--out",
+     .type = OPTION_TEXT,
+     .value = "PATH",
+     .path = PATH_VARIES,
+     .needs = "NAME --ci",
+     .help = "write the scenario or the job there instead; for a program, the folder for it and its scenario"},
+    {0},
+};
+
 const struct command command_new = {
     .name = "new",
+    .group = COMMANDS_START,
     .arguments = "[NAME | program LANGUAGE | --ci github|gitlab] [--out PATH]",
     .summary = "write a scenario or a program to start from",
-    .help = "Without a name, lists architectures: a web shop, an event pipeline, ... With a\n"
-            "name, writes a commented scenario for it to NAME.json.\n"
-            "\n"
-            "\"program\" writes a program of your own, which runs as a node of a cluster, and a\n"
-            "scenario for it. LANGUAGE is python, javascript, go, rust or c.\n"
-            "\n"
-            "--ci writes a job that runs the scenarios of a folder at each push: for\n"
-            "\"github\" or \"gitlab\".\n"
-            "\n"
-            "It never overwrites a file that you have changed.\n"
-            "\n"
-            "  --out FILE   write the scenario there instead\n"
-            "  --out DIR    write program and scenario into this folder\n"
-            "\n"
-            "examples:\n"
-            "  spacelike new\n"
-            "  spacelike new web-shop --out mine.json\n"
-            "  spacelike new program python\n"
-            "  spacelike new --ci github\n",
+    .about = "Without a name, lists architectures: a web shop, an event pipeline, ... With a\n"
+             "name, writes a commented scenario for it to NAME.json.\n"
+             "\n"
+             "\"program\" writes a program of your own, which runs as a node of a cluster, and a\n"
+             "scenario for it. LANGUAGE is python, javascript, go, rust or c.\n"
+             "\n"
+             "--ci writes a job that runs the scenarios of a folder at each push: for\n"
+             "\"github\" or \"gitlab\".\n"
+             "\n"
+             "It never overwrites a file that you have changed.\n",
+    .notes = "examples:\n"
+             "  spacelike new\n"
+             "  spacelike new web-shop --out mine.json\n"
+             "  spacelike new program python\n"
+             "  spacelike new --ci github\n",
+    .operands = {.most = 2, .too_many = "one name"},
+    .options = rows,
     .run = run_new,
 };

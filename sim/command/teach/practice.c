@@ -11,13 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST_DESIGNS = 200 };
-
 struct arguments {
     const char **chosen;
     uint32_t chosen_count;
-    const char *jobs_text, *most_text;
-    uint64_t jobs, most;
+    uint32_t jobs;
+    uint64_t most;
     bool hint, solution, best, json;
 };
 
@@ -80,7 +78,7 @@ static bool show_progress(void *context, uint32_t done, uint32_t runs) {
 static void judge(struct practice *practice, const struct arguments *arguments, const struct challenge_design *design,
                   struct judged_design *judged) {
     struct design_order order = design_order_of(practice->scenario, built_in_models());
-    order.jobs = (uint32_t)arguments->jobs;
+    order.jobs = arguments->jobs;
     if (is_terminal(stderr)) {
         order.progress = show_progress;
         order.progress_context = practice;
@@ -251,7 +249,7 @@ static enum exit_status talk(struct practice *practice, const struct arguments *
         } else if (strcmp(line, "solution") == 0) {
             show_solution(practice, arguments);
         } else if (strcmp(line, "best") == 0) {
-            show_best(practice, arguments->most, (uint32_t)arguments->jobs, false);
+            show_best(practice, arguments->most, arguments->jobs, false);
         } else if (line[strspn(line, " ")] == '\0') {
             show_choices(practice, design);
         } else if (choose_line(practice, line, design)) {
@@ -295,6 +293,10 @@ static enum exit_status practise(const char *command, struct practice *practice,
             return status;
         }
     }
+    if (arguments->chosen_count > 0 && (arguments->hint || arguments->solution || arguments->best)) {
+        return usage_error(command, "--hint, --solution and --best are about all designs; unexpected \"%s\"",
+                           arguments->chosen[0]);
+    }
     if (arguments->hint) {
         show_hint(practice);
         return EXIT_HELD;
@@ -304,7 +306,7 @@ static enum exit_status practise(const char *command, struct practice *practice,
         return EXIT_HELD;
     }
     if (arguments->best) {
-        return show_best(practice, arguments->most, (uint32_t)arguments->jobs, arguments->json);
+        return show_best(practice, arguments->most, arguments->jobs, arguments->json);
     }
     if (arguments->chosen_count == 0) {
         return describe(practice, arguments);
@@ -319,69 +321,80 @@ static enum exit_status practise(const char *command, struct practice *practice,
     return status;
 }
 
-static enum exit_status run_practice(int argc, char **argv) {
-    struct arguments arguments = {.chosen = memory_new((size_t)argc + 1, sizeof *arguments.chosen),
-                                  .most = MOST_DESIGNS};
-    const struct option_spec specs[] = {
-        {.name = "--choose", .takes_value = true, .values = arguments.chosen, .value_count = &arguments.chosen_count},
-        {.name = "--hint", .flag = &arguments.hint},
-        {.name = "--solution", .flag = &arguments.solution},
-        {.name = "--best", .flag = &arguments.best},
-        {.name = "--most", .takes_value = true, .value = &arguments.most_text},
-        {.name = "--jobs", .takes_value = true, .value = &arguments.jobs_text},
-        {.name = "--json", .flag = &arguments.json},
-        {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    enum exit_status status = EXIT_INPUT;
-    bool is_good =
-        operands >= 0 &&
-        (arguments.jobs_text == NULL || options_read_u64(argv[0], "--jobs", arguments.jobs_text, &arguments.jobs)) &&
-        (arguments.most_text == NULL || options_read_u64(argv[0], "--most", arguments.most_text, &arguments.most));
-    for (int i = 2; i <= operands; i++) {
-        arguments.chosen[arguments.chosen_count++] = argv[i];
+static enum exit_status run_practice(const struct invocation *line) {
+    if (line->operand_count == 0) {
+        return list_all(option_given(line, "--json"));
     }
-    if (is_good && operands == 0) {
-        status = list_all(arguments.json);
-    } else if (is_good) {
-        struct practice practice = {
-            .name = argv[1], .scenario = practice_read(argv[0], argv[1]), .colour = wants_colour(stdout)};
-        status = practice.scenario != NULL ? practise(argv[0], &practice, &arguments) : EXIT_INPUT;
-        scenario_free((struct scenario *)practice.scenario);
+    const struct option_list chosen = option_list(line, "--choose");
+    struct arguments arguments = {.chosen =
+                                      memory_new((size_t)line->operand_count + chosen.count, sizeof *arguments.chosen),
+                                  .chosen_count = chosen.count,
+                                  .jobs = options_jobs(line),
+                                  .most = option_number(line, "--most"),
+                                  .hint = option_given(line, "--hint"),
+                                  .solution = option_given(line, "--solution"),
+                                  .best = option_given(line, "--best"),
+                                  .json = option_given(line, "--json")};
+    memcpy(arguments.chosen, chosen.items, chosen.count * sizeof *chosen.items);
+    for (int i = 1; i < line->operand_count; i++) {
+        arguments.chosen[arguments.chosen_count++] = line->operands[i];
     }
+    struct practice practice = {.name = line->operands[0],
+                                .scenario = practice_read(line->command, line->operands[0]),
+                                .colour = wants_colour(stdout)};
+    enum exit_status status = practice.scenario != NULL ? practise(line->command, &practice, &arguments) : EXIT_INPUT;
+    scenario_free((struct scenario *)practice.scenario);
     free(arguments.chosen);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {.name = "--choose",
+     .type = OPTION_TEXT,
+     .value = "CHANGE",
+     .repeats = true,
+     .needs = "NAME",
+     .help = "the same as CHANGE"},
+    {.name = "--hint", .needs = "NAME", .excludes = "--solution --best --json", .help = "name the concept that helps"},
+    {.name = "--solution",
+     .needs = "NAME",
+     .excludes = "--best --json",
+     .help = "measure the solutions and the popular fixes that fail, and explain them"},
+    {.name = "--best",
+     .needs = "NAME",
+     .help = "try all designs, and show the best trade-offs between price and latency"},
+    {.name = "--most",
+     .type = OPTION_NUMBER,
+     .value = "N",
+     .usual = "200",
+     .needs = "--best",
+     .help = "try at most N designs, those with the fewest changes first"},
+    {ROW_ANY_JOBS},
+    {ROW_JSON},
+    {0},
+};
+
 const struct command command_practice = {
     .name = "practice",
+    .group = COMMANDS_START,
     .arguments = "[NAME|FILE [CHANGE ...]] [options]",
     .summary = "improve a design until it reaches its goals",
-    .help = "Lists the challenges. With a NAME, or the path of a challenge of your own,\n"
-            "explains the situation, the goals, what you can change and what it costs. With\n"
-            "changes, runs that design several times and says which goals it reaches. It also\n"
-            "explains why the design fails the first goal that it misses.\n"
-            "\n"
-            "A CHANGE is a choice and its option, such as \"Web servers=8\". \"web=8\" is\n"
-            "enough, or the code from the list, such as 1c.\n"
-            "\n"
-            "  --choose CHANGE  the same as CHANGE; may be given again\n"
-            "  --hint           name the concept that helps\n"
-            "  --solution       measure the solutions and the popular fixes that fail, and\n"
-            "                   explain them\n"
-            "  --best           try all designs, and show the best trade-offs between price\n"
-            "                   and latency\n"
-            "  --most N         with --best: try at most N designs (default 200), those with\n"
-            "                   the fewest changes first\n"
-            "  --jobs N         worker processes (default: one per core)\n"
-            "  --json           print JSON\n"
-            "\n"
-            "Exit status: 0 if the design reaches all goals, 1 if not.\n"
-            "\n"
-            "examples:\n"
-            "  spacelike practice\n"
-            "  spacelike practice flash-sale\n"
-            "  spacelike practice flash-sale web=8 cache=2\n"
-            "  spacelike practice lessons/mine.json --solution\n",
+    .about = "Lists the challenges. With a NAME, or the path of a challenge of your own,\n"
+             "explains the situation, the goals, what you can change and what it costs. With\n"
+             "changes, runs that design several times and says which goals it reaches. It also\n"
+             "explains why the design fails the first goal that it misses.\n"
+             "\n"
+             "A CHANGE is a choice and its option, such as \"Web servers=8\". \"web=8\" is\n"
+             "enough, or the code from the list, such as 1c.\n",
+    .notes = "Exit status: 0 if the design reaches all goals, 1 if not.\n"
+             "\n"
+             "examples:\n"
+             "  spacelike practice\n"
+             "  spacelike practice flash-sale\n"
+             "  spacelike practice flash-sale web=8 cache=2\n"
+             "  spacelike practice lessons/mine.json --solution\n",
+    .operands = {.most = INT_MAX, .names = NAMES_CHALLENGES},
+    .options = rows,
     .run = run_practice,
     .takes_plugins = true,
 };

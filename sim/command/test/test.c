@@ -57,7 +57,6 @@ struct test {
     bool with_large;
     bool with_all_designs;
     bool with_hashes;
-    bool is_list;    /* nothing runs */
     bool has_player; /* the report can play back the failures */
     enum exit_status worst;
     size_t failed;
@@ -540,12 +539,12 @@ static enum exit_status tell_counts(const struct test *test) {
     return ran == 0 ? EXIT_INCONCLUSIVE : EXIT_HELD;
 }
 
-static enum exit_status run_all(struct test *test, uint64_t jobs, const char *junit, const char *report,
+static enum exit_status run_all(struct test *test, uint32_t jobs, const char *junit, const char *report,
                                 const char *again) {
     double start = wall_seconds();
     printf("TAP version 13\n1..%zu\n", test->point_count);
     stop_watch();
-    workers_run(test->point_count, jobs < UINT32_MAX ? (uint32_t)jobs : UINT32_MAX, run_point, point_done, test);
+    workers_run(test->point_count, jobs, run_point, point_done, test);
     int stopped = stop_end();
     if (stopped != 0) {
         print_rest(test);
@@ -566,89 +565,64 @@ static enum exit_status run_all(struct test *test, uint64_t jobs, const char *ju
     return status;
 }
 
-/* `again` is the command line as it was typed. */
-static enum exit_status test_paths(int argc, char **argv, const char *again) {
-    struct test test = {0};
-    const char *junit = NULL, *report = NULL, *seeds = NULL, *jobs_text = NULL, *from = NULL;
-    const struct option_spec specs[] = {
-        {.name = "--junit", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &junit},
-        {.name = "--report", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &report},
-        {.name = "--seeds", .takes_value = true, .value = &seeds},
-        {.name = "--from", .takes_value = true, .value = &from},
-        {.name = "--jobs", .takes_value = true, .value = &jobs_text},
-        {.name = "--player", .flag = &test.has_player},
-        {.name = "--list", .flag = &test.is_list},
-        {.name = "--large", .flag = &test.with_large},
-        {.name = "--hashes", .flag = &test.with_hashes},
-        {.name = "--all-designs", .flag = &test.with_all_designs},
-        {.name = NULL},
-    };
-    int operands = options_parse(argc, argv, specs);
-    if (operands <= 0) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "expected a scenario or a folder with scenarios");
-    }
-    uint64_t first = 1, last = 0, jobs = 0;
-    if (!playable_check(argv[0], test.has_player, report) ||
-        (seeds != NULL && !options_read_range(argv[0], "--seeds", seeds, &first, &last)) ||
-        (jobs_text != NULL && !options_read_u64(argv[0], "--jobs", jobs_text, &jobs))) {
-        return EXIT_INPUT;
-    }
-    if (test.is_list && (junit != NULL || report != NULL || test.with_hashes)) {
-        return usage_error(argv[0], "--list runs nothing; expected no --junit, --report or --hashes");
-    }
-    if (last - first >= MOST_SEEDS && seeds != NULL) {
-        return usage_error(argv[0], "--seeds %s: expected at most %d seeds", seeds, MOST_SEEDS);
-    }
-    enum exit_status status = paths_find(argv[0], &test.files, argv + 1, operands);
-    status = status == EXIT_HELD && from != NULL ? paths_begin_with(argv[0], &test.files, from) : status;
+static enum exit_status run_test(const struct invocation *line) {
+    struct test test = {.has_player = option_given(line, "--player"),
+                        .with_large = option_given(line, "--large"),
+                        .with_hashes = option_given(line, "--hashes"),
+                        .with_all_designs = option_given(line, "--all-designs")};
+    const struct seed_range seeds = option_seeds(line, "--seeds");
+    const char *from = option_text(line, "--from");
+    struct text again = {0};
+    page_command(line, &again);
+    enum exit_status status = paths_find(line->command, &test.files, line->operands, line->operand_count);
+    status = status == EXIT_HELD && from != NULL ? paths_begin_with(line->command, &test.files, from) : status;
     test.abouts = memory_new(test.files.count + 1, sizeof *test.abouts);
     for (size_t i = 0; i < test.files.count && status == EXIT_HELD; i++) {
-        add_points(&test, test.files.paths[i], seeds != NULL, first, last);
+        add_points(&test, test.files.paths[i], option_given(line, "--seeds"), seeds.first, seeds.last);
     }
-    if (status == EXIT_HELD) {
-        status = test.is_list ? list_scenarios(&test) : run_all(&test, jobs, junit, report, again);
+    if (status == EXIT_HELD && option_given(line, "--list")) {
+        status = list_scenarios(&test);
+    } else if (status == EXIT_HELD) {
+        status = run_all(&test, options_jobs(line), option_text(line, "--junit"), option_text(line, "--report"),
+                         again.bytes);
     }
     free_test(&test);
-    return status;
-}
-
-static enum exit_status run_test(int argc, char **argv) {
-    struct text again = {0};
-    page_command(argc, argv, &again);
-    enum exit_status status = test_paths(argc, argv, again.bytes);
     text_free(&again);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_SEEDS, .most = MOST_SEEDS, .help = "run each scenario with each of these seeds instead"},
+    {ROW_FILE("--from", PATH_INPUT), .help = "start with this scenario"},
+    {ROW_ANY_JOBS},
+    {.name = "--list", .excludes = "--junit --report --hashes", .help = "only print the scenarios that would run"},
+    {.name = "--large", .help = "also run the scenarios of \"size\": \"large\""},
+    {.name = "--all-designs", .help = "for challenges, also run designs besides solutions and traps"},
+    {.name = "--hashes",
+     .help = "print the trace hash of each run; compare two outputs to see which runs a change has affected"},
+    {ROW_FILE("--junit", PATH_RESULT), .help = "also write the results as JUnit XML"},
+    {ROW_REPORT, .help = "also write a page that lists the scenarios with their verdicts"},
+    {ROW_PLAYER},
+    {0},
+};
+
 const struct command command_test = {
     .name = "test",
+    .group = COMMANDS_RUN,
     .arguments = "PATH... [options]",
     .summary = "run scenarios and check their expectations (TAP)",
-    .help = "Runs every scenario (.json or .jsonc) under the paths with its own seed, and\n"
-            "checks its expectations and all invariants. Other JSON files in folders are\n"
-            "skipped. Prints TAP; exit status 0 if everything held, 3 if nothing ran.\n"
-            "\n"
-            "A challenge (spacelike practice) passes if its starting design and its traps\n"
-            "fail and its solutions hold, with each of the challenge's own seeds.\n"
-            "\n"
-            "  --seeds A-B    run each scenario with each of these seeds instead\n"
-            "  --from FILE    start with this scenario\n"
-            "  --jobs N       worker processes (default: one per core)\n"
-            "  --list         only print the scenarios that would run\n"
-            "  --large        also run the scenarios of \"size\": \"large\"\n"
-            "  --all-designs  for challenges, also run designs besides solutions and traps\n"
-            "  --hashes       print the trace hash of each run; compare two outputs to see\n"
-            "                 which runs a change has affected\n"
-            "  --junit FILE   also write the results as JUnit XML\n"
-            "  --report FILE.html   also write a page that lists the scenarios with their\n"
-            "                       verdicts\n"
-            "  --player       with --report: people can play the failures in the page, which\n"
-            "                 adds 1.3 MB\n"
-            "\n"
-            "On GitHub's runners, failures are marked at their line, and listed in the job's\n"
-            "summary.\n"
-            "\n"
-            "example: spacelike test scenarios/ --seeds 1-100 --junit results.xml\n",
+    .about = "Runs every scenario (.json or .jsonc) under the paths with its own seed, and\n"
+             "checks its expectations and all invariants. Other JSON files in folders are\n"
+             "skipped. Prints TAP; exit status 0 if everything held, 3 if nothing ran.\n"
+             "\n"
+             "A challenge (spacelike practice) passes if its starting design and its traps\n"
+             "fail and its solutions hold, with each of the challenge's own seeds.\n",
+    .notes = "On GitHub's runners, failures are marked at their line, and listed in the job's\n"
+             "summary.\n"
+             "\n"
+             "example: spacelike test scenarios/ --seeds 1-100 --junit results.xml\n",
+    .operands = {.least = 1, .most = INT_MAX, .missing = "a scenario or a folder with scenarios"},
+    .options = rows,
     .run = run_test,
     .takes_plugins = true,
 };

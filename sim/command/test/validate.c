@@ -61,40 +61,34 @@ static enum exit_status validate(const struct path_list *files, const struct sce
     return status;
 }
 
-static enum exit_status run_validate(int argc, char **argv) {
+static enum exit_status run_validate(const struct invocation *line) {
+    const struct scenario_options reading = options_reading(line);
+    struct path_list files = {0};
     commands_are_needed(false);
-    struct scenario_options reading = {.models = built_in_models()};
-    const char **sets = calloc((size_t)argc, sizeof *sets);
-    const struct option_spec specs[] = {
-        {.name = "--set", .takes_value = true, .values = sets, .value_count = &reading.set_count}, {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    reading.sets = sets;
-    enum exit_status status = operands > 0    ? EXIT_HELD
-                              : operands == 0 ? usage_error(argv[0], "expected the path of a scenario, or of a folder")
-                                              : EXIT_INPUT;
-    if (status == EXIT_HELD) {
-        struct path_list files = {0};
-        status = paths_find(argv[0], &files, argv + 1, operands);
-        status = status == EXIT_HELD ? validate(&files, &reading) : status;
-        paths_free(&files);
-    }
-    free(sets);
+    enum exit_status status = paths_find(line->command, &files, line->operands, line->operand_count);
+    status = status == EXIT_HELD ? validate(&files, &reading) : status;
+    paths_free(&files);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_SET_FOR("change a value first")},
+    {0},
+};
+
 const struct command command_validate = {
     .name = "validate",
+    .group = COMMANDS_RUN,
     .arguments = "SCENARIO... [--set PATH=VALUE]",
     .summary = "check scenario files for mistakes without running them",
-    .help = "Reads each scenario, or every scenario in a folder, and prints its mistakes with\n"
-            "line and column, and warnings about values that are valid but probably wrong.\n"
-            "Exit status 2 if a file has a mistake.\n"
-            "\n"
-            "  --set PATH=VALUE   change a value first; may be given again\n"
-            "\n"
-            "examples:\n"
-            "  spacelike validate mine.json\n"
-            "  spacelike validate scenarios/\n",
+    .about = "Reads each scenario, or every scenario in a folder, and prints its mistakes with\n"
+             "line and column, and warnings about values that are valid but probably wrong.\n"
+             "Exit status 2 if a file has a mistake.\n",
+    .notes = "examples:\n"
+             "  spacelike validate mine.json\n"
+             "  spacelike validate scenarios/\n",
+    .operands = {.least = 1, .most = INT_MAX, .missing = "the path of a scenario, or of a folder"},
+    .options = rows,
     .run = run_validate,
     .takes_plugins = true,
 };

@@ -1,7 +1,7 @@
 /* spacelike view: draws one run or many, in a window or to files. */
 #include "sim/command/view/view.h"
 
-#include "sim/base/units.h"
+#include "sim/command/base/outputs.h"
 
 #include <cjson/cJSON.h>
 #include <errno.h>
@@ -10,15 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-struct arguments {
-    const char *png, *svg, *pdf, *chart, *charts, *out, *format, *at, *span, *node, *operation, *size, *seed, *window,
-        *closes;
-    const char **sets, **metrics;
-    uint32_t set_count, metric_count;
-    bool is_dark, tells_frames, wants_why;
-};
-
-enum { USUAL_WIDTH = 1600, USUAL_HEIGHT = 900 };
+enum { USUAL_WIDTH = 1600, USUAL_HEIGHT = 900, FORMS = 3 };
 
 static const char *const extensions[] = {[CANVAS_PNG] = "png", [CANVAS_SVG] = "svg", [CANVAS_PDF] = "pdf"};
 
@@ -28,11 +20,6 @@ static bool read_size(const char *command, const char *text, struct view_order *
     enum { LEAST_WIDTH = 400, LEAST_HEIGHT = 240, MOST = 16000 };
     unsigned width, height;
     int used = 0;
-    order->width = USUAL_WIDTH;
-    order->height = USUAL_HEIGHT;
-    if (text == NULL) {
-        return true;
-    }
     if (sscanf(text, "%5ux%5u%n", &width, &height, &used) != 2 || text[used] != '\0' || width < LEAST_WIDTH ||
         height < LEAST_HEIGHT || width > MOST || height > MOST) {
         usage_error(command,
@@ -45,19 +32,10 @@ static bool read_size(const char *command, const char *text, struct view_order *
     return true;
 }
 
-static bool read_time(const char *command, const char *option, const char *text, sim_time *time) {
-    char error[160];
-    if (!units_read_duration(text, time, error, sizeof error) || *time < 0) {
-        usage_error(command, "%s %s: %s", option, text, *time < 0 ? "expected a time of at least 0s" : error);
-        return false;
-    }
-    return true;
-}
-
 /* "--out a.png" without --charts means --png a.png. */
 static bool is_picture(const char *path, enum canvas_form *form) {
     const char *dot = strrchr(path, '.');
-    for (int i = 0; dot != NULL && i < 3; i++) {
+    for (int i = 0; dot != NULL && i < FORMS; i++) {
         if (strcmp(dot + 1, extensions[i]) == 0) {
             *form = (enum canvas_form)i;
             return true;
@@ -66,62 +44,35 @@ static bool is_picture(const char *path, enum canvas_form *form) {
     return false;
 }
 
-static bool read_form(const char *command, const struct arguments *arguments, struct view_order *order) {
-    const char *const paths[] = {arguments->png, arguments->svg, arguments->pdf};
-    static const enum canvas_form forms[] = {CANVAS_PNG, CANVAS_SVG, CANVAS_PDF};
-    int given = 0;
-    order->form = CANVAS_PNG;
-    for (int i = 0; i < 3; i++) {
-        if (paths[i] != NULL) {
-            given++;
-            order->path = paths[i];
-            order->form = forms[i];
+static bool read_form(const struct invocation *line, struct view_order *order) {
+    static const char *const options[FORMS] = {[CANVAS_PNG] = "--png", [CANVAS_SVG] = "--svg", [CANVAS_PDF] = "--pdf"};
+    const char *out = option_text(line, "--out"), *chart = option_text(line, "--chart");
+    order->form = (enum canvas_form)option_choice(line, "--format");
+    if (option_given(line, "--charts")) {
+        order->out = out;
+        order->charts = option_text(line, "--charts");
+        return outputs_check_as(line, "--out", PATH_FOLDER);
+    }
+    if (out != NULL && !is_picture(out, &order->form)) {
+        usage_error(line->command,
+                    "expected an output: --png FILE, --svg FILE or --pdf FILE; or --charts all --out DIR");
+        return false;
+    }
+    if (chart != NULL && (strchr(chart, ',') != NULL || strcmp(chart, "all") == 0)) {
+        usage_error(line->command, "--chart %s: expected one chart; for several, use --charts %s --out DIR", chart,
+                    chart);
+        return false;
+    }
+    order->path = out;
+    for (int i = 0; i < FORMS; i++) {
+        if (option_given(line, options[i])) {
+            order->path = option_text(line, options[i]);
+            order->form = (enum canvas_form)i;
         }
     }
-    if (given == 0 && arguments->charts == NULL && arguments->out != NULL && is_picture(arguments->out, &order->form)) {
-        given = 1;
-        order->path = arguments->out;
-    }
-    const struct option_spec out = {
-        .name = "--out", .output = order->path != arguments->out ? OPTION_WRITES_FOLDER : OPTION_WRITES_FILE};
-    if (arguments->out != NULL && !option_can_write(command, &out, arguments->out)) {
-        return false;
-    }
-    if (given > 1) {
-        usage_error(command, "--png, --svg and --pdf exclude each other; --charts LIST --out DIR draws several");
-        return false;
-    }
-    if (arguments->charts != NULL) {
-        if (given > 0 || arguments->chart != NULL || arguments->out == NULL) {
-            usage_error(command, "--charts needs --out DIR, and excludes --chart, --png, --svg and --pdf");
-            return false;
-        }
-        for (int i = 0; arguments->format != NULL; i++) {
-            if (i == 3) {
-                usage_error(command, "--format %s: expected png, svg or pdf", arguments->format);
-                return false;
-            }
-            if (strcmp(arguments->format, extensions[forms[i]]) == 0) {
-                order->form = forms[i];
-                break;
-            }
-        }
-        order->out = arguments->out;
-        order->charts = arguments->charts;
-        return true;
-    }
-    order->opens_window = given == 0;
-    if (given == 0 && (arguments->chart != NULL || arguments->out != NULL || arguments->format != NULL)) {
-        usage_error(command, "expected an output: --png FILE, --svg FILE or --pdf FILE; or --charts all --out DIR");
-        return false;
-    }
-    if (arguments->chart != NULL && (strchr(arguments->chart, ',') != NULL || strcmp(arguments->chart, "all") == 0)) {
-        usage_error(command, "--chart %s: expected one chart; for several, use --charts %s --out DIR", arguments->chart,
-                    arguments->chart);
-        return false;
-    }
-    order->charts = arguments->chart;
-    return true;
+    order->opens_window = order->path == NULL;
+    order->charts = chart;
+    return outputs_check_as(line, "--out", PATH_RESULT);
 }
 
 /* Before a long run. */
@@ -131,27 +82,6 @@ static bool can_draw(const struct view_order *order) {
         usage_error(order->command, "%s", refusal);
     }
     return refusal == NULL;
-}
-
-static bool understand(const char *command, const struct arguments *arguments, struct view_order *order) {
-    order->command = command;
-    order->theme = arguments->is_dark ? THEME_DARK : THEME_LIGHT;
-    order->tells_frames = arguments->tells_frames;
-    order->wants_why = arguments->wants_why;
-    order->node = arguments->node;
-    order->operation = arguments->operation;
-    order->has_at = arguments->at != NULL;
-    order->at_text = arguments->at;
-    order->metrics = arguments->metrics;
-    order->metric_count = arguments->metric_count;
-    order->window = arguments->window;
-    order->seed = arguments->seed;
-    order->sets = arguments->sets;
-    order->set_count = arguments->set_count;
-    return read_form(command, arguments, order) && can_draw(order) && read_size(command, arguments->size, order) &&
-           (arguments->closes == NULL || read_time(command, "--for", arguments->closes, &order->closes_after)) &&
-           (arguments->at == NULL || read_time(command, "--at", arguments->at, &order->at)) &&
-           (arguments->span == NULL || read_time(command, "--span", arguments->span, &order->span));
 }
 
 /* ---- Choosing pictures ---- */
@@ -291,122 +221,143 @@ static enum exit_status view_operand(struct view_order *order) {
 
 /* Only a single run can be shown in a window. Anything else must be drawn to a file. */
 static enum exit_status view_window_of(const struct view_order *order) {
-    if (is_sqlite(order->operand) || order->metric_count > 0) {
+    if (is_sqlite(order->operand) || order->metric_count > 0 || order->window != NULL) {
         return usage_error(order->command, "expected an output: --png FILE, --svg FILE or --pdf FILE; or --charts all "
                                            "--out DIR (only a scenario or a saved run can be shown in a window)");
     }
     return view_window(order);
 }
 
-static enum exit_status run_view(int argc, char **argv) {
-    struct arguments arguments = {0};
-    struct view_order order = {0};
-    arguments.sets = calloc((size_t)argc, sizeof *arguments.sets);
-    arguments.metrics = calloc((size_t)argc, sizeof *arguments.metrics);
-    const struct option_spec specs[] = {
-        {.name = "--png", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.png},
-        {.name = "--svg", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.svg},
-        {.name = "--pdf", .takes_value = true, .output = OPTION_WRITES_FILE, .value = &arguments.pdf},
-        {.name = "--chart", .takes_value = true, .value = &arguments.chart},
-        {.name = "--charts", .takes_value = true, .value = &arguments.charts},
-        {.name = "--out", .takes_value = true, .value = &arguments.out},
-        {.name = "--format", .takes_value = true, .value = &arguments.format},
-        {.name = "--at", .takes_value = true, .value = &arguments.at},
-        {.name = "--span", .takes_value = true, .value = &arguments.span},
-        {.name = "--node", .takes_value = true, .value = &arguments.node},
-        {.name = "--operation", .takes_value = true, .value = &arguments.operation},
-        {.name = "--metric",
-         .takes_value = true,
-         .values = arguments.metrics,
-         .value_count = &arguments.metric_count,
-         .is_metric = true},
-        {.name = "--window", .takes_value = true, .value = &arguments.window},
-        {.name = "--for", .takes_value = true, .value = &arguments.closes},
-        {.name = "--why", .flag = &arguments.wants_why},
-        {.name = "--frame-times", .flag = &arguments.tells_frames},
-        {.name = "--size", .takes_value = true, .value = &arguments.size},
-        {.name = "--dark", .flag = &arguments.is_dark},
-        {.name = "--seed", .takes_value = true, .value = &arguments.seed},
-        {.name = "--set", .takes_value = true, .values = arguments.sets, .value_count = &arguments.set_count},
-        {.name = NULL},
-    };
-    enum exit_status status = EXIT_INPUT;
-    int operands = options_parse(argc, argv, specs);
-    if (operands >= 0 && operands != 1) {
-        usage_error(argv[0],
-                    operands == 0 ? "expected a scenario, the folder of a saved run, or results of many runs"
-                                  : "expected one scenario, folder or file of results, not %d",
-                    operands);
+static enum exit_status run_view(const struct invocation *line) {
+    struct view_order order = {.command = line->command,
+                               .operand = line->operands[0],
+                               .theme = option_given(line, "--dark") ? THEME_DARK : THEME_LIGHT,
+                               .has_at = option_given(line, "--at"),
+                               .at_text = option_text(line, "--at"),
+                               .at = option_duration(line, "--at"),
+                               .span = option_duration(line, "--span"),
+                               .node = option_text(line, "--node"),
+                               .operation = option_text(line, "--operation"),
+                               .wants_why = option_given(line, "--why"),
+                               .closes_after = option_duration(line, "--for"),
+                               .tells_frames = option_given(line, "--frame-times"),
+                               .metrics = option_list(line, "--metric").items,
+                               .metric_count = option_list(line, "--metric").count,
+                               .window = option_text(line, "--window"),
+                               .reading = options_reading(line)};
+    if (!read_form(line, &order) || !can_draw(&order) ||
+        !read_size(line->command, option_text(line, "--size"), &order)) {
+        return EXIT_INPUT;
     }
-    if (operands == 1 && understand(argv[0], &arguments, &order)) {
-        order.operand = argv[1];
-        status = order.opens_window ? view_window_of(&order) : view_operand(&order);
-    }
-    free(arguments.sets);
-    free(arguments.metrics);
-    return status;
+    return order.opens_window ? view_window_of(&order) : view_operand(&order);
 }
+
+#define ANY_OUTPUT "--png --svg --pdf --out"
+
+static const struct option_row rows[] = {
+    {ROW_FILE("--png", PATH_RESULT), .excludes = "--svg --pdf --charts --out", .help = "write the picture there"},
+    {ROW_FILE("--svg", PATH_RESULT), .excludes = "--pdf --charts --out", .help = "the same as SVG"},
+    {ROW_FILE("--pdf", PATH_RESULT), .excludes = "--charts --out", .help = "the same as PDF"},
+    {.name = "--chart",
+     .type = OPTION_TEXT,
+     .value = "NAME",
+     .needs = ANY_OUTPUT,
+     .help = "draw this chart instead of the usual one; the names are below"},
+    {.name = "--charts",
+     .type = OPTION_TEXT,
+     .value = "LIST",
+     .needs = "--out",
+     .excludes = "--chart",
+     .help = "draw several charts, each as NAME.png: \"all\", or names with commas"},
+    {.name = "--out",
+     .type = OPTION_TEXT,
+     .value = "DIR",
+     .path = PATH_VARIES,
+     .help = "the folder for --charts, or one file such as x.png"},
+    {.name = "--format",
+     .type = OPTION_CHOICE,
+     .value = "FORMAT",
+     .choices = extensions,
+     .most = FORMS,
+     .usual = "png",
+     .needs = "--charts",
+     .help = "format of the charts"},
+    {.name = "--size",
+     .type = OPTION_TEXT,
+     .value = "WIDTHxHEIGHT",
+     .usual = "1600x900",
+     .help = "size in pixels; larger pictures have larger text"},
+    {.name = "--dark", .help = "use a dark background"},
+    {ROW_FOR, .excludes = ANY_OUTPUT, .help = "close the window after this much real time"},
+    {.name = "--frame-times", .excludes = ANY_OUTPUT, .help = "when the window closes, print how long its frames took"},
+    {.name = "--at",
+     .type = OPTION_DURATION,
+     .value = "TIME",
+     .heading = "One run",
+     .help = "the moment to show in the window, in stage and in architecture, and the end of space-time: 12.5s"},
+    {.name = "--span",
+     .type = OPTION_DURATION,
+     .value = "TIME",
+     .otherwise = "about a hundred messages",
+     .needs = ANY_OUTPUT,
+     .help = "length of space-time"},
+    {.name = "--node",
+     .type = OPTION_TEXT,
+     .value = "NAME",
+     .needs = ANY_OUTPUT,
+     .help = "in space-time, explain the last event of this node: store/3"},
+    {.name = "--why",
+     .help = "find the moment that decided the failure, like spacelike why, and mark it in space-time or the window"},
+    {.name = "--operation",
+     .type = OPTION_TEXT,
+     .value = "WHICH",
+     .otherwise = "slowest",
+     .needs = ANY_OUTPUT,
+     .help = "operation for the waterfall: slowest, median, failed, or an index in ops.csv"},
+    {ROW_SEED},
+    {ROW_SET},
+    {ROW_METRIC, .heading = "Many runs", .help = "draw this metric instead of the usual ones; pareto takes two"},
+    {ROW_WINDOW},
+    {0},
+};
 
 const struct command command_view = {
     .name = "view",
+    .group = COMMANDS_RUN,
     .arguments = "SCENARIO|DIR|DB|FILE.json [--png FILE] [options]",
     .summary = "play a run in a window, or draw charts of runs to a file",
-    .help = "Opens a window with the run of a SCENARIO, or with a run saved by spacelike run\n"
-            "--out DIR. You can play it, zoom, search, follow a message, and inject faults;\n"
-            "press ? for all keys. With an output file, it draws a picture instead, and needs\n"
-            "no display. It can also draw the results of many runs: of a sweep (DB, written\n"
-            "by spacelike sweep --db), or of a comparison (FILE.json, printed by spacelike\n"
-            "compare --json).\n"
-            "\n"
-            "  --png FILE, --svg FILE, --pdf FILE   write the picture there\n"
-            "  --chart NAME           draw this chart instead of the usual one (see below)\n"
-            "  --charts LIST          draw several charts, as NAME.png in the folder of\n"
-            "                         --out: \"all\", or names with commas\n"
-            "  --out DIR              the folder for --charts, or one file such as x.png\n"
-            "  --format png|svg|pdf   format for --charts (default png)\n"
-            "  --size WIDTHxHEIGHT    size in pixels (default 1600x900; larger pictures have\n"
-            "                         larger text)\n"
-            "  --dark                 use a dark background\n"
-            "  --for TIME             close the window after this much real time\n"
-            "  --frame-times          when the window closes, print how long its frames took\n"
-            "\n"
-            "charts of a run: overview (the usual one), stage, architecture (calls between\n"
-            "systems), space-time, timeline, latency, tail, latency-over-time, availability,\n"
-            "staleness, elections, load, messages, message-lives (the slowest messages),\n"
-            "message-places, reach, budget (error budget), pacelc, witness (why the\n"
-            "operations are not linearizable), waterfall (where the time of one operation\n"
-            "went)\n"
-            "  --at TIME              the moment to show in the window, in stage and in\n"
-            "                         architecture, and the end of space-time: 12.5s\n"
-            "  --span TIME            length of space-time (default: about a hundred\n"
-            "                         messages)\n"
-            "  --node NAME            in space-time, explain the last event of this node:\n"
-            "                         store/3\n"
-            "  --why                  find the moment that decided the failure, like\n"
-            "                         spacelike why, and mark it in space-time or the window\n"
-            "  --operation WHICH      operation for the waterfall: slowest (default), median,\n"
-            "                         failed, or an index in ops.csv\n"
-            "  --seed N               use this seed instead of the scenario's\n"
-            "  --set PATH=VALUE       change a value of the scenario; may be given again\n"
-            "  Charts of a saved run are drawn from its files where possible. For other\n"
-            "  charts, the run is repeated and must have the same trace.\n"
-            "\n"
-            "charts of many runs: sweep (lines over a parameter), heat-map (two parameters),\n"
-            "pareto, pacelc, designs, over-seeds\n"
-            "  --metric NAME          draw this metric instead of the usual ones; may be\n"
-            "                         given again (pareto: two)\n"
-            "  --window NAME          window of the metrics (default: all)\n"
-            "\n"
-            "examples (the last needs spacelike sweep scenarios/raft/healthy.json --vary\n"
-            "systems.store.nodes=3,5 --db nodes.db):\n"
-            "  spacelike view scenarios/raft/leader-partition.json\n"
-            "  spacelike view scenarios/raft/leader-partition.json --png overview.png\n"
-            "  spacelike view scenarios/raft/leader-partition.json --chart stage \\\n"
-            "      --at 20.5s --svg stage.svg --dark\n"
-            "  spacelike view scenarios/raft/leader-partition.json --charts all \\\n"
-            "      --out pictures\n"
-            "  spacelike view nodes.db --chart sweep --metric write.latency.p99 \\\n"
-            "      --png nodes.png\n",
+    .about = "Opens a window with the run of a SCENARIO, or with a run saved by spacelike run\n"
+             "--out DIR. You can play it, zoom, search, follow a message, and inject faults;\n"
+             "press ? for all keys. With an output file, it draws a picture instead, and needs\n"
+             "no display. It can also draw the results of many runs: of a sweep (DB, written\n"
+             "by spacelike sweep --db), or of a comparison (FILE.json, printed by spacelike\n"
+             "compare --json).\n",
+    .notes = "charts of a run: overview (the usual one), stage, architecture (calls between\n"
+             "systems), space-time, timeline, latency, tail, latency-over-time, availability,\n"
+             "staleness, elections, load, messages, message-lives (the slowest messages),\n"
+             "message-places, reach, budget (error budget), pacelc, witness (why the\n"
+             "operations are not linearizable), waterfall (where the time of one operation\n"
+             "went). Charts of a saved run are drawn from its files where possible. For other\n"
+             "charts, the run is repeated and must have the same trace.\n"
+             "\n"
+             "charts of many runs: sweep (lines over a parameter), heat-map (two parameters),\n"
+             "pareto, pacelc, designs, over-seeds\n"
+             "\n"
+             "examples (the last needs spacelike sweep scenarios/raft/healthy.json --vary\n"
+             "systems.store.nodes=3,5 --db nodes.db):\n"
+             "  spacelike view scenarios/raft/leader-partition.json\n"
+             "  spacelike view scenarios/raft/leader-partition.json --png overview.png\n"
+             "  spacelike view scenarios/raft/leader-partition.json --chart stage \\\n"
+             "      --at 20.5s --svg stage.svg --dark\n"
+             "  spacelike view scenarios/raft/leader-partition.json --charts all \\\n"
+             "      --out pictures\n"
+             "  spacelike view nodes.db --chart sweep --metric write.latency.p99 \\\n"
+             "      --png nodes.png\n",
+    .operands = {.least = 1,
+                 .most = 1,
+                 .missing = "a scenario, the folder of a saved run, or results of many runs",
+                 .too_many = "one scenario, folder or file of results"},
+    .options = rows,
     .run = run_view,
     .takes_plugins = true,
 };

@@ -26,9 +26,7 @@ struct view_order {
     const char **metrics;  /* for pictures of many runs */
     uint32_t metric_count;
     const char *window;
-    const char *seed; /* seed for a scenario */
-    const char **sets;
-    uint32_t set_count;
+    struct scenario_options reading; /* for a scenario */
 };
 
 /* Each draws one kind of operand: a scenario, a saved run, the results of a sweep, or the JSON of a comparison. */

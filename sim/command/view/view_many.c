@@ -11,7 +11,11 @@
 static bool check_choice(const struct view_order *order, const struct many *many) {
     const char *windows[64];
     uint32_t window_count = 0;
-    if (options_check_metrics(order->command, order->metrics, order->metric_count) != EXIT_HELD) {
+    if (order->reading.has_seed || order->reading.set_count > 0 || order->has_at || order->span > 0 ||
+        order->node != NULL || order->operation != NULL || order->wants_why) {
+        usage_error(
+            order->command,
+            "--seed, --set, --at, --span, --node, --why and --operation are for one run; these are results of many");
         return false;
     }
     for (uint32_t i = 0; i < many->metric_count && window_count < 64; i++) {

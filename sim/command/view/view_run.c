@@ -174,6 +174,28 @@ static struct scene_wish wish_for_slice(const struct viewed *viewed, node_id nod
     return wish;
 }
 
+/* Prints a message and returns false if an option belongs to a chart that is not drawn. */
+static bool uses_all_options(const struct view_order *order, uint32_t needs) {
+    static const char diagram[] = "the space-time diagram: --chart space-time";
+    const struct {
+        bool is_given;
+        uint32_t needs;
+        const char *option, *chart;
+    } uses[] = {{order->wants_why, PICTURE_NEEDS_SLICE, "--why", diagram},
+                {order->span > 0, PICTURE_NEEDS_SLICE, "--span", diagram},
+                {order->node != NULL, PICTURE_NEEDS_SLICE, "--node", diagram},
+                {order->operation != NULL, PICTURE_NEEDS_WAY, "--operation", "--chart waterfall"},
+                {order->has_at, PICTURE_NEEDS_SLICE | PICTURE_NEEDS_MOMENT | PICTURE_NEEDS_ARCHITECTURE, "--at",
+                 "a chart of one moment: --chart stage, architecture or space-time"}};
+    for (size_t i = 0; i < sizeof uses / sizeof uses[0]; i++) {
+        if (uses[i].is_given && (needs & uses[i].needs) == 0) {
+            usage_error(order->command, "%s needs %s", uses[i].option, uses[i].chart);
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Scenes need a second run; the facts are already available. */
 static enum exit_status draw(const struct viewed *viewed) {
     const struct view_order *order = viewed->order;
@@ -190,8 +212,8 @@ static enum exit_status draw(const struct viewed *viewed) {
     if (order->node != NULL && !find_node(order->command, facts, order->node, &node)) {
         return EXIT_INPUT;
     }
-    if (order->wants_why && (needs & PICTURE_NEEDS_SLICE) == 0) {
-        return usage_error(order->command, "--why needs the space-time diagram: --chart space-time");
+    if (!uses_all_options(order, needs)) {
+        return EXIT_INPUT;
     }
     struct spans spans = {0};
     if ((needs & PICTURE_NEEDS_WAY) != 0 && !find_spans(viewed, &spans)) {
@@ -242,20 +264,15 @@ static bool has_choice_of_many(const struct view_order *order) {
 
 enum exit_status view_scenario(const struct view_order *order) {
     struct viewed viewed = {.order = order};
-    struct scenario_options reading = {.models = built_in_models(),
-                                       .sets = order->sets,
-                                       .set_count = order->set_count,
-                                       .has_seed = order->seed != NULL};
     enum exit_status status = EXIT_INPUT;
-    if (has_choice_of_many(order) || !list_pictures(&viewed) ||
-        (order->seed != NULL && !options_read_u64(order->command, "--seed", order->seed, &reading.seed))) {
+    if (has_choice_of_many(order) || !list_pictures(&viewed)) {
         return EXIT_INPUT;
     }
-    struct scenario *scenario = single_read(order->operand, &reading);
+    struct scenario *scenario = single_read(order->operand, &order->reading);
     if (scenario != NULL) {
         viewed.scenario = scenario;
-        viewed.sets = order->sets;
-        viewed.set_count = order->set_count;
+        viewed.sets = order->reading.sets;
+        viewed.set_count = order->reading.set_count;
         execute(&viewed);
         status = draw(&viewed);
     }
@@ -286,7 +303,7 @@ static bool repeat(struct viewed *viewed, const struct saved_run *saved) {
 
 struct saved_run *view_saved_run(const struct view_order *order, struct scenario_options *reading) {
     struct text error = {0};
-    if (order->seed != NULL || order->set_count > 0) {
+    if (order->reading.has_seed || order->reading.set_count > 0) {
         usage_error(order->command, "--seed and --set need a scenario; this is a saved run");
         return NULL;
     }

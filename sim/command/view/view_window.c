@@ -79,18 +79,11 @@ static enum exit_status show_folder(const struct view_order *order) {
 }
 
 enum exit_status view_window(const struct view_order *order) {
-    struct scenario_options reading = {.models = built_in_models(),
-                                       .sets = order->sets,
-                                       .set_count = order->set_count,
-                                       .has_seed = order->seed != NULL};
     struct stat status;
     if (stat(order->operand, &status) == 0 && S_ISDIR(status.st_mode)) {
         return show_folder(order);
     }
-    if (order->seed != NULL && !options_read_u64(order->command, "--seed", order->seed, &reading.seed)) {
-        return EXIT_INPUT;
-    }
-    return read_and_show(order, order->operand, &reading, 0);
+    return read_and_show(order, order->operand, &order->reading, 0);
 }
 #else
 enum exit_status view_window(const struct view_order *order) {

@@ -9,8 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const char usual_name[] = "lab.html";
-
 /* Writes the scenario and its challenge as one text that needs no other file. */
 static void add_whole(const struct scenario *scenario, struct text *out) {
     if (scenario->challenge == NULL) {
@@ -55,36 +53,34 @@ static enum exit_status write_page(const char *command, const struct playable *p
     return is_written ? EXIT_HELD : EXIT_INPUT;
 }
 
-static enum exit_status run_page(int argc, char **argv) {
+static enum exit_status run_page(const struct invocation *line) {
     commands_are_needed(false); /* the page provides the nodes' program itself */
-    const char *out = usual_name;
-    const struct option_spec specs[] = {
-        {.name = "--out", .takes_value = true, .value = &out, .output = OPTION_WRITES_FILE}, {.name = NULL}};
-    int operands = options_parse(argc, argv, specs);
-    if (operands < 1) {
-        return operands < 0 ? EXIT_INPUT : usage_error(argv[0], "expected a scenario");
-    }
     struct playable playable = {0};
     bool is_good = true;
-    for (int i = 1; i <= operands; i++) {
-        is_good = add_scenario(argv[0], argv[i], &playable) && is_good;
+    for (int i = 0; i < line->operand_count; i++) {
+        is_good = add_scenario(line->command, line->operands[i], &playable) && is_good;
     }
-    enum exit_status status = is_good ? write_page(argv[0], &playable, out) : EXIT_INPUT;
+    enum exit_status status = is_good ? write_page(line->command, &playable, option_text(line, "--out")) : EXIT_INPUT;
     playable_free(&playable);
     return status;
 }
 
+static const struct option_row rows[] = {
+    {ROW_OUT_FILE(PATH_RESULT), .usual = "lab.html", .help = "where to write it"},
+    {0},
+};
+
 const struct command command_page = {
     .name = "page",
+    .group = COMMANDS_RUN,
     .arguments = "SCENARIO... [--out FILE]",
     .summary = "write a web page that runs scenarios in any browser",
-    .help = "The page is one file with the whole laboratory in it. It needs no server and no\n"
-            "network, and sends nothing anywhere. Anyone who opens it can change the\n"
-            "scenario, see the effect, and play the run.\n"
-            "\n"
-            "  --out FILE   where to write it (default: lab.html)\n"
-            "\n"
-            "example:\n"
-            "  spacelike page scenarios/raft/leader-partition.json --out lab.html\n",
+    .about = "The page is one file with the whole laboratory in it. It needs no server and no\n"
+             "network, and sends nothing anywhere. Anyone who opens it can change the\n"
+             "scenario, see the effect, and play the run.\n",
+    .notes = "example:\n"
+             "  spacelike page scenarios/raft/leader-partition.json --out lab.html\n",
+    .operands = {.least = 1, .most = INT_MAX, .missing = "a scenario"},
+    .options = rows,
     .run = run_page,
 };

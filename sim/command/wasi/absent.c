@@ -1,9 +1,8 @@
 /* Stubs for the commands that need a native program, because they start processes or open a window. */
 #include "sim/command/view/view.h"
 
-static enum exit_status refuse(int argc, char **argv) {
-    (void)argc;
-    return usage_error(argv[0], "the npm package does not have this command; the program built from source does");
+static enum exit_status refuse(const struct invocation *line) {
+    return usage_error(line->command, "the npm package does not have this command; the program built from source does");
 }
 
 static const char absent_help[] = "The npm package lacks this command. To use it, build Spacelike from source.\n";
@@ -11,19 +10,25 @@ static const char absent_help[] = "The npm package lacks this command. To use it
 const struct command command_bench = {.name = "bench",
                                       .arguments = "",
                                       .summary = "measure speed and memory (only when built from source)",
-                                      .help = absent_help,
+                                      .group = COMMANDS_OTHERS,
+                                      .about = absent_help,
+                                      .operands = {.most = INT_MAX},
                                       .run = refuse};
 
 const struct command command_mcp = {.name = "mcp",
                                     .arguments = "",
                                     .summary = "let an assistant simulate designs (only when built from source)",
-                                    .help = absent_help,
+                                    .group = COMMANDS_OTHERS,
+                                    .about = absent_help,
+                                    .operands = {.most = INT_MAX},
                                     .run = refuse};
 
 const struct command command_reproduce = {.name = "reproduce",
                                           .arguments = "",
                                           .summary = "reproduce published figures (only when built from source)",
-                                          .help = absent_help,
+                                          .group = COMMANDS_OTHERS,
+                                          .about = absent_help,
+                                          .operands = {.most = INT_MAX},
                                           .run = refuse};
 
 enum exit_status view_window(const struct view_order *order) {

@@ -1,0 +1,131 @@
+#include "sim/command/about/help.h"
+
+#include "sim/base/units.h"
+#include "sim/command/about/commands.h"
+#include "sim/format/describe.h"
+
+#include <inttypes.h>
+
+enum { WIDTH = 80 };
+
+const char *const group_titles[COMMAND_GROUPS] = {[COMMANDS_START] = "Get started",
+                                                  [COMMANDS_RUN] = "Run a system",
+                                                  [COMMANDS_COMPARE] = "Compare designs",
+                                                  [COMMANDS_BUGS] = "Find bugs",
+                                                  [COMMANDS_OTHERS] = "Other commands"};
+
+void help_print_program(FILE *to, bool is_whole) {
+    fprintf(to, "Spacelike, a laboratory for distributed systems.\n"
+                "It runs a whole system in one deterministic event loop, checks that the protocol\n"
+                "keeps its guarantees, and measures what they cost in latency, consistency and\n"
+                "availability.\n\n"
+                "usage: spacelike COMMAND ...\n");
+    for (unsigned group = 0; group < (is_whole ? COMMAND_GROUPS : COMMANDS_OTHERS); group++) {
+        fprintf(to, "\n%s\n", group_titles[group]);
+        for (const struct command *const *it = all_commands; *it != NULL; it++) {
+            if ((*it)->group == group) {
+                fprintf(to, "  %-10s  %s\n", (*it)->name, (*it)->summary);
+            }
+        }
+    }
+    fprintf(to,
+            "\n"
+            "For details: spacelike COMMAND --help\n"
+            "%s"
+            "For the version: spacelike --version\n"
+            "\n"
+            "Start with:  spacelike demo\n"
+            "then:        spacelike run scenarios/raft/leader-partition.json\n"
+            "\n"
+            "exit status: 0 everything held; 1 an invariant or expectation was violated;\n"
+            "             2 bad command line or input; 3 inconclusive; 4 an error in\n"
+            "             Spacelike itself\n",
+            is_whole ? "" : "For the other commands: spacelike help --all\n");
+}
+
+/* ---- Options ---- */
+
+void help_add_term(const struct option_row *row, struct text *out) {
+    text_add(out, "%s%s%s", row->name, row->value != NULL ? " " : "", row->value != NULL ? row->value : "");
+}
+
+/* Begins one more remark, and the brackets around them if it is the first. */
+static void begin_remark(struct text *remarks, const char *words) {
+    text_add(remarks, "%s%s", remarks->length > 0 ? "; " : " (", words);
+}
+
+static void add_limits(const struct option_row *row, struct text *remarks) {
+    char duration[48];
+    if (row->type == OPTION_DURATION && row->least > 1) {
+        begin_remark(remarks, "at least ");
+        text_add(remarks, "%s", units_write_duration(duration, sizeof duration, (int64_t)row->least));
+    } else if ((row->type == OPTION_NUMBER || row->type == OPTION_RANGE) && row->most > 1 && row->most < UINT32_MAX) {
+        begin_remark(remarks, row->least > 0 ? "" : "at most ");
+        if (row->least > 0) {
+            text_add(remarks, "%" PRIu64 " to ", row->least);
+        }
+        text_add(remarks, "%" PRIu64 "%s", row->most, row->type == OPTION_RANGE ? " seeds" : "");
+    }
+}
+
+static void add_conditions(const char *words, const char *conditions, const char *last, struct text *remarks) {
+    if (conditions != NULL) {
+        begin_remark(remarks, words);
+        option_add_conditions(conditions, last, remarks);
+    }
+}
+
+void help_add_meaning(const struct option_row *row, struct text *out) {
+    struct text remarks = {0};
+    const char *usual = row->usual != NULL ? row->usual : row->otherwise;
+    size_t choices = option_choice_count(row);
+    text_add(out, "%s", row->help);
+    for (size_t i = 0; i < choices; i++) {
+        text_add(out, "%s%s", i == 0 ? ": " : i + 1 == choices ? " or " : ", ", row->choices[i]);
+    }
+    if (row->is_required) {
+        begin_remark(&remarks, "required");
+    }
+    if (usual != NULL) {
+        begin_remark(&remarks, "default: ");
+        text_add(&remarks, "%s", usual);
+    }
+    add_limits(row, &remarks);
+    if (row->repeats) {
+        begin_remark(&remarks, "may be given again");
+    }
+    add_conditions("needs ", row->needs, "or", &remarks);
+    add_conditions("not with ", row->excludes, "or", &remarks);
+    add_conditions("only combines with ", row->allows, "and", &remarks);
+    add_conditions("also called ", row->alias, "or", &remarks);
+    if (remarks.length > 0) {
+        text_add(out, "%s)", remarks.bytes);
+    }
+    text_free(&remarks);
+}
+
+void help_add_rows(const struct option_row *rows, struct text *out) {
+    const struct description to = {out, WIDTH};
+    for (const struct option_row *row = rows; row != NULL && row->name != NULL; row++) {
+        struct text term = {0}, meaning = {0};
+        if (row->heading != NULL) {
+            text_add(out, "\n%s\n", row->heading);
+        } else if (row == rows) {
+            text_add(out, "\n");
+        }
+        help_add_term(row, &term);
+        help_add_meaning(row, &meaning);
+        describe_term(&to, term.bytes, meaning.bytes);
+        text_free(&term);
+        text_free(&meaning);
+    }
+}
+
+void help_add_command(const struct command *command, struct text *out) {
+    text_add(out, "usage: spacelike %s %s\n\n%s", command->name, command->arguments, command->about);
+    help_add_rows(command->options, out);
+    help_add_rows(command->takes_plugins ? plugin_rows : NULL, out);
+    if (command->notes != NULL) {
+        text_add(out, "\n%s", command->notes);
+    }
+}

@@ -1,0 +1,20 @@
+/* The help of the program and of its commands, made from their rows. */
+#ifndef SIM_COMMAND_ABOUT_HELP_H
+#define SIM_COMMAND_ABOUT_HELP_H
+
+#include "sim/command/base/command.h"
+
+extern const char *const group_titles[COMMAND_GROUPS];
+
+/* Lists the commands; those of COMMANDS_OTHERS only with `is_whole`. */
+void help_print_program(FILE *to, bool is_whole);
+
+void help_add_command(const struct command *command, struct text *out);
+/* Adds the help of these rows, in lines of at most 80 characters. */
+void help_add_rows(const struct option_row *rows, struct text *out);
+
+/* The two halves of one option's help: "--seeds A-B", and all that the row says, in one line. */
+void help_add_term(const struct option_row *row, struct text *out);
+void help_add_meaning(const struct option_row *row, struct text *out);
+
+#endif

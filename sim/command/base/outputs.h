@@ -1,0 +1,31 @@
+/*
+ * Keeps outputs from destroying anything. The rows of a command (options.h) say which options name inputs and outputs.
+ * An output never replaces an input or another output, a result never replaces a scenario, and a scenario that someone
+ * may have edited is replaced only on request.
+ */
+#ifndef SIM_COMMAND_BASE_OUTPUTS_H
+#define SIM_COMMAND_BASE_OUTPUTS_H
+
+#include "sim/command/base/command.h"
+
+/* Checks every output before the work starts. Prints a message and returns false if one cannot or must not be written.
+ */
+bool outputs_check(const struct invocation *line);
+/* The same for an option with PATH_VARIES, once the command knows what it will write there. */
+bool outputs_check_as(const struct invocation *line, const char *name, enum option_path use);
+
+/*
+ * The path for a scenario that was made from another: "shop.json" and "small" give "shop.small.json". It is next to the
+ * original, or in the current folder if that came with the program.
+ */
+void outputs_name_after(const char *original, const char *kind, struct text *path);
+
+/*
+ * Writes a scenario to the path of --out, or else to `usual`, and sets `path` to where it is now (empty: nowhere). If a
+ * file with other content is there, the scenario gets the next free name, unless --replace was given. Returns false,
+ * after a message, if it could not be written or is not where --out asked for it.
+ */
+bool outputs_write_scenario(const struct invocation *line, const char *usual, const struct text *content,
+                            struct text *path);
+
+#endif
