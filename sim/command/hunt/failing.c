@@ -49,7 +49,7 @@ struct scenario *failing_read(const struct invocation *line) {
     struct text set = {0};
     enum failure failure = scenario != NULL && expect_to_hold(scenario, &set) ? failure_of(scenario) : FAILS_OTHERWISE;
     if (failure != FAILS_OTHERWISE) {
-        if (!option_given(line, "--json")) {
+        if (!option_exists(line, "--json") || !option_given(line, "--json")) {
             printf(failure == FAILS_NOT
                        ? "%s expects a violation, which counts as a failure here\n"
                        : "%s expects a violation that does not happen; `spacelike run` reports that as violated\n",
