@@ -125,7 +125,7 @@ static bool read_log_date(const char *line, struct arrival *to) {
     static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
     const char *text = strchr(line, '[');
     int64_t year, day;
-    if (text++ == NULL || !read_digits(&text, 2, &day) || !skip(&text, "/") || strlen(text) < 4) {
+    if (text == NULL || !skip(&text, "[") || !read_digits(&text, 2, &day) || !skip(&text, "/") || strlen(text) < 4) {
         return false;
     }
     char month[4] = {text[0], text[1], text[2], '\0'};
