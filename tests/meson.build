@@ -374,10 +374,23 @@ test('models-test_inputs-all', test_inputs, args: scenarios_folder, protocol: 't
 drawn_runs = executable('search_drawn_runs', 'search/hunt/drawn_runs.c', dependencies: [simulator, models])
 test('search-hunt-drawn_results', find_program('search/hunt/drawn_results'), args: drawn_runs, protocol: 'tap', suite: 'quick', timeout: 120)
 
-# The claims of models; the long run tries many seeds for each.
+# The claims of models, with more seeds in each size. The longest hunts come in parts, so that little is lost if they are
+# interrupted.
 test_claims = executable('search_test_claims', 'search/hunt/test_claims.c', dependencies: [simulator, models, check_dep])
-test('search-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', timeout: 300)
-test('search-hunt-test_claims-long', test_claims, protocol: 'tap', suite: 'full', timeout: 3600, env: {'CLAIMS_SEEDS': '200'})
+test('search-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', timeout: 300, priority: 10)
+test('search-hunt-test_claims-100', test_claims, protocol: 'tap', suite: 'strict', timeout: 600, priority: 10,
+  env: {'CLAIMS_SEEDS': '100', 'CK_RUN_CASE': 'claims'})
+foreach kind : ['designs', 'boundaries']
+  test('search-hunt-test_claims-' + kind, test_claims, protocol: 'tap', suite: 'full', timeout: 1200,
+    env: {'CLAIMS_SEEDS': '200', 'CK_RUN_CASE': kind})
+endforeach
+foreach part : range(1, 13)
+  test('search-hunt-test_claims-5000-part@0@'.format(part), test_claims, protocol: 'tap', suite: 'full', timeout: 1200,
+    env: {'CLAIMS_SEEDS': '5000', 'CK_RUN_CASE': 'claims', 'CLAIMS_PART': '@0@/12'.format(part)})
+endforeach
+test('search-hunt-broken_rules', find_program('search/hunt/broken_rules'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+test('search-hunt-broken_rules-all', find_program('search/hunt/broken_rules'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full',
+  timeout: 1200)
 
 # Exploration of all event orders: its shortcuts must not miss any state. The full suite also has larger limits.
 test_explore = executable('search_test_explore', 'search/explore/test_explore.c', dependencies: [simulator, models, check_dep])
@@ -409,6 +422,8 @@ test('runs-test_queue_reference', test_queue_reference, args: meson.project_sour
 foreach name : ['tidy', 'prose', 'docs/links', 'fault_names', 'include_direction', 'formatting', 'launcher', 'counting', 'mutate/selftest']
   test(name.replace('/', '-'), find_program(name), protocol: 'tap', suite: 'quick', timeout: 120)
 endforeach
+
+test('sizes', find_program('sizes'), protocol: 'tap', suite: 'full', timeout: 600)
 
 # Scripts that run the program.
 foreach name : [
@@ -533,16 +548,17 @@ foreach which : ['quick', 'full']
     protocol: 'tap', suite: which, timeout: which == 'quick' ? 300 : 7200)
 endforeach
 
-test('viz-web-page', find_program('viz/web/page'), args: [spacelike, meson.project_build_root()], protocol: 'tap', suite: 'full',
-  timeout: 1200, priority: -10) # after the module is there
+test('viz-web-page', find_program('viz/web/page'), args: [spacelike, meson.project_build_root()], protocol: 'tap', suite: 'strict',
+  timeout: 1200, priority: 10)
 
 test('viz-web-scripts', find_program('viz/web/scripts'), args: meson.project_build_root(), protocol: 'tap',
-  suite: ['strict', 'full'], timeout: 600)
+  suite: 'strict', timeout: 600)
 
 test('viz-web-package', find_program('viz/web/package'), args: [spacelike, meson.project_build_root()], protocol: 'tap', suite: 'full',
   timeout: 3600, priority: -10, is_parallel: false) # builds the module, too
 
-# Reproduces results/: a few figures in the quick suite, and everything byte for byte in the full suite.
+# Reproduces results/: a few figures in the quick suite, and a few runs of all in the full suite. `results/regenerate
+# --check` compares everything byte for byte.
 foreach which : ['quick', 'full']
   test('study-reproduce-' + which, find_program('study/reproduction/reproduce'), args: [spacelike, which], protocol: 'tap', suite: which,
     timeout: which == 'quick' ? 300 : 7200)
@@ -562,8 +578,11 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full', tim
 test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
-test('scenarios', find_program('runs/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
-test('scenarios-seeds', find_program('runs/other_seeds'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 7200)
+test('scenarios', find_program('runs/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300, priority: 15)
+foreach part : range(1, 9)
+  test('scenarios-seeds-part@0@'.format(part), find_program('runs/other_seeds'), args: [spacelike, '@0@/8'.format(part)], protocol: 'tap',
+    suite: 'full', timeout: 1200)
+endforeach
 
 # The core alone. Its trace must be the same everywhere; the script also compiles it in other ways.
 core = executable('portability_core', 'portability/core.c', dependencies: [models, checks, load])

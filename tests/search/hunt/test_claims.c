@@ -1,8 +1,9 @@
 /* Tests the models' claims. A hunt within a model's claims must find no violation, and a hunt at each boundary must
- * find the violation that theory predicts. Each `bug` must be found too. The models' own tables define all of this.
+ * find the violation that theory predicts. The models' own tables define all of this.
  *
  * The environment variable CLAIMS_SEEDS sets the number of seeds per hunt. Without it there are few, and only the
- * first bug and the first boundary of each model are tried. CLAIMS_MODEL selects a single model. */
+ * first boundary of each model is tried. CLAIMS_MODEL selects a single model, CLAIMS_PART=2/8 the second of every
+ * eight, and CK_RUN_CASE one of "claims", "designs" and "boundaries". */
 #include "tests/check_main.h"
 
 #include "models/registry.h"
@@ -92,6 +93,15 @@ static const struct design {
     {"zab", {"reads=log", "snapshot_every=5", "snapshot_trailing=0"}},
 };
 
+static const struct model *model_of(const struct design *design) {
+    for (size_t i = 0; i < model_registry_count; i++) {
+        if (strcmp(model_registry[i]->name, design->model) == 0) {
+            return model_registry[i];
+        }
+    }
+    return NULL;
+}
+
 static const struct hunt_result *hunt(const struct model *model, const struct design *design,
                                       const struct boundary *boundary, uint64_t first, uint64_t last) {
     static struct hunt_result result;
@@ -123,9 +133,6 @@ static void expect_no_accusation(const struct model *model, const struct hunt_re
 
 START_TEST(a_model_is_not_accused_within_its_claims) {
     const struct model *model = model_registry[_i];
-    if (!is_tried(model)) {
-        return;
-    }
     const struct hunt_result *result = hunt(model, NULL, NULL, 1, seeds());
     expect_no_accusation(model, result);
     ck_assert_uint_eq(result->totals.runs, seeds());
@@ -138,57 +145,11 @@ END_TEST
 
 START_TEST(a_model_is_not_accused_with_other_promises) {
     const struct design *design = &designs[_i];
-    const struct model *model = NULL;
-    for (size_t i = 0; i < model_registry_count; i++) {
-        model = strcmp(model_registry[i]->name, design->model) == 0 ? model_registry[i] : model;
-    }
+    const struct model *model = model_of(design);
     ck_assert_ptr_nonnull(model);
-    if (!is_tried(model)) {
-        return;
-    }
     const struct hunt_result *result = hunt(model, design, NULL, 1, seeds() / 2);
     expect_no_accusation(model, result);
     ck_assert_uint_eq(result->totals.runs, seeds() / 2);
-}
-END_TEST
-
-/* Returns NULL if the model has no bugs to switch on, or cannot run. */
-static const char *const *bugs_of(const struct model *model) {
-    const struct parameter *parameter = model->parameters;
-    while (parameter->name != NULL && strcmp(parameter->name, "bug") != 0) {
-        parameter++;
-    }
-    return parameter->name != NULL && model_lacks(model) == NULL ? parameter->choices : NULL;
-}
-
-/* Finding these models' bugs takes hundreds of seeds or more. results/bugs has their scenarios, and tests/models has
- * tests for feeds, transactions and balancers (which keep serving as long as one server is left). */
-static bool has_hard_bugs(const struct model *model) {
-    return strcmp(model->name, "raft") == 0 || strcmp(model->name, "swim") == 0 || strcmp(model->name, "paxos") == 0 ||
-           strcmp(model->name, "log") == 0 || strcmp(model->name, "feed") == 0 ||
-           strcmp(model->name, "transactions") == 0 || strcmp(model->name, "balancer") == 0 ||
-           strcmp(model->name, "shards") == 0 || strcmp(model->name, "epaxos") == 0;
-}
-
-START_TEST(a_broken_rule_is_found) {
-    const struct model *model = model_registry[_i];
-    const char *const *bugs = bugs_of(model);
-    const uint64_t step = 10, most = 100 * seeds();
-    bool is_enough = bugs == NULL || has_hard_bugs(model) || !is_tried(model);
-    for (; !is_enough && *bugs != NULL; bugs++) {
-        if (strcmp(*bugs, "none") == 0) {
-            continue;
-        }
-        char setting[64];
-        snprintf(setting, sizeof setting, "bug=%s", *bugs);
-        struct design design = {.model = model->name, .params = {setting}};
-        bool is_found = false;
-        for (uint64_t first = 1; first <= most && !is_found; first += step) {
-            is_found = hunt(model, &design, NULL, first, first + step - 1)->totals.failed > 0;
-        }
-        ck_assert_msg(is_found, "%s: no hunt with %llu seeds finds %s", model->name, (unsigned long long)most, *bugs);
-        is_enough = !tries_all();
-    }
 }
 END_TEST
 
@@ -206,8 +167,8 @@ static bool has_found(const struct hunt_result *result, const char *check) {
 START_TEST(a_claim_ends_where_its_model_says) {
     const struct model *model = model_registry[_i];
     const uint64_t step = 10, most = 100 * seeds();
-    const struct boundary *boundary = is_tried(model) ? model->boundaries : NULL;
-    for (; boundary != NULL && boundary->check != NULL; boundary++) {
+    const struct boundary *boundary = model->boundaries;
+    for (; boundary->check != NULL; boundary++) {
         bool is_found = false;
         uint64_t first = 1;
         for (; first <= most && !is_found; first += step) {
@@ -223,16 +184,44 @@ START_TEST(a_claim_ends_where_its_model_says) {
 }
 END_TEST
 
-static Suite *make_suite(void) {
-    Suite *suite = suite_create("claims");
-    TCase *cases = tcase_create("claims");
+/* Adds a case only if it has something to hunt, so that none passes without a run. */
+static void add_case(Suite *suite, const char *name, const TTest *test, size_t count, bool (*has_work)(size_t)) {
+    unsigned long part = 0, parts = 1;
+    char *given = getenv("CLAIMS_PART");
+    if (given != NULL) {
+        part = strtoul(given, &given, 10) - 1;
+        parts = strtoul(given + 1, NULL, 10);
+    }
+    TCase *cases = tcase_create(name);
     tcase_add_checked_fixture(cases, let_workers_end, NULL);
     tcase_set_timeout(cases, 1200);
-    tcase_add_loop_test(cases, a_model_is_not_accused_within_its_claims, 0, (int)model_registry_count);
-    tcase_add_loop_test(cases, a_model_is_not_accused_with_other_promises, 0,
-                        (int)(sizeof designs / sizeof designs[0]));
-    tcase_add_loop_test(cases, a_broken_rule_is_found, 0, (int)model_registry_count);
-    tcase_add_loop_test(cases, a_claim_ends_where_its_model_says, 0, (int)model_registry_count);
+    for (size_t i = part; i < count; i += parts) {
+        if (has_work(i)) {
+            tcase_add_loop_test(cases, test, (int)i, (int)i + 1);
+        }
+    }
     suite_add_tcase(suite, cases);
+}
+
+static bool is_model_tried(size_t index) {
+    return is_tried(model_registry[index]);
+}
+
+static bool is_design_tried(size_t index) {
+    const struct model *model = model_of(&designs[index]);
+    return model == NULL || is_tried(model);
+}
+
+static bool has_boundaries(size_t index) {
+    const struct model *model = model_registry[index];
+    return is_tried(model) && model->boundaries != NULL && model->boundaries[0].check != NULL;
+}
+
+static Suite *make_suite(void) {
+    Suite *suite = suite_create("claims");
+    add_case(suite, "claims", a_model_is_not_accused_within_its_claims, model_registry_count, is_model_tried);
+    add_case(suite, "designs", a_model_is_not_accused_with_other_promises, sizeof designs / sizeof designs[0],
+             is_design_tried);
+    add_case(suite, "boundaries", a_claim_ends_where_its_model_says, model_registry_count, has_boundaries);
     return suite;
 }
