@@ -494,6 +494,7 @@ test('models-program_templates', find_program('models/program_templates'), args:
   timeout: 300)
 test('models-program_templates-all', find_program('models/program_templates'), args: [spacelike, 'python', 'javascript', 'go', 'rust', 'c', 'c++'],
   protocol: 'tap', suite: 'full', timeout: 600)
+test('command-test-ci_job', find_program('command/test/ci_job'), args: spacelike, protocol: 'tap', suite: 'strict', timeout: 600)
 test('models-program_walk', find_program('models/program_walk'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 
 # Scenarios that crash libraft, and a check for name clashes with the library.
