@@ -25,7 +25,7 @@ static int check_entry(const char *path, const struct stat *status, int type, st
     (void)status;
     size_t length = strlen(path);
     if (type != FTW_F || length < 5 || strcmp(path + length - 5, ".json") != 0 ||
-        strcmp(path + place->base, "schema.json") == 0) {
+        strcmp(path + place->base, "schema.json") == 0 || strcmp(path + place->base, "course.json") == 0) {
         return 0;
     }
     struct model_list models = {.models = model_registry, .count = model_registry_count};

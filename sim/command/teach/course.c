@@ -11,6 +11,7 @@
 #include "sim/command/teach/course_guess.h"
 #include "sim/command/teach/course_questions.h"
 #include "sim/command/teach/course_search.h"
+#include "sim/format/json_write.h"
 #include "sim/host/stop.h"
 #include "sim/measure/metric.h"
 #include "sim/statistics/statistics.h"
@@ -19,37 +20,31 @@
 #include <math.h>
 #include <string.h>
 
-enum { MOST_SEEDS = 20 };
-
 static void list_questions(void) {
-    for (const struct course_question *it = course_questions; it->number != 0; it++) {
+    for (const struct course_question *it = course_questions(); it->number != 0; it++) {
         printf("%2d  %s\n    ", it->number, it->question);
         report_wrapped(stdout, it->answer, 4, 4);
     }
     printf("\nTo see the measurements behind an answer: %sspacelike course NUMBER\n", program_folder());
 }
 
-static void add_member(struct text *out, const char *key, const char *value) {
-    text_add(out, ", \"%s\": ", key);
-    text_add_json(out, value);
-}
-
 /* Prints JSON, which includes the scenarios behind each answer. */
 static void print_questions_json(void) {
-    struct text out = {0};
-    for (const struct course_question *it = course_questions; it->number != 0; it++) {
-        text_add(&out, "%s{\"number\": %d", it != course_questions ? ",\n " : "[", it->number);
-        add_member(&out, "question", it->question);
-        add_member(&out, "answer", it->answer);
-        text_add(&out, ", \"scenarios\": [");
-        for (int i = 0; it->rows[i].what != NULL; i++) {
-            text_add(&out, i > 0 ? ", " : "");
-            text_add_json(&out, it->rows[i].scenario);
+    struct json_writer json = {.file = stdout};
+    json_begin_array_lines(&json, NULL);
+    for (const struct course_question *it = course_questions(); it->number != 0; it++) {
+        json_begin_object(&json, NULL);
+        json_put_integer(&json, "number", it->number);
+        json_put_string(&json, "question", it->question);
+        json_put_string(&json, "answer", it->answer);
+        json_begin_array(&json, "scenarios");
+        for (const struct course_row *row = it->rows; row->what != NULL; row++) {
+            json_put_string(&json, NULL, row->scenario);
         }
-        text_add(&out, "]}");
+        json_end(&json);
+        json_end(&json);
     }
-    printf("%s]\n", out.bytes);
-    text_free(&out);
+    json_end(&json);
 }
 
 /* ---- Tables ---- */
@@ -71,7 +66,7 @@ static enum exit_status measure(const struct course_row *row, const struct cours
                                 double *values) {
     struct scenario *scenario = read_row(row, seed);
     if (scenario == NULL) {
-        return EXIT_OWN_FAULT;
+        return EXIT_INPUT;
     }
     struct run_options options = {.progress = stopped_watch_run};
     struct run *run = run_execute(scenario, &options);
@@ -107,18 +102,18 @@ static void add_mean(struct table *table, const char *metric, const double *valu
 /* The table value that the user has guessed. */
 struct guessed {
     const struct course_row *row; /* NULL: none */
-    int column;
+    uint32_t column;
     double guess, measured;
 };
 
 static enum exit_status add_row(struct table *table, const struct course_row *row, const struct course_column *columns,
                                 uint32_t seeds, struct guessed *guessed) {
-    double values[COURSE_COLUMNS][MOST_SEEDS], measured[COURSE_COLUMNS];
+    double values[COURSE_COLUMNS][COURSE_SEEDS], measured[COURSE_COLUMNS];
     enum exit_status status = EXIT_HELD;
     uint32_t runs = seeds > 0 ? seeds : 1;
     for (uint32_t i = 0; i < runs; i++) {
         status = exit_worse(status, measure(row, columns, seeds > 0 ? i + 1 : 0, measured));
-        if (status == EXIT_OWN_FAULT || stop_signal() != 0) {
+        if (status == EXIT_INPUT || status == EXIT_OWN_FAULT || stop_signal() != 0) {
             return status;
         }
         for (int column = 0; columns[column].title != NULL; column++) {
@@ -161,7 +156,7 @@ static enum exit_status answer_seen(const struct course_question *question) {
     bool is_read = units_read_duration(question->slow, &operators.slow, error, sizeof error);
     struct scenario *scenario = is_read ? read_row(&question->rows[0], 0) : NULL;
     if (scenario == NULL) {
-        return EXIT_OWN_FAULT;
+        return EXIT_INPUT;
     }
     struct run_options options = {.keep_probes = true, .progress = stopped_watch_run};
     struct run *run = run_prepare(scenario, &options);
@@ -189,8 +184,8 @@ static void list_rows(const struct course_row *rows, const char *slow) {
 
 /* Scripts and pipes are not prompted for a guess. */
 static void ask_guess(const struct course_question *question, struct guessed *guessed) {
-    const struct course_guess *guess = course_guess_of(question->number);
-    bool is_asked = guess != NULL && terminal_can_ask();
+    const struct course_guess *guess = &question->guess;
+    bool is_asked = guess->words != NULL && terminal_can_ask();
     if (is_asked && course_guess_ask(guess, question->columns[guess->column].metric, &guessed->guess)) {
         guessed->row = &question->rows[guess->row];
         guessed->column = guess->column;
@@ -207,8 +202,6 @@ static void tell_guess(const struct course_question *question, const struct gues
 }
 
 static enum exit_status print_answer(const struct course_question *question) {
-    static const struct course_table none = {.title = NULL};
-    const struct course_table *more = question->more != NULL ? question->more : &none;
     printf("%d  %s\n\n", question->number, question->question);
     const struct course_row *left = NULL;
     struct guessed guessed = {.measured = NAN}, none_guessed = {.row = NULL};
@@ -218,7 +211,7 @@ static enum exit_status print_answer(const struct course_question *question) {
                                   ? answer_seen(question)
                                   : answer_table(question->rows, question->columns, 0, &guessed, &left);
     tell_guess(question, &guessed);
-    for (const struct course_table *table = more; table->title != NULL && stop_signal() == 0; table++) {
+    for (const struct course_table *table = question->more; table->title != NULL && stop_signal() == 0; table++) {
         printf("\n%s", table->title);
         if (table->seeds > 0) {
             printf(" (means of %u seeds, with 95%% intervals)", table->seeds);
@@ -234,7 +227,7 @@ static enum exit_status print_answer(const struct course_question *question) {
     report_wrapped(stdout, question->answer, 0, 0);
     printf("\nEach line is a scenario:\n");
     list_rows(question->rows, question->slow);
-    for (const struct course_table *table = more; table->title != NULL; table++) {
+    for (const struct course_table *table = question->more; table->title != NULL; table++) {
         list_rows(table->rows, NULL);
     }
     if (stopped != 0) {
@@ -254,7 +247,7 @@ static enum exit_status answer_number(const char *command, int count, char **ope
     if (!option_read_number(command, "NUMBER", operands[0], &number)) {
         return EXIT_INPUT;
     }
-    for (const struct course_question *it = course_questions; it->number != 0; it++) {
+    for (const struct course_question *it = course_questions(); it->number != 0; it++) {
         if ((uint64_t)it->number == number) {
             return print_answer(it);
         }
@@ -293,6 +286,9 @@ static enum exit_status answer_words(const char *command, int count, char **oper
 }
 
 static enum exit_status run_course(const struct invocation *line) {
+    if (course_questions()->number == 0) {
+        return EXIT_INPUT;
+    }
     if (line->operand_count == 0) {
         (option_given(line, "--json") ? print_questions_json : list_questions)();
         return EXIT_HELD;

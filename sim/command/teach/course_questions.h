@@ -1,10 +1,12 @@
-/* The questions of a system-design course, and the scenarios and columns that answer each of them. */
+/* The questions of a system-design course, and the scenarios and columns that answer each of them. They are read from
+ * scenarios/course.json, to which a teacher can add more. */
 #ifndef SIM_COMMAND_TEACH_COURSE_QUESTIONS_H
 #define SIM_COMMAND_TEACH_COURSE_QUESTIONS_H
 
 #include <stdint.h>
 
-enum { COURSE_ROWS = 13, COURSE_COLUMNS = 7, COURSE_QUESTIONS = 64 /* maximum number of rows */ };
+/* The limits of a course file. */
+enum { COURSE_QUESTIONS = 999, COURSE_TABLES = 9, COURSE_ROWS = 50, COURSE_COLUMNS = 12, COURSE_SEEDS = 100 };
 
 #define COURSE_LAST "last"
 
@@ -23,8 +25,13 @@ struct course_column {
 struct course_table {
     const char *title; /* NULL ends the tables */
     uint32_t seeds;    /* number of runs averaged in each row, with intervals; 0: one run with the scenario's seed */
-    struct course_row rows[COURSE_ROWS];
-    struct course_column columns[COURSE_COLUMNS];
+    const struct course_row *rows;
+    const struct course_column *columns;
+};
+
+struct course_guess {
+    const char *words;    /* text of the prompt; NULL: there is none */
+    uint32_t row, column; /* place of the measured value in the question's first table, from 0 */
 };
 
 struct course_question {
@@ -32,9 +39,10 @@ struct course_question {
     const char *question;
     const char *answer; /* a few sentences, based on the measurements */
     const char *note;   /* explanation below the table; NULL: none */
-    struct course_row rows[COURSE_ROWS];
-    struct course_column columns[COURSE_COLUMNS];
-    const struct course_table *more; /* NULL: none */
+    const struct course_row *rows;
+    const struct course_column *columns;
+    struct course_guess guess;
+    const struct course_table *more;
     /*
      * If set, replaces the columns with what operators would have seen of the first row's fault. Requests that take
      * longer than this count as slow.
@@ -42,6 +50,7 @@ struct course_question {
     const char *slow;
 };
 
-extern const struct course_question course_questions[];
+/* The first call reads the file. If the file has errors, that call prints them, and there are no questions. */
+const struct course_question *course_questions(void);
 
 #endif

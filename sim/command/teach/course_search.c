@@ -45,7 +45,7 @@ static int place_of(const struct course_question *question, const char *word) {
 size_t course_search(const char *const *words, size_t word_count, const struct course_question **found) {
     size_t count = 0;
     int best = IN_SCENARIO;
-    for (const struct course_question *it = course_questions; it->number != 0; it++) {
+    for (const struct course_question *it = course_questions(); it->number != 0; it++) {
         int place = IN_QUESTION;
         for (size_t i = 0; i < word_count && place >= best; i++) {
             int of_word = place_of(it, words[i]);

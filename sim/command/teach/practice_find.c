@@ -28,12 +28,12 @@ static char *name_of(const char *path) {
 /* The position of a challenge's chapter in the course. Chapters that are not in the course come last. */
 static int place_of(const struct scenario *scenario) {
     const char *chapter = scenario->challenge->chapter;
-    for (const struct course_question *it = course_questions; it->number != 0 && chapter != NULL; it++) {
+    for (const struct course_question *it = course_questions(); it->number != 0 && chapter != NULL; it++) {
         if (strcmp(it->question, chapter) == 0) {
             return it->number;
         }
     }
-    return chapter != NULL ? COURSE_QUESTIONS : COURSE_QUESTIONS + 1;
+    return chapter != NULL ? COURSE_QUESTIONS + 1 : COURSE_QUESTIONS + 2;
 }
 
 static int compare_chapters(const struct scenario *a, const struct scenario *b) {

@@ -146,8 +146,8 @@ static void check_scenario(const char *path) {
 static int check_entry(const char *path, const struct stat *status, int type, struct FTW *place) {
     (void)status;
     size_t length = strlen(path);
-    bool is_scenario =
-        length > 5 && strcmp(path + length - 5, ".json") == 0 && strcmp(path + place->base, "schema.json") != 0;
+    bool is_scenario = length > 5 && strcmp(path + length - 5, ".json") == 0 &&
+                       strcmp(path + place->base, "schema.json") != 0 && strcmp(path + place->base, "course.json") != 0;
     if (type == FTW_F && is_scenario) {
         check_scenario(path);
     }
