@@ -321,8 +321,16 @@ if has_processes
 endif
 
 # Random records, compared with the formats' own C libraries, if they are installed.
-made_records_lib = static_library('made_records', 'models/rpc/made.c', include_directories: root_includes, dependencies: base)
+made_records_lib = static_library('made_records',
+  ['models/rpc/made.c', 'models/rpc/readers/avro.c', 'models/rpc/readers/json.c', 'models/rpc/readers/messagepack.c',
+   'models/rpc/readers/protobuf.c', 'models/rpc/readers/read.c', 'models/rpc/readers/source.c',
+   'models/rpc/readers/thrift.c'],
+  include_directories: root_includes, dependencies: base)
 made_records = declare_dependency(link_with: made_records_lib, dependencies: [models, base])
+test('models-rpc-test_schemas',
+  executable('models_rpc_test_schemas', 'models/rpc/test_schemas.c', dependencies: [made_records, formats, check_dep],
+    c_args: '-DSTORED_TABLE="@0@"'.format(meson.project_source_root() / 'sim/command/about/schemas.inc')),
+  protocol: 'tap', suite: 'quick', timeout: 120)
 test('models-rpc-test_reading',
   executable('models_rpc_test_reading', 'models/rpc/test_reading.c', dependencies: [made_records, check_dep]),
   protocol: 'tap', suite: 'quick', timeout: 120)

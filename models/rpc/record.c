@@ -1,7 +1,6 @@
 #include "models/rpc/record.h"
 
 #include "models/rpc/bytes.h"
-#include "models/rpc/source.h"
 
 size_t record_write(const struct schema *schema, const struct value *values, enum format format, uint8_t *bytes,
                     size_t room) {
@@ -16,22 +15,4 @@ size_t record_write(const struct schema *schema, const struct value *values, enu
     struct byte_sink sink = {.bytes = bytes, .room = room};
     put[format](&sink, schema, values);
     return sink.size;
-}
-
-enum read_problem record_read(const struct reader *reader, enum format format, const uint8_t *bytes, size_t size,
-                              struct value *values) {
-    static get_record *const get[FORMAT_COUNT] = {
-        [FORMAT_JSON] = json_get_record,
-        [FORMAT_MESSAGEPACK] = messagepack_get_record,
-        [FORMAT_THRIFT_BINARY] = thrift_binary_get_record,
-        [FORMAT_THRIFT_COMPACT] = thrift_compact_get_record,
-        [FORMAT_PROTOBUF] = protobuf_get_record,
-        [FORMAT_AVRO] = avro_get_record,
-    };
-    struct byte_source source = {.bytes = bytes, .left = size, .memory = reader->memory, .room = reader->room};
-    get[format](&source, reader, values);
-    if (source.left) {
-        source_fail(&source, READ_MALFORMED);
-    }
-    return source.problem;
 }

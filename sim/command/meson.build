@@ -47,7 +47,6 @@ command_sources = [
   'about/formats.c',
   'about/help.c',
   'about/main.c',
-  'about/schemas.c',
   'base/command.c',
   'base/commit.c',
   'base/decisions_format.c',

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/command/about/schemas.inc"
+
 static const char *const format_names[FORMAT_COUNT] = {
     [FORMAT_JSON] = "JSON",
     [FORMAT_MESSAGEPACK] = "MessagePack",
@@ -35,11 +37,24 @@ static void explain_formats(const struct description *to) {
                    "schemas: spacelike explain schemas");
 }
 
+static void explain_schemas(const struct description *to) {
+    describe_words(to, 0,
+                   "schemas: what a program reads if the writer of a record had another schema, as during an upgrade. "
+                   "A value marked ! is wrong, and no error reveals it.");
+    for (size_t i = 0; i < sizeof schema_lines / sizeof schema_lines[0]; i++) {
+        text_add(to->out, "\n%s", schema_lines[i]);
+    }
+    text_add(to->out, "\n\n");
+    describe_words(to, 0,
+                   "Many JSON readers parse numbers as doubles: cJSON reads " ID_READ " instead of the id " ID_WRITTEN
+                   ". The other formats keep all 64 bits. Sizes and times: spacelike explain formats");
+}
+
 bool format_explain(const char *name, const struct description *to) {
     static const char *const names[] = {"formats", "json",     "messagepack", "msgpack",          "thrift",
                                         "avro",    "protobuf", "grpc",        "protocol buffers", NULL};
     if (strcmp(name, "schemas") == 0) {
-        schemas_explain(to);
+        explain_schemas(to);
         return true;
     }
     for (size_t i = 0; names[i] != NULL; i++) {

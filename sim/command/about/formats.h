@@ -8,7 +8,5 @@
 
 /* Explains "formats", a single format, or "schemas"; false if the name is none of these. */
 bool format_explain(const char *name, const struct description *to);
-/* Prints the page for "schemas". */
-void schemas_explain(const struct description *to);
 
 #endif

@@ -1,6 +1,7 @@
 /* Written records can be read again, and invalid bytes do no harm. */
 #include "tests/check_main.h"
 #include "tests/models/rpc/made.h"
+#include "tests/models/rpc/readers/read.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,12 +1,12 @@
-/*
- * spacelike explain schemas: writes records with one schema and reads them with another, in each format, and prints the
- * results.
- */
-#include "models/rpc/record.h"
-#include "sim/base/text.h"
-#include "sim/command/about/formats.h"
+/* Writes records with one schema and reads them with another, in each format. `spacelike explain schemas` prints the
+ * results from a stored table, which SPACELIKE_REWRITE=1 writes again. */
+#include "sim/format/file.h"
+#include "sim/format/output.h"
+#include "tests/check_main.h"
+#include "tests/models/rpc/readers/read.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { MOST_FIELDS = 2 };
@@ -120,19 +120,23 @@ static void add_outcome(struct text *to, const struct change *change, enum forma
     }
 }
 
-static void explain_ids(const struct description *to) {
-    struct text words = {0}, read = {0};
+static void add_ids(struct text *out) {
+    struct text read = {0};
     add_outcome(&read, &id, FORMAT_JSON);
-    text_add(&words,
-             "Many JSON readers parse numbers as doubles: cJSON reads %.*s instead of the id %s. The other formats "
-             "keep all 64 bits. Sizes and times: spacelike explain formats",
-             (int)strcspn(read.bytes, " "), read.bytes, id.name);
-    describe_words(to, 0, words.bytes);
-    text_free(&words);
+    text_add(out, "#define ID_WRITTEN \"%s\"\n#define ID_READ \"%.*s\"\n", id.name, (int)strcspn(read.bytes, " "),
+             read.bytes);
     text_free(&read);
 }
 
-void schemas_explain(const struct description *to) {
+/* Moves a line of the table into the source, as a string. */
+static void end_line(struct text *line, struct text *out) {
+    text_add(out, "    ");
+    text_add_json(out, line->bytes);
+    text_add(out, ",\n");
+    text_free(line);
+}
+
+static void add_table(struct text *out) {
     static const struct {
         const char *name;
         enum format format;
@@ -142,22 +146,45 @@ void schemas_explain(const struct description *to) {
                    {"Protobuf", FORMAT_PROTOBUF},
                    {"Avro", FORMAT_AVRO}};
     enum { COLUMNS = sizeof columns / sizeof columns[0] };
-    describe_words(to, 0,
-                   "schemas: what a program reads if the writer of a record had another schema, as during an upgrade. "
-                   "A value marked ! is wrong, and no error reveals it.");
-    text_add(to->out, "\n%-33s", "");
+    struct text line = {0};
+    text_add(out, "static const char *const schema_lines[] = {\n");
+    text_add(&line, "%-33s", "");
     for (size_t k = 0; k < COLUMNS; k++) {
-        text_add(to->out, "%-*s", k + 1 < COLUMNS ? 13 : 0, columns[k].name);
+        text_add(&line, "%-*s", k + 1 < COLUMNS ? 13 : 0, columns[k].name);
     }
     for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
-        text_add(to->out, "\n%-33s", changes[i].name);
+        end_line(&line, out);
+        text_add(&line, "%-33s", changes[i].name);
         for (size_t k = 0; k < COLUMNS; k++) {
             struct text cell = {0};
             add_outcome(&cell, &changes[i], columns[k].format);
-            text_add(to->out, "%-*s", k + 1 < COLUMNS ? 13 : 0, cell.bytes);
+            text_add(&line, "%-*s", k + 1 < COLUMNS ? 13 : 0, cell.bytes);
             text_free(&cell);
         }
     }
-    text_add(to->out, "\n\n");
-    explain_ids(to);
+    end_line(&line, out);
+    text_add(out, "};\n");
+}
+
+START_TEST(the_stored_table_is_what_the_readers_get) {
+    struct text made = {0}, stored = {0}, error = {0};
+    text_add(&made, "/* Written by tests/models/rpc/test_schemas.c. */\n");
+    add_ids(&made);
+    add_table(&made);
+    if (getenv("SPACELIKE_REWRITE") != NULL) {
+        ck_assert_msg(output_write_file(STORED_TABLE, &made, &error), "%s", error.bytes);
+    }
+    ck_assert(file_read_bytes(STORED_TABLE, SIZE_MAX, &stored));
+    ck_assert_msg(strcmp(stored.bytes, made.bytes) == 0, "%s is out of date: tests/run --rewrite", STORED_TABLE);
+    text_free(&made);
+    text_free(&stored);
+}
+END_TEST
+
+static Suite *make_suite(void) {
+    Suite *suite = suite_create("schemas");
+    TCase *tcase = tcase_create("schemas");
+    tcase_add_test(tcase, the_stored_table_is_what_the_readers_get);
+    suite_add_tcase(suite, tcase);
+    return suite;
 }

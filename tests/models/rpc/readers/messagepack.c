@@ -1,7 +1,7 @@
 /* MessagePack, read by a program that asks for fields by name and checks their types. Unknown names are skipped, and a
  * field that was not written stays missing. An integer can be read as a floating-point number, but not the other way
  * round. */
-#include "models/rpc/source.h"
+#include "tests/models/rpc/readers/source.h"
 
 enum kind { KIND_NIL, KIND_FLAG, KIND_NUMBER, KIND_REAL, KIND_TEXT, KIND_LIST, KIND_MAP };
 

@@ -1,6 +1,6 @@
 /* JSON, read by a program that asks a library for fields by name and checks their types. Unknown names are skipped, and
  * a field that was not written stays missing. A floating-point number that is read as an integer is truncated. */
-#include "models/rpc/source.h"
+#include "tests/models/rpc/readers/source.h"
 
 #include <stdlib.h>
 #include <string.h>

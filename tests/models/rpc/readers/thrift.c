@@ -1,7 +1,7 @@
 /* Both Apache Thrift protocols, read as its generated C++ code reads them: a field with an unknown tag or a different
  * type is skipped, as if it had not been written. A field that was not written has its default in the reader's
  * definition, or is zero, unless it is `optional`. A list's elements are read as the expected type, without a check. */
-#include "models/rpc/source.h"
+#include "tests/models/rpc/readers/source.h"
 
 /* The types, numbered as in the binary protocol. */
 enum type {

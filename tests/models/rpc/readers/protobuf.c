@@ -3,7 +3,7 @@
  * defaults. If a field has several values, the last one counts. Integers and flags have the same wire type, and so do
  * texts and records, so one can be mistaken for the other. (protobuf-c rejects a record with an unexpected wire
  * type.) */
-#include "models/rpc/source.h"
+#include "tests/models/rpc/readers/source.h"
 
 enum wire { WIRE_VARINT = 0, WIRE_EIGHT_BYTES = 1, WIRE_LENGTH = 2 };
 static const enum wire wires[] = {[FIELD_FLAG] = WIRE_VARINT,

@@ -1,4 +1,4 @@
-#include "models/rpc/source.h"
+#include "tests/models/rpc/readers/source.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
  * it by name. A field that was not written takes its default. Without a default, the record cannot be read. The same
  * holds if a field is optional for only one side, or has another type. An integer can be read as a floating-point
  * number. */
-#include "models/rpc/source.h"
+#include "tests/models/rpc/readers/source.h"
 
 #include <string.h>
 

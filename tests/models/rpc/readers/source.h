@@ -1,9 +1,9 @@
 /* Reading a record, for all formats: the remaining bytes, memory for values, and the first error. After an error,
  * all reads return zero, and no bytes are left. */
-#ifndef MODELS_RPC_SOURCE_H
-#define MODELS_RPC_SOURCE_H
+#ifndef TESTS_MODELS_RPC_READERS_SOURCE_H
+#define TESTS_MODELS_RPC_READERS_SOURCE_H
 
-#include "models/rpc/record.h"
+#include "tests/models/rpc/readers/read.h"
 
 struct byte_source {
     const uint8_t *bytes;
