@@ -129,6 +129,7 @@ foreach name, dependencies : {
   'check/test_checks': [histories, lab],
   'check/consistency/test_consistency': [histories],
   'check/message/test_delivery': [ended],
+  'check/test_both_judges': [ended],
   'check/test_ended': [ended],
   'check/test_replicated': [ended],
   'check/history/test_formats': [checks],
