@@ -1,32 +1,32 @@
 /* spacelike models and spacelike schema. */
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
+#include "sim/format/json_write.h"
+
+static void print_json(const struct model_list *list) {
+    struct json_writer json = {.file = stdout};
+    json_begin_array_lines(&json, NULL);
+    for (uint32_t i = 0; i < list->count; i++) {
+        json_begin_object(&json, NULL);
+        json_put_string(&json, "name", list->models[i]->name);
+        json_put_string(&json, "summary", list->models[i]->summary);
+        json_put_string(&json, "source", list->models[i]->source);
+        json_end(&json);
+    }
+    json_end(&json);
+}
 
 static enum exit_status run_models(const struct invocation *line) {
     bool json = option_given(line, "--json");
     const struct model_list *list = built_in_models();
-    struct text out = {0};
-    for (uint32_t i = 0; i < list->count; i++) {
-        const struct model *model = list->models[i];
-        if (!json) {
-            text_add(&out, "%-10s %s\n", model->name, model->summary);
-            continue;
-        }
-        text_add(&out, "%s{\"name\": ", i == 0 ? "[" : ",\n ");
-        text_add_json(&out, model->name);
-        text_add(&out, ", \"summary\": ");
-        text_add_json(&out, model->summary);
-        text_add(&out, ", \"source\": ");
-        if (model->source != NULL) {
-            text_add_json(&out, model->source);
-        } else {
-            text_add(&out, "null");
-        }
-        text_add(&out, "}");
+    if (json) {
+        print_json(list);
+        return EXIT_HELD;
     }
-    text_add(&out, "%s", json ? "]\n" : "\nspacelike explain MODEL lists its parameters, messages and claims\n");
-    fwrite(out.bytes, 1, out.length, stdout);
-    text_free(&out);
+    for (uint32_t i = 0; i < list->count; i++) {
+        printf("%-10s %s\n", list->models[i]->name, list->models[i]->summary);
+    }
+    printf("\nspacelike explain MODEL lists its parameters, messages and claims\n");
     return EXIT_HELD;
 }
 

@@ -6,6 +6,7 @@
 #include "sim/command/check/check_page.h"
 #include "sim/command/check/history_json.h"
 #include "sim/format/file.h"
+#include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "viz/charts/witness.h"
 
@@ -19,7 +20,7 @@ struct check_run {
     const char *svg, *png;   /* files for pictures of the counterexample, or NULL */
     struct check_page *page; /* or NULL */
     struct text out;
-    uint32_t printed;
+    struct json_writer json; /* writes into `out` */
 };
 
 static void add_lines(struct text *out, const struct text *lines, const char *indent) {
@@ -58,62 +59,63 @@ static void print_text(struct check_run *run, const char *path, const struct jud
 }
 
 /* The conflicting operations, with the times (in nanoseconds) or events of the file at which they start and end. */
-static void print_json_witness(struct text *out, const struct witness *witness) {
+static void print_json_witness(struct json_writer *json, const struct witness *witness) {
     if (witness->count == 0) {
-        text_add(out, "null");
+        json_put_null(json, "witness");
         return;
     }
-    text_add(out, "{\"impossible\": ");
-    text_add_json(out, witness->what);
-    text_add(out, ", \"prefix\": %" PRIu32 ", \"longest_order\": %" PRIu32 ", \"conflict\": [",
-             witness->count + witness->left_out, witness->path_count);
-    const char *separator = "";
+    json_begin_object(json, "witness");
+    json_put_string(json, "impossible", witness->what);
+    json_put_count(json, "prefix", witness->count + witness->left_out);
+    json_put_count(json, "longest_order", witness->path_count);
+    json_begin_array(json, "conflict");
     for (uint32_t i = 0; i < witness->count; i++) {
         const struct witness_bar *bar = &witness->bars[i];
         if (bar->is_culprit || bar->is_in_conflict) {
-            text_add(out, "%s{\"client\": ", separator);
-            text_add_json(out, bar->client);
-            text_add(out, ", \"operation\": ");
-            text_add_json(out, bar->label);
-            text_add(out, ", \"from\": %" PRId64 ", \"to\": ", bar->from);
+            json_begin_object(json, NULL);
+            json_put_string(json, "client", bar->client);
+            json_put_string(json, "operation", bar->label);
+            json_put_integer(json, "from", bar->from);
             if (bar->to == SIM_NEVER) {
-                text_add(out, "null}");
+                json_put_null(json, "to");
             } else {
-                text_add(out, "%" PRId64 "}", bar->to);
+                json_put_integer(json, "to", bar->to);
             }
-            separator = ", ";
+            json_end(json);
         }
     }
-    text_add(out, "]}");
+    json_end(json);
+    json_end(json);
 }
 
 static void print_json(struct check_run *run, const char *path, const struct judgement *judgement) {
-    struct text *out = &run->out;
-    text_add(out, "{\"file\": ");
-    text_add_json(out, path);
-    text_add(out, ", \"model\": \"%s\"", judge_model_names[run->options.model]);
+    struct json_writer *json = &run->json;
+    json_begin_object(json, NULL);
+    json_put_string(json, "file", path);
+    json_put_string(json, "model", judge_model_names[run->options.model]);
     if (run->options.model == JUDGE_LIST_APPEND || run->options.model == JUDGE_RW_REGISTER) {
-        text_add(out, ", \"level\": \"%s\"", judge_level_names[run->options.level]);
+        json_put_string(json, "level", judge_level_names[run->options.level]);
     } else if (run->options.model == JUDGE_REGISTER || run->options.model == JUDGE_CAS_REGISTER) {
-        text_add(out, ", \"level\": \"%s\"", judge_register_level_name(run->options.register_level));
+        json_put_string(json, "level", judge_register_level_name(run->options.register_level));
     }
-    text_add(out, ", \"verdict\": \"%s\", \"operations\": %" PRIu64 ", \"anomalies\": [",
-             verdict_name(judgement->verdict), judgement->looked_at);
+    json_put_string(json, "verdict", verdict_name(judgement->verdict));
+    json_put_count(json, "operations", judgement->looked_at);
+    json_begin_array(json, "anomalies");
     for (uint32_t i = 0; i < judgement->finding_count; i++) {
         const struct finding *finding = &judgement->findings[i];
-        text_add(out, "%s{\"name\": \"%s\", \"count\": %" PRIu64, i > 0 ? ", " : "", finding->name, finding->count);
+        json_begin_object(json, NULL);
+        json_put_string(json, "name", finding->name);
+        json_put_count(json, "count", finding->count);
         if (finding->breaks != NULL) {
-            text_add(out, ", \"breaks\": \"%s\"", finding->breaks);
+            json_put_string(json, "breaks", finding->breaks);
         }
-        text_add(out, ", \"example\": ");
-        text_add_json(out, bytes_of(&finding->example));
-        text_add(out, "}");
+        json_put_string(json, "example", bytes_of(&finding->example));
+        json_end(json);
     }
-    text_add(out, "], \"witness\": ");
-    print_json_witness(out, &judgement->witness);
-    text_add(out, ", \"note\": ");
-    text_add_json(out, bytes_of(&judgement->note));
-    text_add(out, "}");
+    json_end(json);
+    print_json_witness(json, &judgement->witness);
+    json_put_string(json, "note", bytes_of(&judgement->note));
+    json_end(json);
 }
 
 static void print_unreadable(struct check_run *run, const char *path, const struct read_error *error) {
@@ -124,13 +126,16 @@ static void print_unreadable(struct check_run *run, const char *path, const stru
     fflush(stdout);
     fprintf(stderr, "%s%s: %s\n", path, where, error->text);
     if (run->is_json) {
-        text_add(&run->out, "{\"file\": ");
-        text_add_json(&run->out, path);
-        text_add(&run->out,
-                 ", \"verdict\": null, \"error\": {\"line\": %" PRIu32 ", \"column\": %" PRIu32 ", \"text\": ",
-                 error->line, error->column);
-        text_add_json(&run->out, error->text);
-        text_add(&run->out, "}}");
+        struct json_writer *json = &run->json;
+        json_begin_object(json, NULL);
+        json_put_string(json, "file", path);
+        json_put_null(json, "verdict");
+        json_begin_object(json, "error");
+        json_put_count(json, "line", error->line);
+        json_put_count(json, "column", error->column);
+        json_put_string(json, "text", error->text);
+        json_end(json);
+        json_end(json);
     }
 }
 
@@ -170,10 +175,6 @@ static enum exit_status check_file(struct check_run *run, const char *path) {
     if (bytes == NULL) {
         read_fail(&error, NULL, "%s", problem);
     }
-    run->out.length = 0;
-    if (run->is_json) {
-        text_add(&run->out, "%s", run->printed++ == 0 ? "[" : ",\n ");
-    }
     if (bytes == NULL || !history_is_sound(path, bytes, length, &error) ||
         !recorded_read(&recorded, bytes, length, &error) || !judge(&recorded, &run->options, &judgement, &error)) {
         print_unreadable(run, path, &error);
@@ -188,6 +189,7 @@ static enum exit_status check_file(struct check_run *run, const char *path) {
         }
     }
     fwrite(bytes_of(&run->out), 1, run->out.length, stdout);
+    run->out.length = 0;
     judgement_free(&judgement);
     recorded_free(&recorded);
     free(bytes);
@@ -252,11 +254,16 @@ static enum exit_status run_check(const struct invocation *line) {
     run.page = report != NULL ? check_page_new() : NULL;
     double start = wall_seconds();
     enum exit_status status = EXIT_HELD;
+    run.json.out = &run.out;
+    if (run.is_json) {
+        json_begin_array_lines(&run.json, NULL);
+    }
     for (int i = 0; i < line->operand_count; i++) {
         status = exit_worse(status, check_file(&run, line->operands[i]));
     }
     if (run.is_json) {
-        printf("]\n");
+        json_end(&run.json);
+        fputs(run.out.bytes, stdout);
     }
     if (report != NULL) {
         struct text again = {0};

@@ -3,6 +3,7 @@
 #include "sim/base/units.h"
 #include "sim/check/checks.h"
 #include "sim/command/base/command.h"
+#include "sim/format/json_write.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -232,57 +233,55 @@ void explore_print_unjudged(const struct scenario *scenario, FILE *to) {
 
 /* ---- JSON ---- */
 
-static void add_names(struct text *out, const char *key, const char **names) {
-    text_add(out, ", \"%s\": [", key);
+static void add_names(struct json_writer *json, const char *key, const char **names) {
+    json_begin_array(json, key);
     for (uint32_t i = 0; names[i] != NULL; i++) {
-        text_add(out, "%s", i == 0 ? "" : ", ");
-        text_add_json(out, names[i]);
+        json_put_string(json, NULL, names[i]);
     }
-    text_add(out, "]");
+    json_end(json);
     free(names);
 }
 
-static void add_stages(struct text *out, const struct explore_stage *stages, uint32_t count) {
-    text_add(out, ", \"stages\": [");
+static void add_stages(struct json_writer *json, const struct explore_stage *stages, uint32_t count) {
+    json_begin_array_lines(json, "stages");
     for (uint32_t i = 0; i < count; i++) {
         const struct explore_bounds *bounds = &stages[i].bounds;
-        text_add(out,
-                 "%s{\"operations\": %u, \"timeouts\": %u, \"crashes\": %u, \"losses\": %u, \"states\": %" PRIu64
-                 ", \"whole\": %s}",
-                 i == 0 ? "" : ",\n  ", bounds->operations, bounds->timeouts, bounds->crashes, bounds->losses,
-                 stages[i].states, stages[i].is_whole ? "true" : "false");
+        json_begin_object(json, NULL);
+        json_put_count(json, "operations", bounds->operations);
+        json_put_count(json, "timeouts", bounds->timeouts);
+        json_put_count(json, "crashes", bounds->crashes);
+        json_put_count(json, "losses", bounds->losses);
+        json_put_count(json, "states", stages[i].states);
+        json_put_bool(json, "whole", stages[i].is_whole);
+        json_end(json);
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
 void explore_print_json(const struct scenario *scenario, const struct explore_stage *stages, uint32_t stage_count,
                         const struct explored *explored) {
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"scenario\": ");
-    text_add_json(&out, scenario->path);
-    text_add(&out,
-             ", \"whole\": %s, \"merged\": %s, \"states\": %" PRIu64 ", \"events\": %" PRIu64 ", \"executed\": %" PRIu64
-             ", \"mispredicted\": %" PRIu64 ", \"deepest\": %u, \"broken\": ",
-             explored->is_whole ? "true" : "false", explored->is_merged ? "true" : "false", explored->states,
-             explored->events, explored->executed, explored->mispredicted, explored->deepest);
-    if (explored->step_count > 0) {
-        text_add_json(&out, explored->check);
-        text_add(&out, ", \"detail\": ");
-        text_add_json(&out, explored->detail);
-    } else {
-        text_add(&out, "null, \"detail\": null");
-    }
-    add_names(&out, "judged", names_of_checks(scenario, explored, true));
-    add_names(&out, "not_judged", names_of_checks(scenario, explored, false));
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", scenario->path);
+    json_put_bool(&json, "whole", explored->is_whole);
+    json_put_bool(&json, "merged", explored->is_merged);
+    json_put_count(&json, "states", explored->states);
+    json_put_count(&json, "events", explored->events);
+    json_put_count(&json, "executed", explored->executed);
+    json_put_count(&json, "mispredicted", explored->mispredicted);
+    json_put_count(&json, "deepest", explored->deepest);
+    json_put_string(&json, "broken", explored->step_count > 0 ? explored->check : NULL);
+    json_put_string(&json, "detail", explored->step_count > 0 ? explored->detail : NULL);
+    add_names(&json, "judged", names_of_checks(scenario, explored, true));
+    add_names(&json, "not_judged", names_of_checks(scenario, explored, false));
     if (stage_count > 0) {
-        add_stages(&out, stages, stage_count);
+        add_stages(&json, stages, stage_count);
     }
-    text_add(&out, ", \"steps\": [");
+    json_begin_array_lines(&json, "steps");
     for (uint32_t i = 0; i < explored->step_count; i++) {
-        text_add(&out, "%s", i == 0 ? "" : ",\n  ");
-        text_add_json(&out, explored->steps[i]);
+        json_put_string(&json, NULL, explored->steps[i]);
     }
-    text_add(&out, "]}\n");
-    fputs(out.bytes, stdout);
-    text_free(&out);
+    json_end(&json);
+    json_end(&json);
 }

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
+#include "sim/format/json_write.h"
 #include "sim/scenario/source.h"
 
 #include <inttypes.h>
@@ -62,16 +63,15 @@ static void tell_failure(const struct proof_order *order, const struct trial *tr
 
 static void tell_failure_json(const struct proof_order *order, const struct trial *trial) {
     char check[FINGERPRINT_BYTES];
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"fixed\": {\"still_fails\": ");
-    text_add_json(&out, order->found);
-    text_add(&out, ", \"check\": ");
-    text_add_json(&out, fingerprint_check_name(&trial->fingerprint, check, sizeof check));
-    text_add(&out, ", \"detail\": ");
-    text_add_json(&out, trial->detail);
-    text_add(&out, "}}\n");
-    fputs(out.bytes, stdout);
-    text_free(&out);
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_begin_object(&json, "fixed");
+    json_put_string(&json, "still_fails", order->found);
+    json_put_string(&json, "check", fingerprint_check_name(&trial->fingerprint, check, sizeof check));
+    json_put_string(&json, "detail", trial->detail);
+    json_end(&json);
+    json_end(&json);
 }
 
 static enum exit_status try_found(const struct proof_order *order, const char *text, size_t length) {

@@ -5,6 +5,7 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/gameday_recovery.h"
 #include "sim/command/report/report_advice.h"
+#include "sim/format/json_write.h"
 #include "sim/host/stop.h"
 
 #include <inttypes.h>
@@ -153,31 +154,35 @@ static void print_day(const struct scenario *scenario, const struct gameday *day
 /* ---- As JSON ---- */
 
 static void print_json(const struct scenario *scenario, const struct gameday *day, uint64_t seeds) {
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"scenario\": ");
-    text_add_json(&out, scenario->path);
-    text_add(&out, ", \"seeds\": %" PRIu64 ", \"tried\": %u,\n \"sets\": [", seeds, day->tried);
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", scenario->path);
+    json_put_count(&json, "seeds", seeds);
+    json_put_count(&json, "tried", day->tried);
+    json_begin_array_lines(&json, "sets");
     for (uint32_t i = 0; i < day->count; i++) {
         const struct gameday_set *set = &day->sets[i];
-        const char *separator = "";
-        text_add(&out, "%s{\"faults\": [", i == 0 ? "" : ",\n  ");
+        json_begin_object(&json, NULL);
+        json_begin_array(&json, "faults");
         for (uint32_t f = 0; f < scenario->fault_count; f++) {
             if ((set->faults >> f & 1) != 0) {
-                text_add(&out, "%s", separator);
-                text_add_json(&out, scenario->faults[f].name);
-                separator = ", ";
+                json_put_string(&json, NULL, scenario->faults[f].name);
             }
         }
-        text_add(&out, "], \"broken\": %u, \"touched\": %s, \"judged\": %s, \"why\": ", set->broken,
-                 set->is_idle ? "false" : "true", set->is_open ? "false" : "true");
-        text_add_json(&out, set->why);
-        text_add(&out, "}");
+        json_end(&json);
+        json_put_count(&json, "broken", set->broken);
+        json_put_bool(&json, "touched", !set->is_idle);
+        json_put_bool(&json, "judged", !set->is_open);
+        json_put_string(&json, "why", set->why);
+        json_end(&json);
     }
-    text_add(&out, "],\n \"whole\": {\"broken\": %u, \"why\": ", day->whole.broken);
-    text_add_json(&out, day->whole.why);
-    text_add(&out, "}}\n");
-    fputs(out.bytes, stdout);
-    text_free(&out);
+    json_end(&json);
+    json_begin_object(&json, "whole");
+    json_put_count(&json, "broken", day->whole.broken);
+    json_put_string(&json, "why", day->whole.why);
+    json_end(&json);
+    json_end(&json);
 }
 
 /* ---- The command ---- */

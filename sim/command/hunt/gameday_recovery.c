@@ -5,12 +5,14 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/command/report/report.h"
+#include "sim/format/json_write.h"
 #include "sim/host/stop.h"
 #include "sim/run/summary.h"
 #include "sim/search/gameday/recovery.h"
 #include "sim/search/why/setting_search.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
 static const char *share_words(char text[32], double share) {
@@ -72,28 +74,27 @@ static void print_recovery(const struct scenario *scenario, const struct recover
 }
 
 static void print_json(const struct scenario *scenario, const struct recovery *recovery, uint64_t seeds) {
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"scenario\": ");
-    text_add_json(&out, scenario->path);
-    text_add(&out, ", \"seeds\": %" PRIu64 ", \"metric\": ", seeds);
-    text_add_json(&out, recovery->metric);
-    text_add(&out, ", \"at_least\": %g,\n \"recovery\": [", recovery->least);
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", scenario->path);
+    json_put_count(&json, "seeds", seeds);
+    json_put_string(&json, "metric", recovery->metric);
+    json_put_number(&json, "at_least", recovery->least);
+    json_begin_array_lines(&json, "recovery");
     for (uint32_t i = 0; i < recovery->count; i++) {
         const struct recovery_case *one = &recovery->cases[i];
-        const double shares[] = {one->during, one->after};
-        text_add(&out, "%s{\"fault\": \"%s\", \"system\": ", i == 0 ? "" : ",\n  ", recovery_kind_name(one->kind));
-        text_add_json(&out, i == 0 ? "" : scenario->systems[one->system].name);
-        text_add(&out, ", \"collapsed\": %u, \"seed\": %" PRIu64, one->collapsed, one->seed);
-        for (int k = 0; k < 2; k++) {
-            text_add(&out, ", \"%s\": %s", k == 0 ? "during" : "after", shares[k] < 0 ? "null" : "");
-            if (shares[k] >= 0) {
-                text_add_json_number(&out, shares[k]);
-            }
-        }
-        text_add(&out, "}");
+        json_begin_object(&json, NULL);
+        json_put_string(&json, "fault", recovery_kind_name(one->kind));
+        json_put_string(&json, "system", i == 0 ? "" : scenario->systems[one->system].name);
+        json_put_count(&json, "collapsed", one->collapsed);
+        json_put_seed(&json, "seed", one->seed);
+        json_put_number(&json, "during", one->during < 0 ? NAN : one->during);
+        json_put_number(&json, "after", one->after < 0 ? NAN : one->after);
+        json_end(&json);
     }
-    printf("%s]}\n", out.bytes);
-    text_free(&out);
+    json_end(&json);
+    json_end(&json);
 }
 
 static bool write_collapse(const struct scenario *scenario, const struct recovery *recovery,

@@ -2,6 +2,7 @@
 
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
+#include "sim/format/json_write.h"
 #include "sim/run/summary.h"
 #include "sim/statistics/statistics.h"
 
@@ -34,83 +35,79 @@ void hunt_tell_finding(const struct hunt_options *options, const struct hunt_fin
 
 /* With `only_open`, lists only the goals that no run judged or reached. */
 static void add_goals(const struct hunt_options *options, const struct hunt_result *result, bool only_open,
-                      struct text *out) {
-    const char *between = "";
-    text_add(out, ", \"%s\": [", only_open ? "open_goals" : "goals");
+                      struct json_writer *json) {
+    json_begin_array(json, only_open ? "open_goals" : "goals");
     for (uint32_t i = 0; i < result->goal_count; i++) {
         struct text words = {0};
         hunt_goal_words(options, result, i, &words);
-        if (only_open && result->goals[i].runs == 0) {
-            text_add(out, "%s", between);
-            text_add_json(out, words.bytes);
-            between = ", ";
-        } else if (!only_open) {
-            text_add(out, "%s{\"goal\": ", between);
-            text_add_json(out, words.bytes);
-            text_add(out, ", \"runs\": %" PRIu64 "}", result->goals[i].runs);
-            between = ", ";
+        if (!only_open) {
+            json_begin_object(json, NULL);
+            json_put_string(json, "goal", words.bytes);
+            json_put_count(json, "runs", result->goals[i].runs);
+            json_end(json);
+        } else if (result->goals[i].runs == 0) {
+            json_put_string(json, NULL, words.bytes);
         }
         text_free(&words);
     }
-    text_add(out, "]");
+    json_end(json);
+}
+
+static void add_host(double wall_s, struct json_writer *json) {
+    json_begin_object(json, "host");
+    json_put_number(json, "wall_s", wall_s);
+    json_end(json);
 }
 
 void hunt_tell_json(const struct hunt_options *options, const struct hunt_result *result, char *const *paths) {
     const struct hunt_progress *totals = &result->totals;
-    struct text out = {0};
-    text_add(&out,
-             "{\"schema\": 1, \"runs\": %" PRIu64 ", \"inconclusive\": %" PRIu64 ", \"failed\": %" PRIu64
-             ", \"events\": %" PRIu64 ", \"simulated_s\": ",
-             totals->runs, totals->inconclusive, totals->failed, totals->events);
-    text_add_json_number(&out, totals->simulated_s);
-    text_add(&out, ", \"findings\": [");
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_count(&json, "runs", totals->runs);
+    json_put_count(&json, "inconclusive", totals->inconclusive);
+    json_put_count(&json, "failed", totals->failed);
+    json_put_count(&json, "events", totals->events);
+    json_put_number(&json, "simulated_s", totals->simulated_s);
+    json_begin_array(&json, "findings");
     for (uint32_t i = 0; i < result->finding_count; i++) {
         const struct hunt_finding *finding = &result->findings[i];
         char check[64];
-        text_add(&out, "%s{\"seed\": %" PRIu64 ", \"seeds\": %" PRIu64 ", \"check\": ", i == 0 ? "" : ", ",
-                 finding->seed, finding->seeds);
-        text_add_json(&out, fingerprint_check_name(&finding->trial.fingerprint, check, sizeof check));
-        text_add(&out, ", \"fingerprint\": ");
-        text_add_json(&out, finding->trial.fingerprint.text);
-        text_add(&out, ", \"detail\": ");
-        text_add_json(&out, finding->trial.detail);
-        text_add(&out, ", \"at_s\": ");
-        text_add_json_number(&out, (double)finding->trial.failed_at / 1e9);
-        text_add(&out, ", \"scenario\": ");
-        text_add_json(&out, paths[i]);
-        text_add(&out, ", \"host\": {\"wall_s\": ");
-        text_add_json_number(&out, finding->wall_s);
-        text_add(&out, "}}");
+        json_begin_object(&json, NULL);
+        json_put_seed(&json, "seed", finding->seed);
+        json_put_count(&json, "seeds", finding->seeds);
+        json_put_string(&json, "check", fingerprint_check_name(&finding->trial.fingerprint, check, sizeof check));
+        json_put_string(&json, "fingerprint", finding->trial.fingerprint.text);
+        json_put_string(&json, "detail", finding->trial.detail);
+        json_put_seconds(&json, "at_s", finding->trial.failed_at);
+        json_put_string(&json, "scenario", paths[i]);
+        add_host(finding->wall_s, &json);
+        json_end(&json);
     }
-    text_add(&out, "], \"inconclusive_seeds\": [");
+    json_end(&json);
+    json_begin_array(&json, "inconclusive_seeds");
     for (uint32_t i = 0; i < result->doubt_count; i++) {
         const struct hunt_doubt *doubt = &result->doubts[i];
-        text_add(&out, "%s{\"seed\": %" PRIu64 ", \"check\": ", i == 0 ? "" : ", ", doubt->seed);
-        text_add_json(&out, doubt->check);
-        text_add(&out, ", \"why\": ");
-        text_add_json(&out, doubt->why);
-        text_add(&out, "}");
+        json_begin_object(&json, NULL);
+        json_put_seed(&json, "seed", doubt->seed);
+        json_put_string(&json, "check", doubt->check);
+        json_put_string(&json, "why", doubt->why);
+        json_end(&json);
     }
-    const char *lack = result->totals.failed == 0 ? hunt_lack(result) : NULL;
-    text_add(&out, "], \"idle\": %" PRIu64 ", \"lack\": ", totals->idle);
-    if (lack != NULL) {
-        text_add_json(&out, lack);
-    } else {
-        text_add(&out, "null");
-    }
+    json_end(&json);
+    json_put_count(&json, "idle", totals->idle);
+    json_put_string(&json, "lack", totals->failed == 0 ? hunt_lack(result) : NULL);
     if (options->clean > 0) {
-        text_add(&out, ", \"fixed\": {\"clean\": %" PRIu64 ", \"needed\": %" PRIu64 "}", hunt_clean(result),
-                 options->clean);
+        json_begin_object(&json, "fixed");
+        json_put_count(&json, "clean", hunt_clean(result));
+        json_put_count(&json, "needed", options->clean);
+        json_end(&json);
     }
-    add_goals(options, result, true, &out);
-    add_goals(options, result, false, &out);
-    text_add(&out, ", \"reached\": ");
-    hunt_coverage_json(&result->reached, &out);
-    text_add(&out, ", \"host\": {\"wall_s\": ");
-    text_add_json_number(&out, totals->wall_s);
-    text_add(&out, "}}\n");
-    fwrite(out.bytes, 1, out.length, stdout);
-    text_free(&out);
+    add_goals(options, result, true, &json);
+    add_goals(options, result, false, &json);
+    hunt_coverage_json(&result->reached, "reached", &json);
+    add_host(totals->wall_s, &json);
+    json_end(&json);
 }
 
 static void print_totals(const struct hunt_result *result) {

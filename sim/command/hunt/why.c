@@ -6,6 +6,7 @@
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/command/report/report.h"
+#include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
 #include "sim/search/why/turning_point.h"
@@ -153,55 +154,52 @@ static bool show_run(const struct scenario *scenario, const struct turning_point
 /* ---- As JSON ---- */
 
 /* Writes the JSON member "drawn", which is null unless the event's own randomness decided the failure. */
-static void print_drawn(const struct turning_point *turning, struct text *out) {
+static void print_drawn(const struct turning_point *turning, struct json_writer *json) {
     if (turning->event[0] == '\0' || !turning_is_chance(turning)) {
-        text_add(out, ", \"drawn\": null");
+        json_put_null(json, "drawn");
         return;
     }
-    text_add(out, ", \"drawn\": [");
+    json_begin_array(json, "drawn");
     for (uint32_t i = 0; i < turning->drawn_count; i++) {
         char text[400];
         turning_tell_drawn(turning, i, text, sizeof text);
-        text_add(out, "%s", i == 0 ? "" : ", ");
-        text_add_json(out, text);
+        json_put_string(json, NULL, text);
     }
-    text_add(out, "]");
+    json_end(json);
 }
 
 static void print_json(const struct scenario *scenario, const struct turning_point *turning) {
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"scenario\": ");
-    text_add_json(&out, scenario->path);
-    text_add(&out, ", \"seed\": %" PRIu64 ", \"failure\": ", scenario->seed);
-    if (turning->trial.fingerprint.text[0] != '\0') {
-        text_add_json(&out, turning->trial.fingerprint.text);
-    } else {
-        text_add(&out, "null");
-    }
-    text_add(&out, ", \"futures\": %u, \"until_s\": %.9f,\n \"moments\": [", turning->futures,
-             (double)turning->until / 1e9);
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", scenario->path);
+    json_put_seed(&json, "seed", scenario->seed);
+    json_put_string(&json, "failure",
+                    turning->trial.fingerprint.text[0] != '\0' ? turning->trial.fingerprint.text : NULL);
+    json_put_count(&json, "futures", turning->futures);
+    json_put_seconds(&json, "until_s", turning->until);
+    json_begin_array_lines(&json, "moments");
     for (uint32_t i = 0; i < turning->count; i++) {
         const struct turning_moment *moment = &turning->moments[i];
-        text_add(&out, "%s{\"at_s\": %.9f, \"events\": %" PRIu64 ", \"failed\": %u}", i == 0 ? "" : ",\n  ",
-                 (double)moment->at / 1e9, moment->events, moment->failed);
+        json_begin_object(&json, NULL);
+        json_put_seconds(&json, "at_s", moment->at);
+        json_put_count(&json, "events", moment->events);
+        json_put_count(&json, "failed", moment->failed);
+        json_end(&json);
     }
-    text_add(&out, "],\n \"stopped\": %s, \"decided\": ", turning->is_stopped ? "true" : "false");
+    json_end(&json);
+    json_put_bool(&json, "stopped", turning->is_stopped);
     if (turning->before == UINT32_MAX) {
-        text_add(&out, "null}\n");
+        json_put_null(&json, "decided");
     } else {
-        const struct turning_moment *before = &turning->moments[turning->before];
-        text_add(&out, "{\"after_s\": %.9f, \"by_s\": %.9f, \"event\": ", (double)before->at / 1e9,
-                 (double)turning->moments[turning->after].at / 1e9);
-        if (turning->event[0] != '\0') {
-            text_add_json(&out, turning->event);
-        } else {
-            text_add(&out, "null");
-        }
-        print_drawn(turning, &out);
-        text_add(&out, "}}\n");
+        json_begin_object(&json, "decided");
+        json_put_seconds(&json, "after_s", turning->moments[turning->before].at);
+        json_put_seconds(&json, "by_s", turning->moments[turning->after].at);
+        json_put_string(&json, "event", turning->event[0] != '\0' ? turning->event : NULL);
+        print_drawn(turning, &json);
+        json_end(&json);
     }
-    fputs(out.bytes, stdout);
-    text_free(&out);
+    json_end(&json);
 }
 
 /* ---- The command ---- */

@@ -2,6 +2,7 @@
 
 #include "sim/command/base/stopped.h"
 #include "sim/command/report/report.h"
+#include "sim/format/json_write.h"
 #include "sim/host/stop.h"
 #include "sim/run/summary.h"
 #include "sim/search/why/setting_search.h"
@@ -150,47 +151,43 @@ static void print_search(const struct scenario *scenario, const struct invocatio
 
 /* ---- As JSON ---- */
 
-static void add_setting_json(const struct setting *setting, struct text *out) {
-    const char *const texts[][2] = {{"setting", setting_kind_name(setting->kind)},
-                                    {"caller", setting->caller != NULL ? setting->caller : ""},
-                                    {"called", setting->called},
-                                    {"was", setting->old},
-                                    {"value", setting->best.value},
-                                    {"result", setting->best.result}};
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-        text_add(out, "%s\"%s\": ", i == 0 ? "{" : ", ", texts[i][0]);
-        text_add_json(out, texts[i][1]);
-    }
-    text_add(out, ", \"held\": %u, \"paths\": [", setting->best.held);
+static void add_setting_json(const struct setting *setting, const char *key, struct json_writer *json) {
+    json_begin_object(json, key);
+    json_put_string(json, "setting", setting_kind_name(setting->kind));
+    json_put_string(json, "caller", setting->caller != NULL ? setting->caller : "");
+    json_put_string(json, "called", setting->called);
+    json_put_string(json, "was", setting->old);
+    json_put_string(json, "value", setting->best.value);
+    json_put_string(json, "result", setting->best.result);
+    json_put_count(json, "held", setting->best.held);
+    json_begin_array(json, "paths");
     for (uint32_t i = 0; i < setting->path_count; i++) {
-        text_add(out, "%s", i > 0 ? ", " : "");
-        text_add_json(out, setting->paths[i]);
+        json_put_string(json, NULL, setting->paths[i]);
     }
-    text_add(out, "]}");
+    json_end(json);
+    json_end(json);
 }
 
 static void print_json(const struct scenario *scenario, const struct setting_search *search) {
     const struct setting *cause = setting_search_cause(search);
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"scenario\": ");
-    text_add_json(&out, scenario->path);
-    text_add(&out, ", \"seed\": %" PRIu64 ", \"failing_seeds\": %u, \"failure\": ", scenario->seed, search->seed_count);
-    if (search->seed_count > 0) {
-        text_add_json(&out, search->failure);
-    } else {
-        text_add(&out, "null");
-    }
-    text_add(&out, ",\n \"changes\": [");
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", scenario->path);
+    json_put_seed(&json, "seed", scenario->seed);
+    json_put_count(&json, "failing_seeds", search->seed_count);
+    json_put_string(&json, "failure", search->seed_count > 0 ? search->failure : NULL);
+    json_begin_array_lines(&json, "changes");
     for (uint32_t i = 0; i < search->count && search->seed_count > 0; i++) {
-        text_add(&out, "%s", i > 0 ? ",\n  " : "");
-        add_setting_json(&search->settings[i], &out);
+        add_setting_json(&search->settings[i], NULL, &json);
     }
-    text_add(&out, "],\n \"cause\": %s", cause == NULL ? "null" : "");
+    json_end(&json);
     if (cause != NULL) {
-        add_setting_json(cause, &out);
+        add_setting_json(cause, "cause", &json);
+    } else {
+        json_put_null(&json, "cause");
     }
-    printf("%s}\n", out.bytes);
-    text_free(&out);
+    json_end(&json);
 }
 
 enum exit_status why_settings(const struct scenario *scenario, const struct invocation *line, uint32_t jobs,

@@ -3,6 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/command/base/command.h"
 #include "sim/command/base/table.h"
+#include "sim/format/json_write.h"
 #include "sim/measure/metric.h"
 #include "sim/run/expectation.h"
 #include "sim/run/summary.h"
@@ -281,45 +282,41 @@ void futures_show(const struct scenario *scenario, const struct future *futures,
 
 /* ---- As JSON ---- */
 
-static void future_json(const struct future *future, uint32_t index, struct text *out) {
-    text_add(out, "{\"name\": \"%c\", \"changes\": ", letter(index));
-    if (future->changes != NULL) {
-        text_add_json(out, future->changes);
-    } else {
-        text_add(out, "null");
-    }
-    text_add(out, ", \"verdict\": \"%s\", \"trace_hash\": \"%016llx\",\n  \"metrics\": {",
-             verdict_word(future->verdict, false), (unsigned long long)future->trace_hash);
+static void future_json(const struct future *future, uint32_t index, struct json_writer *json) {
+    json_begin_object_lines(json, NULL);
+    json_put_format(json, "name", "%c", letter(index));
+    json_put_string(json, "changes", future->changes);
+    json_put_string(json, "verdict", verdict_word(future->verdict, false));
+    json_put_format(json, "trace_hash", "%016llx", (unsigned long long)future->trace_hash);
+    json_begin_object(json, "metrics");
     for (uint32_t i = 0; i < future->metric_count; i++) {
-        text_add(out, "%s", i == 0 ? "" : ", ");
-        text_add_json(out, future->metrics[i].name);
-        text_add(out, ": ");
-        text_add_json_number(out, future->metrics[i].value);
+        json_put_number(json, future->metrics[i].name, future->metrics[i].value);
     }
-    text_add(out, "},\n  \"story\": [");
-    bool is_first = true;
+    json_end(json);
+    json_begin_array(json, "story");
     for (uint32_t i = 0; i < future->story->count; i++) {
         const struct story_line *line = &future->story->lines[i];
         if (line->at >= future->from) {
-            text_add(out, "%s{\"at_s\": ", is_first ? "" : ", ");
-            text_add_json_number(out, (double)line->at / 1e9);
-            text_add(out, ", \"what\": ");
-            text_add_json(out, line->text);
-            text_add(out, "}");
-            is_first = false;
+            json_begin_object(json, NULL);
+            json_put_seconds(json, "at_s", line->at);
+            json_put_string(json, "what", line->text);
+            json_end(json);
         }
     }
-    text_add(out, "],\n  \"summary\": %s}", future->summary.bytes);
+    json_end(json);
+    json_put_raw(json, "summary", future->summary.bytes);
+    json_end(json);
 }
 
 void futures_json(const struct future *futures, uint32_t count, const char *state, FILE *to) {
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"state\": %s,\n\"branches\": [", state);
+    struct json_writer json = {.file = to};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_raw(&json, "state", state);
+    json_begin_array_lines(&json, "branches");
     for (uint32_t i = 0; i < count; i++) {
-        text_add(&out, "%s\n ", i == 0 ? "" : ",");
-        future_json(&futures[i], i, &out);
+        future_json(&futures[i], i, &json);
     }
-    text_add(&out, "]}\n");
-    fwrite(out.bytes, 1, out.length, to);
-    text_free(&out);
+    json_end(&json);
+    json_end(&json);
 }

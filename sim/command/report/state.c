@@ -254,74 +254,69 @@ void state_show(const struct run *run, const struct report_style *style, FILE *t
 
 /* ---- As JSON ---- */
 
-static void node_json(const struct run *run, node_id node, struct text *out) {
-    text_add(out, "{\"name\": ");
-    text_add_json(out, cluster_name(run->cluster, node));
-    text_add(out, ", \"is\": \"%s\", \"facts\": {", condition(run, node));
+static void node_json(const struct run *run, node_id node, struct json_writer *json) {
+    json_begin_object(json, NULL);
+    json_put_string(json, "name", cluster_name(run->cluster, node));
+    json_put_string(json, "is", condition(run, node));
+    json_begin_object(json, "facts");
     struct facts *facts = inspect(run, node);
     for (uint32_t i = 0; i < facts->count; i++) {
-        text_add(out, "%s", i == 0 ? "" : ", ");
-        text_add_json(out, facts->facts[i].name);
-        text_add(out, ": ");
         if (facts->facts[i].is_number) {
-            text_add(out, "%s", facts->facts[i].value);
+            json_put_raw(json, facts->facts[i].name, facts->facts[i].value);
         } else if (facts->facts[i].has_members) {
-            text_add(out, "%" PRIu64, facts->facts[i].members);
+            json_put_count(json, facts->facts[i].name, facts->facts[i].members);
         } else {
-            text_add_json(out, facts->facts[i].value);
+            json_put_string(json, facts->facts[i].name, facts->facts[i].value);
         }
     }
     free(facts);
-    text_add(out, "}}");
+    json_end(json);
+    json_end(json);
 }
 
-static void comings_json(const struct run *run, struct text *out) {
+static void comings_json(const struct run *run, struct json_writer *json) {
     struct comings comings = comings_of(run);
     char text[256];
     for (int deliveries = 1; deliveries >= 0; deliveries--) {
-        text_add(out, "%s\"%s\": [", deliveries ? "" : ", ", deliveries ? "on_the_network" : "waiting");
+        json_begin_array(json, deliveries ? "on_the_network" : "waiting");
         size_t from = deliveries ? 0 : comings.deliveries, until = deliveries ? comings.deliveries : comings.count;
         for (size_t i = from; i < until; i++) {
-            text_add(out, "%s{\"at_s\": ", i == from ? "" : ", ");
-            text_add_json_number(out, (double)comings.items[i].at / 1e9);
-            text_add(out, ", \"what\": ");
-            text_add_json(out, describe(run, &comings.items[i], text, sizeof text));
-            text_add(out, "}");
+            json_begin_object(json, NULL);
+            json_put_seconds(json, "at_s", comings.items[i].at);
+            json_put_string(json, "what", describe(run, &comings.items[i], text, sizeof text));
+            json_end(json);
         }
-        text_add(out, "]");
+        json_end(json);
     }
-    text_add(out, ", \"client_timers\": %zu", comings.of_clients);
+    json_put_count(json, "client_timers", comings.of_clients);
     free(comings.items);
 }
 
-void state_json(const struct run *run, struct text *out) {
-    text_add(out, "{\"scenario\": ");
-    text_add_json(out, run->scenario->path);
-    text_add(out, run->seed < UINT64_C(1) << 53 ? ", \"seed\": %llu, \"at_s\": " : ", \"seed\": \"%llu\", \"at_s\": ",
-             (unsigned long long)run->seed);
-    text_add_json_number(out, (double)world_now(run->world) / 1e9);
-    text_add(out,
-             ", \"events\": %llu, \"trace_hash\": \"%016llx\", \"operations\": %u, \"under_way\": %u,\n \"nodes\": [",
-             (unsigned long long)world_events(run->world), (unsigned long long)world_hash(run->world),
-             load_history(run->load)->count, operations_under_way(run));
+void state_json(const struct run *run, struct json_writer *json) {
+    json_begin_object_lines(json, NULL);
+    json_put_string(json, "scenario", run->scenario->path);
+    json_put_seed(json, "seed", run->seed);
+    json_put_seconds(json, "at_s", world_now(run->world));
+    json_put_count(json, "events", world_events(run->world));
+    json_put_format(json, "trace_hash", "%016llx", (unsigned long long)world_hash(run->world));
+    json_put_count(json, "operations", load_history(run->load)->count);
+    json_put_count(json, "under_way", operations_under_way(run));
+    json_begin_array_lines(json, "nodes");
     for (node_id node = 0; node < run->scenario->node_count; node++) {
-        text_add(out, "%s\n  ", node == 0 ? "" : ",");
-        node_json(run, node, out);
+        node_json(run, node, json);
     }
-    text_add(out, "],\n \"faults\": [");
-    bool is_first = true;
+    json_end(json);
+    json_begin_array(json, "faults");
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
         if (occurrence->end == SIM_NEVER) {
-            text_add(out, "%s{\"name\": ", is_first ? "" : ", ");
-            text_add_json(out, run->scenario->faults[occurrence->fault].name);
-            text_add(out, ", \"since_s\": ");
-            text_add_json_number(out, (double)occurrence->start / 1e9);
-            text_add(out, "}");
-            is_first = false;
+            json_begin_object(json, NULL);
+            json_put_string(json, "name", run->scenario->faults[occurrence->fault].name);
+            json_put_seconds(json, "since_s", occurrence->start);
+            json_end(json);
         }
     }
-    text_add(out, "],\n ");
-    comings_json(run, out);
-    text_add(out, "}");
+    json_end(json);
+    comings_json(run, json);
+    json_end(json);
 }

@@ -4,10 +4,11 @@
 #define SIM_COMMAND_REPORT_STATE_H
 
 #include "sim/command/report/report.h"
+#include "sim/format/json_write.h"
 
 void state_show(const struct run *run, const struct report_style *style, FILE *to);
 
 /* One JSON object. */
-void state_json(const struct run *run, struct text *out);
+void state_json(const struct run *run, struct json_writer *json);
 
 #endif

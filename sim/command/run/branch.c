@@ -114,7 +114,7 @@ static enum exit_status run_branches(const struct branching *branching, struct r
         futures[i].from = at;
         futures[i].changes = i == 0 ? NULL : branching->branches[i - 1];
     }
-    state_json(run, &state);
+    state_json(run, &(struct json_writer){.out = &state, .is_part = true});
     if (branches_run(run, scenarios, count, collect_branch, &telling, &error)) {
         progress_clear();
         status = EXIT_HELD;
@@ -142,10 +142,7 @@ static enum exit_status run_branches(const struct branching *branching, struct r
 
 static void show_state(const struct branching *branching, const struct run *run) {
     if (branching->json) {
-        struct text out = {0};
-        state_json(run, &out);
-        printf("%s\n", out.bytes);
-        text_free(&out);
+        state_json(run, &(struct json_writer){.file = stdout});
         return;
     }
     struct report_style style = {.colour = wants_colour(stdout)};

@@ -3,6 +3,7 @@
 #include "sim/command/base/page.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/sweep/comparison.h"
+#include "sim/format/json_write.h"
 #include "sim/host/stop.h"
 #include "sim/measure/measure.h"
 #include "sim/study/sweep/sweep.h"
@@ -150,85 +151,96 @@ static uint32_t list_metrics(const struct comparison *comparison, const struct s
 
 /* ---- Showing ---- */
 
-static void add_estimate(struct text *out, const char *key, const struct estimate *estimate) {
-    text_add(out, ", \"%s\": [", key);
-    text_add_json_number(out, estimate->value);
-    text_add(out, ", ");
-    text_add_json_number(out, estimate->low);
-    text_add(out, ", ");
-    text_add_json_number(out, estimate->high);
-    text_add(out, "]");
+static void add_estimate(struct json_writer *json, const char *key, const struct estimate *estimate) {
+    json_begin_array(json, key);
+    json_put_number(json, NULL, estimate->value);
+    json_put_number(json, NULL, estimate->low);
+    json_put_number(json, NULL, estimate->high);
+    json_end(json);
 }
 
 /* The PACELC labels, and the means that decide them. */
-static void add_pacelc(const struct point_summary *summary, struct text *out) {
+static void add_pacelc(const struct point_summary *summary, struct json_writer *json) {
     static const char *const metrics[][2] = {{"side.availability", "partition"},
                                              {"read.stale.share", "connected"},
                                              {"write.latency.p50", "connected"},
                                              {"append.latency.p50", "connected"},
                                              {"read.latency.p50", "connected"}};
-    uint32_t labels = 0, found = 0;
-    text_add(out, ", \"pacelc\": {\"labels\": [");
+    uint32_t labels = 0;
+    json_begin_object(json, "pacelc");
+    json_begin_array(json, "labels");
     for (uint32_t i = 0; i < summary->check_count; i++) {
         if (strcmp(summary->checks[i].kind, "pacelc") == 0) {
-            text_add(out, "%s{\"name\": ", labels++ > 0 ? ", " : "");
-            text_add_json(out, summary->checks[i].name);
-            text_add(out, ", \"runs\": %" PRIu64 "}", summary->checks[i].held);
+            labels++;
+            json_begin_object(json, NULL);
+            json_put_string(json, "name", summary->checks[i].name);
+            json_put_count(json, "runs", summary->checks[i].held);
+            json_end(json);
         }
     }
-    text_add(out, "], \"metrics\": [");
+    json_end(json);
+    json_begin_array(json, "metrics");
     for (size_t m = 0; labels > 0 && m < sizeof metrics / sizeof metrics[0]; m++) {
         const struct point_metric *metric = points_metric(summary, metrics[m][0], metrics[m][1]);
         if (metric != NULL) {
-            text_add(out, "%s{\"metric\": \"%s\", \"window\": \"%s\", \"runs\": %zu", found++ > 0 ? ", " : "",
-                     metrics[m][0], metrics[m][1], metric->count);
-            add_estimate(out, "mean", &metric->mean);
-            text_add(out, "}");
+            json_begin_object(json, NULL);
+            json_put_string(json, "metric", metrics[m][0]);
+            json_put_string(json, "window", metrics[m][1]);
+            json_put_count(json, "runs", metric->count);
+            add_estimate(json, "mean", &metric->mean);
+            json_end(json);
         }
     }
-    text_add(out, "]}");
+    json_end(json);
+    json_end(json);
 }
 
 static bool write_json(const struct comparison *comparison, const char *const *metrics, uint32_t count,
                        struct text *out, struct text *error) {
     struct compared results[COMPARISON_DESIGNS];
-    text_add(out, "{\"schema\": 1, \"level\": %g, \"window\": ", COMPARE_LEVEL);
-    text_add_json(out, comparison->window);
-    text_add(out, ", \"objectives\": [");
-    uint32_t common = 0;
+    struct json_writer json = {.out = out};
+    json_begin_object_lines(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_number(&json, "level", COMPARE_LEVEL);
+    json_put_string(&json, "window", comparison->window);
+    json_begin_array(&json, "objectives");
     for (uint32_t o = 0; o < comparison->objective_count; o++) {
         if (comparison_has(comparison, comparison->objectives[o])) {
-            text_add(out, "%s", common++ > 0 ? ", " : "");
-            text_add_json(out, comparison->objectives[o]);
+            json_put_string(&json, NULL, comparison->objectives[o]);
         }
     }
-    text_add(out, "],\n \"designs\": [");
+    json_end(&json);
+    json_begin_array_lines(&json, "designs");
     for (uint32_t d = 0; d < comparison->count; d++) {
         const struct point_summary *summary = comparison_summary(comparison, d);
-        text_add(out, "%s\n  {\"name\": ", d == 0 ? "" : ",");
-        text_add_json(out, comparison->names[d].bytes);
-        text_add(out, ", \"runs\": %" PRIu64 ", \"holds\": %" PRIu64 ", \"on_front\": %s", summary->runs,
-                 summary->holds, comparison->beaten_by[d] == COMPARE_ON_FRONT ? "true" : "false");
-        add_pacelc(summary, out);
-        text_add(out, "}");
+        json_begin_object(&json, NULL);
+        json_put_string(&json, "name", comparison->names[d].bytes);
+        json_put_count(&json, "runs", summary->runs);
+        json_put_count(&json, "holds", summary->holds);
+        json_put_bool(&json, "on_front", comparison->beaten_by[d] == COMPARE_ON_FRONT);
+        add_pacelc(summary, &json);
+        json_end(&json);
     }
-    text_add(out, "],\n \"metrics\": {");
+    json_end(&json);
+    json_begin_object_lines(&json, "metrics");
     bool is_good = true;
     for (uint32_t m = 0; m < count && is_good; m++) {
         is_good =
             compare_metric(comparison->designs, comparison->count, metrics[m], comparison->window, results, error);
-        text_add(out, "%s\n  ", m == 0 ? "" : ",");
-        text_add_json(out, metrics[m]);
-        text_add(out, ": [");
+        json_begin_array(&json, metrics[m]);
         for (uint32_t d = 0; d < comparison->count && is_good; d++) {
-            text_add(out, "%s{\"runs\": %zu, \"pairs\": %zu", d == 0 ? "" : ", ", results[d].runs, results[d].pairs);
-            add_estimate(out, "mean", &results[d].mean);
-            add_estimate(out, "difference", &results[d].difference);
-            text_add(out, ", \"different\": %s}", results[d].is_different ? "true" : "false");
+            json_begin_object(&json, NULL);
+            json_put_count(&json, "runs", results[d].runs);
+            json_put_count(&json, "pairs", results[d].pairs);
+            add_estimate(&json, "mean", &results[d].mean);
+            add_estimate(&json, "difference", &results[d].difference);
+            json_put_bool(&json, "different", results[d].is_different);
+            json_end(&json);
         }
-        text_add(out, "]");
+        json_end(&json);
     }
-    text_add(out, "}}\n");
+    json_end(&json);
+    json_end(&json);
     return is_good;
 }
 

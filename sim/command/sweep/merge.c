@@ -2,6 +2,7 @@
 #include "sim/base/text.h"
 #include "sim/command/base/command.h"
 #include "sim/command/sweep/points_show.h"
+#include "sim/format/json_write.h"
 
 #include <inttypes.h>
 #include <sys/stat.h>
@@ -39,23 +40,26 @@ static enum exit_status merge_files(const char *command, const char *into, char 
     struct store *store = can_read_all(paths, count, &error) ? store_open(into, &error) : NULL;
     enum exit_status status = store != NULL ? EXIT_HELD : EXIT_INPUT;
     uint64_t total = 0;
-    printf("%s", json && status == EXIT_HELD ? "[" : "");
+    struct json_writer writer = {.file = stdout};
+    if (json && store != NULL) {
+        json_begin_array(&writer, NULL);
+    }
     for (int i = 0; i < count && status == EXIT_HELD; i++) {
         uint64_t added = 0;
         if (!store_merge(store, paths[i], &added, &error)) {
             status = EXIT_INPUT;
         } else if (json) {
-            struct text name = {0};
-            text_add_json(&name, paths[i]);
-            printf("%s{\"file\": %s, \"added\": %" PRIu64 "}", i == 0 ? "" : ", ", name.bytes, added);
-            text_free(&name);
+            json_begin_object(&writer, NULL);
+            json_put_string(&writer, "file", paths[i]);
+            json_put_count(&writer, "added", added);
+            json_end(&writer);
         } else {
             printf("%s: %" PRIu64 " runs added\n", paths[i], added);
         }
         total += added;
     }
-    if (json) {
-        printf("%s", store != NULL ? "]\n" : "");
+    if (json && store != NULL) {
+        json_end(&writer);
     } else if (status == EXIT_HELD) {
         printf("%s: %" PRIu64 " runs added in total; to see them: %sspacelike query %s\n", into, total,
                program_folder(), into);

@@ -2,6 +2,7 @@
 #include "sim/base/memory.h"
 #include "sim/command/base/table.h"
 #include "sim/command/sweep/points_show.h"
+#include "sim/format/json_write.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -15,7 +16,8 @@ struct rows {
     struct table table;
     char **names; /* names of the columns */
     int columns;
-    uint64_t count;
+    struct text out;
+    struct json_writer json; /* writes into `out` */
     struct store *store;
     /* If not NULL, the first columns are point and seed, and the command that repeats the run is added. */
     const struct grid *grid;
@@ -31,16 +33,20 @@ static void print_csv(const char *text, bool is_first) {
 }
 
 static void print_json(struct rows *rows, const struct store_cell *cell, int column) {
-    struct text text = {0};
-    text_add_json(&text, rows->names[column]);
-    text_add(&text, ": ");
-    if (cell->text == NULL || cell->is_number) {
-        text_add(&text, "%s", cell->text != NULL ? cell->text : "null");
+    const char *name = rows->names[column];
+    if (cell->text != NULL && !cell->is_number) {
+        json_put_string(&rows->json, name, cell->text);
+    } else if (cell->text != NULL && strcmp(name, "seed") == 0 &&
+               cell->text[strspn(cell->text, "0123456789")] == '\0') {
+        json_put_seed(&rows->json, name, strtoull(cell->text, NULL, 10));
     } else {
-        text_add_json(&text, cell->text);
+        json_put_raw(&rows->json, name, cell->text);
     }
-    printf("%s%s", column == 0 ? "" : ", ", text.bytes);
-    text_free(&text);
+}
+
+static void flush_json(struct rows *rows) {
+    fputs(rows->out.bytes, stdout);
+    text_free(&rows->out);
 }
 
 static void keep_names(struct rows *rows, int columns, const struct store_cell *cells) {
@@ -52,7 +58,9 @@ static void keep_names(struct rows *rows, int columns, const struct store_cell *
 }
 
 static void put_row(struct rows *rows, int columns, const struct store_cell *cells) {
-    printf("%s", rows->format == FORMAT_JSON ? rows->count == 0 ? "{" : ",\n {" : "");
+    if (rows->format == FORMAT_JSON) {
+        json_begin_object(&rows->json, NULL);
+    }
     for (int i = 0; i < columns; i++) {
         const char *text = cells[i].text != NULL ? cells[i].text : "";
         switch (rows->format) {
@@ -71,12 +79,12 @@ static void put_row(struct rows *rows, int columns, const struct store_cell *cel
         table_end_row(&rows->table);
         break;
     case FORMAT_JSON:
-        printf("}");
+        json_end(&rows->json);
+        flush_json(rows);
         break;
     case FORMAT_CSV:
         printf("\n");
     }
-    rows->count++;
 }
 
 static bool take_row(void *context, bool is_header, int columns, const struct store_cell *cells) {
@@ -106,11 +114,17 @@ static bool take_row(void *context, bool is_header, int columns, const struct st
 
 static enum exit_status print_query(const char *command, struct store *store, const char *sql, enum format format,
                                     const struct grid *grid) {
-    struct rows rows = {.format = format, .store = store, .grid = grid, .table = {.align = "l"}};
+    struct rows rows = {
+        .format = format, .store = store, .grid = grid, .json = {.out = &rows.out}, .table = {.align = "l"}};
     struct text error = {0};
-    printf("%s", format == FORMAT_JSON ? "[" : "");
+    if (format == FORMAT_JSON) {
+        json_begin_array_lines(&rows.json, NULL);
+    }
     bool is_good = store_query(store, sql, take_row, &rows, &error);
-    printf("%s", format == FORMAT_JSON ? "]\n" : "");
+    if (format == FORMAT_JSON) {
+        json_end(&rows.json);
+        flush_json(&rows);
+    }
     table_print(&rows.table, 0, stdout);
     if (!is_good) {
         fflush(stdout);

@@ -4,6 +4,7 @@
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/base/table.h"
+#include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
@@ -163,19 +164,18 @@ static void print(const struct study *study) {
 
 static void print_json(const struct study *study) {
     const struct estimate *share = &study->share;
-    struct text out = {0};
-    text_add(&out, "{\"schema\": 1, \"scenario\": ");
-    text_add_json(&out, study->scenario->path);
-    text_add(&out, ", \"seed_first\": %" PRIu64 ", \"seed_last\": %" PRIu64 ",\n \"failed_share\": {\"value\": ",
-             study->first, study->first + study->count - 1);
-    text_add_json_number(&out, share->value);
-    text_add(&out, ", \"low\": ");
-    text_add_json_number(&out, share->low);
-    text_add(&out, ", \"high\": ");
-    text_add_json_number(&out, share->high);
-    text_add(&out, "}}\n");
-    fputs(out.bytes, stdout);
-    text_free(&out);
+    struct json_writer json = {.file = stdout};
+    json_begin_object(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", study->scenario->path);
+    json_put_seed(&json, "seed_first", study->first);
+    json_put_seed(&json, "seed_last", study->first + study->count - 1);
+    json_begin_object(&json, "failed_share");
+    json_put_number(&json, "value", share->value);
+    json_put_number(&json, "low", share->low);
+    json_put_number(&json, "high", share->high);
+    json_end(&json);
+    json_end(&json);
 }
 
 /* ---- Several designs ---- */
@@ -226,43 +226,52 @@ static bool is_on_front(const struct study *studies, uint32_t count, const struc
     return true;
 }
 
-static void add_metric(const struct study *study, double value, double low, double high, struct text *out) {
-    text_add(out, "{\"runs\": %" PRIu64 ", \"mean\": [", study->count);
-    text_add_json_number(out, value);
-    text_add(out, ", ");
-    text_add_json_number(out, low);
-    text_add(out, ", ");
-    text_add_json_number(out, high);
-    text_add(out, "]}");
+static void add_metric(const struct study *study, double value, double low, double high, struct json_writer *json) {
+    json_begin_object(json, NULL);
+    json_put_count(json, "runs", study->count);
+    json_begin_array(json, "mean");
+    json_put_number(json, NULL, value);
+    json_put_number(json, NULL, low);
+    json_put_number(json, NULL, high);
+    json_end(json);
+    json_end(json);
 }
 
 /* Writes the results in the format of a comparison, so that spacelike view can draw them. */
 static void write_comparison(const struct study *studies, uint32_t count, struct text *out) {
-    struct text nines = {0}, costs = {0};
-    text_add(out, "{\"schema\": 1, \"level\": 0.95, \"window\": \"all\", \"objectives\": [\"nines\", "
-                  "\"cost.per_hour\"],\n \"designs\": [");
-    for (uint32_t i = 0; i < count; i++) {
-        const struct study *study = &studies[i];
+    struct json_writer json = {.out = out};
+    json_begin_object_lines(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_number(&json, "level", 0.95);
+    json_put_string(&json, "window", "all");
+    json_put_strings(&json, "objectives", (const char *[]){"nines", "cost.per_hour"}, 2);
+    json_begin_array_lines(&json, "designs");
+    for (const struct study *study = studies; study < studies + count; study++) {
+        json_begin_object(&json, NULL);
+        json_put_string(&json, "name", study->scenario->path);
+        json_put_count(&json, "runs", study->count);
+        json_put_count(&json, "holds", study->count);
+        json_put_bool(&json, "on_front", is_on_front(studies, count, study));
+        json_end(&json);
+    }
+    json_end(&json);
+    json_begin_object_lines(&json, "metrics");
+    json_begin_array_lines(&json, "nines");
+    for (const struct study *study = studies; study < studies + count; study++) {
         const struct estimate *share = &study->share;
-        const char *comma = i > 0 ? ",\n  " : "";
-        double cost = cost_per_hour(study);
-        text_add(out, "%s{\"name\": ", comma);
-        text_add_json(out, study->scenario->path);
-        text_add(out, ", \"runs\": %" PRIu64 ", \"holds\": %" PRIu64 ", \"on_front\": %s}", study->count, study->count,
-                 is_on_front(studies, count, study) ? "true" : "false");
-        text_add(&nines, "%s", comma);
-        add_metric(study, measures_nines(share->value), measures_nines(share->high), measures_nines(share->low),
-                   &nines);
-        text_add(&costs, "%s", comma);
-        add_metric(study, cost, cost, cost, &costs);
+        add_metric(study, measures_nines(share->value), measures_nines(share->high), measures_nines(share->low), &json);
     }
-    text_add(out, "],\n \"metrics\": {\"nines\": [%s]", nines.bytes);
+    json_end(&json);
     if (count_priced(studies, count) > 0) {
-        text_add(out, ",\n \"cost.per_hour\": [%s]", costs.bytes);
+        json_begin_array_lines(&json, "cost.per_hour");
+        for (const struct study *study = studies; study < studies + count; study++) {
+            double cost = cost_per_hour(study);
+            add_metric(study, cost, cost, cost, &json);
+        }
+        json_end(&json);
     }
-    text_add(out, "}}\n");
-    text_free(&nines);
-    text_free(&costs);
+    json_end(&json);
+    json_end(&json);
 }
 
 static void print_comparison(const struct study *studies, uint32_t count) {

@@ -4,6 +4,7 @@
 #include "sim/base/units.h"
 #include "sim/command/base/requirements.h"
 #include "sim/command/base/stopped.h"
+#include "sim/format/json_write.h"
 #include "sim/host/stop.h"
 #include "sim/measure/counted.h"
 #include "sim/run/summary.h"
@@ -206,15 +207,15 @@ enum exit_status sweeping_open(struct sweeping *sweeping, const struct sweep_pla
 
 /* Writes settings with their released names, so that a sweep can be continued with either name. */
 static void write_sets(struct text *out, const struct sweep_options *options) {
-    text_add(out, "[");
+    struct json_writer json = {.out = out, .is_part = true};
+    json_begin_array(&json, NULL);
     for (uint32_t i = 0; i < options->set_count; i++) {
         struct text set = {0};
         alias_replace_in_path(options->sets[i], &set);
-        text_add(out, "%s", i == 0 ? "" : ", ");
-        text_add_json(out, set.bytes);
+        json_put_string(&json, NULL, set.bytes);
         text_free(&set);
     }
-    text_add(out, "]");
+    json_end(&json);
 }
 
 /* `items` ends with NULL, and may itself be NULL if there are none. */
@@ -222,12 +223,12 @@ static void write_list(struct text *out, const char *const *items) {
     if (items == NULL) {
         return;
     }
-    text_add(out, "[");
+    struct json_writer json = {.out = out, .is_part = true};
+    json_begin_array(&json, NULL);
     for (uint32_t i = 0; items[i] != NULL; i++) {
-        text_add(out, "%s", i == 0 ? "" : ", ");
-        text_add_json(out, items[i]);
+        json_put_string(&json, NULL, items[i]);
     }
-    text_add(out, "]");
+    json_end(&json);
 }
 
 static void write_measures(struct text *out, const struct sweep_options *options) {

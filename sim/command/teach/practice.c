@@ -5,6 +5,7 @@
 #include "sim/command/teach/practice_best.h"
 #include "sim/command/teach/practice_find.h"
 #include "sim/command/teach/practice_show.h"
+#include "sim/format/json_write.h"
 #include "sim/study/practice/practice_json.h"
 
 #include <inttypes.h>
@@ -36,22 +37,19 @@ static void print_list(const struct practice_list *list) {
 }
 
 static void print_list_json(const struct practice_list *list) {
-    struct text out = {0};
-    text_add(&out, "[");
+    struct json_writer json = {.file = stdout};
+    json_begin_array_lines(&json, NULL);
     for (size_t i = 0; i < list->count; i++) {
-        text_add(&out, "%s{\"name\": ", i > 0 ? ",\n " : "");
-        text_add_json(&out, list->names[i]);
-        text_add(&out, ", \"chapter\": ");
-        text_add_json(&out, list->scenarios[i]->challenge->chapter != NULL ? list->scenarios[i]->challenge->chapter
-                                                                           : "Other");
-        text_add(&out, ", \"title\": ");
-        text_add_json(&out, list->scenarios[i]->title);
-        text_add(&out, ", \"question\": ");
-        text_add_json(&out, list->scenarios[i]->question != NULL ? list->scenarios[i]->question : "");
-        text_add(&out, "}");
+        const struct scenario *scenario = list->scenarios[i];
+        json_begin_object(&json, NULL);
+        json_put_string(&json, "name", list->names[i]);
+        json_put_string(&json, "chapter",
+                        scenario->challenge->chapter != NULL ? scenario->challenge->chapter : "Other");
+        json_put_string(&json, "title", scenario->title);
+        json_put_string(&json, "question", scenario->question != NULL ? scenario->question : "");
+        json_end(&json);
     }
-    printf("%s]\n", out.bytes);
-    text_free(&out);
+    json_end(&json);
 }
 
 static enum exit_status list_all(bool is_json) {

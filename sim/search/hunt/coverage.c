@@ -80,23 +80,22 @@ void hunt_coverage_describe(const struct hunt_coverage *reached, bool has_leader
 
 /* ---- As JSON ---- */
 
-void hunt_coverage_json(const struct hunt_coverage *reached, struct text *out) {
-    text_add(out, "{");
+void hunt_coverage_json(const struct hunt_coverage *reached, const char *key, struct json_writer *json) {
+    json_begin_object_lines(json, key);
     for (uint32_t state = 0; state < states_count(); state++) {
-        text_add(out, "%s\n  \"%s\": {\"runs\": %" PRIu64, state == 0 ? "" : ",", states_name(state),
-                 reached->alone[state]);
+        json_begin_object(json, states_name(state));
+        json_put_count(json, "runs", reached->alone[state]);
         if (state >= state_of_kind(0)) {
-            text_add(out, ", \"drawn\": %" PRIu64, reached->drawn[state]);
+            json_put_count(json, "drawn", reached->drawn[state]);
         }
-        text_add(out, ", \"while\": {");
-        const char *joint = "";
+        json_begin_object(json, "while");
         for (uint32_t during = 0; during < states_count(); during++) {
             if (states_lasts(during)) {
-                text_add(out, "%s\"%s\": %" PRIu64, joint, states_name(during), reached->during[state][during]);
-                joint = ", ";
+                json_put_count(json, states_name(during), reached->during[state][during]);
             }
         }
-        text_add(out, "}}");
+        json_end(json);
+        json_end(json);
     }
-    text_add(out, "}");
+    json_end(json);
 }

@@ -3,6 +3,7 @@
 #define SIM_SEARCH_HUNT_COVERAGE_H
 
 #include "sim/base/text.h"
+#include "sim/format/json_write.h"
 #include "sim/measure/states.h"
 
 struct hunt_coverage {
@@ -21,6 +22,6 @@ void hunt_coverage_describe(const struct hunt_coverage *reached, bool has_leader
 
 /* {"crash": {"runs": 12, "drawn": 14, "while": {"partition": 3, ...}}, ...}: every state, and under "while" the states
  * that were active meanwhile. */
-void hunt_coverage_json(const struct hunt_coverage *reached, struct text *out);
+void hunt_coverage_json(const struct hunt_coverage *reached, const char *key, struct json_writer *json);
 
 #endif

@@ -184,7 +184,7 @@ START_TEST(programs_read_all_that_was_reached) {
     struct text written = {0};
     reach_some(result);
     reach(result, "crash while partition");
-    hunt_coverage_json(&result->reached, &written);
+    hunt_coverage_json(&result->reached, NULL, &(struct json_writer){.out = &written});
     cJSON *root = cJSON_Parse(written.bytes);
     ck_assert_int_eq(cJSON_GetArraySize(root), (int)states_count());
     for (uint32_t state = 0; state < states_count(); state++) {
