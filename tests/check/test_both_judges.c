@@ -89,7 +89,8 @@ static void take_edn(struct text *out) {
 
 /* ---- Systems that are usually right ---- */
 
-/* Amounts are 1 or -1. With others, only the recorded check knows which sums the unknown additions can make. */
+/* Amounts are 1 or -1. With others, only the recorded check knows which sums the unknown additions can make. The nodes
+ * agree in the end, because only the simulated check requires that. */
 static void make_counter(void) {
     int64_t sum = 0;
     for (int i = 0; i < STEPS; i++) {
@@ -98,7 +99,7 @@ static void make_counter(void) {
     }
     for (node_id node = 0; node < ENDED_NODES; node++) {
         struct operation *read = add(OP_SUM, OUTCOME_OK, "read", "nil");
-        read->result = sum + one_in(15);
+        read->result = sum;
         text_add(answer(), "%" PRId64, read->result);
         make_final(read, node);
     }
@@ -117,15 +118,17 @@ static struct operation *read_set(uint32_t elements) {
     return read;
 }
 
-/* The nodes agree in the end, because the recorded check takes only the last read as final. */
+/* The nodes agree in the end, because the recorded check takes only the last read as final. Failed additions have no
+ * effect: the recorded check, like Jepsen's, accepts their elements. */
 static void make_set(void) {
     uint32_t elements = 0;
     for (int element = 1; element <= STEPS; element++) {
         if (one_in(4)) { /* a stale read; it may have an element too soon, or one that nobody adds */
             read_set((elements & (uint32_t)draw_u64(&draw)) | (one_in(10) ? 2u << element : 0));
-        } else if (has_happened(add_change(OP_PUT, "add", element)) != one_in(20)) {
-            elements |= 1u << element;
+            continue;
         }
+        const struct operation *addition = add_change(OP_PUT, "add", element);
+        elements |= has_happened(addition) && !one_in(20) ? 1u << element : 0;
     }
     for (node_id node = 0; node < ENDED_NODES; node++) {
         make_final(read_set(elements), node);
@@ -135,9 +138,10 @@ static void make_set(void) {
 static void make_ids(void) {
     for (int i = 0; i < STEPS; i++) {
         struct operation *request = add(OP_ID, i == 0 ? OUTCOME_OK : draw_outcome(), "generate", "nil");
-        request->result = draw_between(&draw, 1, 40);
+        const struct operation_part id = {.kind = OP_ID, .value = draw_between(&draw, 1, 40)};
+        request->result = cluster_parts_add(ended.cluster, &id, 1);
         if (request->outcome == OUTCOME_OK) {
-            text_add(answer(), "%" PRId64, request->result);
+            text_add(answer(), "%" PRId64, id.value);
         }
     }
 }
