@@ -34,6 +34,9 @@ static void add_words(const struct description *to, size_t indent, const char *w
         size_t length = describe_line_bytes(words, to->width > indent ? to->width - indent : 0);
         const char *next = words + length + (words[length] == '\n');
         next += strspn(next, " ");
+        while (length > 0 && words[length - 1] == ' ') {
+            length--;
+        }
         text_add(to->out, "%.*s\n%*s", (int)length, words, *next != '\0' ? (int)indent : 0, "");
         words = next;
     } while (*words != '\0');
