@@ -467,6 +467,7 @@ foreach name : [
   'command/cli',
   'fuzz/fuzz_commands',
   'models/salted_total',
+  'scenario/common_names',
   'scenario/like',
   'command/surroundings',
   'command/interrupted',

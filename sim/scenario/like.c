@@ -1,5 +1,7 @@
 #include "sim/scenario/like.h"
 
+#include "sim/scenario/common_name.h"
+
 #include <assert.h>
 
 enum { USUAL_REPLICATION = 3 };
@@ -57,6 +59,15 @@ static void fill(cJSON *to, cJSON *from) {
     }
 }
 
+static void drop_given(cJSON *defaults, const char *model, const cJSON *params) {
+    for (cJSON *child = defaults->child, *next; child != NULL; child = next) {
+        next = child->next;
+        if (common_name_given(params, model, child->string) != NULL) {
+            cJSON_Delete(cJSON_DetachItemViaPointer(defaults, child));
+        }
+    }
+}
+
 /* Objects such as "params" and "disk" merge. Their members do not, because one may be a distribution. */
 void like_write_out(cJSON *system) {
     const struct product *product = like_product(system);
@@ -65,6 +76,7 @@ void like_write_out(cJSON *system) {
     }
     cJSON *defaults = defaults_of(product, system), *part;
     place_at(defaults, json_get(system, "like"));
+    drop_given(cJSON_GetObjectItemCaseSensitive(defaults, "params"), product->model, json_get(system, "params"));
     cJSON_ArrayForEach(part, defaults) {
         cJSON *given = cJSON_GetObjectItemCaseSensitive(system, part->string);
         if (cJSON_IsObject(given) && cJSON_IsObject(part)) {
@@ -87,5 +99,7 @@ cJSON *like_parse(const char *resolved) {
 uint32_t like_servers_per_node(const cJSON *system) {
     const struct product *product = like_product(system);
     bool has_replicas = product != NULL && product->counting == PRODUCT_COUNTS_REPLICAS_TOO;
-    return 1 + (has_replicas ? count_at(json_get(system, "params"), "copies", 0) : 0);
+    const cJSON *params = json_get(system, "params");
+    uint32_t servers = has_replicas ? count_at(params, "replicas", 1 + count_at(params, "copies", 0)) : 1;
+    return servers > 0 ? servers : 1;
 }

@@ -1,6 +1,7 @@
 #include "sim/command/mcp/assumed.h"
 
 #include "sim/command/base/command.h"
+#include "sim/scenario/common_name.h"
 #include "sim/scenario/like.h"
 
 #include <cjson/cJSON.h>
@@ -25,7 +26,7 @@ static void add_parameters(const struct system_config *system, const cJSON *give
     const cJSON *params = cJSON_GetObjectItemCaseSensitive(given, "params");
     for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
         if (it->preset != NULL && !is_off(it->preset) && strcmp(it->name, "bug") != 0 &&
-            !cJSON_HasObjectItem(params, it->name)) {
+            common_name_given(params, system->model->name, it->name) == NULL) {
             struct text path = {0};
             text_add(&path, "%s.params.%s", system->name, it->name);
             add(out, path.bytes, it->preset);

@@ -2,6 +2,7 @@
 
 #include "sim/base/units.h"
 #include "sim/format/json.h"
+#include "sim/scenario/common_name.h"
 #include "sim/scenario/explain/slider.h"
 #include "sim/scenario/like.h"
 
@@ -115,20 +116,37 @@ static const char *kind_of(const struct parameter *parameter) {
     return kinds[parameter->type];
 }
 
+/* The parameter with the name and in the form that `item` has, which may be NULL. */
+static struct parameter as_written(const struct model *model, struct parameter parameter, const cJSON *item) {
+    const struct common_name *common = common_name_of(model->name, parameter.name);
+    if (common == NULL || item == NULL || strcmp(item->string, common->name) != 0) {
+        return parameter;
+    }
+    parameter.name = common->name;
+    if (common->form == COMMON_ONE_OR_TWO) {
+        parameter.type = cJSON_IsArray(item) ? PARAM_DURATION_RANGE : PARAM_DURATION;
+    } else if (common->form == COMMON_ONE_MORE) {
+        parameter.low = common->least;
+        parameter.high++;
+    }
+    return parameter;
+}
+
 /* Adds the parameters that the scenario sets, or, without `are_set`, those that it does not set. Skips `bug`, which is
  * for hunts. */
 static void add_parameters(struct json_writer *json, const cJSON *system, const struct model *model, bool are_set) {
     const cJSON *set = json_get(system, "params");
     for (const struct parameter *parameter = model->parameters; parameter != NULL && parameter->name != NULL;
          parameter++) {
-        const cJSON *item = set != NULL ? json_get(set, parameter->name) : NULL;
+        const cJSON *item = common_name_given(set, model->name, parameter->name);
         if ((item != NULL) != are_set || strcmp(parameter->name, "bug") == 0 || cJSON_IsObject(item) ||
             (item == NULL && parameter->preset == NULL)) {
             continue;
         }
         char path[PATH_BYTES];
         struct text value = {0};
-        snprintf(path, sizeof path, "systems.%s.params.%s", system->string, parameter->name);
+        const struct parameter written = as_written(model, *parameter, item);
+        snprintf(path, sizeof path, "systems.%s.params.%s", system->string, written.name);
         if (item != NULL) {
             json_print(item, &value);
         } else {
@@ -136,12 +154,12 @@ static void add_parameters(struct json_writer *json, const cJSON *system, const 
         }
         add_control(json, &(struct control){.path = path,
                                             .group = system->string,
-                                            .label = parameter->name,
-                                            .kind = kind_of(parameter),
+                                            .label = written.name,
+                                            .kind = kind_of(&written),
                                             .meaning = parameter->meaning,
                                             .value = value.bytes,
                                             .is_set = are_set,
-                                            .limits = parameter});
+                                            .limits = &written});
         text_free(&value);
     }
 }

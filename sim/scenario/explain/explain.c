@@ -1,6 +1,7 @@
 /* Human-readable description of a model: parameters, messages, timers, claims and operations. */
 #include "sim/base/units.h"
 #include "sim/format/describe.h"
+#include "sim/scenario/common_name.h"
 #include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
@@ -82,6 +83,21 @@ static void describe_kind(const struct description *to, const struct parameter *
     }
 }
 
+static void describe_common_name(const struct description *to, const struct common_name *common, bool takes_two) {
+    struct text words = {0};
+    if (strcmp(common->name, common->own) != 0) {
+        text_add(&words, "also %s%s", common->name, common->form != COMMON_SAME ? ": " : "");
+    }
+    if (common->form == COMMON_ONE_OR_TWO) {
+        text_add(&words,
+                 takes_two ? "one duration means from that to twice as long" : "of two durations, the shorter counts");
+    } else if (common->form == COMMON_ONE_MORE) {
+        text_add(&words, "one more, because it counts the first node too");
+    }
+    describe_words(to, DESCRIBE_COLUMN, words.bytes);
+    text_free(&words);
+}
+
 static void explain_parameters(const struct model *model, const struct description *to) {
     if (model->parameters == NULL || model->parameters[0].name == NULL) {
         text_add(to->out, "\nNo parameters.\n");
@@ -91,6 +107,10 @@ static void explain_parameters(const struct model *model, const struct descripti
     for (const struct parameter *parameter = model->parameters; parameter->name != NULL; parameter++) {
         describe_term(to, parameter->name, parameter->meaning);
         describe_kind(to, parameter);
+        const struct common_name *common = common_name_of(model->name, parameter->name);
+        if (common != NULL) {
+            describe_common_name(to, common, parameter->type == PARAM_DURATION_RANGE);
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 #include "sim/scenario/read/field.h"
 
 #include "sim/base/units.h"
+#include "sim/scenario/common_name.h"
 #include "sim/scenario/read/reader.h"
 
 #include <stdio.h>
@@ -70,7 +71,8 @@ struct object_type *fields_of_parameters(struct arena *arena, const struct model
     while (model->parameters != NULL && model->parameters[count].name != NULL) {
         count++;
     }
-    struct field *fields = arena_alloc(arena, (count + 1) * sizeof *fields);
+    struct field *fields = arena_alloc(arena, (2 * count + 1) * sizeof *fields);
+    size_t added = count; /* common names come last, so that they replace the defaults */
     for (size_t i = 0; i < count; i++) {
         const struct parameter *parameter = &model->parameters[i];
         fields[i] = (struct field){.name = parameter->name,
@@ -92,6 +94,11 @@ struct object_type *fields_of_parameters(struct arena *arena, const struct model
                 "{\"exponential\": {\"mean\": \"5ms\"}}";
             fields[i].schema =
                 "{\"anyOf\": [{\"$ref\": \"#/$defs/duration-range\"}, {\"$ref\": \"#/$defs/distribution\"}]}";
+        }
+        const struct common_name *common = common_name_of(model->name, parameter->name);
+        if (common != NULL) {
+            size_t at = strcmp(common->name, common->own) == 0 ? i : added++;
+            fields[at] = common_name_field(arena, common, fields[i]);
         }
     }
     struct object_type *type = arena_alloc(arena, sizeof *type);

@@ -254,6 +254,7 @@ static void read_params(struct reader *reader, const cJSON *item, struct system_
         json_set_place(&reader->source->places, empty, json_place_of(&reader->source->places, item));
         given = empty;
     }
+    read_common_names(reader, system->model, cJSON_GetObjectItemCaseSensitive(item, "params"));
     reader_object(reader, type, given, params);
     if (reader->source->problems.count == before && system->model->check_params != NULL && system->nodes > 0) {
         const char *wrong = system->model->check_params(params, system->nodes);

@@ -96,6 +96,12 @@ void read_inputs(struct reader *reader, cJSON *root);
 struct graph_config;
 void read_edges(struct reader *reader, cJSON *graph_item, struct graph_config *graph);
 void read_regions(struct reader *reader, const cJSON *network);
+/* Where `params` gives a parameter under both its names, keeps the one that overrides the other. */
+void read_common_names(struct reader *reader, const struct model *model, cJSON *params);
+struct common_name;
+/* The field that reads a parameter under its common name; `own` reads it under its own. */
+struct field common_name_field(struct arena *arena, const struct common_name *common, struct field own);
+
 /* For a system with "like": returns a copy that is written out (like.h), or NULL after a problem. */
 cJSON *read_like(struct reader *reader, const cJSON *system);
 /* The number of the model's nodes, for the `given` "nodes"; 0 after a problem. */

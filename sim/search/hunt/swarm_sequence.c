@@ -5,6 +5,7 @@
  * just before a timeout, and then none; a machine whose disk, power and clock fail in turn; old messages that reach
  * later leaders. */
 #include "sim/format/json.h"
+#include "sim/scenario/common_name.h"
 #include "sim/scenario/like.h"
 #include "sim/search/hunt/swarm_internal.h"
 
@@ -41,7 +42,7 @@ static sim_time shortest_timeout(const struct swarm *swarm) {
         for (const struct parameter *parameter = swarm->systems[i].model->parameters;
              parameter != NULL && parameter->name != NULL; parameter++) {
             bool counts = strstr(parameter->name, "timeout") != NULL || strstr(parameter->name, "lease") != NULL;
-            const cJSON *given = json_get(params, parameter->name);
+            const cJSON *given = common_name_given(params, swarm->systems[i].model->name, parameter->name);
             cJSON *preset = counts && given == NULL ? cJSON_Parse(parameter->preset) : NULL;
             shortest = counts ? shorter(given != NULL ? given : preset, shortest) : shortest;
             cJSON_Delete(preset);
