@@ -88,8 +88,8 @@ static void start(struct node *node, void *state) {
     if (params->liveness_every > 0 && node_index(node) == 0) {
         liveness_probe(node, balancer);
     }
-    if (params->load > 0) {
-        node_arm(node, TIMER_SCALE, params->scale_every);
+    if (scaling_is_on(scale_rule(params))) {
+        scale_begin(node, balancer);
     }
     upgrade_start(node, balancer);
 }
@@ -209,7 +209,7 @@ static const char *check_params(const void *given, size_t nodes) {
         return "bound is between 0 and 1; expected 0, or at least 1, because some server always has at least the mean "
                "load";
     }
-    return NULL;
+    return scaling_check(scale_rule(params));
 }
 
 /* A name service only tells clients where to go; they call the servers directly. */
@@ -224,6 +224,7 @@ static const struct message_type messages[] = {
      "with tls: the key exchange of a new connection, which occupies one of the balancer's cores"},
     {"balancer.record", "with tls: up to 16 KiB to decrypt or encrypt, which occupies one of the balancer's cores"},
     {NULL, NULL}};
+static const char *const promises[] = {"cpu", "scale_down_after", NULL};
 static const char *const timers[] = {"second", "check", "due", "scale", "handshake", "upgrade", "liveness", NULL};
 static const struct claim claims[] = {
     {"progress", "*",
@@ -244,7 +245,7 @@ static bool claim_stands(const struct claim *claim, const void *given, size_t no
     const struct balancer_params *params = given;
     (void)claim, (void)nodes;
     return params->layer != BALANCER_DNS && params->check_every * (params->check_rise + 1) <= 3 * SIM_SECOND &&
-           (params->eject_after == 0 || params->eject_for <= SIM_SECOND) && params->load <= 0 &&
+           (params->eject_after == 0 || params->eject_for <= SIM_SECOND) && !scaling_is_on(scale_rule(params)) &&
            params->liveness_every == 0 && has_time_for_checks(params);
 }
 
@@ -303,6 +304,7 @@ const struct model balancer_model = {
     .timers = timers,
     .records = no_names,
     .claims = claims,
+    .promises = promises,
     .claim_stands = claim_stands,
     .metrics = metrics,
     .stories = stories,

@@ -62,9 +62,9 @@ struct balancer_params {
     int64_t table;
     double bound; /* 0: none */
 
-    int64_t least; /* 0: all */
-    double load;   /* 0: no autoscaling */
-    sim_time scale_every, warm_up, drain;
+    int64_t least;    /* 0: all */
+    double load, cpu; /* both 0: no autoscaling */
+    sim_time scale_every, scale_down_after, warm_up, drain;
 
     int32_t upgrade; /* enum balancer_upgrade */
     sim_time upgrade_at, upgrade_watch, upgrade_look;

@@ -3,6 +3,7 @@
 #define MODELS_BALANCER_INTERNAL_H
 
 #include "models/balancer/balancer.h"
+#include "models/scaling/autoscaler.h"
 
 #define NO_SERVER 0xffffffu
 
@@ -60,7 +61,7 @@ struct pool {
     uint32_t open;                    /* open calls to all servers */
     int64_t open_time;                /* total time that calls were open since the autoscaler's last check */
     sim_time open_changed;
-    uint32_t calm; /* consecutive autoscaler checks at which fewer servers would have been enough */
+    struct autoscaler autoscaler;
     uint32_t *places, place_count;
     bool is_table_old;
     struct node_table ties; /* clients' connections, sessions or resolvers, and their servers */
@@ -167,6 +168,8 @@ void health_return(struct node *node, struct server *server);
 
 /* ---- scale.c ---- */
 
+struct scaling_rule scale_rule(const struct balancer_params *params);
+void scale_begin(struct node *node, struct balancer *balancer);
 void scale_look(struct node *node, struct balancer *balancer);
 void scale_start(struct node *node, struct pool *pool, uint32_t count); /* starts `count` servers */
 void scale_stop(struct node *node, struct pool *pool);                  /* stops the last server */

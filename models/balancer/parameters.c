@@ -124,10 +124,10 @@ const struct parameter balancer_parameters[] = {
         struct balancer_params, least, "0", 0, 1000000,
         "Servers in service at the start, and the minimum for autoscaling; 0: start with all servers."),
     SPACELIKE_PARAM_REAL(struct balancer_params, load, "0", 0, 1000000,
-                         "The autoscaler's target for open calls per server; 0: no autoscaling."),
-    SPACELIKE_PARAM_DURATION(
-        struct balancer_params, scale_every, "10s", 0.001, 86400,
-        "Time between two decisions of the autoscaler, which at most doubles the servers each time."),
+                         "The autoscaler's target for open calls per server; 0: none."),
+    SCALING_CPU_PARAMETERS(struct balancer_params),
+    SPACELIKE_PARAM_DURATION(struct balancer_params, scale_every, "10s", 0.001, 86400,
+                             "Time between two decisions of the autoscaler (Kubernetes: 15 s)."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, warm_up, "30s", 0, 86400, "Start-up time of a new server."),
     SPACELIKE_PARAM_DURATION(
         struct balancer_params, drain, "30s", 0, 86400,

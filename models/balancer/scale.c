@@ -1,19 +1,37 @@
-/* Autoscaling, like Kubernetes' horizontal pod autoscaler: it periodically measures how many calls were open, and sets
- * the number of servers so that each has its target load. A new server takes a while to start serving; one that is
- * stopped keeps its connections for a while. */
+/* Autoscaling: starts and stops servers as the shared rule says (models/scaling). The load is the mean number of open
+ * calls. A new server takes a while to start serving; one that is stopped keeps its connections for a while. */
 #include "models/balancer/internal.h"
 
-/* A server is stopped only after this many consecutive checks show that fewer would be enough. Otherwise a
- * fluctuating load would restart it immediately. */
-enum { CALM_LOOKS = 10 };
+struct scaling_rule scale_rule(const struct balancer_params *params) {
+    return (struct scaling_rule){.least = params->least,
+                                 .load = params->load,
+                                 .cpu = params->cpu,
+                                 .scale_every = params->scale_every,
+                                 .scale_down_after = params->scale_down_after};
+}
 
-static uint32_t count_wanted(const struct balancer_params *params, const struct pool *pool, uint32_t present) {
-    double open = (double)pool->open_time / (double)params->scale_every;
-    double exact = open / params->load;
-    uint32_t least = params->least > 0 ? (uint32_t)params->least : 1, most = 2 * present;
-    most = most < pool->count ? most : pool->count;
-    uint32_t wanted = exact >= most ? most : (uint32_t)exact + 1;
-    return wanted < least ? least : wanted > most ? most : wanted;
+static enum scaled_stage stage_of(const void *context, uint32_t index) {
+    const struct pool *pool = context;
+    enum stage stage = pool->servers[index].stage;
+    return stage == STAGE_SERVING ? SCALED_SERVING : stage == STAGE_WARMING ? SCALED_STARTING : SCALED_OFF;
+}
+
+static struct scaled_group group_of(const struct node *node, const struct pool *pool) {
+    const struct balancer_params *params = node_params(node);
+    return (struct scaled_group){.first = pool->first,
+                                 .count = pool->count,
+                                 .stage = stage_of,
+                                 .context = pool,
+                                 .load = (double)pool->open_time / (double)params->scale_every};
+}
+
+void scale_begin(struct node *node, struct balancer *balancer) {
+    const struct balancer_params *params = node_params(node);
+    for (uint32_t use = 0; use < USE_COUNT; use++) {
+        const struct scaled_group group = group_of(node, &balancer->pools[use]);
+        autoscaler_start(node, &balancer->pools[use].autoscaler, &group);
+    }
+    node_arm(node, TIMER_SCALE, params->scale_every);
 }
 
 /* Servers that are still draining return to service immediately; others have to boot. */
@@ -50,6 +68,20 @@ void scale_stop(struct node *node, struct pool *pool) {
     }
 }
 
+/* Servers that do not serve yet go first. */
+static void stop_several(struct node *node, struct pool *pool, uint32_t count) {
+    for (uint32_t i = pool->count; i-- > 0 && count > 0;) {
+        if (pool->servers[i].stage == STAGE_WARMING) {
+            pool->servers[i].stage = STAGE_STANDBY;
+            pool->servers[i].stage_ends = 0;
+            count--;
+        }
+    }
+    for (; count > 0; count--) {
+        scale_stop(node, pool);
+    }
+}
+
 void scale_look(struct node *node, struct balancer *balancer) {
     const struct balancer_params *params = node_params(node);
     for (uint32_t use = 0; use < USE_COUNT; use++) {
@@ -63,13 +95,13 @@ void scale_look(struct node *node, struct balancer *balancer) {
             continue;
         }
         pool_count_open(node, pool);
-        uint32_t wanted = count_wanted(params, pool, present);
+        const struct scaled_group group = group_of(node, pool);
+        uint32_t wanted = autoscaler_decide(node, &pool->autoscaler, scale_rule(params), &group);
         pool->open_time = 0;
-        pool->calm = wanted < present ? pool->calm + 1 : 0;
         if (wanted > present) {
             scale_start(node, pool, wanted - present);
-        } else if (pool->calm >= CALM_LOOKS) {
-            scale_stop(node, pool);
+        } else if (wanted < present) {
+            stop_several(node, pool, present - wanted);
         } else {
             continue;
         }
