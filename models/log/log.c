@@ -148,6 +148,21 @@ static void inspect_broker(const struct lg_node *lg, struct inspector *to) {
     to->number(to, "groups", lg->broker.groups.count);
 }
 
+/* A partition has one consumer in each group, and is busy while that consumer works on its messages. */
+static void usage(const void *state, const void *given,
+                  void (*tell)(void *context, const char *name, uint32_t number, double share), void *context) {
+    const struct lg_node *lg = state;
+    (void)given;
+    for (uint32_t i = 0; i < lg->library.consumers.count; i++) {
+        const struct lg_consumer *consumer = &((const struct lg_consumer *)lg->library.consumers.entries)[i];
+        for (uint32_t k = 0; k < consumer->owned_count && consumer->answer != 0 && !consumer->has_poll; k++) {
+            if (consumer->owned[k].delivered > consumer->owned[k].done) {
+                tell(context, "partition", consumer->owned[k].partition + 1, 1);
+            }
+        }
+    }
+}
+
 static void inspect(const void *state, struct inspector *to) {
     const struct lg_node *lg = state;
     if (lg->is_broker) {
@@ -306,6 +321,7 @@ const struct model lg_model = {
     .request = on_request,
     .disk_done = on_disk_done,
     .inspect = inspect,
+    .usage = usage,
     .holds = holds,
     .has_groups = true,
 };

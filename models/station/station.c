@@ -337,6 +337,16 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
     }
 }
 
+static void usage(const void *state, const void *given,
+                  void (*tell)(void *context, const char *name, uint32_t number, double share), void *context) {
+    const struct station *station = state;
+    const struct station_params *params = given;
+    uint64_t at_work = station->works.count - (station->works_begun - station->works_admitted);
+    if (params->workers > 0) {
+        tell(context, "workers", 0, (double)at_work / (double)params->workers);
+    }
+}
+
 static void inspect(const void *state, struct inspector *to) {
     const struct station *station = state;
     uint32_t waiting = (uint32_t)(station->works_begun - station->works_admitted);
@@ -396,6 +406,7 @@ const struct model station_model = {
     .reply = on_reply,
     .timer = on_timer,
     .inspect = inspect,
+    .usage = usage,
     .uses = uses,
     .promises = promises,
 };

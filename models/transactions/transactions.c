@@ -34,6 +34,13 @@ static void on_disk_done(struct node *node, void *state, disk_ticket ticket, boo
     tx_go_on(node, db);
 }
 
+static void usage(const void *state, const void *given,
+                  void (*tell)(void *context, const char *name, uint32_t number, double share), void *context) {
+    const struct tx_database *db = state;
+    const struct tx_params *params = given;
+    tell(context, "connections", 0, (double)db->open / (double)params->connections);
+}
+
 static void inspect(const void *state, struct inspector *to) {
     const struct tx_database *db = state;
     uint32_t waiting = 0;
@@ -94,6 +101,7 @@ const struct model transactions_model = {
     .timer = on_timer,
     .disk_done = on_disk_done,
     .inspect = inspect,
+    .usage = usage,
     .peek = peek,
     .is_single = true,
 };

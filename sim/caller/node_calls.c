@@ -267,6 +267,11 @@ struct node_call_counts node_calls_counts(const struct cluster *cluster, uint32_
     return sum;
 }
 
+uint32_t node_calls_connections(const struct cluster *cluster, node_id node, uint32_t use) {
+    const struct node_calls *node_calls = cluster_call_hooks(cluster)->context;
+    return node_calls != NULL && cluster_is_up(cluster, node) ? node_calls->users[node][use].limits.under_way : 0;
+}
+
 /* ---- spacelike.h ---- */
 
 struct request node_step(const struct node *node, const struct request *of, uint32_t step) {

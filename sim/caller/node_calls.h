@@ -14,6 +14,9 @@ struct node_call_counts {
 };
 struct node_call_counts node_calls_counts(const struct cluster *cluster, uint32_t system, uint32_t use);
 
+/* The connections of the node's pool for a dependency that are in use at this moment. */
+uint32_t node_calls_connections(const struct cluster *cluster, node_id node, uint32_t use);
+
 /* Lets nodes make calls. Call it before cluster_start. */
 void node_calls_new(struct calls *calls);
 

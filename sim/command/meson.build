@@ -24,6 +24,7 @@ commands = {
   'explain': 'about/explain.c',
   'compare': 'sweep/compare.c',
   'sweep': 'sweep/sweep.c',
+  'capacity': 'sweep/capacity.c',
   'hunt': 'hunt/hunt.c',
   'shrink': 'hunt/shrink.c',
   'why': 'hunt/why.c',

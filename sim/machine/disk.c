@@ -174,8 +174,8 @@ uint64_t cluster_disk_syncs(const struct cluster *cluster, node_id node) {
 sim_time disk_begin_sync(struct node *node) {
     struct disk *disk = disk_of(node);
     struct draw draw = draw_at(world_key(node->cluster->world, disk->draw_key), disk->draws++);
-    sim_time sync =
-        time_add(dist_draw(&node->system->disk_sync, &draw), disk_time_of_bytes(node, disk->unsynced_bytes));
+    sim_time transfer = disk_time_of_bytes(node, disk->unsynced_bytes);
+    sim_time sync = time_add(dist_draw(&node->system->disk_sync, &draw), transfer);
     disk->unsynced_bytes = 0;
     node->cluster->traffic[node->system_index].disk_syncs++;
     disk->syncs++;
@@ -183,6 +183,8 @@ sim_time disk_begin_sync(struct node *node) {
         sync = time_of((double)sync * disk->slow);
         faults_count_writes(node->cluster, node->id, FAULT_SLOW_DISK, disk_writes_waiting(node));
     }
+    disk->transfer_time = time_add(disk->transfer_time, time_of((double)transfer * disk->slow));
+    disk->sync_time = time_add(disk->sync_time, sync);
     return time_add(disk_reads_left(node), sync);
 }
 

@@ -60,6 +60,7 @@ uint64_t node_disk_read(struct node *node, uint32_t pieces, size_t bytes) {
         length = time_of((double)length * disk->slow);
         faults_count_writes(node->cluster, node->id, FAULT_SLOW_DISK, 1);
     }
+    disk->transfer_time = time_add(disk->transfer_time, length);
     put_read(node, (struct disk_read){.name = ++disk->read_last,
                                       .until = time_add(free_at(node), length),
                                       .cause = cluster_wait_begins(node->cluster, WAIT_READ)});

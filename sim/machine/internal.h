@@ -148,9 +148,10 @@ struct disk {
     uint32_t read_head, read_count, read_capacity;
     uint64_t read_last; /* id of the newest read */
     uint64_t read_key, read_draws;
-    sim_time read_stalled_at; /* when the stalled read should have ended */
-    bool is_stalled_read;     /* the read waits for the end of a stall */
-    struct held_send *held;   /* sends that wait for a ticket, in the order of the calls */
+    sim_time transfer_time, sync_time; /* as in struct disk_work */
+    sim_time read_stalled_at;          /* when the stalled read should have ended */
+    bool is_stalled_read;              /* the read waits for the end of a stall */
+    struct held_send *held;            /* sends that wait for a ticket, in the order of the calls */
     uint32_t held_count, held_capacity;
 };
 

@@ -31,6 +31,7 @@ machine_lib = static_library('machine',
     'stored_state.c',
     'table.c',
     'tcp.c',
+    'usage.c',
     'wake.c',
   ],
   include_directories: root_includes)

@@ -2,6 +2,7 @@ run_sources = [
   'branch.c',
   'diff.c',
   'expectation.c',
+  'fullness.c',
   'judge.c',
   'lagging_nodes.c',
   'model_story.c',

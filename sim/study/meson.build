@@ -1,5 +1,8 @@
 sqlite = dependency('sqlite3')
 study_sources = [
+  'capacity/capacity.c',
+  'capacity/capacity_json.c',
+  'capacity/load_dial.c',
   'practice/decision.c',
   'practice/design.c',
   'practice/guess.c',

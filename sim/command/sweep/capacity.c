@@ -1,0 +1,356 @@
+/* spacelike capacity: the highest load at which a scenario's expectations hold. */
+#include "sim/study/capacity/capacity.h"
+
+#include "sim/base/memory.h"
+#include "sim/base/units.h"
+#include "sim/command/base/one_scenario.h"
+#include "sim/command/base/table.h"
+#include "sim/study/capacity/load_dial.h"
+#include "sim/study/sweep/grid.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { MOST_POINTS = 1000, MOST_SHOWN = 6, WORD_BYTES = 48 };
+
+static const double nearly_full = 0.98, half_full = 0.5;
+
+struct study {
+    const struct invocation *line;
+    struct grid grid;
+    struct seed_range seeds;
+    struct scenario **scenarios; /* one for each point of the grid */
+    struct capacity *capacities;
+    uint64_t count, done;
+    double wanted;   /* the load that has to hold; 0: none */
+    uint64_t enough; /* the first point that takes it; `count`: none */
+};
+
+/* ---- Words ---- */
+
+struct word {
+    char text[WORD_BYTES];
+};
+
+static struct word load_word(const struct capacity *capacity, double load) {
+    struct word word;
+    load_dial_print(capacity->counts_clients, load, word.text, sizeof word.text);
+    return word;
+}
+
+static void add_capacity(const struct capacity *capacity, struct text *out) {
+    static const char *const bounds[] = {
+        [CAPACITY_FOUND] = "", [CAPACITY_NONE] = "below ", [CAPACITY_UNLIMITED] = "at least "};
+    text_add(out, "%s%s", bounds[capacity->outcome], load_word(capacity, capacity->load.value).text);
+    if (isfinite(capacity->load.high)) {
+        text_add(out, " (%s to %s)", load_word(capacity, capacity->load.low).text,
+                 load_word(capacity, capacity->load.high).text);
+    }
+}
+
+static void add_fullest(const struct capacity *capacity, struct text *out) {
+    const struct resource *first = capacity->fullness.resources;
+    if (first == NULL || first->share < half_full) {
+        text_add(out, "nothing is half full");
+    } else {
+        resource_words(first, out);
+        text_add(out, ", %.0f%% busy", 100 * first->share);
+    }
+}
+
+static void add_point(const struct study *study, uint64_t point, struct text *out) {
+    for (uint32_t i = 0; i < study->grid.axis_count; i++) {
+        text_add(out, "%s%s=%s", i > 0 ? " " : "", study->grid.axes[i].path, grid_value(&study->grid, point, i));
+    }
+}
+
+/* ---- One scenario ---- */
+
+static void print_resources(const struct capacity *capacity) {
+    struct table table = {.align = "lr"};
+    table_cell(&table, "at %s, seed %" PRIu64, load_word(capacity, capacity->held).text, capacity->seed);
+    table_cell(&table, "busy");
+    table_cell(&table, "full at about");
+    table_end_row(&table);
+    for (uint32_t i = 0; i < capacity->fullness.count && i < MOST_SHOWN; i++) {
+        const struct resource *resource = &capacity->fullness.resources[i];
+        struct text words = {0};
+        resource_words(resource, &words);
+        if (i == 0 || resource->share >= 0.005) {
+            table_cell(&table, "%s", words.bytes);
+            table_cell(&table, "%.0f%%", 100 * resource->share);
+            table_cell(&table, "%s",
+                       isfinite(capacity->full_at[i]) ? load_word(capacity, capacity->full_at[i]).text : "-");
+            table_end_row(&table);
+        }
+        text_free(&words);
+    }
+    printf("\n");
+    table_print(&table, 2, stdout);
+}
+
+static void print_one(const struct capacity *capacity) {
+    const struct resource *resources = capacity->fullness.resources;
+    struct text out = {0};
+    text_add(&out, "Capacity: ");
+    add_capacity(capacity, &out);
+    text_add(&out, "; the scenario has %s\n", load_word(capacity, capacity->own).text);
+    if (capacity->failed > 0) {
+        text_add(&out, "Fails at %s: %s\n", load_word(capacity, capacity->failed).text, capacity->failure.bytes);
+    } else {
+        text_add(&out, "A higher load would need too long a run. Do the systems have service times?\n");
+    }
+    if (capacity->outcome == CAPACITY_FOUND) {
+        text_add(&out, "Full: ");
+        add_fullest(capacity, &out);
+        text_add(&out, "\n");
+    }
+    if (capacity->outcome == CAPACITY_FOUND && capacity->next > 0 && resources[0].share >= half_full) {
+        text_add(&out, "Next: ");
+        resource_words(&resources[capacity->next], &out);
+        text_add(&out, ", at about %s\n", load_word(capacity, capacity->full_at[capacity->next]).text);
+    }
+    fputs(out.bytes, stdout);
+    text_free(&out);
+    if (capacity->fullness.count > 0) {
+        print_resources(capacity);
+    }
+    if (capacity->fullness.count > 0 && resources[0].share >= nearly_full && resources[0].kind != RESOURCE_SYNCS &&
+        !capacity->counts_clients) {
+        printf("\nnote: a backlog may be growing at this load, so a longer run may find a lower capacity\n");
+    }
+}
+
+/* ---- Several ---- */
+
+static void print_points(const struct study *study) {
+    struct table table = {.align = "l"};
+    for (uint32_t i = 0; i < study->grid.axis_count; i++) {
+        table_cell(&table, "%s", study->grid.axes[i].path);
+    }
+    table_cell(&table, "capacity");
+    table_cell(&table, "full");
+    table_end_row(&table);
+    for (uint64_t point = 0; point < study->done; point++) {
+        const struct capacity *capacity = &study->capacities[point];
+        struct text load = {0}, full = {0};
+        for (uint32_t i = 0; i < study->grid.axis_count; i++) {
+            table_cell(&table, "%s", grid_value(&study->grid, point, i));
+        }
+        add_capacity(capacity, &load);
+        if (capacity->outcome == CAPACITY_NONE) {
+            text_add(&full, "fails: %s", capacity->failure.bytes);
+        } else {
+            add_fullest(capacity, &full);
+        }
+        table_cell(&table, "%s", load.bytes);
+        table_cell(&table, "%s", full.bytes);
+        table_end_row(&table);
+        text_free(&load);
+        text_free(&full);
+    }
+    table_print(&table, 2, stdout);
+}
+
+static void print_answer(const struct study *study) {
+    struct text out = {0};
+    text_add(&out, "\n%s ", load_word(&study->capacities[0], study->wanted).text);
+    if (study->grid.axis_count == 0) {
+        text_add(&out, study->enough == 0 ? "is within the capacity" : "is not certainly within the capacity");
+    } else if (study->enough < study->count) {
+        text_add(&out, "needs ");
+        add_point(study, study->enough, &out);
+    } else {
+        text_add(&out, "is not certainly within any of these capacities");
+    }
+    printf("%s\n", out.bytes);
+    text_free(&out);
+}
+
+static void print(const struct study *study) {
+    printf("%s   ", study->scenarios[0]->title);
+    if (study->seeds.first < study->seeds.last) {
+        printf("seeds %" PRIu64 "-%" PRIu64 ", 95%% intervals\n\n", study->seeds.first, study->seeds.last);
+    } else {
+        printf("seed %" PRIu64 "\n\n", study->seeds.first);
+    }
+    if (study->grid.axis_count == 0) {
+        print_one(&study->capacities[0]);
+    } else {
+        print_points(study);
+    }
+    if (study->wanted > 0) {
+        print_answer(study);
+    }
+}
+
+static void put_settings(const struct study *study, uint64_t point, const char *key, struct json_writer *json) {
+    json_begin_object(json, key);
+    for (uint32_t i = 0; i < study->grid.axis_count; i++) {
+        json_put_string(json, study->grid.axes[i].path, grid_value(&study->grid, point, i));
+    }
+    json_end(json);
+}
+
+static void print_json(const struct study *study) {
+    struct json_writer json = {.file = stdout};
+    json_begin_object_lines(&json, NULL);
+    json_put_string(&json, "title", study->scenarios[0]->title);
+    json_put_seed(&json, "first_seed", study->seeds.first);
+    json_put_seed(&json, "last_seed", study->seeds.last);
+    json_put_number(&json, "load", study->wanted > 0 ? study->wanted : (double)NAN);
+    if (study->enough < study->count) {
+        put_settings(study, study->enough, "enough", &json);
+    } else {
+        json_put_null(&json, "enough");
+    }
+    json_begin_array_lines(&json, "points");
+    for (uint64_t point = 0; point < study->done; point++) {
+        json_begin_object_lines(&json, NULL);
+        put_settings(study, point, "settings", &json);
+        capacity_put_json(&study->capacities[point], &json);
+        json_end(&json);
+    }
+    json_end(&json);
+    json_end(&json);
+}
+
+/* ---- The command ---- */
+
+/* Reads all points first, so that a mistake in the last one does not come after minutes of work. */
+static enum exit_status read_points(struct study *study) {
+    const struct option_list axes = option_list(study->line, "--vary");
+    struct text error = {0};
+    bool is_good = true;
+    for (uint32_t i = 0; i < axes.count && is_good; i++) {
+        is_good = grid_add(&study->grid, axes.items[i], &error);
+    }
+    if (is_good && grid_point_count(&study->grid) > MOST_POINTS) {
+        text_add(&error, "found %" PRIu64 " points; expected at most %d", grid_point_count(&study->grid), MOST_POINTS);
+    }
+    if (error.length > 0) {
+        usage_error(study->line->command, "--vary: %.*s", (int)strcspn(error.bytes, "\n"), error.bytes);
+        text_free(&error);
+        return EXIT_INPUT;
+    }
+    study->enough = study->count = grid_point_count(&study->grid);
+    study->scenarios = (struct scenario **)memory_new((size_t)study->count, sizeof(struct scenario *));
+    study->capacities = memory_new((size_t)study->count, sizeof *study->capacities);
+    const struct option_list given = option_list(study->line, "--set");
+    for (uint64_t point = 0; point < study->count && is_good; point++) {
+        const char **sets = grid_sets(&study->grid, point, given.items, given.count);
+        const struct scenario_options reading = {
+            .models = built_in_models(), .sets = sets, .set_count = given.count + study->grid.axis_count};
+        study->scenarios[point] = single_read(study->line->operands[0], &reading);
+        is_good = study->scenarios[point] != NULL;
+        grid_free_sets(&study->grid, sets, given.count);
+    }
+    return is_good ? EXIT_HELD : EXIT_INPUT;
+}
+
+static enum exit_status read_wanted(struct study *study) {
+    const struct load_dial dial = load_dial_of(study->scenarios[0]);
+    const char *text = option_text(study->line, "--load"), *command = study->line->command;
+    char error[160];
+    uint64_t clients = 0;
+    if (text == NULL) {
+        study->wanted = study->grid.axis_count > 0 ? dial.own : 0;
+    } else if (!dial.counts_clients) {
+        if (!units_read_rate(text, &study->wanted, error, sizeof error)) {
+            return usage_error(command, "--load: %s", error);
+        }
+    } else if (!option_read_number(command, "--load (the number of clients)", text, &clients)) {
+        return EXIT_INPUT;
+    } else if (clients == 0) {
+        return usage_error(command, "--load: found 0; expected at least 1 client");
+    } else {
+        study->wanted = (double)clients;
+    }
+    return EXIT_HELD;
+}
+
+static bool show_progress(void *context, uint64_t seed, const char *load) {
+    const struct study *study = context;
+    fprintf(stderr, "\r\033[K%" PRIu64 " of %" PRIu64 ": seed %" PRIu64 " at %s", study->done + 1, study->count, seed,
+            load);
+    return true;
+}
+
+static enum exit_status search(struct study *study) {
+    struct capacity_options options = {.models = built_in_models(),
+                                       .first_seed = study->seeds.first,
+                                       .seed_count = (uint32_t)(study->seeds.last - study->seeds.first + 1),
+                                       .progress = isatty(STDERR_FILENO) ? show_progress : NULL,
+                                       .context = study};
+    bool stops_early = option_given(study->line, "--load"), is_good = true, has_any = false;
+    struct text errors = {0};
+    for (; study->done < study->count && is_good && !(stops_early && study->enough < study->count); study->done++) {
+        struct capacity *capacity = &study->capacities[study->done];
+        is_good = capacity_find(study->scenarios[study->done], &options, capacity, &errors);
+        has_any = has_any || capacity->outcome != CAPACITY_NONE;
+        if (study->wanted > 0 && study->enough == study->count && capacity_is_enough(capacity, study->wanted)) {
+            study->enough = study->done;
+        }
+    }
+    fprintf(stderr, "%s%s", options.progress != NULL ? "\r\033[K" : "", is_good ? "" : errors.bytes);
+    text_free(&errors);
+    return !is_good ? EXIT_INPUT : (stops_early ? study->enough < study->count : has_any) ? EXIT_HELD : EXIT_BROKE;
+}
+
+static enum exit_status run_capacity(const struct invocation *line) {
+    struct study study = {.line = line, .seeds = option_seeds(line, "--seeds")};
+    enum exit_status status = read_points(&study);
+    status = status == EXIT_HELD ? read_wanted(&study) : status;
+    status = status == EXIT_HELD ? search(&study) : status;
+    if (status != EXIT_INPUT) {
+        (option_given(line, "--json") ? print_json : print)(&study);
+    }
+    for (uint64_t point = 0; point < study.count; point++) {
+        capacity_free(&study.capacities[point]);
+        scenario_free(study.scenarios[point]);
+    }
+    free(study.capacities);
+    free((void *)study.scenarios);
+    grid_free(&study.grid);
+    return status;
+}
+
+static const struct option_row rows[] = {
+    {ROW_SEEDS, .most = CAPACITY_MOST_SEEDS, .usual = "1-5", .help = "each seed gives one value for the interval"},
+    {ROW_SET},
+    {.name = "--vary",
+     .type = OPTION_TEXT,
+     .value = "PATH=VALUES",
+     .repeats = true,
+     .help = "find the capacity for each of these values, the cheapest first: a,b,c or 1..8"},
+    {.name = "--load",
+     .type = OPTION_TEXT,
+     .value = "RATE",
+     .help = "the load that has to hold: 5000/s, or a number of closed clients. Stops at the first value that takes it",
+     .otherwise = "with --vary, the scenario's own load, without stopping"},
+    {ROW_JSON},
+    {0},
+};
+
+const struct command command_capacity = {
+    .name = "capacity",
+    .group = COMMANDS_COMPARE,
+    .arguments = "SCENARIO [options]",
+    .summary = "find the highest load that a design takes, and what is full then",
+    .about = "Raises and lowers the load until it finds the highest at which the scenario's\n"
+             "expectations hold. Says what is full at that load (cores, threads, a pool, a\n"
+             "disk, a network port, a partition), and what would be full next. The rates of\n"
+             "several workloads keep their proportions; faults stay as they are.\n",
+    .notes = "Exit status 1 if no load holds, or if --load is not within the capacity.\n\n"
+             "examples:\n"
+             "  spacelike capacity docs/samples/capacity.json\n"
+             "  spacelike capacity docs/samples/capacity.json --load 600/s \\\n"
+             "      --vary systems.web.nodes=1..8\n",
+    .operands = {ONE_SCENARIO},
+    .options = rows,
+    .run = run_capacity,
+    .takes_plugins = true,
+};

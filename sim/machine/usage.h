@@ -1,0 +1,21 @@
+/* How much of a machine is in use, apart from its cores (cluster_core_time). Reading changes nothing. */
+#ifndef SIM_MACHINE_USAGE_H
+#define SIM_MACHINE_USAGE_H
+
+#include "sim/machine/cluster.h"
+
+/* The work that a disk has been given since the start of the run. */
+struct disk_work {
+    sim_time transfers; /* time of all reads, and of the bytes of all syncs */
+    sim_time syncs;     /* time of all syncs, with their bytes */
+};
+struct disk_work cluster_disk_work(const struct cluster *cluster, node_id id);
+
+/* Whether bits are passing the node's network port at this moment, in that direction. */
+bool cluster_is_port_busy(const struct cluster *cluster, node_id id, bool is_outgoing);
+
+/* Calls the model's `usage`, if it has one and the node is up. */
+void cluster_tell_usage(const struct cluster *cluster, node_id id,
+                        void (*tell)(void *context, const char *name, uint32_t number, double share), void *context);
+
+#endif

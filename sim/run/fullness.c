@@ -1,0 +1,241 @@
+#include "sim/run/fullness.h"
+
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/caller/node_calls.h"
+#include "sim/machine/usage.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { MOST_LOOKS = 2000, LEAST_LOOKS = 50, MOST_NODE_LOOKS = 4000000 };
+
+/* A more basic resource is the cause if it is at most this much less full. */
+static const double nearly_as_full = 0.05;
+
+/* One resource of one node. */
+struct meter {
+    node_id node;
+    enum resource_kind kind;
+    const char *name; /* of a pool: the dependency */
+    uint32_t number;
+    double share;
+    uint32_t look; /* the last look that added to it */
+};
+
+struct watch {
+    const struct cluster *cluster;
+    struct meter *meters; /* ascending by compare_meters */
+    uint32_t count;
+    node_id node; /* the node that is being looked at */
+    uint32_t look, looks;
+};
+
+/* ---- Meters ---- */
+
+static int compare_meters(const struct meter *a, const struct meter *b) {
+    if (a->node != b->node) {
+        return a->node < b->node ? -1 : 1;
+    }
+    if (a->kind != b->kind) {
+        return a->kind < b->kind ? -1 : 1;
+    }
+    return a->number != b->number ? (a->number < b->number ? -1 : 1) : strcmp(a->name, b->name);
+}
+
+static struct meter *meter_of(struct watch *watch, enum resource_kind kind, const char *name, uint32_t number) {
+    const struct meter wanted = {.node = watch->node, .kind = kind, .name = name, .number = number};
+    uint32_t low = 0, high = watch->count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (compare_meters(&watch->meters[middle], &wanted) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    if (low == watch->count || compare_meters(&watch->meters[low], &wanted) != 0) {
+        watch->meters = memory_grow(watch->meters, watch->count, sizeof *watch->meters);
+        memmove(&watch->meters[low + 1], &watch->meters[low], (watch->count++ - low) * sizeof *watch->meters);
+        watch->meters[low] = wanted;
+    }
+    return &watch->meters[low];
+}
+
+/* A resource counts once in each look, although two groups of consumers may tell of the same partition. */
+static void note(struct watch *watch, enum resource_kind kind, const char *name, uint32_t number, double share) {
+    struct meter *meter = share > 0 ? meter_of(watch, kind, name, number) : NULL;
+    if (meter != NULL && meter->look != watch->look) {
+        meter->look = watch->look;
+        meter->share += share / watch->looks;
+    }
+}
+
+static void on_usage(void *context, const char *name, uint32_t number, double share) {
+    note(context, RESOURCE_OF_MODEL, name, number, share);
+}
+
+static const struct system_config *system_of(const struct watch *watch, node_id node) {
+    return cluster_system(watch->cluster, cluster_system_of(watch->cluster, node));
+}
+
+static void look(struct watch *watch) {
+    const struct cluster *cluster = watch->cluster;
+    watch->look++;
+    for (node_id node = 0; node < cluster_node_count(cluster); node++) {
+        const struct system_config *system = system_of(watch, node);
+        watch->node = node;
+        note(watch, RESOURCE_PORT, "outgoing bandwidth", 0, cluster_is_port_busy(cluster, node, true));
+        note(watch, RESOURCE_PORT, "incoming bandwidth", 0, cluster_is_port_busy(cluster, node, false));
+        for (uint32_t i = 0; i < system->use_count; i++) {
+            const struct use_config *use = &system->uses[i];
+            if (use->policy != NULL && use->policy->pool > 0) {
+                note(watch, RESOURCE_POOL, use->name, 0,
+                     (double)node_calls_connections(cluster, node, i) / use->policy->pool);
+            }
+        }
+        cluster_tell_usage(cluster, node, on_usage, watch);
+    }
+}
+
+/* Adds the busy times so far, each multiplied by `factor`. */
+static void read_counters(struct watch *watch, double factor) {
+    for (node_id node = 0; node < cluster_node_count(watch->cluster); node++) {
+        const struct disk_work disk = cluster_disk_work(watch->cluster, node);
+        double cores = (double)cluster_core_time(watch->cluster, node) / system_of(watch, node)->cores;
+        watch->node = node;
+        meter_of(watch, RESOURCE_CORES, "cores", 0)->share += cores * factor;
+        meter_of(watch, RESOURCE_DISK, "disk", 0)->share += (double)disk.transfers * factor;
+        meter_of(watch, RESOURCE_SYNCS, "disk syncs", 0)->share += (double)disk.syncs * factor;
+    }
+}
+
+/* ---- Results ---- */
+
+const struct resource *fullness_find(const struct fullness *fullness, const struct resource *like) {
+    for (uint32_t i = 0; i < fullness->count; i++) {
+        const struct resource *resource = &fullness->resources[i];
+        if (resource->system == like->system && strcmp(resource->name, like->name) == 0) {
+            return resource;
+        }
+    }
+    return NULL;
+}
+
+static void keep_fullest(struct fullness *fullness, const struct watch *watch, const struct meter *meter) {
+    struct resource resource = {.kind = meter->kind,
+                                .system = cluster_system_of(watch->cluster, meter->node),
+                                .number = meter->number,
+                                .share = meter->share < 1 ? meter->share : 1};
+    snprintf(resource.name, sizeof resource.name, "%s%s", meter->kind == RESOURCE_POOL ? "pool for " : "", meter->name);
+    snprintf(resource.where, sizeof resource.where, "%s",
+             meter->number > 0 ? system_of(watch, meter->node)->name : cluster_name(watch->cluster, meter->node));
+    const struct resource *known = fullness_find(fullness, &resource);
+    if (known == NULL) {
+        fullness->resources = memory_grow(fullness->resources, fullness->count, sizeof *fullness->resources);
+        fullness->resources[fullness->count++] = resource;
+    } else if (resource.share > known->share) {
+        fullness->resources[known - fullness->resources] = resource;
+    }
+}
+
+static int fullest_first(const void *left, const void *right) {
+    const struct resource *a = left, *b = right;
+    if (a->share != b->share) {
+        return a->share > b->share ? -1 : 1;
+    }
+    return a->system != b->system ? (a->system < b->system ? -1 : 1) : strcmp(a->name, b->name);
+}
+
+/* Syncs are the cause only if nothing else is half full. */
+static void put_cause_first(const struct fullness *fullness) {
+    struct resource *resources = fullness->resources;
+    uint32_t fullest = 0;
+    while (fullest < fullness->count && resources[fullest].kind == RESOURCE_SYNCS) {
+        fullest++;
+    }
+    fullest = fullest < fullness->count && resources[fullest].share >= 0.5 ? fullest : 0;
+    uint32_t cause = fullest;
+    for (uint32_t i = fullest; i < fullness->count; i++) {
+        bool is_near = resources[i].share >= resources[fullest].share * (1 - nearly_as_full);
+        cause = is_near && resources[i].kind < resources[cause].kind ? i : cause;
+    }
+    const struct resource first = resources[cause];
+    memmove(&resources[1], &resources[0], cause * sizeof *resources);
+    resources[0] = first;
+}
+
+static struct fullness conclude(const struct watch *watch) {
+    struct fullness fullness = {0};
+    for (uint32_t i = 0; i < watch->count; i++) {
+        if (watch->meters[i].share > 1e-9) {
+            keep_fullest(&fullness, watch, &watch->meters[i]);
+        }
+    }
+    if (fullness.count > 0) {
+        qsort(fullness.resources, fullness.count, sizeof *fullness.resources, fullest_first);
+        put_cause_first(&fullness);
+    }
+    return fullness;
+}
+
+/* ---- The run ---- */
+
+/* From the first client's start to the last one's end, without the warm-up. */
+static struct interval active_time(const struct scenario *scenario) {
+    struct interval active = {scenario->duration, 0};
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct workload_config *workload = &scenario->workloads[i];
+        active.from = workload->from < active.from ? workload->from : active.from;
+        active.until = workload->until > active.until ? workload->until : active.until;
+    }
+    active.from = active.from > scenario->warmup ? active.from : scenario->warmup;
+    active.until = active.until < scenario->duration ? active.until : scenario->duration;
+    return active.from < active.until ? active : (struct interval){scenario->warmup, scenario->duration};
+}
+
+static bool reach(struct run *run, sim_time time) {
+    if (!run->was_stopped) {
+        run_until(run, time);
+    }
+    return !run->was_stopped;
+}
+
+/* Each look falls at an irregular moment of its interval, so that looks never keep step with periodic work. */
+struct fullness fullness_measure(struct run *run) {
+    const struct interval active = active_time(run->scenario);
+    const double length = (double)(active.until - active.from);
+    uint32_t looks = MOST_NODE_LOOKS / cluster_node_count(run->cluster);
+    struct watch watch = {.cluster = run->cluster,
+                          .looks = looks > MOST_LOOKS    ? MOST_LOOKS
+                                   : looks < LEAST_LOOKS ? LEAST_LOOKS
+                                                         : looks};
+    reach(run, active.from);
+    read_counters(&watch, -1 / length);
+    for (uint32_t i = 0; i < watch.looks; i++) {
+        double within = (double)(hash_mix(i + 1) % 1024) / 1024;
+        if (reach(run, active.from + (sim_time)(length * (i + within) / watch.looks))) {
+            look(&watch);
+        }
+    }
+    reach(run, active.until);
+    read_counters(&watch, 1 / length);
+    reach(run, run->scenario->duration);
+    const struct fullness fullness = conclude(&watch);
+    free(watch.meters);
+    return fullness;
+}
+
+void fullness_free(struct fullness *fullness) {
+    free(fullness->resources);
+    *fullness = (struct fullness){0};
+}
+
+void resource_words(const struct resource *resource, struct text *out) {
+    text_add(out, "%s", resource->name);
+    if (resource->number > 0) {
+        text_add(out, " %u", resource->number);
+    }
+    text_add(out, " %s %s", resource->kind == RESOURCE_POOL ? "at" : "of", resource->where);
+}

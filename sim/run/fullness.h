@@ -1,0 +1,47 @@
+/* What is full: the share of each limited thing that a run uses, while its clients are active.
+ *
+ * Cores and disks count their busy time exactly. The others are looked at up to 2,000 times, which gives their share
+ * to about a percentage point. Looking does not change the run. */
+#ifndef SIM_RUN_FULLNESS_H
+#define SIM_RUN_FULLNESS_H
+
+#include "sim/run/run.h"
+
+/* From the most basic to the most derived: threads and connections also fill up when they wait for full cores. */
+enum resource_kind {
+    RESOURCE_CORES,
+    RESOURCE_DISK,
+    RESOURCE_PORT,
+    RESOURCE_POOL,
+    RESOURCE_OF_MODEL, /* threads, workers, connections, a partition */
+    RESOURCE_SYNCS     /* a disk that syncs all the time still takes more writes, in larger batches */
+};
+
+enum { RESOURCE_NAME_BYTES = 128 };
+
+/* The fullest resource of one name in one system. The texts are copies, so it outlives the run. */
+struct resource {
+    enum resource_kind kind;
+    uint32_t system;
+    char name[RESOURCE_NAME_BYTES];  /* "cores", "pool for db", "partition" */
+    char where[RESOURCE_NAME_BYTES]; /* the node, "api/2"; the system, if the resource has a number */
+    uint32_t number;                 /* of a partition, from 1; 0: none */
+    double share;                    /* from 0 to 1 */
+};
+
+struct fullness {
+    /* Those that were used at all. The first limits the run most; the others follow by their shares. */
+    struct resource *resources;
+    uint32_t count;
+};
+
+/* Executes a prepared run to its end, like run_until. */
+struct fullness fullness_measure(struct run *run);
+void fullness_free(struct fullness *fullness);
+
+/* The resource of the same system and name; NULL: it was not used. */
+const struct resource *fullness_find(const struct fullness *fullness, const struct resource *like);
+
+void resource_words(const struct resource *resource, struct text *out); /* "cores of db/1", "partition 3 of kafka" */
+
+#endif

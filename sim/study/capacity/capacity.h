@@ -1,0 +1,61 @@
+/* The highest load at which a scenario's expectations hold, and what is full at that load.
+ *
+ * For each seed, a search widens its steps until one load holds and another fails, and then bisects. It assumes that
+ * what fails at one load fails at all higher ones. Each seed gives one value, and the interval is Student's, widened by
+ * the precision of the search. Runs follow one another in this process, so a web page can search too. */
+#ifndef SIM_STUDY_CAPACITY_CAPACITY_H
+#define SIM_STUDY_CAPACITY_CAPACITY_H
+
+#include "sim/format/json_write.h"
+#include "sim/run/fullness.h"
+#include "sim/statistics/statistics.h"
+
+enum { CAPACITY_MOST_SEEDS = 1000 };
+
+struct capacity_options {
+    const struct model_list *models;
+    uint64_t first_seed;
+    uint32_t seed_count; /* from 1 to CAPACITY_MOST_SEEDS */
+    double start;        /* the first load to try; 0: the scenario's own */
+    /* Called before each run; false stops the search. May be NULL. */
+    bool (*progress)(void *context, uint64_t seed, const char *load);
+    void *context;
+};
+
+enum capacity_outcome {
+    CAPACITY_FOUND,
+    CAPACITY_NONE,     /* with some seed, the expectations fail even at the lowest load, which is `load.value` */
+    CAPACITY_UNLIMITED /* with some seed, they hold even at the highest load that a run can afford, `load.value` */
+};
+
+struct capacity {
+    enum capacity_outcome outcome;
+    bool counts_clients;  /* loads are numbers of clients, instead of operations a second */
+    double own;           /* the scenario's own load */
+    struct estimate load; /* with a 95% interval; its ends are not finite unless several seeds found a capacity */
+    uint32_t runs;
+
+    /* These describe the runs of one seed: the first, or the one that decided the outcome. */
+    uint64_t seed;
+    double held, failed;      /* the loads on both sides of its limit; 0: there is none */
+    struct text failure;      /* the first expectation that fails at `failed`, with its value */
+    struct fullness fullness; /* at `held` */
+    /* For each of these resources, the load at which it would be full if nothing else were; infinite if it does not
+     * grow with the load, or cannot fill up. Estimated from its share at half the load. */
+    double *full_at;
+    uint32_t next; /* the resource after the first with the lowest `full_at`; 0: none */
+};
+
+/* Returns false, with lines in `errors`, if the scenario has no load or no expectation that could limit it, or if
+ * `progress` stopped the search. Free the result with capacity_free in either case. */
+bool capacity_find(const struct scenario *scenario, const struct capacity_options *options, struct capacity *capacity,
+                   struct text *errors);
+void capacity_free(struct capacity *capacity);
+
+/* Whether the whole interval reaches `load`; with one seed, whether its value does. */
+bool capacity_is_enough(const struct capacity *capacity, double load);
+
+/* Writes the members of an object that the caller has begun. */
+void capacity_put_json(const struct capacity *capacity, struct json_writer *json);
+
+#endif
