@@ -410,7 +410,8 @@ uint32_t node_client_boots(const struct node *node, node_id client) {
 
 sim_time node_core_time(const struct node *node, node_id of) {
     const struct cluster *cluster = node->cluster;
-    return cluster_is_up(cluster, of) ? cluster_core_time(cluster, of) / cluster->nodes[of].system->cores : -1;
+    bool is_down = !cluster_is_up(cluster, of) && cluster_boots(cluster, of) > 0; /* nodes boot one after the other */
+    return is_down ? -1 : cluster_core_time(cluster, of) / cluster->nodes[of].system->cores;
 }
 
 uint64_t node_system_id(const struct node *node) {

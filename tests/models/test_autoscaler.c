@@ -11,7 +11,8 @@ struct expected {
 };
 
 #define STEADY(rate) "\"uniform\": \"" rate "/s\""
-#define DROPS STEADY("280") ", \"ramp\": [[\"10s\", 1], [\"10.001s\", 0.25]]"
+#define DROPS STEADY("140") ", \"ramp\": [[\"10s\", 1], [\"10.001s\", 0.25]]"
+#define QUARTER "\"cpu\": \"25%\", \"least\": "
 #define HALF "\"cpu\": \"50%\", \"least\": "
 
 static const struct expected cases[] = {
@@ -20,13 +21,13 @@ static const struct expected cases[] = {
     {"56% is not", HALF "4", STEADY("224"), "3s", "9s", 5, 5},
     {"one server grows by at most four", "\"cpu\": 0.1, \"least\": 1", STEADY("90"), "1.1s", "1.9s", 5, 5},
     {"five at most double", "\"cpu\": 0.05, \"least\": 5", STEADY("90"), "1.1s", "1.9s", 10, 10},
-    {"the window keeps the servers", HALF "1, \"scale_down_after\": \"5s\"", DROPS, "9s", "14.9s", 6, 6},
-    {"then all that are spare stop at once", HALF "1, \"scale_down_after\": \"5s\"", DROPS, "15.1s", "20s", 2, 2},
-    {"the usual window is five minutes", HALF "4", DROPS, "9s", "309s", 6, 6},
-    {"and ends at the least", HALF "4", DROPS, "311s", "315s", 4, 4},
+    {"the window keeps the servers", QUARTER "2, \"scale_down_after\": \"5s\"", DROPS, "9s", "14.9s", 6, 6},
+    {"then all that are spare stop at once", QUARTER "2, \"scale_down_after\": \"5s\"", DROPS, "15.1s", "20s", 2, 2},
+    {"the usual window is five minutes", QUARTER "4", DROPS, "9s", "309s", 6, 6},
+    {"and ends at the least", QUARTER "4", DROPS, "311s", "315s", 4, 4},
     {"the target that needs more counts", HALF "4, \"load\": 0.3", STEADY("280"), "5s", "9s", 10, 10},
-    {"a window applies to load, too", "\"load\": 0.5, \"least\": 4, \"scale_down_after\": \"5s\"", DROPS, "15.1s",
-     "20s", 4, 4},
+    {"a window applies to load, too", "\"load\": 0.25, \"least\": 2, \"scale_down_after\": \"5s\"", DROPS, "15.1s",
+     "20s", 2, 2},
 };
 
 static double count_servers(const struct expected *expected, const char *warm_up, const char *metric) {
