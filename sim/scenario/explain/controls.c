@@ -269,7 +269,7 @@ void scenario_controls(const struct scenario *scenario, const struct model_list 
                        struct json_writer *json) {
     cJSON *root = like_parse(scenario->resolved);
     const cJSON *network = json_get(root, "network");
-    json_begin_array_lines(json, key);
+    json_begin_array(json, key);
     add_systems(json, root, models, true);
     add_loads(json, root);
     if (network != NULL) {
