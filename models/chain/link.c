@@ -7,9 +7,9 @@
  * their order in a port. */
 #include "models/chain/chain.h"
 
-#include <assert.h>
+#include "models/consensus/round_trip.h"
 
-enum { MOST_DOUBLINGS = 16 };
+#include <assert.h>
 
 static void send_batch(struct node *node, struct chain *chain, uint64_t previous, uint64_t count) {
     /* CR 3: a successor never has updates that its predecessor could lose. */
@@ -67,10 +67,6 @@ void chain_push(struct node *node, struct chain *chain) {
 
 /* ---- Acknowledgements ---- */
 
-static void measure(struct chain_link *link, sim_time took) {
-    link->round_trip = took > link->round_trip ? took : link->round_trip - (link->round_trip - took) / 8;
-}
-
 /* Called when the successor has not received everything that was sent. */
 static void send_again(struct node *node, struct chain *chain, const struct chain_ack *ack) {
     struct chain_link *link = &chain->link;
@@ -80,9 +76,7 @@ static void send_again(struct node *node, struct chain *chain, const struct chai
         link->resent_at = -1;
         return;
     }
-    sim_time usual = link->round_trip > 0 ? link->round_trip : chain_params(node)->heartbeat;
-    uint32_t doublings = link->tries < MOST_DOUBLINGS ? link->tries : MOST_DOUBLINGS;
-    if (now - link->quiet_since <= (2 * usual) << doublings) {
+    if (now - link->quiet_since <= round_trip_timeout(link->round_trip, link->tries, chain_params(node)->heartbeat)) {
         return;
     }
     uint64_t left = link->sent - link->received, most = (uint64_t)chain_params(node)->batch;
@@ -105,7 +99,8 @@ static void follow_ack(struct node *node, struct chain *chain, const struct chai
     }
     link->have = have > link->have ? have : link->have;
     if (ack->count > 0 && ack->sent_at > link->acked_sent_at) { /* ignore late duplicates */
-        measure(link, node_monotonic(node) - ack->sent_at);
+        link->round_trip = round_trip_update(link->round_trip, node_monotonic(node) - ack->sent_at, link->tries,
+                                             chain_params(node)->heartbeat);
         link->acked_sent_at = ack->sent_at;
     }
     if (is_latest && received < link->received) { /* the successor has restarted, and lost what it had in memory */

@@ -8,7 +8,7 @@
  * equal length stay in order in a port. */
 #include "models/leader/leader.h"
 
-enum { MOST_DOUBLINGS = 16 };
+#include "models/consensus/round_trip.h"
 
 /* An asynchronous leader ships only what is on its own disk, so that followers may apply it on arrival (PostgreSQL's
  * XLogSendPhysical reads up to the flushed position). Other leaders ship entries while they are still writing them to
@@ -98,15 +98,11 @@ void leader_heartbeat(struct node *node, struct leader_node *ld) {
 
 /* ---- Replies ---- */
 
-static void measure(struct leader_peer *peer, sim_time took) {
-    peer->round_trip = took > peer->round_trip ? took : peer->round_trip - (peer->round_trip - took) / 8;
-}
-
 /* The timeout doubles with each attempt, up to a limit. Without the limit, a follower would keep lagging after a long
  * period of message loss, for as long as that period lasted. */
 static sim_time retransmit_timeout(const struct leader_params *params, const struct leader_peer *peer) {
     sim_time usual = peer->round_trip > 0 ? peer->round_trip : params->heartbeat;
-    sim_time timeout = (2 * usual) << (peer->tries < MOST_DOUBLINGS ? peer->tries : MOST_DOUBLINGS);
+    sim_time timeout = round_trip_timeout(peer->round_trip, peer->tries, params->heartbeat);
     sim_time limit = 8 * usual > 3 * params->failover_timeout[1] ? 8 * usual : 3 * params->failover_timeout[1];
     return timeout < limit ? timeout : limit;
 }
@@ -203,7 +199,8 @@ void leader_on_ship_reply(struct node *node, struct leader_node *ld, const struc
     peer->acked_sent_at = reply->sent_at > peer->acked_sent_at ? reply->sent_at : peer->acked_sent_at;
     peer->asked_at = is_latest ? reply->asked_at : peer->asked_at;
     if (is_news && reply->count > 0) {
-        measure(peer, node_monotonic(node) - reply->sent_at);
+        peer->round_trip = round_trip_update(peer->round_trip, node_monotonic(node) - reply->sent_at, peer->tries,
+                                             leader_params(node)->heartbeat);
     }
     leader_note_backing(node, ld);
     if (reply->is_matching) {

@@ -90,8 +90,12 @@ struct rf_sent *rf_next_refused(const struct node *node, struct rf_peer *peer, u
     return NULL;
 }
 
+/* A reply may have waited out a pause or a stalled disk, which says nothing about the link. So replies raise the
+ * timeout to a few election timeouts at most. On a slower link it grows by doubling, and replies keep it there. */
 void rf_update_retransmit_timeout(const struct node *node, struct rf_peer *peer, sim_time took) {
-    sim_time least = rf_params(node)->election_timeout[0];
-    sim_time timeout = 2 * took > peer->retransmit_timeout / 2 ? 2 * took : peer->retransmit_timeout / 2;
+    sim_time least = rf_params(node)->election_timeout[0], believed = 4 * rf_params(node)->election_timeout[1];
+    sim_time most = peer->retransmit_timeout > believed ? peer->retransmit_timeout : believed;
+    sim_time measured = 2 * took < most ? 2 * took : most;
+    sim_time timeout = measured > peer->retransmit_timeout / 2 ? measured : peer->retransmit_timeout / 2;
     peer->retransmit_timeout = timeout > least ? timeout : least;
 }
