@@ -16,6 +16,16 @@ static node_id authority_of(const struct measures *measures, uint32_t system) {
     return tenure->first_commit != SIM_NEVER || !recorder->commits[system] ? leader : NODE_NONE;
 }
 
+/* With some parameters, a model that can have a leader works without one. */
+static bool has_had_leader(const struct recorder *recorder, uint32_t system) {
+    for (uint32_t i = 0; i < recorder->tenure_count; i++) {
+        if (recorder->tenures[i].system == system) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum { MOST_SIBLINGS = 16 }; /* maximum number of values of a key at one node */
 
 static uint32_t values_of_node(const struct measures *measures, node_id node, uint64_t key, bool with_siblings,
@@ -77,7 +87,8 @@ static uint32_t values_of(const void *context, uint32_t asked, uint64_t key, boo
     }
     /* Without a leader that has committed in its own term, the final value is unknown: the nodes may lag far behind the
      * last acknowledged write. */
-    if (authority && leader == NODE_NONE && cluster_system(measures->cluster, system)->model->has_leader) {
+    if (authority && leader == NODE_NONE && cluster_system(measures->cluster, system)->model->has_leader &&
+        has_had_leader(measures->recorder, system)) {
         return 0;
     }
     if (leader != NODE_NONE) {
@@ -119,6 +130,17 @@ bool measures_divergent(const struct measures *measures, sim_time patience, stru
     struct finals finals = final_values(measures);
     struct filter filter = everything(measures);
     return lost_divergent_keys(&filter, lazy_key_histories(measures), &finals, patience, remains);
+}
+
+bool measures_has_backlog(const struct measures *measures, uint32_t system, sim_time patience) {
+    const struct history *history = measures->evidence.history;
+    sim_time since = measures->evidence.ended - patience;
+    for (uint32_t i = 0; i < history->count; i++) {
+        if (history->operations[i].invoked > since) {
+            return false;
+        }
+    }
+    return measures->recorder->reached_at[system] > since;
 }
 
 bool measures_outlived(const struct measures *measures, sim_time since, sim_time patience, struct remains *remains) {

@@ -147,6 +147,8 @@ bool measures_lost(const struct measures *measures, struct remains *remains);
 /* Keys on which live replicas differ; replication may take up to `patience`. Returns false in the same cases as
  * measures_lost. */
 bool measures_divergent(const struct measures *measures, sim_time patience, struct remains *remains);
+/* Whether the system's log still grew in the last `patience` of the run, although no client began an operation then. */
+bool measures_has_backlog(const struct measures *measures, uint32_t system, sim_time patience);
 /* Keys that still have a value long after their lifetime (lost_outlived_keys). False if no key can be judged. */
 bool measures_outlived(const struct measures *measures, sim_time since, sim_time patience, struct remains *remains);
 /* The final value of a counter. If several values may count, it is the largest. Returns false if the value is

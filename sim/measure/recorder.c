@@ -116,7 +116,10 @@ static void on_apply(struct recorder *recorder, const struct probe *probe) {
         return;
     }
     recorder->applied[probe->node] = probe->a;
-    recorder->reached[system] = probe->a > recorder->reached[system] ? probe->a : recorder->reached[system];
+    if (probe->a > recorder->reached[system]) {
+        recorder->reached[system] = probe->a;
+        recorder->reached_at[system] = probe->at;
+    }
     /* Most applied entries do not reach a heal's target index. */
     for (uint32_t i = 0; i < recorder->pending_count; i++) {
         const struct heal *heal = &recorder->heals[recorder->pending[i]];
@@ -268,6 +271,7 @@ struct recorder *recorder_new(struct cluster *cluster) {
     recorder->publishes = arena_alloc(arena, systems * sizeof *recorder->publishes);
     recorder->commits = arena_alloc(arena, systems * sizeof *recorder->commits);
     recorder->reached = arena_alloc(arena, systems * sizeof *recorder->reached);
+    recorder->reached_at = arena_alloc(arena, systems * sizeof *recorder->reached_at);
     cluster_observe(cluster, (struct cluster_observer){.context = recorder,
                                                        .probe = on_probe,
                                                        .ignored_probes = 1u << PROBE_APPEND | 1u << PROBE_PROPOSE |

@@ -42,16 +42,17 @@ struct recorder {
     uint32_t node_count, system_count;
     struct tenure *tenures; /* ordered by start */
     uint32_t tenure_count, tenure_capacity;
-    uint32_t *open;      /* by node: index of its current tenure, plus 1; 0: none */
-    uint64_t *applied;   /* by node: highest index applied since it started */
-    uint64_t *committed; /* by node: commit index */
-    bool *is_up;         /* by node */
-    bool *applies;       /* by node: it has applied at least one entry; a node that never does is not a replica */
-    bool *learns;        /* by node: it reports that it has no vote, so convergence does not wait for it */
-    bool *publishes;     /* by system: a node has applied something */
-    bool *commits;       /* by system: a node has reported a commit index */
-    uint64_t *reached;   /* by system: highest index that a node has ever applied */
-    struct heal *heals;  /* in order of time */
+    uint32_t *open;       /* by node: index of its current tenure, plus 1; 0: none */
+    uint64_t *applied;    /* by node: highest index applied since it started */
+    uint64_t *committed;  /* by node: commit index */
+    bool *is_up;          /* by node */
+    bool *applies;        /* by node: it has applied at least one entry; a node that never does is not a replica */
+    bool *learns;         /* by node: it reports that it has no vote, so convergence does not wait for it */
+    bool *publishes;      /* by system: a node has applied something */
+    bool *commits;        /* by system: a node has reported a commit index */
+    uint64_t *reached;    /* by system: highest index that a node has ever applied */
+    sim_time *reached_at; /* by system: when `reached` last grew */
+    struct heal *heals;   /* in order of time */
     uint32_t heal_count, heal_capacity;
     uint32_t *pending; /* heals that have not converged */
     uint32_t pending_count, pending_capacity;

@@ -188,6 +188,9 @@ END_TEST
 
 START_TEST(a_leader_that_works_decides) {
     begin(&led);
+    expect(STORE, EVERYWHERE, true, "11 12 13"); /* it has worked without a leader so far */
+    node_probe(nodes[STORE_2], PROBE_ROLE, ROLE_LEADER, 0, 0);
+    node_probe(nodes[STORE_2], PROBE_ROLE, ROLE_FOLLOWER, 0, 0);
     expect(STORE, EVERYWHERE, true, ""); /* there is no leader */
     expect(STORE, EVERYWHERE, false, "11 12 13");
     node_probe(nodes[STORE_2], PROBE_ROLE, ROLE_LEADER, 1, 0);

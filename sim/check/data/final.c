@@ -99,6 +99,11 @@ struct check_result final_check_replicas(const struct cluster *cluster, const st
     struct remains remains;
     measures_divergent(measures, FINAL_PATIENCE, &remains);
     result.looked_at = remains.judged;
+    /* An operation whose client has given up may take effect at any later time. */
+    if (remains.wrong > 0 && measures_has_backlog(measures, remains.system, FINAL_PATIENCE)) {
+        return inconclusive(result, "the clients have stopped, but the system still applied their backlog in the last "
+                                    "2 s, so copies may be in flight: let the run last longer");
+    }
     if (remains.wrong > 0) {
         result.verdict = VERDICT_VIOLATED;
         result.at = world_now(cluster_world(cluster));
