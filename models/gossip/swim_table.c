@@ -73,7 +73,7 @@ const char *swim_check_params(const void *given, size_t nodes) {
 const struct claim swim_claims[] = {
     {"progress", OF_ONE " partition full-disk degrade drop-messages", NO_BUG},
     {"membership", OF_ONE,
-     NO_BUG "; suspicion is less than 3; buddy is false; or the last fault was only a few periods ago"},
+     NO_BUG "; suspicion or spread is less than 3; buddy is false; or the last fault was only a few periods ago"},
     {"detection", OF_MEMBERS " partition full-disk degrade drop-messages", NO_BUG "; or members is not 0"},
     {NULL, NULL, NULL},
 };
@@ -86,14 +86,15 @@ const struct boundary swim_boundaries[] = {
     {NULL, NULL, NULL, NULL},
 };
 
-const char *const swim_promises[] = {"suspicion", "buddy", NULL};
+const char *const swim_promises[] = {"suspicion", "spread", "buddy", NULL};
 
 /* A live member will probably refute a suspicion in time, but not certainly: the shorter the suspicion, the lower the
- * chance (SWIM 4.2). */
+ * chance (SWIM 4.2). News, too, only probably reaches everyone, and less so the less often it is sent (SWIM 4.1). A
+ * member that misses it does not ping the one that it considers failed, and is wrong until it reconnects. */
 bool swim_claim_stands(const struct claim *claim, const void *given, size_t nodes) {
     const struct swim_params *params = given;
     (void)nodes;
-    return strcmp(claim->check, "membership") == 0  ? params->suspicion >= 3 && params->buddy
+    return strcmp(claim->check, "membership") == 0  ? params->suspicion >= 3 && params->spread >= 3 && params->buddy
            : strcmp(claim->check, "detection") == 0 ? params->members == 0
                                                     : true;
 }

@@ -44,15 +44,17 @@ const struct parameter station_parameters[] = {
                           "With in_turn or all: how many of the systems in \"uses\", from the first one on, a request "
                           "needs. If the others fail, it succeeds without them. 0: all."),
     SPACELIKE_PARAM_FLAG(struct station_params, fails_late, "false",
-                         "A request that fails does so after its waits and calls, not before them."),
+                         "With fails: a request that fails does so after its waits and calls, not before them."),
     SPACELIKE_PARAM_SHARE(struct station_params, ignores, "0", 0, 0,
                           "Share of the requests that get no reply, so that their callers time out."),
     SPACELIKE_PARAM_SHARE(struct station_params, affected, "1", 0, 0,
-                          "Share of the operations that `fails` and `ignores` apply to, in each of their attempts. "
+                          "With fails or ignores: share of the operations that `fails` and `ignores` apply to, in each "
+                          "of their attempts. "
                           "Below 1, a retry fails more often than a first attempt."),
-    SPACELIKE_PARAM_DURATION(struct station_params, affected_for, "0ms", 0, 0,
-                             "Time after which other operations are affected, so that a later retry has a better "
-                             "chance. 0: they stay the same."),
+    SPACELIKE_PARAM_DURATION(
+        struct station_params, affected_for, "0ms", 0, 0,
+        "With fails or ignores: time after which other operations are affected, so that a later retry has a better "
+        "chance. 0: they stay the same."),
     SPACELIKE_PARAM_DURATION(
         struct station_params, connects, "0ms", 0, 0,
         "Additional wait of the first request that a node gets from each caller, as for a TLS handshake."),

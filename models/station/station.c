@@ -186,8 +186,8 @@ static void finish(struct node *node, struct station *station, struct work *work
 
 /* Requests for work have no value, so that field carries the sender's protocol version. */
 static bool is_understood(const struct station_params *params, const struct request *request) {
-    return request->kind != OP_REQUEST || request->value == 0 || params->understands == 0 ||
-           (request->value >= params->since && request->value <= params->understands);
+    return request->kind != OP_REQUEST || request->value == 0 ||
+           (request->value >= params->since && (params->understands == 0 || request->value <= params->understands));
 }
 
 /* Called when the request has finished its own work and its waits. Calls the other systems, if the request needs
@@ -361,21 +361,22 @@ static void inspect(const void *state, struct inspector *to) {
 
 /* ---- Description ---- */
 
+/* A handshake may take longer than clients wait, and a worker may be held for longer. */
 static bool claim_stands(const struct claim *claim, const void *given, size_t nodes) {
     const struct station_params *params = given;
     (void)claim;
     (void)nodes;
-    return params->ignores == 0 && params->workers == 0;
+    return params->ignores == 0 && params->workers == 0 && params->connects == 0 && params->fails < 1;
 }
 
 static const struct message_type messages[] = {{NULL, NULL}};
 static const char *const timers[] = {[TIMER_PAUSE] = "wait", NULL};
 static const char *const no_names[] = {NULL};
 static const struct claim claims[] = {
-    {"progress", "*", "ignores or workers is not 0"}, /* it has no data to lose */
+    {"progress", "*", "ignores, workers or connects is not 0; or fails is 1"}, /* it has no data to lose */
     {NULL, NULL, NULL},
 };
-static const char *const promises[] = {"speaks", "since", "understands", "ignores", "workers", NULL};
+static const char *const promises[] = {"speaks", "since", "understands", "ignores", "workers", "connects", NULL};
 static const struct model_metric metrics[] = {
     [METRIC_LACKS] = {"reduced.share", "with `needed`: requests that succeeded although a system failed (the mean)"},
     {NULL, NULL}};

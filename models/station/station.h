@@ -14,7 +14,7 @@ struct station_params {
     bool drops_late;
     double fails;               /* share of requests that fail */
     int64_t speaks;             /* protocol version of its own requests; 0: any */
-    int64_t since, understands; /* oldest and newest version that it accepts; 0 and 0: any */
+    int64_t since, understands; /* oldest and newest version that it accepts; 0: no limit */
     const struct dist *waits;   /* time that a request waits without a core before it finishes or calls other systems */
     int64_t needed;             /* number of systems that a request needs; 0: all */
     bool fails_late;            /* a request that fails does so after its waits and calls */
