@@ -4,11 +4,18 @@ static node_id next_node(const struct route *route, node_id node) {
     return route->first + (node - route->first + 1) % route->count;
 }
 
+/* Whether the nodes know which of them has what, so that any node can serve a key or redirect its caller. Other nodes,
+ * such as stations, would answer for a key that is not theirs. */
+static bool shares_keys(const struct model *model) {
+    return model->is_spread || model->has_leader || model->peek != NULL || model->holds != NULL;
+}
+
 void route_init(struct route *route, const struct cluster *cluster, enum route_kind kind, uint32_t system,
                 node_id endpoint, uint32_t index) {
     const struct system_config *config = cluster_system(cluster, system);
     *route = (struct route){.kind = kind, .first = config->first_node, .count = config->nodes, .turn = index};
     route->preferred = route->first + index % route->count;
+    route->is_pinned = kind == ROUTE_KEY && !shares_keys(config->model);
     if (kind == ROUTE_NEAREST) {
         double best = cluster_mean_latency(cluster, endpoint, route->preferred);
         for (uint32_t i = 1; i < route->count; i++) {
@@ -61,7 +68,7 @@ node_id route_again(const struct route *route, node_id asked) {
     if (route->kind == ROUTE_LEADER && route->preferred != asked) {
         return route->preferred;
     }
-    return next_node(route, asked);
+    return route->is_pinned ? asked : next_node(route, asked);
 }
 
 node_id route_redirect(struct route *route, node_id asked, node_id hint) {
@@ -84,7 +91,7 @@ void route_served(struct route *route, struct arena *arena, uint64_t key, node_i
 void route_unanswered(struct route *route, struct arena *arena, uint64_t key, node_id asked) {
     if (route->kind == ROUTE_LEADER && route->preferred == asked) {
         route->preferred = next_node(route, asked);
-    } else if (route->kind == ROUTE_KEY && server_of(route, key) == asked) {
+    } else if (route->kind == ROUTE_KEY && !route->is_pinned && server_of(route, key) == asked) {
         /* The next node redirects if it does not serve the key. */
         learn_server(route, arena, key, next_node(route, asked));
     }

@@ -11,6 +11,7 @@ struct route {
     node_id first; /* the nodes of the target: first .. first + count - 1 */
     uint32_t count;
     node_id preferred; /* the presumed leader, the nearest node, or the caller's sticky node */
+    bool is_pinned;    /* no node can stand in for the one that a key is routed to */
     uint32_t turn;     /* round-robin position */
     /* For the route "key", by node: the node believed to serve that node's keys; NULL: each node serves its own. */
     node_id *servers;

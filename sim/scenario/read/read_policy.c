@@ -103,6 +103,7 @@ static const struct field policy_fields[] = {
      .choices = route_names,
      .expected = "one of \"leader\", \"nearest\", \"random\", \"sticky\", \"round-robin\", \"key\"",
      .meaning = "Which node gets a request; key: the node that serves the operation's key, as far as the client knows. "
+                "If the nodes share no data, as stations do not, a key stays at its node even if that fails. "
                 "Default: key if the model spreads keys over its nodes, otherwise leader if it has one, otherwise "
                 "nearest if both sides are in regions, otherwise random"},
     {.name = "retries",
