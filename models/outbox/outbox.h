@@ -28,7 +28,7 @@ enum outbox_bug { OUTBOX_BUG_NONE, OUTBOX_BUG_O01, OUTBOX_BUG_O02 };
 struct outbox_params {
     int32_t publish; /* enum outbox_publish */
     int32_t relays;  /* enum outbox_relays */
-    int64_t batch, receive_batch;
+    int64_t batch, batches_per_poll, receive_batch;
     sim_time lock_time;
     bool inbox;
     sim_time interval, patience;
@@ -77,7 +77,8 @@ struct outbox {
 
     /* The relay. */
     struct outbox_batch sending;
-    int64_t sent; /* last event that was sent, or is being sent */
+    int64_t sent;    /* last event that was sent, or is being sent */
+    int64_t batches; /* batches sent since the last pause */
     /* Used if the relay has its own rows. */
     bool knows_sent;
     int64_t list;     /* the outbox, as last read */
@@ -113,7 +114,9 @@ void outbox_on_order(struct node *node, struct outbox *outbox, struct outbox_ord
 void outbox_relay(struct node *node, struct outbox *outbox); /* begins, or continues after a pause */
 void outbox_on_relay(struct node *node, struct outbox *outbox, const struct reply *reply);
 void outbox_send(struct node *node, struct outbox *outbox); /* sends the rest of the batch */
-void outbox_pause(struct node *node);
+void outbox_pause(struct node *node, struct outbox *outbox);
+bool outbox_is_poll_over(const struct node *node,
+                         const struct outbox *outbox); /* it has sent all batches that it may */
 void outbox_ask_database(struct node *node, struct request question, uint64_t tag);
 
 /* ---- shared.c: several relays on one outbox ---- */

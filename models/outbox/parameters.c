@@ -31,11 +31,15 @@ const struct parameter outbox_parameters[] = {
                            "With polled: how the relays of several nodes share the outbox."),
     SPACELIKE_PARAM_DURATION(struct outbox_params, lock_time, "5s", 1e-6, 1e6,
                              "With relays locked: time until a lock expires, and another relay may send its rows."),
-    SPACELIKE_PARAM_COUNT(struct outbox_params, batch, "64", 1, OUTBOX_BATCH_MOST,
-                          "Maximum number of rows that a relay sends at a time (Debezium: max.batch.size)."),
-    SPACELIKE_PARAM_DURATION(struct outbox_params, interval, "100ms", 1e-6, 1e6,
-                             "With polled: time between two reads of an outbox without new rows. Also the relay's wait "
-                             "after a failure."),
+    SPACELIKE_PARAM_COUNT(
+        struct outbox_params, batch, "64", 1, OUTBOX_BATCH_MOST,
+        "With polled or captured: maximum number of rows that a relay sends at a time (Debezium: max.batch.size)."),
+    SPACELIKE_PARAM_COUNT(struct outbox_params, batches_per_poll, "0", 0, 1000000,
+                          "With polled: batches after which a relay waits for `interval`, even if rows are left; 1 is "
+                          "a scheduled job that reads one batch. 0: it goes on until no row is left."),
+    SPACELIKE_PARAM_DURATION(
+        struct outbox_params, interval, "100ms", 1e-6, 1e6,
+        "Time from the end of one poll of the outbox to the next. Also the relay's wait after a failure."),
     SPACELIKE_PARAM_FLAG(struct outbox_params, inbox, "true",
                          "The receiver records each event's id in the transaction that ships the order, and ignores an "
                          "event whose id is already recorded."),
@@ -66,7 +70,8 @@ const char *outbox_check_params(const void *given, size_t nodes) {
 const struct claim outbox_claims[] = {
     {"no-double-orders", "*", "inbox is false"},
     {"no-half-orders", "*",
-     "publish is write_first or event_first; or a store loses writes, or the queue loses messages"},
+     "publish is write_first or event_first; batches_per_poll is not 0; or a store loses writes, or the queue loses "
+     "messages"},
     {NULL, NULL, NULL},
 };
 
@@ -81,13 +86,16 @@ const struct boundary outbox_boundaries[] = {
     {NULL, NULL, NULL, NULL},
 };
 
+/* A relay with a limit may fall behind for good. */
 bool outbox_claim_stands(const struct claim *claim, const void *given, size_t nodes) {
     const struct outbox_params *params = given;
     (void)nodes;
-    return strcmp(claim->check, "no-double-orders") == 0 ? params->inbox : params->publish >= OUTBOX_POLLED;
+    return strcmp(claim->check, "no-double-orders") == 0
+               ? params->inbox
+               : params->publish >= OUTBOX_POLLED && params->batches_per_poll == 0;
 }
 
-const char *const outbox_promises[] = {"publish", "inbox", NULL};
+const char *const outbox_promises[] = {"publish", "inbox", "batches_per_poll", NULL};
 
 /* ---- Other systems ---- */
 

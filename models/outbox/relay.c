@@ -34,7 +34,14 @@ void outbox_send(struct node *node, struct outbox *outbox) {
     outbox_batch_go(node, &outbox->sending, send, OUTBOX_TAG_SEND);
 }
 
-void outbox_pause(struct node *node) {
+bool outbox_is_poll_over(const struct node *node, const struct outbox *outbox) {
+    const struct outbox_params *params = outbox_params(node);
+    return params->publish == OUTBOX_POLLED && params->batches_per_poll > 0 &&
+           outbox->batches >= params->batches_per_poll;
+}
+
+void outbox_pause(struct node *node, struct outbox *outbox) {
+    outbox->batches = 0;
     node_arm(node, OUTBOX_TIMER_RELAY, outbox_params(node)->interval);
 }
 
@@ -48,7 +55,7 @@ static void publish_new_events(struct node *node, struct outbox *outbox) {
     } else if (outbox_params(node)->publish == OUTBOX_CAPTURED) {
         read_outbox(node, outbox);
     } else {
-        outbox_pause(node);
+        outbox_pause(node, outbox);
     }
 }
 
@@ -68,10 +75,12 @@ static void go_on(struct node *node, struct outbox *outbox) {
 }
 
 static void on_database(struct node *node, struct outbox *outbox, const struct reply *reply) {
-    if (reply->call == OUTBOX_TAG_NOTED) { /* if that write failed, some events are sent again after a crash */
+    bool is_noted =
+        reply->call == OUTBOX_TAG_NOTED; /* if that write failed, some events are sent again after a crash */
+    if (is_noted && !outbox_is_poll_over(node, outbox)) {
         publish_new_events(node, outbox);
-    } else if (reply->status != REPLY_OK) {
-        outbox_pause(node);
+    } else if (is_noted || reply->status != REPLY_OK) {
+        outbox_pause(node, outbox);
     } else if (reply->call == OUTBOX_TAG_SENT) {
         sim_time at;
         outbox->knows_sent = true;
@@ -113,8 +122,11 @@ void outbox_on_relay(struct node *node, struct outbox *outbox, const struct repl
         return;
     }
     if (!outbox_batch_is_done(&outbox->sending)) {
-        outbox_pause(node);
-    } else if (is_shared(node)) {
+        outbox_pause(node, outbox);
+        return;
+    }
+    outbox->batches++;
+    if (is_shared(node)) {
         outbox_on_batch(node, outbox);
     } else {
         note_sent(node, outbox);

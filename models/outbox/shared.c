@@ -115,7 +115,7 @@ void outbox_look_for_rows(struct node *node) {
 
 static void leave_writer(const struct node *node, struct outbox *outbox) {
     outbox->writer = (outbox->writer + 1) % (uint32_t)node_count(node);
-    outbox->writers_left--;
+    outbox->writers_left = outbox_is_poll_over(node, outbox) ? 0 : outbox->writers_left - 1;
     outbox->sent = 0;
     outbox->is_drained = false;
 }
@@ -167,7 +167,7 @@ static void choose_rows(struct node *node, struct outbox *outbox, int64_t found)
             return;
         }
     }
-    outbox_pause(node);
+    outbox_pause(node, outbox);
 }
 
 static void on_taken(struct node *node, struct outbox *outbox) {
@@ -179,7 +179,7 @@ static void on_taken(struct node *node, struct outbox *outbox) {
     if (outbox->writers_left > 0) {
         outbox_look_for_rows(node);
     } else {
-        outbox_pause(node);
+        outbox_pause(node, outbox);
     }
 }
 
@@ -191,7 +191,7 @@ void outbox_on_rows(struct node *node, struct outbox *outbox, const struct reply
     }
     memset(&outbox->sending, 0, sizeof outbox->sending);
     if (reply->status != REPLY_OK) {
-        outbox_pause(node);
+        outbox_pause(node, outbox);
     } else if (is_change) { /* another relay was faster */
         outbox_look_for_rows(node);
     } else {
@@ -200,6 +200,6 @@ void outbox_on_rows(struct node *node, struct outbox *outbox, const struct reply
 }
 
 void outbox_on_batch(struct node *node, struct outbox *outbox) {
-    outbox->is_drained = outbox->sending.count < outbox_params(node)->batch;
+    outbox->is_drained = outbox->sending.count < outbox_params(node)->batch || outbox_is_poll_over(node, outbox);
     outbox_look_for_rows(node);
 }

@@ -15,8 +15,12 @@ void shards_map_init(struct node *node, struct shards_map *map, uint32_t shards)
     struct shards_point *points = node_alloc(node, first * (size_t)params->points * sizeof *points);
     map->first = node_alloc(node, slots * sizeof *map->first);
     map->newest = node_alloc(node, slots * sizeof *map->newest);
-    shards_assign(params, shards_salt(node), 0, first, points, map->first);
+    uint64_t passed = shards_assign(params, shards_salt(node), 0, first, points, map->first);
     node_free(node, points);
+    if (params->scheme == SHARDS_RING && params->bound > 0 && node_index(node) == 0) {
+        const uint64_t billion = 1000000000;
+        node_probe(node, PROBE_MEASURE, SHARDS_METRIC_PASSED, passed * billion / slots, 1);
+    }
 }
 
 static struct shards_owner owner_at(const struct shards_map *map, uint32_t slot, uint32_t number) {

@@ -62,12 +62,12 @@ const struct parameter shards_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct shards_params, leaves, "0", 0, SHARDS_MOST,
                           "Shards that lose all their slots at `reshard_at`: the last ones of \"uses\"."),
     SPACELIKE_PARAM_DURATION(struct shards_params, reshard_at, "5s", 0, 1e9,
-                             "Time from the start of the run until slots begin to move."),
+                             "With joins or leaves: time from the start of the run until slots begin to move."),
     SPACELIKE_PARAM_CHOICE(struct shards_params, balance, "off", balance_choices, balance_meanings,
                            "Which slots move from the busiest shard to the idlest, up to `moves` at a time."),
     SPACELIKE_PARAM_DURATION(
         struct shards_params, balance_every, "2s", 1e-3, 1e9,
-        "How often the first router compares the load of the shards, based on its own operations."),
+        "With balance: how often the first router compares the load of the shards, based on its own operations."),
     SPACELIKE_PARAM_CHOICE(struct shards_params, moving, "closed", moving_choices, moving_meanings,
                            "How a slot moves."),
     SPACELIKE_PARAM_COUNT(struct shards_params, moves, "1", 1, 65536, "Slots that each router moves at the same time."),
@@ -87,7 +87,7 @@ const struct parameter shards_parameters[] = {
         "Number of salted keys, from key 0 on. Each is a counter spread over `salts` shards. An increment goes "
         "to one shard, and a read asks all."),
     SPACELIKE_PARAM_COUNT(struct shards_params, salts, "4", 2, SHARDS_MOST,
-                          "Maximum number of shards of a salted key."),
+                          "With salted: maximum number of shards of a salted key."),
     SPACELIKE_PARAM_CHOICE(struct shards_params, bug, "none", bug_choices, bug_meanings,
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
@@ -131,20 +131,13 @@ static const char *first_due(const struct remark *remarks) {
 /* A parameter with its default value was probably not set on purpose, so it gets no warning. */
 const char *shards_advise(const void *given, size_t nodes) {
     const struct shards_params *params = given;
-    bool is_ring = params->scheme == SHARDS_RING, moves = shards_will_move(params);
+    bool moves = shards_will_move(params);
     (void)nodes;
     const struct remark remarks[] = {
         {params->joins > 0 && params->joins == params->leaves, "joins and leaves name the same shards: no slot moves"},
-        {!is_ring && params->points != 100, "\"points\" has no effect: only the scheme \"ring\" uses it"},
-        {!is_ring && params->bound != 0, "\"bound\" has no effect: only the scheme \"ring\" uses it"},
-        {params->scheme != SHARDS_RANGE && params->keys != 10000,
-         "\"keys\" has no effect: only the scheme \"range\" uses it"},
         {!moves && params->moving != SHARDS_CLOSED_FIRST,
          "moving has no effect: no slot moves without joins, leaves or balance"},
         {params->salted > 0, "salted keys can only be read and incremented; other operations on them are rejected"},
-        {params->salted == 0 && params->salts != 4, "salts has no effect while salted is 0"},
-        {params->balance == SHARDS_BALANCE_OFF && params->balance_every != 2 * SIM_SECOND,
-         "balance_every has no effect while balance is off"},
         {params->bug == SHARDS_BUG_NO_TAIL && params->moving == SHARDS_CLOSED_FIRST,
          "the bug no-tail has no effect with moving closed: nothing is written while a slot is copied"},
         {params->bug == SHARDS_BUG_STALE_COPY && params->moving != SHARDS_DUAL_WRITE,

@@ -51,9 +51,16 @@ static uint32_t first_from(const struct shards_point *points, uint32_t count, ui
     return low % count;
 }
 
+/* The bound times the mean, rounded up. A product that is whole but for an error of rounding stays as it is. */
+static uint32_t most_slots(const struct shards_params *params, uint32_t count) {
+    double most = params->bound * (double)params->slots / count;
+    uint32_t whole = (uint32_t)most;
+    return params->bound > 0 ? whole + (most - whole > 1e-6) : (uint32_t)params->slots;
+}
+
 /* A shard that has reached its limit is skipped. */
-static void assign_ring(const struct shards_params *params, uint64_t salt, uint32_t count, struct shards_point *points,
-                        uint16_t *owners) {
+static uint64_t assign_ring(const struct shards_params *params, uint64_t salt, uint32_t count,
+                            struct shards_point *points, uint16_t *owners) {
     uint32_t slots = (uint32_t)params->slots, point_count = 0, taken[SHARDS_MOST] = {0};
     for (uint32_t shard = 0; shard < count; shard++) {
         for (uint32_t i = 0; i < params->points; i++) {
@@ -61,16 +68,20 @@ static void assign_ring(const struct shards_params *params, uint64_t salt, uint3
         }
     }
     qsort(points, point_count, sizeof *points, compare_points);
-    double mean = (double)slots / count;
-    uint32_t most = params->bound > 0 ? (uint32_t)(params->bound * mean) + 1 : slots;
+    uint32_t most = most_slots(params, count);
+    uint32_t passed_by[SHARDS_MOST] = {0}; /* by shard: the last slot that passed it, plus 1 */
+    uint64_t passed = 0;
     for (uint32_t slot = 0; slot < slots; slot++) {
         uint32_t at = first_from(points, point_count, probe_hash(2, slot));
         while (taken[points[at].shard] >= most) {
+            passed += passed_by[points[at].shard] != slot + 1;
+            passed_by[points[at].shard] = slot + 1;
             at = (at + 1) % point_count;
         }
         taken[points[at].shard]++;
         owners[slot] = (uint16_t)points[at].shard;
     }
+    return passed;
 }
 
 /* ---- Rendezvous and jump ---- */
@@ -127,16 +138,15 @@ uint64_t shards_salt(const struct node *node) {
     return shards_params(node)->hashes == SHARDS_HASHES_DRAWN ? node_system_id(node) : 0;
 }
 
-void shards_assign(const struct shards_params *params, uint64_t salt, uint32_t before, uint32_t count,
-                   struct shards_point *memory, uint16_t *owners) {
+uint64_t shards_assign(const struct shards_params *params, uint64_t salt, uint32_t before, uint32_t count,
+                       struct shards_point *memory, uint16_t *owners) {
     uint32_t slots = (uint32_t)params->slots;
     if (params->scheme == SHARDS_RING) {
-        assign_ring(params, salt, count, memory, owners);
-        return;
+        return assign_ring(params, salt, count, memory, owners);
     }
     if (params->scheme == SHARDS_DIRECTORY) {
         assign_directory(slots, before, count, owners);
-        return;
+        return 0;
     }
     for (uint32_t slot = 0; slot < slots; slot++) {
         owners[slot] = (uint16_t)(params->scheme == SHARDS_RANGE        ? (uint64_t)slot * count / slots
@@ -144,4 +154,5 @@ void shards_assign(const struct shards_params *params, uint64_t salt, uint32_t b
                                   : params->scheme == SHARDS_JUMP       ? jump(salt, slot, count)
                                                                         : slot % count);
     }
+    return 0;
 }

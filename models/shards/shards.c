@@ -240,6 +240,8 @@ static const struct model_metric metrics[] = {
     [SHARDS_METRIC_ENDED] = {"reshard.ended.time",
                              "Time from the start of the run until all slots were in their new place."},
     [SHARDS_METRIC_RANGES] = {"ranges", "With scheme range, in each second: ranges of slots that are on one shard."},
+    [SHARDS_METRIC_PASSED] = {"passed.factor",
+                              "With bound: full shards that a slot passes on the ring at the start, on average."},
     {NULL, NULL},
 };
 static const struct metric_story stories[] = {

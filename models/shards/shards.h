@@ -55,6 +55,7 @@ enum {
     SHARDS_METRIC_RESHARD,
     SHARDS_METRIC_ENDED,
     SHARDS_METRIC_RANGES,
+    SHARDS_METRIC_PASSED,
 };
 
 /* ---- scheme.c: which shard a slot belongs to ---- */
@@ -65,13 +66,14 @@ uint32_t shards_then(const struct shards_params *params, uint32_t shards);
 bool shards_will_move(const struct shards_params *params);
 uint32_t shards_slot_of(const struct shards_params *params, uint64_t key);
 /* Assigns every slot to one of `count` shards. A directory starts from the current `owners`, which use `before` shards,
- * or from scratch if `before` is 0. `memory` has room for count * points ring points. */
+ * or from scratch if `before` is 0. `memory` has room for count * points ring points. Returns the number of full shards
+ * that slots passed on the ring, summed over the slots. */
 struct shards_point {
     uint64_t position;
     uint32_t shard;
 };
-void shards_assign(const struct shards_params *params, uint64_t salt, uint32_t before, uint32_t count,
-                   struct shards_point *memory, uint16_t *owners);
+uint64_t shards_assign(const struct shards_params *params, uint64_t salt, uint32_t before, uint32_t count,
+                       struct shards_point *memory, uint16_t *owners);
 uint64_t shards_salt(const struct node *node); /* for the hash functions */
 
 /* ---- map.c: the current and former owners of each slot ---- */
