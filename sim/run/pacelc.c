@@ -29,13 +29,18 @@ uint32_t pacelc_system(const struct run *run, uint32_t index) {
 
 /* ---- Evidence ---- */
 
-static void see_partitions(const struct run *run, struct pacelc *pacelc) {
+bool pacelc_has_partition(const struct run *run) {
     for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
         const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
         if (fault_harms(run->scenario->faults[occurrence->fault].kind, HARM_PARTITION)) {
-            pacelc->has_partition = true;
+            return true;
         }
     }
+    return false;
+}
+
+static void see_partitions(const struct run *run, struct pacelc *pacelc) {
+    pacelc->has_partition = pacelc_has_partition(run);
     bool *needed = arena_alloc(world_state(run->world), run->scenario->system_count * sizeof *needed);
     cluster_depend(run->cluster, pacelc->system, needed);
     for (uint32_t i = 0; i < run->scenario->system_count; i++) {

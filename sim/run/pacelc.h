@@ -26,6 +26,9 @@ struct pacelc {
     uint64_t messages_stopped;
 };
 
+/* Whether a partition took place. Ask this first if only such runs matter: judging the levels can take seconds. */
+bool pacelc_has_partition(const struct run *run);
+
 /* The evidence and label of a system that clients call; computed at the first request. Consistency levels are judged
  * when a partition took place, when an expectation needs them, or when the history is short. */
 const struct pacelc *pacelc_of_run(struct run *run, uint32_t system);

@@ -82,10 +82,13 @@ static void take_latency(struct fact_pacelc *fact, const struct run *run, const 
 }
 
 void facts_take_pacelc(struct facts *facts, struct run *run) {
+    if (!pacelc_has_partition(run)) {
+        return;
+    }
     for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX && facts->pacelc_count < FACT_MOST_PACELC; i++) {
         const struct pacelc *pacelc = pacelc_of_run(run, pacelc_system(run, i));
         const struct pacelc_window *connected = &pacelc->windows[PACELC_CONNECTED];
-        if (!pacelc->has_partition || run->scenario->systems[pacelc->system].nodes < 2) {
+        if (run->scenario->systems[pacelc->system].nodes < 2) {
             continue;
         }
         struct fact_pacelc *fact = &facts->pacelc[facts->pacelc_count++];

@@ -163,10 +163,10 @@ static void show_windows(const struct run *run, const struct pacelc *pacelc, FIL
 void report_pacelc(struct run *run, const struct report_style *style, FILE *to) {
     for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX; i++) {
         uint32_t system = pacelc_system(run, i);
-        const struct pacelc *pacelc = pacelc_of_run(run, system);
-        if (!pacelc->has_partition || run->scenario->systems[system].nodes < 2) {
+        if (!pacelc_has_partition(run) || run->scenario->systems[system].nodes < 2) {
             continue;
         }
+        const struct pacelc *pacelc = pacelc_of_run(run, system);
         char title[128];
         snprintf(title, sizeof title, "PACELC of %.64s: %s", run->scenario->systems[system].name,
                  pacelc->verdict.label);

@@ -167,7 +167,9 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
                                 .build = build_description(),
                                 .is_deterministic = deterministic,
                                 .more = answers.json.bytes};
-    summary_json(run, replay.bytes, &host, &summary);
+    if (arguments->json || arguments->out != NULL) { /* it searches for consistency levels, which can take seconds */
+        summary_json(run, replay.bytes, &host, &summary);
+    }
     /* Faults are exported from runs that fail, too; a script that saves them should go on. */
     enum exit_status status = arguments->faults_as == NULL ? exit_of_verdict(run->verdict) : EXIT_HELD;
     if (arguments->out != NULL) {

@@ -92,12 +92,9 @@ static void write_checks(const struct run *run, struct text *out) {
 
 /* Writes a row with the PACELC label of each system. */
 static void write_labels(struct run *run, struct text *out) {
-    for (uint32_t i = 0; pacelc_system(run, i) != UINT32_MAX; i++) {
+    for (uint32_t i = 0; pacelc_has_partition(run) && pacelc_system(run, i) != UINT32_MAX; i++) {
         const struct pacelc *pacelc = pacelc_of_run(run, pacelc_system(run, i));
         char name[256], detail[1024];
-        if (!pacelc->has_partition) {
-            continue;
-        }
         snprintf(name, sizeof name, "%s: %s", run->scenario->systems[pacelc->system].name, pacelc->verdict.label);
         snprintf(detail, sizeof detail, "%s\n%s", pacelc->verdict.partition_why, pacelc->verdict.else_why);
         write_check(out, "pacelc", name, VERDICT_HOLDS, detail, NAN);
