@@ -7,13 +7,22 @@ static bool has_committed(const struct tenure *tenure) {
     return tenure->first_commit != SIM_NEVER;
 }
 
-/* Finds the system's next leader in a higher term. With `working`, finds the next leader that committed. Returns
+static bool reports_commits(const struct tenure *tenures, uint32_t tenure_count, uint32_t system) {
+    for (uint32_t i = 0; i < tenure_count; i++) {
+        if (tenures[i].system == system && has_committed(&tenures[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Finds the system's next leader in a higher term. With `must_commit`, finds the next leader that committed. Returns
  * tenure_count if there is none. */
-static uint32_t find_next(const struct tenure *tenures, uint32_t tenure_count, uint32_t index, bool working) {
+static uint32_t find_next(const struct tenure *tenures, uint32_t tenure_count, uint32_t index, bool must_commit) {
     uint32_t next = index + 1;
     while (next < tenure_count &&
            (tenures[next].system != tenures[index].system || tenures[next].seen.term <= tenures[index].seen.term ||
-            (working && !has_committed(&tenures[next])))) {
+            (must_commit && !has_committed(&tenures[next])))) {
         next++;
     }
     return next;
@@ -54,6 +63,9 @@ static sim_time lost_at(const struct evidence *evidence, const struct tenure *te
     if (cut == SIM_NEVER) {
         return is_replaced ? SIM_NEVER : moment;
     }
+    if (!has_committed(tenure)) {
+        return cut;
+    }
     sim_time commit = tenure->last_commit < moment ? tenure->last_commit : moment;
     return cut > commit ? cut : commit;
 }
@@ -64,17 +76,20 @@ struct succession *elections_measure(const struct evidence *evidence, const stru
     *count = 0;
     for (uint32_t i = 0; i < tenure_count; i++) {
         uint32_t next = find_next(tenures, tenure_count, i, false);
-        uint32_t working = find_next(tenures, tenure_count, i, true);
-        if (!has_committed(&tenures[i]) || working == tenure_count) {
+        bool commits = reports_commits(tenures, tenure_count, tenures[i].system);
+        uint32_t working = find_next(tenures, tenure_count, i, commits);
+        if ((commits && !has_committed(&tenures[i])) || working == tenure_count) {
             continue;
         }
         sim_time lost = lost_at(evidence, &tenures[i], &tenures[next]);
         if (lost != SIM_NEVER) {
             sim_time elected = tenures[next].seen.from;
-            successions[(*count)++] = (struct succession){.lost = lost,
-                                                          .time = tenures[working].first_commit - lost,
-                                                          .leaderless = elected > lost ? elected - lost : 0,
-                                                          .system = tenures[i].system};
+            sim_time leaderless = elected > lost ? elected - lost : 0;
+            successions[(*count)++] =
+                (struct succession){.lost = lost,
+                                    .time = commits ? tenures[working].first_commit - lost : leaderless,
+                                    .leaderless = leaderless,
+                                    .system = tenures[i].system};
         }
     }
     return successions;

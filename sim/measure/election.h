@@ -13,7 +13,8 @@ struct succession {
 };
 
 /* Finds each loss of a leader and the next leader. A leader counts from its first commit: if it is replaced before
- * that, its time counts towards the next election.
+ * that, its time counts towards the next election. In a system that reports no commits, such as one that replicates
+ * asynchronously, a leader counts from its election.
  *
  * A leader is lost when it crashes or steps down. A partition or pause that hits the leader may last until then, or
  * until another node is leader in a higher term while the old leader still considers itself leader. In both cases the

@@ -13,6 +13,7 @@ struct evidence {
     sim_time ended; /* end of the run */
     /* By workload: the system that stores its data; NULL: each workload's data is in the system that it calls. */
     const uint32_t *keepers;
+    const bool *has_no_data; /* by workload: no system stores what it writes; NULL: all have data */
 };
 
 #define FILTER_ANY UINT32_MAX

@@ -72,6 +72,7 @@ struct measures {
     /* measures_finish allocates the remaining members, on the C heap. */
     struct fault_occurrence *occurrences;
     uint32_t *keepers; /* by workload */
+    bool *has_no_data; /* by workload */
     struct windows windows;
     struct heal *heals; /* for systems whose convergence can be observed */
     uint32_t heal_count;

@@ -24,7 +24,9 @@ static struct sort_entry *sorted_operations(const struct evidence *evidence, uin
     *count = 0;
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *it = &history->operations[i];
-        if (operation_may_have_written(it) || (it->kind == OP_READ && it->outcome == OUTCOME_OK)) {
+        bool has_data = evidence->has_no_data == NULL || it->workload >= evidence->config->workload_count ||
+                        !evidence->has_no_data[it->workload];
+        if (has_data && (operation_may_have_written(it) || (it->kind == OP_READ && it->outcome == OUTCOME_OK))) {
             sorted[(*count)++] = (struct sort_entry){it->key, i};
         }
     }

@@ -54,6 +54,24 @@ struct windows measures_make_windows(const struct measures *measures, uint32_t s
     return windows;
 }
 
+/* Whether the system and all that it forwards operations to can only forward them, as stations do. A model that has no
+ * `peek` may still have data. */
+static bool has_no_data(const struct cluster *cluster, uint32_t system) {
+    uint32_t count = cluster_configuration(cluster)->system_count;
+    bool *reached = memory_new(count, sizeof *reached), has_none = true;
+    cluster_reach(cluster, system, reached);
+    for (uint32_t i = 0; i < count; i++) {
+        const struct model *model = cluster_system(cluster, i)->model;
+        bool forwards = false;
+        for (const struct model_use *use = model->uses; use != NULL && use->name != NULL; use++) {
+            forwards = forwards || use->is_passed_on;
+        }
+        has_none = has_none && (!reached[i] || (forwards && model->peek == NULL));
+    }
+    free(reached);
+    return has_none;
+}
+
 void measures_finish(struct measures *measures) {
     struct evidence *evidence = &measures->evidence;
     assert(measures->occurrences == NULL);
@@ -67,10 +85,13 @@ void measures_finish(struct measures *measures) {
     }
     evidence->occurrences = measures->occurrences;
     measures->keepers = memory_new(evidence->config->workload_count, sizeof *measures->keepers);
+    measures->has_no_data = memory_new(evidence->config->workload_count, sizeof *measures->has_no_data);
     for (uint32_t w = 0; w < evidence->config->workload_count; w++) {
         measures->keepers[w] = cluster_keeper(measures->cluster, evidence->config->workloads[w].target);
+        measures->has_no_data[w] = has_no_data(measures->cluster, evidence->config->workloads[w].target);
     }
     evidence->keepers = measures->keepers;
+    evidence->has_no_data = measures->has_no_data;
     const struct recorder *recorder = measures->recorder;
     recorder_finish(measures->recorder, evidence->ended);
     partition_sides_finish(measures->sides, evidence->ended);
@@ -85,6 +106,7 @@ void measures_finish(struct measures *measures) {
 void measures_free(struct measures *measures) {
     free(measures->occurrences);
     free(measures->keepers);
+    free(measures->has_no_data);
     lazy_free(measures);
     windows_free(&measures->windows);
     free(measures->successions);
@@ -93,6 +115,8 @@ void measures_free(struct measures *measures) {
     measures->occurrences = NULL;
     measures->keepers = NULL;
     measures->evidence.keepers = NULL;
+    measures->has_no_data = NULL;
+    measures->evidence.has_no_data = NULL;
     measures->successions = NULL;
     measures->heals = NULL;
     measures->sees = NULL;

@@ -128,13 +128,13 @@ const struct metric other_metrics[] = {
     {"limit.burst", UNIT_COUNT, BETTER_LESS, "largest burst",
      "most requests of one user admitted within the limit's period, divided by the limit", value_limit, LIMIT_MOST,
      SCOPE_BOTH, GROUP_LIMITS},
-    {"orders.lost", UNIT_COUNT, BETTER_LESS, "orders lost",
+    {"orders.lost", UNIT_COUNT, BETTER_LESS, "orders lost per million",
      "successful orders that lack a part, per million: a write without its event", value_orders, ORDER_IS_LOST,
      SCOPE_BOTH, GROUP_ORDERS},
-    {"orders.doubled", UNIT_COUNT, BETTER_LESS, "orders duplicated",
+    {"orders.doubled", UNIT_COUNT, BETTER_LESS, "orders duplicated per million",
      "orders in which a part was done twice, per million: a customer who paid twice", value_orders, ORDER_IS_DOUBLED,
      SCOPE_BOTH, GROUP_ORDERS},
-    {"orders.stuck", UNIT_COUNT, BETTER_LESS, "orders stuck",
+    {"orders.stuck", UNIT_COUNT, BETTER_LESS, "orders stuck per million",
      "failed orders that left a part behind, per million: a charge without an order", value_orders, ORDER_IS_STUCK,
      SCOPE_BOTH, GROUP_ORDERS},
     {"nines", UNIT_COUNT, BETTER_MORE, "nines",
@@ -455,6 +455,12 @@ bool metric_more_is_better(const char *name) {
 bool metric_has_direction(const char *name) {
     const struct metric *metric = find_row(name);
     return metric != NULL && metric->better != BETTER_NEITHER;
+}
+
+bool metric_is_per_million(const char *name) {
+    uint32_t kind;
+    const struct metric *metric = metric_find(without_workload(name), &kind);
+    return metric != NULL && metric->group == GROUP_ORDERS;
 }
 
 char *metric_print(char *text, size_t size, const char *name, double value) {

@@ -91,6 +91,7 @@ bool metric_is_usual(const char *name);
 /* Metrics that clients notice come before those of systems. */
 enum metric_importance { METRIC_OF_CLIENTS, METRIC_OF_SYSTEMS, METRIC_UNUSUAL };
 enum metric_importance metric_importance(const char *name);
+bool metric_is_per_million(const char *name); /* its unit is a count, of a million cases */
 /* Prints a value of the metric, such as "3.2 ms", or "-" for NaN. Returns `text`. */
 char *metric_print(char *text, size_t size, const char *name, double value);
 

@@ -60,6 +60,7 @@ uint32_t model_metrics_count(const struct model *model);
 
 /* The statistics of samples: the part of a metric's name after the last dot. */
 extern const char *const model_metrics_statistics[]; /* "count", "sum", ..., "variation"; ends with NULL */
+bool model_metrics_is_total(uint32_t statistic);     /* whether it is 0 without samples; these come first */
 
 /* All statistics of a metric in a window, from one pass over its samples. An all-zero struct means not computed yet. */
 struct model_metrics_answer {

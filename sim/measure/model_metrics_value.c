@@ -11,6 +11,10 @@ enum { COUNT, SUM, MEAN, MIN, P50, P99, MAX, VARIATION };
 
 const char *const model_metrics_statistics[] = {"count", "sum", "mean", "min", "p50", "p99", "max", "variation", NULL};
 
+bool model_metrics_is_total(uint32_t statistic) {
+    return statistic == COUNT || statistic == SUM;
+}
+
 /* The samples of the selected series that fall into a window. */
 struct taken {
     struct model_metrics_sample *items; /* ascending by value */

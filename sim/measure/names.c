@@ -85,6 +85,16 @@ static bool any_judges(const struct measures *measures) {
     return false;
 }
 
+/* Also true if the crashes happened not to occur with this seed, so that means over seeds include such runs. */
+static bool may_crash(const struct measures *measures) {
+    const struct cluster_config *config = cluster_configuration(measures->cluster);
+    bool may = measures->recorder->has_crashes;
+    for (uint32_t i = 0; i < config->fault_count; i++) {
+        may = may || fault_harms(config->faults[i].kind, HARM_DOWN);
+    }
+    return may;
+}
+
 static bool has_family(const struct measures *measures, enum operation_family family) {
     const struct measures_config *config = measures->evidence.config;
     bool has = false;
@@ -139,7 +149,7 @@ static bool makes_sense(const struct measures *measures, enum metric_group group
     case GROUP_BUDGET:
         return has_objective(measures);
     case GROUP_MAJORITY:
-        return measures->recorder->has_crashes;
+        return may_crash(measures);
     case GROUP_CONVERGENCE:
         return any_has(measures, group);
     case GROUP_ELECTION:
@@ -177,7 +187,7 @@ static void add_systems(const struct measures *measures, struct names *names) {
     }
 }
 
-/* Adds the model metrics that have samples. */
+/* Adds the model metrics. Without samples, only the count and the sum have a value: 0, which means over runs need. */
 static void add_own(const struct measures *measures, struct names *names) {
     const struct cluster_config *config = cluster_configuration(measures->cluster);
     struct model_metrics_series *const *systems = measures->recorder->model_metrics.systems;
@@ -188,7 +198,12 @@ static void add_own(const struct measures *measures, struct names *names) {
             is_first = is_first && config->systems[other].model != model;
         }
         for (uint32_t m = 0; is_first && m < model_metrics_count(model); m++) {
-            for (uint32_t s = 0; systems[i][m].count > 0 && model_metrics_statistics[s] != NULL; s++) {
+            bool has_samples = false;
+            for (uint32_t other = i; other < config->system_count; other++) {
+                has_samples = has_samples || (config->systems[other].model == model && systems[other][m].count > 0);
+            }
+            for (uint32_t s = 0; model_metrics_statistics[s] != NULL && (has_samples || model_metrics_is_total(s));
+                 s++) {
                 add_name(names,
                          memory_format("%s.%s.%s", model->name, model->metrics[m].name, model_metrics_statistics[s]));
             }

@@ -99,7 +99,8 @@ void expectation_result(const struct run_expectation *judged, struct text *out) 
     } else {
         units_print(value, sizeof value, unit_of(judged->expectation), judged->value);
     }
-    text_add(out, "%s", value);
+    bool is_per_million = judged->value > 0 && metric_is_per_million(judged->expectation->subject);
+    text_add(out, "%s%s", value, is_per_million ? " per million" : "");
 }
 
 void expectation_outcome(const struct run_expectation *judged, struct text *out) {

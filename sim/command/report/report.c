@@ -248,7 +248,9 @@ static void report_own(const struct run *run, const struct report_style *style, 
         char name[128], text[NUMBER_BYTES];
         snprintf(name, sizeof name, "%s", measures_metric_name(run->measures, i));
         char *last = strrchr(name, '.');
-        if (!is_own(run, name) || strcmp(last, ".count") != 0) {
+        double count = 0;
+        if (!is_own(run, name) || strcmp(last, ".count") != 0 || !measures_value(run->measures, name, all, &count) ||
+            count == 0) {
             continue;
         }
         for (size_t h = 0; table.row_count == 0 && h < sizeof headings / sizeof headings[0]; h++) {
@@ -258,8 +260,6 @@ static void report_own(const struct run *run, const struct report_style *style, 
             table_end_row(&table);
         }
         size_t room = (size_t)(name + sizeof name - last);
-        double count = 0;
-        measures_value(run->measures, name, all, &count);
         bool is_counter = is_always_one(run, name, last, room, all);
         table_cell(&table, "%.*s", (int)(last - name), name);
         for (size_t c = 0; c < sizeof columns / sizeof columns[0]; c++) {
@@ -326,7 +326,8 @@ static void report_wanted(const struct run *run, const struct report_style *styl
         if (i == 0) {
             report_heading(style, to, "Metrics");
         }
-        fprintf(to, "  %-35s %s\n", style->metrics[i], value_in(run, style->metrics[i], all, text, sizeof text));
+        fprintf(to, "  %-35s %s%s\n", style->metrics[i], value_in(run, style->metrics[i], all, text, sizeof text),
+                metric_is_per_million(style->metrics[i]) ? " per million" : "");
     }
 }
 
@@ -354,7 +355,7 @@ static void report_others(const struct run *run, const struct report_style *styl
     static const char *const of_sets[] = {"sets.stale", "sets.stale.share", "sets.visible.p99", "sets.visible.max",
                                           NULL};
     static const char *const of_orders[] = {"orders.lost", "orders.doubled", "orders.stuck", NULL};
-    report_metrics(run, style, "Per million orders", of_orders, true, to);
+    report_metrics(run, style, "Orders", of_orders, true, to);
     report_metrics(run, style, "Messages", of_messages, true, to);
     report_metrics(run, style, "Ids and rate limits", of_given, true, to);
     report_metrics(run, style, "Sets", of_sets, true, to);

@@ -5,6 +5,7 @@
 #include "sim/measure/evidence.h"
 #include "sim/measure/metric.h"
 
+#include <math.h>
 #include <string.h>
 
 enum { NUMBER_BYTES = 32 };
@@ -41,7 +42,16 @@ static void print_counts(const struct run *run, FILE *to) {
     if (expected > 0) {
         fprintf(to, "; %u violation%s expected", expected, expected == 1 ? " was" : "s were");
     }
-    fprintf(to, "\n");
+}
+
+/* Without expectations, nothing says how many failures are too many, so the verdict alone would mislead. */
+static void print_failed(const struct run *run, FILE *to) {
+    char share[NUMBER_BYTES];
+    double nines;
+    if (run->expectation_count == 0 &&
+        measures_value(run->measures, "nines", measures_find_window(run->measures, "all"), &nines)) {
+        fprintf(to, "; %s of the operations failed", units_print_share(share, sizeof share, pow(10, -nines)));
+    }
 }
 
 static bool is_asked(const struct run *run, const char *operation, const struct window *all) {
@@ -99,7 +109,11 @@ static void print_troubles(const struct run *run, FILE *to) {
         char text[NUMBER_BYTES];
         double value;
         if (measures_value(run->measures, troubles[i], all, &value) && value > 0) {
-            fprintf(to, "  %s: %s\n", metric_label(troubles[i]), metric_print(text, sizeof text, troubles[i], value));
+            fprintf(to, "  %s: %s", metric_label(troubles[i]), metric_print(text, sizeof text, troubles[i], value));
+            if (metric_is_per_million(troubles[i])) {
+                fprintf(to, " (%s)", units_print_share(text, sizeof text, value / 1e6));
+            }
+            fprintf(to, "\n");
         }
     }
 }
@@ -107,6 +121,8 @@ static void print_troubles(const struct run *run, FILE *to) {
 void report_summary(const struct run *run, const struct report_style *style, FILE *to) {
     fprintf(to, "\n%s", report_verdict_of_all(run->verdict, style->colour));
     print_counts(run, to);
+    print_failed(run, to);
+    fprintf(to, "\n");
     print_operations(run, to);
     print_troubles(run, to);
 }
