@@ -467,6 +467,8 @@ foreach name : [
   'command/run/transactions',
   'command/cli',
   'fuzz/fuzz_commands',
+  'models/mended',
+  'models/parameters',
   'models/salted_total',
   'scenario/common_names',
   'scenario/like',

@@ -42,7 +42,7 @@ const struct parameter balancer_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct balancer_params, policy, "random", policies, policy_meanings,
                            "How the balancer picks a server."),
     SPACELIKE_PARAM_COUNT(struct balancer_params, choices, "2", 1, 64,
-                          "Servers that power_of_d picks at random, with replacement."),
+                          "With power_of_d: servers that are picked at random, with replacement."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, timeout, "30s", 0.001, 86400,
                              "Longest wait for a server's reply; after it, the outcome of the call is unknown."),
     /* Connections */
@@ -55,7 +55,7 @@ const struct parameter balancer_parameters[] = {
         struct balancer_params, connection_age, "0s", 0, 86400,
         "With l4 or tls: greatest age of a connection, which is then closed and reopened; 0s: no limit."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, connection_idle, "0s", 0, 86400,
-                             "Time without a request after which a connection is closed; 0s: never."),
+                             "With l4 or tls: time without a request after which a connection is closed; 0s: never."),
     SPACELIKE_PARAM_COUNT(struct balancer_params, high_keys, "0", 0, 1e15,
                           "With l7 and the dependency `high_keys`: lowest key whose operations go to that dependency."),
     SPACELIKE_PARAM_CHOICE(
@@ -69,13 +69,13 @@ const struct parameter balancer_parameters[] = {
     SPACELIKE_PARAM_SHARE(struct balancer_params, late, "0", 0, 0,
                           "With dns: share of the clients that cache an address for `late_ttl` instead."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, late_ttl, "1h", 0.001, 604800,
-                             "Time for which the share `late` of the clients caches an address."),
+                             "With late: time for which the share `late` of the clients caches an address."),
     /* Weights */
     SPACELIKE_PARAM_COUNT(
         struct balancer_params, weighted, "0", 0, 1000000,
         "Number of servers, counted from the first, whose weight is `weight`; the others have weight 1."),
     SPACELIKE_PARAM_REAL(struct balancer_params, weight, "1", 0.001, 1000,
-                         "Weight of the first `weighted` servers, relative to the others."),
+                         "With weighted: weight of the first `weighted` servers, relative to the others."),
     SPACELIKE_PARAM_DURATION(
         struct balancer_params, slow_start, "0s", 0, 86400,
         "Time over which a server that enters service ramps up from a tenth of its weight to its full weight."),
@@ -83,35 +83,40 @@ const struct parameter balancer_parameters[] = {
     SPACELIKE_PARAM_DURATION(struct balancer_params, check_every, "0s", 0, 3600,
                              "Time between two health checks of a server; 0s: no checks."),
     SPACELIKE_PARAM_COUNT(struct balancer_params, check_fall, "3", 1, 1000,
-                          "Checks in a row that a server fails before it is taken out of service."),
+                          "With check_every: checks in a row that a server fails before it is taken out of service."),
     SPACELIKE_PARAM_COUNT(struct balancer_params, check_rise, "2", 1, 1000,
-                          "Checks in a row that a server passes before it returns to service."),
+                          "With check_every: checks in a row that a server passes before it returns to service."),
     SPACELIKE_PARAM_SHARE(struct balancer_params, panic, "0.5", 0, 0,
-                          "If less than this share of the servers passes the checks, the balancer ignores them and "
+                          "With check_every or eject_after: if less than this share of the servers passes the checks, "
+                          "the balancer ignores them and "
                           "uses all servers; 0: never."),
     SPACELIKE_PARAM_COUNT(
         struct balancer_params, eject_after, "0", 0, 1000000,
         "Requests in a row that a server fails before it is ejected; 0: never. Envoy: 5, with outlier detection."),
-    SPACELIKE_PARAM_DURATION(struct balancer_params, eject_for, "30s", 0.001, 86400,
-                             "Length of an ejection; the second consecutive ejection lasts twice as long, and so on."),
+    SPACELIKE_PARAM_DURATION(
+        struct balancer_params, eject_for, "30s", 0.001, 86400,
+        "With eject_after: length of an ejection; the second consecutive ejection lasts twice as long, and so on."),
     SPACELIKE_PARAM_SHARE(
         struct balancer_params, eject_most, "0.1", 0, 0,
-        "Largest share of the servers that may be ejected at the same time; one server can always be ejected. Envoy: "
+        "With eject_after: largest share of the servers that may be ejected at the same time; one server can always be "
+        "ejected. Envoy: "
         "10%, so it ejects none if there are fewer than ten servers, unless always_eject_one_host is on."),
     SPACELIKE_PARAM_CHOICE(struct balancer_params, check, "deep", checks, check_meanings,
-                           "What a health check asks for."),
+                           "With check_every: what a health check asks for."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, check_timeout, "0s", 0, 3600,
-                             "Longest wait for the reply to a check; 0s: until the next check."),
+                             "With check_every: longest wait for the reply to a check; 0s: until the next check."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, liveness_every, "0s", 0, 3600,
                              "Time between two liveness probes of a server, which is restarted if it misses "
                              "`liveness_fall` in a row (Kubernetes: `periodSeconds`, 10s); 0s: no probes."),
-    SPACELIKE_PARAM_DURATION(struct balancer_params, liveness_timeout, "1s", 0.001, 3600,
-                             "Longest wait for the reply to a liveness probe (Kubernetes: `timeoutSeconds`)."),
-    SPACELIKE_PARAM_COUNT(struct balancer_params, liveness_fall, "3", 1, 1000,
-                          "Liveness probes in a row that a server misses before it is restarted (Kubernetes: "
-                          "`failureThreshold`)."),
+    SPACELIKE_PARAM_DURATION(
+        struct balancer_params, liveness_timeout, "1s", 0.001, 3600,
+        "With liveness_every: longest wait for the reply to a liveness probe (Kubernetes: `timeoutSeconds`)."),
+    SPACELIKE_PARAM_COUNT(
+        struct balancer_params, liveness_fall, "3", 1, 1000,
+        "With liveness_every: liveness probes in a row that a server misses before it is restarted (Kubernetes: "
+        "`failureThreshold`)."),
     SPACELIKE_PARAM_DURATION(struct balancer_params, liveness_start_up, "10s", 0, 86400,
-                             "Start-up time of a restarted server; it is not probed meanwhile."),
+                             "With liveness_every: start-up time of a restarted server; it is not probed meanwhile."),
     /* Consistent hashing */
     SPACELIKE_PARAM_COUNT(struct balancer_params, table, "65537", 3, 10000000,
                           "With hash: number of places in the table, rounded up to a prime. If the table is too small, "

@@ -33,7 +33,7 @@ static const char *const bug_meanings[] = {
 const struct parameter ids_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct ids_params, scheme, "snowflake", schemes, scheme_meanings, "Content of an id."),
     SPACELIKE_PARAM_CHOICE(struct ids_params, worker, "assigned", workers, worker_meanings,
-                           "With snowflake and hlc: source of a node's worker number."),
+                           "With snowflake or hlc: source of a node's worker number."),
     SPACELIKE_PARAM_CHOICE(struct ids_params, clock_back, "wait", backs, back_meanings,
                            "With snowflake: what happens while the clock is behind the last id's timestamp."),
     SPACELIKE_PARAM_COUNT(
@@ -55,7 +55,7 @@ const struct parameter ids_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct ids_params, counter, "disk", places, place_meanings,
                            "With auto_increment: where a node keeps its counter."),
     SPACELIKE_PARAM_COUNT(struct ids_params, range, "100", 1, 1e9,
-                          "With auto_increment and tickets: smallest range of numbers that a node reserves at a time. "
+                          "With auto_increment or tickets: smallest range of numbers that a node reserves at a time. "
                           "A crash loses the unused ones."),
     SPACELIKE_PARAM_COUNT(struct ids_params, step, "0", 0, 65535,
                           "With auto_increment: difference between two ids of a node; 0: the number of nodes."),

@@ -66,7 +66,7 @@ const struct parameter leader_parameters[] = {
         struct leader_params, failover_failure, "0", 0, 0,
         "Probability that a failover fails, so that no follower takes over before `failover_repair`."),
     SPACELIKE_PARAM_DURATION(struct leader_params, failover_repair, "10m", 0.001, 604800,
-                             "Time until an operator has repaired a failover that failed."),
+                             "With failover_failure: time until an operator has repaired a failover that failed."),
     {.name = NULL},
 };
 

@@ -53,10 +53,11 @@ const struct parameter lr_parameters[] = {
                            "How a leader makes sure that a read is not stale."),
     SPACELIKE_PARAM_COUNT(struct lr_params, snapshot_every, "0", 0, 1e9,
                           "Number of entries after which a node takes a snapshot and trims its log; 0: never."),
-    SPACELIKE_PARAM_COUNT(struct lr_params, snapshot_trailing, "128", 1, 1e9,
-                          "Entries before a snapshot that stay in the log, for followers that lag a little."),
+    SPACELIKE_PARAM_COUNT(
+        struct lr_params, snapshot_trailing, "128", 1, 1e9,
+        "With snapshot_every: entries before a snapshot that stay in the log, for followers that lag a little."),
     SPACELIKE_PARAM_DURATION(struct lr_params, snapshot_timeout, "1s", 1e-3, 3600,
-                             "Time without a reply after which a leader sends a snapshot again."),
+                             "With snapshot_every: time without a reply after which a leader sends a snapshot again."),
     SPACELIKE_PARAM_COUNT(
         struct lr_params, catch_up_rounds, "10", 1, 1000,
         "Rounds in which a server has to catch up with the log before it gets its vote (dissertation 4.2.1)."),

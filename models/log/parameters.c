@@ -47,7 +47,7 @@ const struct parameter lg_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct lg_params, replication, "3", 1, LG_MOST_BROKERS,
                           "Brokers that have a copy of a partition. Kafka: 1, unless the topic sets another number."),
     SPACELIKE_PARAM_COUNT(struct lg_params, min_insync, "2", 1, LG_MOST_BROKERS,
-                          "With acks all: messages are rejected while fewer replicas than this are in sync. Kafka: 1."),
+                          "With acks all, messages are rejected while fewer replicas than this are in sync. Kafka: 1."),
     SPACELIKE_PARAM_CHOICE(struct lg_params, acks, "all", acks_choices, acks_meanings,
                            "What a producer waits for before a message counts as sent."),
     SPACELIKE_PARAM_FLAG(struct lg_params, unclean_election, "false",

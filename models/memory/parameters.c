@@ -24,11 +24,13 @@ const struct parameter memory_parameters[] = {
     SPACELIKE_PARAM_COUNT(
         struct memory_params, wait, "0", 0, MEMORY_MOST_COPIES,
         "Replicas that must have a write before it is acknowledged (WAIT in Redis); 0: they get it afterwards."),
-    SPACELIKE_PARAM_DURATION(struct memory_params, failover_after, "1s", 1e-3, 3600,
-                             "Time without a heartbeat after which a node counts as failed, and its replica asks for "
-                             "votes to take over (cluster-node-timeout in Redis, 15s by default)."),
+    SPACELIKE_PARAM_DURATION(
+        struct memory_params, failover_after, "1s", 1e-3, 3600,
+        "With copies: time without a heartbeat after which a node counts as failed, and its replica asks for "
+        "votes to take over (cluster-node-timeout in Redis, 15s by default)."),
     SPACELIKE_PARAM_COUNT(struct memory_params, backlog, "8000", 1, 1e8,
-                          "Newest changes that a node keeps for replicas that missed some (repl-backlog-size in Redis, "
+                          "With copies: newest changes that a node keeps for replicas that missed some, rounded up to "
+                          "a power of two and to at least 64 (repl-backlog-size in Redis, "
                           "1 MB by default; 10 MB in Valkey). A replica that lacks more gets all data again."),
     SPACELIKE_PARAM_CHOICE(struct memory_params, persist, "never", persist_choices, persist_meanings,
                            "When changes are written to the append-only file (Redis: never, unless appendonly is on; "
@@ -39,9 +41,9 @@ const struct parameter memory_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct memory_params, most_keys, "0", 0, 4e9,
                           "Maximum number of keys on each node, not counting shards that it took over (maxmemory in "
                           "Redis); 0: unlimited."),
-    SPACELIKE_PARAM_CHOICE(
-        struct memory_params, evict, "none", evict_choices, evict_meanings,
-        "Which key is evicted to make room for a new one (maxmemory-policy in Redis, noeviction by default)."),
+    SPACELIKE_PARAM_CHOICE(struct memory_params, evict, "none", evict_choices, evict_meanings,
+                           "With most_keys: which key is evicted to make room for a new one (maxmemory-policy in "
+                           "Redis, noeviction by default)."),
     SPACELIKE_PARAM_CHOICE(struct memory_params, clock, "monotonic", clock_choices, clock_meanings,
                            "Clock by which a node's keys expire."),
     SPACELIKE_PARAM_DURATION(struct memory_params, restart_delay, "0s", 0, 1e6,

@@ -64,19 +64,19 @@ const struct parameter px_parameters[] = {
         "Time without a message from the leader after which a node tries to become leader; drawn again each "
         "time."),
     SPACELIKE_PARAM_DURATION(struct px_params, heartbeat, "50ms", 1e-6, 3600,
-                             "Longest time between two messages from the leader to a node."),
+                             "With decrees log: longest time between two messages from the leader to a node."),
     SPACELIKE_PARAM_DURATION(
         struct px_params, backoff, "20ms", 0, 3600,
         "Longest wait of a proposer that lost to a higher ballot, doubled each time it loses again; 0s: no "
         "wait, so that proposers can duel forever."),
-    SPACELIKE_PARAM_COUNT(
-        struct px_params, first_leader, "0", 0, PX_MOST_NODES,
-        "Number of the node that tries to lead when the system starts; 0: the first node that times out."),
-    SPACELIKE_PARAM_FLAG(
-        struct px_params, lease, "true",
-        "Whether a node that heard from the leader within the shortest leader_timeout ignores other candidates."),
+    SPACELIKE_PARAM_COUNT(struct px_params, first_leader, "0", 0, PX_MOST_NODES,
+                          "With decrees log: number of the node that tries to lead when the system starts; 0: the "
+                          "first node that times out."),
+    SPACELIKE_PARAM_FLAG(struct px_params, lease, "true",
+                         "With decrees log: whether a node that heard from the leader within the shortest "
+                         "leader_timeout ignores other candidates."),
     SPACELIKE_PARAM_CHOICE(struct px_params, reads, "log", read_choices, read_meanings,
-                           "How the system prevents stale reads."),
+                           "With decrees log: how the system prevents stale reads."),
     SPACELIKE_PARAM_COUNT(struct px_params, max_clock_drift_ppm, "500", 0, 500000,
                           "Largest clock drift that leases tolerate, in parts per million; NTP slews by at most "
                           "500."),
@@ -88,19 +88,23 @@ const struct parameter px_parameters[] = {
         struct px_params, phase2_quorum, "0", 0, PX_MOST_NODES,
         "Number of nodes that must accept a value to decide it; 0: the fewest that overlap with every quorum "
         "of phase 1, or a majority."),
-    SPACELIKE_PARAM_COUNT(struct px_params, batch, "64", 1, 4096, "Maximum number of slots in one accept message."),
+    SPACELIKE_PARAM_COUNT(struct px_params, batch, "64", 1, 4096,
+                          "With decrees log: maximum number of slots in one accept message."),
+    SPACELIKE_PARAM_COUNT(struct px_params, pipeline, "16", 1, 1024,
+                          "With decrees log: maximum number of accept messages with undecided slots; further "
+                          "operations wait at the leader."),
     SPACELIKE_PARAM_COUNT(
-        struct px_params, pipeline, "16", 1, 1024,
-        "Maximum number of accept messages with undecided slots; further operations wait at the leader."),
-    SPACELIKE_PARAM_COUNT(struct px_params, snapshot_every, "0", 0, 1e9,
-                          "Number of slots after which a node takes a snapshot and drops them; 0: never."),
-    SPACELIKE_PARAM_COUNT(struct px_params, snapshot_trailing, "100", 0, 1e9,
-                          "Number of slots before a snapshot that are kept for nodes that lag slightly."),
+        struct px_params, snapshot_every, "0", 0, 1e9,
+        "With decrees log: number of slots after which a node takes a snapshot and drops them; 0: never."),
+    SPACELIKE_PARAM_COUNT(
+        struct px_params, snapshot_trailing, "100", 0, 1e9,
+        "With snapshot_every: number of slots before a snapshot that are kept for nodes that lag slightly."),
     SPACELIKE_PARAM_CHOICE(struct px_params, bug, "none", bug_choices, bug_meanings,
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),
-    SPACELIKE_PARAM_FLAG(struct px_params, announce_decisions, "false",
-                         "Whether the leader announces each decision immediately, in a separate message, or only with "
-                         "the next accept message or heartbeat."),
+    SPACELIKE_PARAM_FLAG(
+        struct px_params, announce_decisions, "false",
+        "With decrees log: whether the leader announces each decision immediately, in a separate message, or only with "
+        "the next accept message or heartbeat."),
     {.name = NULL},
 };
 

@@ -58,8 +58,9 @@ const struct mq_params *mq_params(const struct node *node) {
         SPACELIKE_PARAM_COUNT(struct mq_params, max_deliveries, "0", 0, 1000,                                          \
                               "Deliveries without acknowledgement after which a message becomes a dead letter; 0: no " \
                               "limit. RabbitMQ's quorum queues: 21 since 4.0, before that no limit."),                 \
-        SPACELIKE_PARAM_COUNT(struct mq_params, dead_letters, "0", 0, 1e15,                                            \
-                              "Key of the dead-letter queue; 0: dead letters are dropped."),                           \
+        SPACELIKE_PARAM_COUNT(                                                                                         \
+            struct mq_params, dead_letters, "0", 0, 1e15,                                                              \
+            "With max_deliveries or dead_letter: key of the dead-letter queue; 0: dead letters are dropped."),         \
         SPACELIKE_PARAM_FLAG(struct mq_params, ordered, "false",                                                       \
                              "Messages with the same order key are delivered one after the other: the next one when "  \
                              "the one before is acknowledged."),                                                       \
@@ -75,7 +76,7 @@ const struct mq_params *mq_params(const struct node *node) {
                                  "Longest wait of a consumer for new messages. SQS: 0 s, and at most 20 s "            \
                                  "(WaitTimeSeconds)."),                                                                \
         SPACELIKE_PARAM_DURATION_RANGE(struct mq_params, election_timeout, "150ms", "300ms", 1e-6, 3600,               \
-                                       "With mirrors, time without a leader after which a node stands for election; "  \
+                                       "With mirrors: time without a leader after which a node stands for election; "  \
                                        "drawn again each time."),                                                      \
         SPACELIKE_PARAM_DURATION(struct mq_params, heartbeat, "50ms", 1e-6, 3600,                                      \
                                  "Longest time between two messages from a leader to another node."),                  \
@@ -99,7 +100,7 @@ const struct parameter mq_pubsub_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct mq_params, subscribers, "durable", subscriber_choices, subscriber_meanings,
                            "Which messages a group of subscribers gets."),
     SPACELIKE_PARAM_DURATION(struct mq_params, absence, "10s", 0, 86400,
-                             "With volatile subscribers, time without a request after which a group is removed."),
+                             "With volatile: time without a request after which a group is removed."),
     SPACELIKE_PARAM_COUNT(struct mq_params, retained, "1000", 0, 1e6,
                           "Number of a topic's newest messages that a durable group gets with its first request."),
     {.name = NULL},

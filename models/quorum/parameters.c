@@ -113,7 +113,7 @@ const struct parameter quorum_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct quorum_params, placement, "ring", placements, placement_meanings,
                            "Which nodes have a key."),
     SPACELIKE_PARAM_FLAG(struct quorum_params, forwarding, "true",
-                         "With placement \"regions\": a write goes to one replica in each other region, which forwards "
+                         "With placement regions: a write goes to one replica in each other region, which forwards "
                          "it to the others there (Cassandra); otherwise, to each replica directly."),
     SPACELIKE_PARAM_COUNT(
         struct quorum_params, members, "0", 0, NODE_SET_MOST,
@@ -125,11 +125,11 @@ const struct parameter quorum_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct quorum_params, handoff, "hints", handoffs, handoff_meanings,
                            "What happens to writes for a replica that is down."),
     SPACELIKE_PARAM_DURATION(struct quorum_params, handoff_after, "50ms", 0, 3600,
-                             "Time without a reply after which another node stands in for a replica."),
+                             "With sloppy: time without a reply after which another node stands in for a replica."),
     SPACELIKE_PARAM_COUNT(struct quorum_params, hint_limit, "1000", 0, 1e9,
-                          "Maximum number of hints that a node keeps; further ones are dropped."),
+                          "With hints or sloppy: maximum number of hints that a node keeps; further ones are dropped."),
     SPACELIKE_PARAM_DURATION(struct quorum_params, hint_interval, "1s", 1e-6, 3600,
-                             "Time between two attempts to hand off hints."),
+                             "With hints or sloppy: time between two attempts to hand off hints."),
     SPACELIKE_PARAM_DURATION(
         struct quorum_params, anti_entropy, "5s", 0, 1e6,
         "Time between two comparisons of a node's hash trees with those of another, random node; 0: never."),
@@ -139,7 +139,7 @@ const struct parameter quorum_parameters[] = {
                              "Time after which a coordinator gives up."),
     SPACELIKE_PARAM_DURATION(
         struct quorum_params, speculate_after, "20ms", 0, 3600,
-        "With contact \"needed\": time after which a read asks one more replica if replies are missing; 0: never."),
+        "With contact needed: time after which a read asks one more replica if replies are missing; 0: never."),
     SPACELIKE_PARAM_CHOICE(struct quorum_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},

@@ -104,10 +104,11 @@ const struct parameter rf_parameters[] = {
     SPACELIKE_PARAM_COUNT(
         struct rf_params, snapshot_every, "0", 0, 1e9,
         "Number of entries after which a node takes a snapshot and drops them; 0: never (Raft 7). etcd: 10,000."),
-    SPACELIKE_PARAM_COUNT(struct rf_params, snapshot_trailing, "100", 0, 1e9,
-                          "Number of entries before a snapshot that are kept for followers that lag slightly."),
+    SPACELIKE_PARAM_COUNT(
+        struct rf_params, snapshot_trailing, "100", 0, 1e9,
+        "With snapshot_every: number of entries before a snapshot that are kept for followers that lag slightly."),
     SPACELIKE_PARAM_BYTES(struct rf_params, snapshot_chunk, "64KiB", 1024, 1 << 30,
-                          "Maximum size of a snapshot chunk."),
+                          "With snapshot_every: maximum size of a snapshot chunk."),
     SPACELIKE_PARAM_CHOICE(struct rf_params, membership, "single", membership_choices, membership_meanings,
                            "How the set of voters changes."),
     SPACELIKE_PARAM_COUNT(

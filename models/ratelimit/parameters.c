@@ -33,16 +33,17 @@ const struct parameter limiter_parameters[] = {
                            "Which requests are rejected."),
     SPACELIKE_PARAM_CHOICE(struct limiter_params, where, "local", places, place_meanings,
                            "Where requests are counted."),
-    SPACELIKE_PARAM_COUNT(struct limiter_params, burst, "0", 0, 1e6,
-                          "With buckets: requests that may come at once after a pause; 0: `most`."),
+    SPACELIKE_PARAM_COUNT(
+        struct limiter_params, burst, "0", 0, 1e6,
+        "With token_bucket, gcra or leaky_bucket: requests that may come at once after a pause; 0: `most`."),
     SPACELIKE_PARAM_CHOICE(struct limiter_params, when_away, "closed", aways, away_meanings,
                            "With store: what happens to requests while the store does not reply."),
     SPACELIKE_PARAM_DURATION(struct limiter_params, patience, "1s", 0.001, 3600,
-                             "How long a node waits for a reply from the store."),
+                             "With store or synced: how long a node waits for a reply from the store."),
     SPACELIKE_PARAM_DURATION(struct limiter_params, sync_every, "100ms", 0.001, 3600,
                              "With synced: time between two reports from a node to the store."),
     SPACELIKE_PARAM_COUNT(struct limiter_params, max_clock_drift_ppm, "500", 0, 500000,
-                          "With local and synced: clock drift that the limit tolerates, in parts per "
+                          "With local or synced: clock drift that the limit tolerates, in parts per "
                           "million: `per` is longer by that much."),
     SPACELIKE_PARAM_CHOICE(struct limiter_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),

@@ -53,7 +53,7 @@ const struct parameter rpc_parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct rpc_params, lists, "whole", list_choices, list_meanings,
                            "How a device reads a list that others append to."),
     SPACELIKE_PARAM_COUNT(struct rpc_params, rows, "10", 1, RPC_MOST_ROWS,
-                          "With offset and cursor: rows of the list in each page."),
+                          "With offset or cursor: rows of the list in each page."),
     SPACELIKE_PARAM_CHOICE(struct rpc_params, updates, "ask", update_choices, update_meanings,
                            "How a device learns that a value on its screen has changed."),
     SPACELIKE_PARAM_DURATION(struct rpc_params, poll, "1s", 0.001, 1e6, "With poll: time between two requests."),

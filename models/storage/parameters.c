@@ -48,7 +48,7 @@ const struct parameter storage_parameters[] = {
     SPACELIKE_PARAM_COUNT(struct storage_params, rows, "0", 0, 2e7,
                           "Rows at the beginning of the run, with keys from 0 on. They read as 0."),
     SPACELIKE_PARAM_BYTES(struct storage_params, row_size, "100B", 0, 1 << 20,
-                          "Size of the value in each initial row."),
+                          "With rows: size of the value in each initial row."),
     SPACELIKE_PARAM_BYTES(struct storage_params, piece, "256KiB", 512, 1e9,
                           "Bytes that flushes and merges read or write at a time. Between two pieces, the disk serves "
                           "other requests."),
@@ -56,7 +56,8 @@ const struct parameter storage_parameters[] = {
                           "Maximum bytes per second that merges and table copies write; 0: no limit."),
     SPACELIKE_PARAM_CHOICE(struct storage_params, new_field, "none", fields, field_meanings,
                            "With data, and btree: how posts get one more field."),
-    SPACELIKE_PARAM_DURATION(struct storage_params, new_field_at, "10s", 0, 1e6, "When that begins."),
+    SPACELIKE_PARAM_DURATION(struct storage_params, new_field_at, "10s", 0, 1e6,
+                             "With new_field: when the change begins."),
     SPACELIKE_PARAM_CHOICE(struct storage_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},

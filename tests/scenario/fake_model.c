@@ -34,6 +34,13 @@ static const char *check_params(const void *params, size_t nodes) {
     return (size_t)fake->count > nodes + 90 ? "count is too large for the nodes" : NULL;
 }
 
+/* A model that takes replies may have any systems in "uses". */
+static void on_reply(struct node *node, void *state, const struct reply *reply) {
+    (void)node;
+    (void)state;
+    (void)reply;
+}
+
 static const struct model fake = {.abi = SPACELIKE_ABI,
                                   .name = "fake",
                                   .summary = "a model for tests",
@@ -47,10 +54,11 @@ static const struct model fake = {.abi = SPACELIKE_ABI,
                                   .claims = claims,
                                   .operations = 1u << OP_READ | 1u << OP_WRITE | 1u << OP_CAS,
                                   .has_leader = true,
-                                  .check_params = check_params};
+                                  .check_params = check_params,
+                                  .reply = on_reply};
 
 static const struct model plain = {
-    .abi = SPACELIKE_ABI, .name = "plain", .summary = "reads only", .operations = 1u << OP_READ};
+    .abi = SPACELIKE_ABI, .name = "plain", .summary = "reads only", .operations = 1u << OP_READ, .reply = on_reply};
 
 static const struct model *const models[] = {&fake, &plain};
 const struct model_list fake_models = {models, 2};

@@ -23,6 +23,7 @@ static struct {
     uint32_t count;
     const struct model *models[MOST_MODELS]; /* built-in models, then those of the plug-ins */
     uint32_t owner[MOST_MODELS];             /* index of its plug-in; UINT32_MAX: built in */
+    struct model copies[MOST_MODELS];        /* for allow_uses */
     uint32_t model_count;
     struct text description;
 } loaded;
@@ -74,6 +75,23 @@ static bool hash_file(const char *path, uint64_t *hash) {
     return is_read;
 }
 
+static void ignore_reply(struct node *node, void *state, const struct reply *reply) {
+    (void)node;
+    (void)state;
+    (void)reply;
+}
+
+/* Scenarios may not give "uses" to a model that has neither a table of them nor a handler for replies. But such a
+ * plug-in may look systems up (node_use) only to restart their nodes. */
+static const struct model *allow_uses(const struct model *model, struct model *copy) {
+    if (model->uses != NULL || model->reply != NULL) {
+        return model;
+    }
+    *copy = *model;
+    copy->reply = ignore_reply;
+    return copy;
+}
+
 static bool take_model(const char *path, const struct model *model) {
     struct text error = {0};
     if (model->abi != SPACELIKE_ABI) {
@@ -96,7 +114,8 @@ static bool take_model(const char *path, const struct model *model) {
         return fail(path, "expected at most %d models in all", MOST_MODELS);
     }
     loaded.owner[loaded.model_count] = loaded.count;
-    loaded.models[loaded.model_count++] = model;
+    loaded.models[loaded.model_count] = allow_uses(model, &loaded.copies[loaded.model_count]);
+    loaded.model_count++;
     return true;
 }
 

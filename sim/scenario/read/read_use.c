@@ -318,6 +318,8 @@ static void read_uses_of(struct reader *reader, const cJSON *item, struct system
                 check_served(reader, child, system, use, config.system);
                 check_suited(reader, child, system, (uint32_t)(use - model->uses), config.system);
             }
+        } else if (model != NULL && model->reply == NULL) { /* it could not take a reply */
+            fail_unknown_use(reader, child, model);
         }
         configs[use != NULL && !is_open(use) ? (uint32_t)(use - model->uses) : count++] = config;
         reader_leave(reader, inner);

@@ -1,5 +1,6 @@
 /* Warnings about settings that are valid but probably not intended; they do not stop a run. */
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/read/unused_parameters.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -85,6 +86,45 @@ static void doubt_uses(const struct reader *reader, uint32_t system, struct text
     }
 }
 
+/* Settings of a file that this one extends are for that file's design, so they get no warning. */
+static bool is_inherited(const struct reader *reader, const cJSON *item) {
+    uint32_t file = json_place_of(&reader->source->places, item).file;
+    return file != 0 && !reader->source->problems.files[file].is_option;
+}
+
+static void doubt_parameters(const struct reader *reader, const struct system_config *system, struct text *doubts) {
+    const cJSON *params = json_get(json_get(json_get(reader->source->tree, "systems"), system->name), "params");
+    for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
+        const cJSON *given = json_get(params, it->name);
+        int length = 0;
+        const char *condition = given != NULL && !is_inherited(reader, given)
+                                    ? unused_parameter_condition(system, it, given, &length)
+                                    : NULL;
+        if (condition != NULL) {
+            add_place(reader, given, doubts);
+            text_add(doubts, "warning: \"%s\" of \"%s\" has no effect; it applies only with %.*s\n", it->name,
+                     system->name, length, condition);
+        }
+    }
+}
+
+/* A model decides by itself when it calls a dependency that it has named, and how often. So does a model that looks up
+ * where a key or a part of an order is. */
+static void doubt_shares(const struct reader *reader, const struct system_config *system, struct text *doubts) {
+    const cJSON *uses = json_get(json_get(json_get(reader->source->tree, "systems"), system->name), "uses");
+    for (uint32_t i = 0; system->model->uses != NULL && i < system->use_count; i++) {
+        const struct use_config *use = &system->uses[i];
+        const struct model_use *row = row_of(system, i);
+        bool is_obeyed = strcmp(row->name, "*") == 0 && row->order_part == NULL && system->model->home == NULL;
+        if (use->system != UINT32_MAX && !is_obeyed && (use->share < 1 || use->count > 1)) {
+            const char *key = use->share < 1 ? "share" : "count";
+            add_place(reader, json_get(json_get(uses, use->name), key), doubts);
+            text_add(doubts, "warning: \"%s\" has no effect; the model \"%s\" decides when it calls \"%s\"\n", key,
+                     system->model->name, use->name);
+        }
+    }
+}
+
 uint32_t workload_arrivals_outside(const struct workload_config *workload) {
     uint32_t outside = 0;
     for (uint32_t i = 0; i < workload->trace_count; i++) {
@@ -144,6 +184,8 @@ void find_warnings(struct reader *reader) {
     }
     for (uint32_t system = 0; system < scenario->system_count; system++) {
         doubt_uses(reader, system, &doubts);
+        doubt_shares(reader, &scenario->systems[system], &doubts);
+        doubt_parameters(reader, &scenario->systems[system], &doubts);
     }
     doubt_times(reader, &doubts);
     doubt_arrivals(reader, &doubts);
