@@ -474,6 +474,7 @@ foreach name : [
   'scenario/like',
   'command/surroundings',
   'command/interrupted',
+  'command/large_seeds',
   'command/leaks',
   'command/hunt/hunting',
   'command/hunt/explore',
