@@ -92,8 +92,9 @@ static const char *comment_end(const char *at, const char *end) {
 
 static void skip_space(struct scanner *scanner) {
     while (scanner->at < scanner->end) {
-        const char *next = scanner->at + (strchr(" \t\n\r", *scanner->at) != NULL && *scanner->at != '\0');
-        if (scanner->is_lenient && *scanner->at == '/') {
+        char byte = *scanner->at;
+        const char *next = scanner->at + (byte == ' ' || byte == '\n' || byte == '\r' || byte == '\t');
+        if (scanner->is_lenient && byte == '/') {
             next = comment_end(scanner->at, scanner->end);
             blank(scanner, scanner->at, next);
         }
@@ -134,7 +135,8 @@ static bool scan_number(struct scanner *scanner) {
         }
         skip_digits(scanner);
     }
-    if (scanner->at < scanner->end && (*scanner->at == 'e' || *scanner->at == 'E')) {
+    bool has_exponent = scanner->at < scanner->end && (*scanner->at == 'e' || *scanner->at == 'E');
+    if (has_exponent) {
         scanner->at++;
         if (scanner->at < scanner->end && (*scanner->at == '+' || *scanner->at == '-')) {
             scanner->at++;
@@ -149,6 +151,9 @@ static bool scan_number(struct scanner *scanner) {
     size_t length = (size_t)(scanner->at - start);
     if (length >= sizeof digits) {
         return fail(scanner, start, "the number has %zu characters; expected at most %zu", length, sizeof digits - 1);
+    }
+    if (!has_exponent) {
+        return true; /* so few digits cannot overflow */
     }
     memcpy(digits, start, length);
     digits[length] = '\0';
