@@ -290,6 +290,7 @@ foreach name, dependencies : {
   'scenario/test_challenge': [fake_model],
   'scenario/test_compose': [fake_model],
   'scenario/test_controls': [fake_model],
+  'scenario/test_like_controls': [whole_run],
   'scenario/test_slider': [scenarios],
   'scenario/test_data_files': [fake_model],
   'scenario/test_bad_scenario': [fake_model],

@@ -36,7 +36,7 @@ struct word {
 };
 
 static struct word load_word(const struct capacity *capacity, double load) {
-    struct word word;
+    struct word word = {""};
     load_dial_print(capacity->counts_clients, load, word.text, sizeof word.text);
     return word;
 }

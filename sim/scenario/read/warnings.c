@@ -1,4 +1,5 @@
 /* Warnings about settings that are valid but probably not intended; they do not stop a run. */
+#include "sim/scenario/common_name.h"
 #include "sim/scenario/read/reader.h"
 #include "sim/scenario/read/unused_parameters.h"
 
@@ -95,14 +96,14 @@ static bool is_inherited(const struct reader *reader, const cJSON *item) {
 static void doubt_parameters(const struct reader *reader, const struct system_config *system, struct text *doubts) {
     const cJSON *params = json_get(json_get(json_get(reader->source->tree, "systems"), system->name), "params");
     for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
-        const cJSON *given = json_get(params, it->name);
+        const cJSON *given = common_name_given(params, system->model->name, it->name);
         int length = 0;
         const char *condition = given != NULL && !is_inherited(reader, given)
                                     ? unused_parameter_condition(system, it, given, &length)
                                     : NULL;
         if (condition != NULL) {
             add_place(reader, given, doubts);
-            text_add(doubts, "warning: \"%s\" of \"%s\" has no effect; it applies only with %.*s\n", it->name,
+            text_add(doubts, "warning: \"%s\" of \"%s\" has no effect; it applies only with %.*s\n", given->string,
                      system->name, length, condition);
         }
     }
