@@ -32,7 +32,8 @@ static const struct {
      "phases, "
      "faults, expect, vary, challenge, prices, pods, size; did you mean 'seed'?\n"},
     {"unknown key of a system", SYSTEM("'nodez': 3"),
-     "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, nodes, params, disk, clock, cores, "
+     "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, like, nodes, params, disk, clock, "
+     "cores, "
      "service, queue, placement, uses, bandwidth; did you mean 'nodes'?\n"},
     {"feed without a graph", TOP("'workload': {'kind': 'feed'}"),
      "bad.json:3:22: workload: the model 'fake' has no operation 'post'; expected only read, write, "
@@ -116,13 +117,15 @@ static const struct {
     {"unknown model", HEAD "'systems': {'store': {'model': 'fale', 'nodes': 5}}}",
      "bad.json:2:32: systems.store.model: unknown model 'fale'; expected one of fake, plain; did you mean 'fake'?\n"},
     {"a product as a model", HEAD "'systems': {'store': {'model': 'nginx', 'nodes': 5}}}",
-     "bad.json:2:32: systems.store.model: unknown model 'nginx'; expected 'balancer' (at layer 4 or 7)\n"},
+     "bad.json:2:32: systems.store.model: unknown model 'nginx'; expected 'balancer' (at layer 4 or 7); did you mean "
+     "\"like\" instead of \"model\"?\n"},
     {"a model unlike any", HEAD "'systems': {'store': {'model': 'semisync', 'nodes': 5}}}",
      "bad.json:2:32: systems.store.model: unknown model 'semisync'; expected one listed by spacelike models, or your "
      "own "
      "with --plugin FILE.so\n"},
     {"another word for a key", SYSTEM("'replicas': 3"),
-     "bad.json:3:1: systems.store: unknown key 'replicas'; expected one of model, nodes, params, disk, clock, cores, "
+     "bad.json:3:1: systems.store: unknown key 'replicas'; expected one of model, like, nodes, params, disk, clock, "
+     "cores, "
      "service, queue, placement, uses, bandwidth; did you mean 'nodes'?\n"},
     {"no model", HEAD "'systems': {'store': {'nodes': 5}}}",
      "bad.json:2:22: systems.store: 'model' is missing; expected the name of a model\n"},

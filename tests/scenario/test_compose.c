@@ -300,7 +300,7 @@ static const struct {
     const char *set, *message;
 } bad_sets[] = {
     {"systems.store.nodez=3",
-     "--set 1:1: systems.store: unknown key \"nodez\"; expected one of model, nodes, params, "
+     "--set 1:1: systems.store: unknown key \"nodez\"; expected one of model, like, nodes, params, "
      "disk, clock, cores, service, queue, placement, uses, bandwidth; did you mean \"nodes\"?\n"},
     {"systems.stroe.nodes=3",
      "--set 1:1: systems.stroe: unknown system \"stroe\"; expected store; did you mean \"store\"?\n"},
