@@ -1,7 +1,18 @@
 #include "sim/measure/detection.h"
 
+#include <string.h>
+
 static sim_time now_of(const struct detections *detections) {
     return world_now(cluster_world(detections->cluster));
+}
+
+/* Nodes that claim to detect failures monitor one another even in a run without a suspicion. */
+static bool claims_detection(const struct model *model) {
+    const struct claim *claim = model->claims;
+    while (claim != NULL && claim->check != NULL && strcmp(claim->check, "detection") != 0) {
+        claim++;
+    }
+    return claim != NULL && claim->check != NULL;
 }
 
 void detections_begin(struct detections *detections, struct arena *arena, const struct cluster *cluster) {
@@ -10,6 +21,9 @@ void detections_begin(struct detections *detections, struct arena *arena, const 
     detections->open = arena_alloc(arena, cluster_node_count(cluster) * sizeof *detections->open);
     detections->booted = arena_alloc(arena, cluster_node_count(cluster) * sizeof *detections->booted);
     detections->judges = arena_alloc(arena, systems * sizeof *detections->judges);
+    for (uint32_t i = 0; i < systems; i++) {
+        detections->judges[i] = claims_detection(cluster_system(cluster, i)->model);
+    }
 }
 
 /* A crashed node also loses its own suspicions. */

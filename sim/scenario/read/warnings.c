@@ -87,18 +87,26 @@ static void doubt_uses(const struct reader *reader, uint32_t system, struct text
     }
 }
 
-/* Settings of a file that this one extends are for that file's design, so they get no warning. */
-static bool is_inherited(const struct reader *reader, const cJSON *item) {
-    uint32_t file = json_place_of(&reader->source->places, item).file;
-    return file != 0 && !reader->source->problems.files[file].is_option;
+/* Settings of a file that this one extends, or of the product that the system is "like", are for that design, so they
+ * get no warning. */
+static bool is_inherited(const struct reader *reader, const cJSON *system, const cJSON *item) {
+    const cJSON *like = json_get(system, "like");
+    struct json_place place = json_place_of(&reader->source->places, item);
+    struct json_place of_like = json_place_of(&reader->source->places, like);
+    return (place.file != 0 && !reader->source->problems.files[place.file].is_option) ||
+           (like != NULL && place.file == of_like.file && place.line == of_like.line && place.column == of_like.column);
 }
 
+/* A challenge also has settings for the designs that its options lead to. */
 static void doubt_parameters(const struct reader *reader, const struct system_config *system, struct text *doubts) {
-    const cJSON *params = json_get(json_get(json_get(reader->source->tree, "systems"), system->name), "params");
+    const cJSON *item = json_get(json_get(reader->source->tree, "systems"), system->name);
+    if (reader->scenario->challenge != NULL) {
+        return;
+    }
     for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
-        const cJSON *given = common_name_given(params, system->model->name, it->name);
+        const cJSON *given = common_name_given(json_get(item, "params"), system->model->name, it->name);
         int length = 0;
-        const char *condition = given != NULL && !is_inherited(reader, given)
+        const char *condition = given != NULL && !is_inherited(reader, item, given)
                                     ? unused_parameter_condition(system, it, given, &length)
                                     : NULL;
         if (condition != NULL) {
