@@ -67,7 +67,7 @@ const struct model *const model_registry[] = {
     &ratelimit_model,
     &rpc_model,
     &saga_model,
-    &service_model,
+    &maelstrom_model,
     &shards_model,
     &station_model,
     &storage_model,

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-static const struct service_params *params_of(const struct node *node) {
+static const struct maelstrom_params *params_of(const struct node *node) {
     return node_params(node);
 }
 
@@ -25,8 +25,8 @@ static struct request request_of(const struct change *change) {
 }
 
 static void learn(struct node *node, struct service *service, const struct change *change) {
-    if (params_of(node)->kind == SERVICE_LWW_KV) {
-        service_lww_learn(node, service, change);
+    if (params_of(node)->kind == MAELSTROM_LWW_KV) {
+        maelstrom_lww_learn(node, service, change);
     } else {
         struct request operation = request_of(change);
         stored_state_apply(node, &service->state, &operation);
@@ -45,7 +45,7 @@ static void build_again(struct node *node, struct service *service) {
 static void start(struct node *node, void *state) {
     struct service *service = state;
     int32_t kind = params_of(node)->kind;
-    service->has_copy = kind == SERVICE_SEQ_KV || kind == SERVICE_LWW_KV || node_index(node) == 0;
+    service->has_copy = kind == MAELSTROM_SEQ_KV || kind == MAELSTROM_LWW_KV || node_index(node) == 0;
     journal_begin(node, &service->journal);
     build_again(node, service);
     node_arm(node, 0, params_of(node)->interval);
@@ -63,7 +63,7 @@ static uint64_t position_of(const struct service *service) {
 }
 
 static void read_copy(struct node *node, struct service *service, const struct request *request) {
-    if (request->token > position_of(service) && params_of(node)->bug != SERVICE_BUG_S02) {
+    if (request->token > position_of(service) && params_of(node)->bug != MAELSTROM_BUG_S02) {
         if (node_index(node) != 0) {
             send_to_first(node, request);
         } /* else: the first node lost what a client has seen, which only a lying disk can cause */
@@ -101,7 +101,7 @@ static void change_data(struct node *node, struct service *service, const struct
     }
     reply.hint = NODE_NONE;
     reply.token = position_of(service);
-    bool waits = params_of(node)->bug != SERVICE_BUG_S01;
+    bool waits = params_of(node)->bug != MAELSTROM_BUG_S01;
     node_reply_after(node, waits ? journal_ticket(&service->journal) : 0, request, reply);
 }
 
@@ -122,9 +122,9 @@ static void follow(struct node *node, struct service *service, const struct mess
 
 static void on_request(struct node *node, void *state, const struct request *request) {
     int32_t kind = params_of(node)->kind;
-    if (kind == SERVICE_LWW_KV) {
-        service_lww_request(node, state, request);
-    } else if (request->kind == OP_READ && (kind == SERVICE_SEQ_KV || node_index(node) == 0)) {
+    if (kind == MAELSTROM_LWW_KV) {
+        maelstrom_lww_request(node, state, request);
+    } else if (request->kind == OP_READ && (kind == MAELSTROM_SEQ_KV || node_index(node) == 0)) {
         read_copy(node, state, request);
     } else if (node_index(node) == 0) {
         change_data(node, state, request);
@@ -137,8 +137,8 @@ static void on_message(struct node *node, void *state, const struct message *mes
     struct service *service = state;
     if (message->type == JOURNAL_CONFIRMATION) {
         journal_on_confirmation(node, &service->journal, message);
-    } else if (params_of(node)->kind == SERVICE_LWW_KV) {
-        service_lww_on_batch(node, service, message);
+    } else if (params_of(node)->kind == MAELSTROM_LWW_KV) {
+        maelstrom_lww_on_batch(node, service, message);
     } else {
         follow(node, service, message);
     }
@@ -147,7 +147,7 @@ static void on_message(struct node *node, void *state, const struct message *mes
 static void on_timer(struct node *node, void *state, uint32_t timer) {
     struct service *service = state;
     int32_t kind = params_of(node)->kind;
-    if (kind == SERVICE_LWW_KV || (kind == SERVICE_SEQ_KV && node_index(node) == 0)) {
+    if (kind == MAELSTROM_LWW_KV || (kind == MAELSTROM_SEQ_KV && node_index(node) == 0)) {
         journal_spread(node, &service->journal, true);
     }
     node_arm(node, timer, params_of(node)->interval);
@@ -168,7 +168,7 @@ static void inspect(const void *state, struct inspector *to) {
 
 static bool peek(const void *state, uint64_t key, int64_t *value) {
     const struct service *service = state;
-    const struct service_value *newest = node_table_find(&service->newest, key);
+    const struct maelstrom_value *newest = node_table_find(&service->newest, key);
     *value = newest != NULL ? newest->value : stored_get(&service->state.values, key).value;
     return service->has_copy;
 }
@@ -187,10 +187,10 @@ static const char *const bug_meanings[] = {"no bug", "a write is acknowledged be
                                            "the write that arrives last wins, whatever its timestamp (lww-kv)", NULL};
 
 static const struct parameter parameters[] = {
-    SPACELIKE_PARAM_CHOICE(struct service_params, kind, "lin-kv", kinds, kind_meanings, "What the service guarantees."),
-    SPACELIKE_PARAM_DURATION(struct service_params, interval, "50ms", 1e-4, 60,
+    SPACELIKE_PARAM_CHOICE(struct maelstrom_params, kind, "lin-kv", kinds, kind_meanings, "What the service guarantees."),
+    SPACELIKE_PARAM_DURATION(struct maelstrom_params, interval, "50ms", 1e-4, 60,
                              "Time between two messages with new data from one copy to another."),
-    SPACELIKE_PARAM_CHOICE(struct service_params, bug, "none", bugs, bug_meanings,
+    SPACELIKE_PARAM_CHOICE(struct maelstrom_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     {.name = NULL},
 };
@@ -221,29 +221,29 @@ static const struct boundary boundaries[] = {
 };
 
 static bool claim_stands(const struct claim *claim, const void *given, size_t nodes) {
-    const struct service_params *params = given;
+    const struct maelstrom_params *params = given;
     (void)nodes;
     if (strcmp(claim->check, "linearizable") == 0) {
-        return params->kind == SERVICE_LIN_KV || params->kind == SERVICE_LIN_TSO;
+        return params->kind == MAELSTROM_LIN_KV || params->kind == MAELSTROM_LIN_TSO;
     }
     bool needs_order = strcmp(claim->check, "sequential") == 0 || strcmp(claim->check, "no-lost-writes") == 0;
-    return !needs_order || params->kind != SERVICE_LWW_KV;
+    return !needs_order || params->kind != MAELSTROM_LWW_KV;
 }
 
 static const char *advise(const void *given, size_t nodes) {
-    const struct service_params *params = given;
-    return nodes == 1 && (params->kind == SERVICE_SEQ_KV || params->kind == SERVICE_LWW_KV)
+    const struct maelstrom_params *params = given;
+    return nodes == 1 && (params->kind == MAELSTROM_SEQ_KV || params->kind == MAELSTROM_LWW_KV)
                ? "with one node, this service is linearizable; give it several to see stale reads"
                : NULL;
 }
 
-const struct model service_model = {
+const struct model maelstrom_model = {
     .abi = SPACELIKE_ABI,
     .name = "maelstrom",
     .summary = "storage services as Maelstrom offers them: lin-kv, seq-kv, lww-kv and lin-tso",
     .source = "Maelstrom, doc/services.md",
     .state_bytes = sizeof(struct service),
-    .params_bytes = sizeof(struct service_params),
+    .params_bytes = sizeof(struct maelstrom_params),
     .parameters = parameters,
     .messages = messages,
     .timers = timers,
