@@ -28,6 +28,7 @@
 #include "models/ratelimit/ratelimit.h"
 #include "models/rpc/rpc.h"
 #include "models/saga/saga.h"
+#include "models/service/service.h"
 #include "models/shards/shards.h"
 #include "models/station/station.h"
 #include "models/storage/application.h"
@@ -67,6 +68,7 @@ const struct model *const model_registry[] = {
     &ratelimit_model,
     &rpc_model,
     &saga_model,
+    &service_model,
     &maelstrom_model,
     &shards_model,
     &station_model,

@@ -72,7 +72,7 @@ enum operation_kind {
     OP_READ,       /* result: the value of `key`; 0 if it was never written */
     OP_WRITE,      /* key := value; 0 deletes the key */
     OP_CAS,        /* key := value if it equals `expected`; result 1 if it did, otherwise 0 */
-    OP_INCREMENT,  /* key += value; result: the new value */
+    OP_INCREMENT,  /* key += value; result: the new value. See also OPERATION_FULL */
     OP_APPEND,     /* key := operation_append(key, value): a list, kept as a digest; result: the new digest */
     OP_REQUEST,    /* a unit of work without data; result 0 */
     OP_KIND_COUNT, /* number of the kinds above; few stores support the kinds below */
@@ -148,8 +148,12 @@ const char *operation_name(enum operation_kind kind); /* NULL: there is none */
  * an append costs the same however long the list is. */
 int64_t operation_append(int64_t list, int64_t value);
 
+/* In a store with `has_bounds`, an OP_INCREMENT whose `expected` is not 0 takes effect only if the new value is below
+ * `expected`. Otherwise this is its result. In a transaction, the bound is a condition, like an OP_CAS. */
+#define OPERATION_FULL INT64_MIN
+
 /* The effect of an operation on its key's value `before` (0 if it was never written), as checkers define it.
- * `expected` is only for OP_CAS. Increments wrap around. */
+ * `expected` is for OP_CAS, and for an increment with a bound. Increments wrap around. */
 struct operation_effect {
     int64_t after;  /* the key's value from now on */
     int64_t result; /* the operation's result */
@@ -222,6 +226,11 @@ struct request {
     sim_time deadline;
     bool is_asked; /* used internally: the reply goes to the code behind node_rpc, not to the model itself */
     bool is_ping;  /* a liveness check: the process replies with REPLY_OK, and its model does not see the request */
+    /* For an OP_REQUEST to a service: the number of the endpoint's name, from 1; 0: none. Such a request has a `key`, a
+     * `value` and an `id`. */
+    uint16_t endpoint;
+    uint32_t effect; /* used internally: the number under which node_applied records this operation; 0: none */
+    uint64_t id;     /* identifies the client's request in all services that work on it, and in its retries */
 };
 
 enum reply_status {
@@ -257,11 +266,17 @@ struct reply {
      * node_send_request. */
     const struct request *request;
     uint32_t version; /* the key's version after the operation; 0: unknown */
+    bool is_rejected; /* in a successful reply of a service: the answer is a correct no */
 };
 
 /* Replies to `request` (or a saved copy of it). Call it at most once per attempt. */
 void node_reply(struct node *node, const struct request *request, struct reply reply);
 void node_reply_after(struct node *node, disk_ticket ticket, const struct request *request, struct reply reply);
+
+/* Reports that this node has executed an operation, so that checks of services see its effect even if the reply is
+ * lost. stored_apply calls it. If a model does not, its successful reply counts instead. Replicas recognise an
+ * operation by its `session` and `sequence`; with the sequence 0, each call counts as another execution. */
+void node_applied(struct node *node, const struct request *operation, int64_t result);
 
 /* Calls a dependency: entry number `use` of the model's table `uses`. Like a client library, it finds the right node
  * (the leader, or the nearest one), follows redirects, waits, retries, and gives up, as the scenario specifies for that
@@ -427,6 +442,11 @@ int64_t node_draw(struct node *node, uint32_t stream, int64_t low, int64_t high)
 /* Draws from a distribution of times, given by a parameter of type PARAM_DISTRIBUTION. */
 struct dist;
 sim_time node_draw_time(struct node *node, uint32_t stream, const struct dist *times);
+
+/* ---- Work on a core ------------------------------------------------------------------------------------------- */
+
+/* Waits for a core, like any input, and occupies it for `time`. Then the handler work_done gets `tag`. */
+void node_work(struct node *node, sim_time time, uint64_t tag);
 
 /* ---- Volatile memory ---------------------------------------------------------------------------------------- */
 
@@ -922,13 +942,13 @@ struct run_plan {
  *
  * The others may be left out (0, NULL). In groups:
  *
- *   handlers       timer, reply, recover, join, admin, release
+ *   handlers       timer, reply, recover, join, admin, release, work_done
  *   disk           disk_done, disk_read, records
  *   parameters     params_bytes, parameters, check_params, check_system, advise, advise_run, acts_at_client
  *   names          messages, timers, metrics, stories, source
  *   claims         claims, claim_stands, boundaries, promises
  *   abilities      has_leader, has_versions, has_lifetimes, has_groups, has_fences, is_spread, is_single,
- *                  has_small_values
+ *                  has_small_values, has_bounds, has_offsets, starts_empty
  *   other systems  uses, check_use, check_used, companions, home
  *   views          inspect, peek, siblings, holds, member, writes, id_text
  *   exploration    digest, ignores, has_equal_nodes
@@ -1064,6 +1084,11 @@ struct model {
      * "threads". `number` tells several of one name apart, from 1; 0: there is only one. May be NULL. */
     void (*usage)(const void *state, const void *params,
                   void (*tell)(void *context, const char *name, uint32_t number, double share), void *context);
+    void (*work_done)(struct node *node, void *state, uint64_t tag); /* work that node_work began has finished */
+    bool has_bounds; /* it supports increments with a bound (OPERATION_FULL) */
+    /* For topics: a consumer acknowledges all messages of a reply together, and with them all earlier ones. */
+    bool has_offsets;
+    bool starts_empty; /* for stores: it never has the scenario's initial data */
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

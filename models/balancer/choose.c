@@ -2,6 +2,10 @@
  * random ones (Mitzenmacher 2001). A balancer sees only its own calls, not those of other balancers, as in practice. */
 #include "models/balancer/internal.h"
 
+static bool has_key(const struct request *request) {
+    return request->kind != OP_REQUEST || request->endpoint != 0;
+}
+
 /* The routing rules of layer 7, which reads requests: keys act as URL paths. */
 struct pool *choose_pool(struct node *node, struct balancer *balancer, const struct request *request) {
     const struct balancer_params *params = node_params(node);
@@ -12,7 +16,7 @@ struct pool *choose_pool(struct node *node, struct balancer *balancer, const str
     if (params->layer == BALANCER_DNS) {
         return &pools[USE_SERVERS];
     }
-    if (pools[USE_HIGH_KEYS].count > 0 && request->kind != OP_REQUEST && request->key >= (uint64_t)params->high_keys) {
+    if (pools[USE_HIGH_KEYS].count > 0 && has_key(request) && request->key >= (uint64_t)params->high_keys) {
         return &pools[USE_HIGH_KEYS];
     }
     return pools[USE_READS].count > 0 && request->kind == OP_READ ? &pools[USE_READS]
@@ -123,7 +127,7 @@ static uint64_t hashed(const struct balancer_params *params, const struct reques
     if (params->layer != BALANCER_L7) {
         return request->from;
     }
-    return request->kind == OP_REQUEST ? request->session : request->key;
+    return has_key(request) ? request->key : request->session;
 }
 
 uint32_t choose_server(struct node *node, struct pool *pool, const struct request *request) {

@@ -213,4 +213,5 @@ const struct model leader_model = {
     .advise = leader_advise,
     .has_versions = true,
     .has_lifetimes = true,
+    .has_bounds = true,
 };

@@ -324,4 +324,5 @@ const struct model lg_model = {
     .usage = usage,
     .holds = holds,
     .has_groups = true,
+    .has_offsets = true,
 };

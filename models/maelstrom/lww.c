@@ -16,8 +16,10 @@ static bool is_news(const struct node *node, const struct change *change, const 
 
 void maelstrom_lww_learn(struct node *node, struct service *service, const struct change *change) {
     if (is_news(node, change, node_table_find(&service->newest, change->key))) {
-        struct maelstrom_value *value = node_table_add(node, &service->newest, change->key, sizeof(struct maelstrom_value));
-        *value = (struct maelstrom_value){change->key, change->stamp, change->value, change->value_bytes, change->origin};
+        struct maelstrom_value *value =
+            node_table_add(node, &service->newest, change->key, sizeof(struct maelstrom_value));
+        *value =
+            (struct maelstrom_value){change->key, change->stamp, change->value, change->value_bytes, change->origin};
     }
 }
 

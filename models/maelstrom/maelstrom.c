@@ -187,7 +187,8 @@ static const char *const bug_meanings[] = {"no bug", "a write is acknowledged be
                                            "the write that arrives last wins, whatever its timestamp (lww-kv)", NULL};
 
 static const struct parameter parameters[] = {
-    SPACELIKE_PARAM_CHOICE(struct maelstrom_params, kind, "lin-kv", kinds, kind_meanings, "What the service guarantees."),
+    SPACELIKE_PARAM_CHOICE(struct maelstrom_params, kind, "lin-kv", kinds, kind_meanings,
+                           "What the service guarantees."),
     SPACELIKE_PARAM_DURATION(struct maelstrom_params, interval, "50ms", 1e-4, 60,
                              "Time between two messages with new data from one copy to another."),
     SPACELIKE_PARAM_CHOICE(struct maelstrom_params, bug, "none", bugs, bug_meanings,

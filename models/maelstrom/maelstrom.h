@@ -30,7 +30,8 @@ extern const struct model maelstrom_model;
 
 /* lww.c: last write wins. Every node takes reads and writes. */
 void maelstrom_lww_request(struct node *node, struct service *service, const struct request *request);
-void maelstrom_lww_learn(struct node *node, struct service *service, const struct change *change); /* from the journal */
+void maelstrom_lww_learn(struct node *node, struct service *service,
+                         const struct change *change); /* from the journal */
 void maelstrom_lww_on_batch(struct node *node, struct service *service, const struct message *message);
 
 #endif

@@ -92,6 +92,7 @@ static struct reply decide(struct node *node, struct order *order, const struct 
         order->amount += order->was_refused ? 0 : request->value;
         reply.value = !order->was_refused;
         measure(node, METRIC_DONE);
+        node_applied(node, &(struct request){.kind = OP_ORDER, .effect = request->effect}, reply.value);
     }
     return reply;
 }

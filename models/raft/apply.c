@@ -5,6 +5,8 @@
 
 static struct reply apply(struct node *node, struct raft *raft, const struct rf_entry *entry) {
     struct request operation = {.kind = (enum operation_kind)entry->kind,
+                                .session = entry->session,
+                                .sequence = entry->sequence,
                                 .key = entry->key,
                                 .value = entry->value,
                                 .expected = entry->expected,

@@ -221,4 +221,5 @@ const struct model rf_model = {
     .join = join,
     .has_versions = true,
     .has_lifetimes = true,
+    .has_bounds = true,
 };

@@ -283,7 +283,9 @@ struct request node_step(const struct node *node, const struct request *of, uint
                               .settled = of->settled,
                               .clock = of->clock,
                               .is_asked = of->is_asked,
-                              .deadline = of->deadline};
+                              .deadline = of->deadline,
+                              .endpoint = of->endpoint,
+                              .id = of->id};
     return request;
 }
 
@@ -308,6 +310,10 @@ static uint64_t start_call(struct node *node, uint32_t use, node_id first, const
         call->request.session = user->session;
         call->request.sequence = ++user->sequence;
         call->request.clock = node_wall(node);
+        const struct effect_hooks *hooks = cluster_effect_hooks(cluster_of(node));
+        if (request->effect != 0 && hooks->sent != NULL) {
+            hooks->sent(hooks->context, &call->request);
+        }
     }
     sim_time now = world_now(cluster_world(calls_cluster(node_calls->calls))), left = user->caller.policy->deadline;
     if (request->deadline != 0) {

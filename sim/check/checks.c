@@ -280,7 +280,9 @@ static bool judge_exits(const struct check_question *question, struct check_resu
 
 /* ---- The table ---- */
 
-#define OF_HISTORY .counts = "operations", .evidence = CHECK_HISTORY, .owner = CHECK_OF_DATA, .family = CHECK_REGISTERS
+#define OF_HISTORY                                                                                                     \
+    .counts = "operations", .evidence = CHECK_HISTORY, .owner = CHECK_OF_DATA, .family = CHECK_REGISTERS,              \
+    .about = CHECK_ABOUT_REGISTERS
 #define OF_TRANSACTIONS                                                                                                \
     .judge = judge_isolation, .counts = "transactions", .evidence = CHECK_HISTORY, .owner = CHECK_OF_WORKLOAD,         \
     .family = CHECK_TRANSACTIONS
@@ -349,21 +351,27 @@ const struct check checks[] = {
      .needs = CHECK_NEEDS_PATIENCE},
     {.name = "exactly-once",
      .meaning = "Each acknowledged increment counts once, however often it was sent, and each message has one result, "
-                "however often it was processed",
+                "however often it was processed. With \"of\" and \"in\": both at-least-once and at-most-once",
      .judge = judge_exactly_once,
      .counts = "counters and outcomes",
      .evidence = CHECK_END,
      .owner = CHECK_OF_DATA,
-     .family = CHECK_COUNTERS},
+     .family = CHECK_COUNTERS,
+     .about = CHECK_ABOUT_EFFECTS},
     {.name = "at-least-once",
-     .meaning = "Each consumer group handles every acknowledged message, or can still receive it",
+     .meaning =
+         "Each consumer group handles every acknowledged message, or can still receive it. With \"of\" and \"in\": "
+         "each tick and each ok request of the endpoint has an effect in the table, or is still under way",
      .judge = judge_delivery,
      .variant = DELIVERY_AT_LEAST_ONCE,
+     .about = CHECK_ABOUT_EFFECTS,
      OF_MESSAGES},
     {.name = "at-most-once",
-     .meaning = "No consumer group handles a message twice, or one that was never sent",
+     .meaning = "No consumer group handles a message twice, or one that was never sent. With \"of\" and \"in\": no "
+                "request of the endpoint has two effects in the table",
      .judge = judge_delivery,
      .variant = DELIVERY_AT_MOST_ONCE,
+     .about = CHECK_ABOUT_EFFECTS,
      OF_MESSAGES},
     {.name = "message-order",
      .meaning = "Each consumer group handles the messages of one client and key in the order in which they were sent",
@@ -579,8 +587,21 @@ const struct check checks[] = {
      .meaning = "One serial order of all transactions, which respects real time, explains every result",
      .variant = LEVEL_STRICT_SERIALIZABLE,
      OF_TRANSACTIONS},
+    {.name = "once-per-key",
+     .meaning = "At most one request of an endpoint (\"of\") is answered ok for each key; or each key of a table "
+                "(\"in\") has at most one effect",
+     .counts = "requests",
+     .evidence = CHECK_END,
+     .about = CHECK_ABOUT_KEYS},
+    {.name = "tables-agree",
+     .meaning =
+         "Two tables of services (\"of\") have the same values at the end, apart from changes that are still under way",
+     .counts = "keys",
+     .evidence = CHECK_END,
+     .needs = CHECK_NEEDS_SILENCE,
+     .about = CHECK_ABOUT_TABLES},
     {.name = "no-exits",
-     .meaning = "None of your programs exits, or is killed because it exceeds a limit",
+     .meaning = "None of your programs exits, or is killed because it exceeds a limit; no service exceeds a limit",
      .judge = judge_exits,
      .counts = "nodes",
      .evidence = CHECK_MACHINES,

@@ -59,11 +59,22 @@ enum check_need {
     CHECK_NEEDS_OFFICE       /* a leader at the end, if the system has leaders; some systems have one only under load */
 };
 
+/* What "of" and "in" of an expectation name, if the check is used on services (data/designs.h). */
+enum check_about {
+    CHECK_ABOUT_NOTHING,
+    CHECK_ABOUT_EFFECTS,  /* an endpoint and a table */
+    CHECK_ABOUT_KEYS,     /* an endpoint, a table, or both */
+    CHECK_ABOUT_TABLES,   /* two tables */
+    CHECK_ABOUT_REGISTERS /* an endpoint that reads, and one that writes */
+};
+
 /* A result that several consecutive rows of one owner share. */
 struct check_memory {
     bool has_sessions;
     struct session_result sessions[SESSION_GUARANTEE_COUNT];
 };
+
+struct check_subject; /* sim/design/design.h */
 
 /* The input of a check: a finished run, and the owner to judge. */
 struct check_question {
@@ -78,7 +89,8 @@ struct check_question {
     const struct limit_config *limit; /* the workload's rate limit, for CHECK_OF_DATA; otherwise NULL */
     uint64_t max_steps;               /* step limit of a search; 0: the default */
     sim_time settles; /* for feeds, counters and sets: a final read must include all events at least this old */
-    struct check_memory *memory; /* empty for the first row of an owner */
+    const struct check_subject *subject; /* for a check of services; otherwise NULL */
+    struct check_memory *memory;         /* empty for the first row of an owner */
 };
 
 /* False if the check does not apply to the owner; reports then leave it out. `result` starts as "holds" with nothing
@@ -88,9 +100,9 @@ typedef bool check_judge(const struct check_question *question, struct check_res
 struct check {
     const char *name;
     const char *meaning; /* the property that the check verifies: a sentence without its full stop */
-    check_judge *judge;
-    const char *counts; /* what the check counts, in the plural: "operations" */
-    uint32_t variant;   /* selects the check, where several share a judge */
+    check_judge *judge;  /* NULL: the check is only for services */
+    const char *counts;  /* what the check counts, in the plural: "operations" */
+    uint32_t variant;    /* selects the check, where several share a judge */
     enum check_evidence evidence;
     enum check_owner owner;
     enum check_family family;
@@ -101,6 +113,7 @@ struct check {
      * both. A hunt on a scenario judges the check only if the scenario expects it. */
     bool is_timely;
     enum check_need needs;
+    enum check_about about;
 };
 
 extern const struct check checks[]; /* ends with a row without a name */

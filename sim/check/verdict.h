@@ -9,13 +9,14 @@ struct operation;
 
 enum verdict { VERDICT_HOLDS, VERDICT_VIOLATED, VERDICT_INCONCLUSIVE };
 
-enum { VERDICT_DETAIL_BYTES = 2048, VERDICT_TIME_BYTES = 40 };
+enum { VERDICT_DETAIL_BYTES = 2048, VERDICT_TIME_BYTES = 40, VERDICT_REQUESTS = 4 };
 
 struct check_result {
     enum verdict verdict;
-    sim_time at;                       /* when the violation became certain; -1 if it holds */
-    uint64_t looked_at;                /* facts or operations judged: a check that examined nothing proves nothing */
-    char detail[VERDICT_DETAIL_BYTES]; /* human-readable sentences; empty if it holds. Lines are separated by '\n' */
+    sim_time at;                         /* when the violation became certain; -1 if it holds */
+    uint64_t looked_at;                  /* facts or operations judged: a check that examined nothing proves nothing */
+    uint64_t requests[VERDICT_REQUESTS]; /* for a check of services: the ids in its counterexample; 0: no more */
+    char detail[VERDICT_DETAIL_BYTES];   /* human-readable sentences; empty if it holds. Lines are separated by '\n' */
 };
 
 const char *verdict_name(enum verdict verdict); /* "holds", "violated", "inconclusive" */

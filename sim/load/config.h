@@ -90,6 +90,8 @@ struct workload_config {
 
     /* Probability of each operation kind, summing to 1; for transactions, they apply to the parts. */
     double mix[OPERATION_COUNT];
+    const double *endpoint_mix; /* for WORKLOAD_API: the share of each endpoint, by the number of its name */
+    uint32_t endpoint_mix_count;
     double deletions;            /* deletions as a share of all operations; included in the share of writes */
     double insertions, renewals; /* shares of all operations; included in the share of compare-and-sets */
     uint32_t parts;              /* maximum parts of a transaction; for message workloads, 0 means no transactions */

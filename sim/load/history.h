@@ -26,7 +26,7 @@ struct operation {
     uint64_t key;
     /* The argument of a write, increment or append; the new value of a cas; the parts of a transaction. */
     int64_t value;
-    int64_t expected; /* for cas */
+    int64_t expected; /* for cas; for a request to an endpoint: 1 if the answer is `rejected` */
     int64_t result; /* result of an OK operation, as spacelike.h defines it for each kind; for OP_HANDLE: the partition
                        or queue of the message */
     uint32_t process;  /* the client; one client may have several operations open */
@@ -37,7 +37,7 @@ struct operation {
     uint16_t attempts; /* requests sent, redirects included; 65535: that many or more */
     uint16_t workload; /* index of the workload in the scenario */
     /* For a read of a staleness workload: its position in `after`, from 1; for a page load, or a read of a counter or
-     * set: enum page_fate. */
+     * set: enum page_fate; for a request to an endpoint: `endpoint` of the request. */
     uint16_t offset;
     /* Number of page loads that this one represents, if the history holds only a random sample; 0: only itself. */
     uint16_t stands_for;
@@ -51,6 +51,10 @@ struct history {
     uint32_t count, capacity;
     struct arena *arena;
 };
+
+/* The id of a request to an endpoint is this number plus its index in the history. Ids are above all keys that
+ * workloads choose. */
+#define HISTORY_FIRST_ID ((UINT64_C(1) << 44) + 1)
 
 /* The name of an expiry operation in files. Its `expected` is the value that expires; 0: any. */
 #define EXPIRY_NAME "expire"

@@ -18,10 +18,11 @@ struct plan {
     int64_t expected; /* for a cas */
     /* For a staleness workload: index in `after`, from 1; a write holds the index for the read that follows. */
     uint16_t offset;
-    bool is_half;     /* a read that will be followed by a cas */
-    bool deletes;     /* a write of the value 0 */
-    bool renews;      /* a cas that writes the same value that it expects */
-    uint32_t version; /* the version that a cas expects, if it compares versions; else 0 */
+    uint16_t endpoint; /* as in a request */
+    bool is_half;      /* a read that will be followed by a cas */
+    bool deletes;      /* a write of the value 0 */
+    bool renews;       /* a cas that writes the same value that it expects */
+    uint32_t version;  /* the version that a cas expects, if it compares versions; else 0 */
     /* The parts of a transaction or of an acknowledgement; for a receive: the maximum number of messages; for an order:
      * its amount. */
     int64_t parts;
@@ -99,6 +100,7 @@ void load_remember(struct client *client, const struct operation *operation, uin
 /* Functions that plan operations; the rows in workload_kind.c refer to them. */
 void load_plan_on_keys(struct load *load, struct client *client, struct draw *draw, struct plan *plan); /* by the mix */
 void load_plan_request(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
+void load_plan_endpoint(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
 void load_plan_counted(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
 void load_plan_id(struct load *load, struct client *client, struct draw *draw, struct plan *plan);
 void load_plan_trial(struct load *load, struct client *client, struct draw *draw, struct plan *plan);

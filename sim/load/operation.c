@@ -48,7 +48,7 @@ static struct operation new_operation(struct load *load, uint32_t index, const s
         .workload = (uint16_t)client->workload,
         .offset = plan->kind == OP_READ ? plan->offset
                   : plan->is_audit      ? PAGE_AUDITED
-                                        : 0,
+                                        : plan->endpoint,
         .is_by_version = plan->version != 0,
     };
 }
@@ -98,6 +98,11 @@ static void begin(struct load *load, uint32_t slot) {
                         ? workload->lifetime
                         : 0,
     };
+    if (invocation->plan.endpoint != 0) {
+        call->request.endpoint = invocation->plan.endpoint;
+        call->request.id = HISTORY_FIRST_ID + invocation->index;
+        call->request.value = (int64_t)call->request.id;
+    }
     call_begin(load->calls, slot, world_now(load->world) + workload->policy.deadline,
                invocation->plan.first > 0 ? invocation->plan.first - 1 : NODE_NONE);
 }
@@ -186,6 +191,7 @@ void load_on_end(void *context, const struct call *call, const struct reply *rep
     operation->outcome = (uint8_t)outcome;
     operation->attempts = load_attempts(call);
     operation->result = reply->value;
+    operation->expected = reply->is_rejected ? 1 : operation->expected;
     operation->served_by = reply->from;
     operation->completed = world_now(load->world);
     if (outcome != OUTCOME_OK && load->on_failure != NULL) {

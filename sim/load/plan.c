@@ -61,6 +61,16 @@ void load_plan_request(struct load *load, struct client *client, struct draw *dr
     plan->key = load_draw_key(load, client, draw, false);
 }
 
+void load_plan_endpoint(struct load *load, struct client *client, struct draw *draw, struct plan *plan) {
+    const struct workload_config *workload = load_workload_of(load, client);
+    double left = draw_unit(draw);
+    for (uint32_t i = 0; i < workload->endpoint_mix_count && left >= 0; i++) {
+        plan->endpoint = workload->endpoint_mix[i] > 0 ? (uint16_t)(i + 1) : plan->endpoint;
+        left -= workload->endpoint_mix[i];
+    }
+    load_plan_request(load, client, draw, plan);
+}
+
 void load_plan_id(struct load *load, struct client *client, struct draw *draw, struct plan *plan) {
     (void)load;
     (void)client;

@@ -144,6 +144,14 @@ const struct workload_description workload_kinds[WORKLOAD_KIND_COUNT] = {
                       .needs = BIT(OP_ELEMENTS),
                       .family = FAMILY_SETS,
                       OF_REPLICATED_DATA},
+    [WORKLOAD_API] = {.name = "api",
+                      .meaning = "requests to the endpoints of a service",
+                      .operations = BIT(OP_REQUEST),
+                      .mix = {{OP_REQUEST, 1}},
+                      .keys = 1000,
+                      .family = FAMILY_REQUESTS,
+                      .is_apart = true,
+                      .plan = load_plan_endpoint},
 };
 
 sim_time workload_usual_end(const struct workload_config *workload, sim_time duration) {

@@ -25,6 +25,7 @@ enum workload_kind { /* in the order in which the schema lists them */
                      WORKLOAD_ECHO,
                      WORKLOAD_COUNTER,
                      WORKLOAD_SET,
+                     WORKLOAD_API,
                      WORKLOAD_KIND_COUNT
 };
 

@@ -500,6 +500,18 @@ const struct call_hooks *cluster_call_hooks(const struct cluster *cluster) {
     return &cluster->call_hooks;
 }
 
+void cluster_set_effect_hooks(struct cluster *cluster, struct effect_hooks effect_hooks) {
+    cluster->effect_hooks = effect_hooks;
+}
+
+const struct effect_hooks *cluster_effect_hooks(const struct cluster *cluster) {
+    return &cluster->effect_hooks;
+}
+
+struct cluster *cluster_of(const struct node *node) {
+    return node->cluster;
+}
+
 void cluster_wake(struct cluster *cluster, node_id id, uint64_t word) {
     if (cluster->nodes[id].is_up) {
         core_submit(&cluster->nodes[id], (struct input){.kind = INPUT_CALL, .word = word});

@@ -226,6 +226,18 @@ uint32_t cluster_boots(const struct cluster *cluster, node_id node);
 /* Ends the program if the node has no such dependency, or its model does not declare that it sends this operation. */
 void cluster_check_use(const struct node *node, uint32_t use, const struct request *request);
 
+/* Functions of the layer that records the effects of services (sim/design). They are called only for operations that
+ * may have such an effect. An all-zero struct means none, as at the start of a run. */
+struct effect_hooks {
+    void *context;
+    void (*sent)(void *context, const struct request *request); /* it has its session and sequence by now */
+    void (*applied)(void *context, node_id node, const struct request *operation, int64_t result);
+    void (*confirmed)(void *context, node_id node, const struct request *request, int64_t result); /* by REPLY_OK */
+};
+void cluster_set_effect_hooks(struct cluster *cluster, struct effect_hooks effect_hooks);
+const struct effect_hooks *cluster_effect_hooks(const struct cluster *cluster);
+struct cluster *cluster_of(const struct node *node);
+
 /* Tells `to` that `from` no longer waits for a reply to its request `call`. If the request is still waiting for a core
  * at `to`, it is dropped. Work that has begun is not undone. */
 void cluster_cancel(struct cluster *cluster, node_id from, node_id to, uint64_t call);

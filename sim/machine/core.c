@@ -93,7 +93,7 @@ struct queue_measures cluster_queue(const struct cluster *cluster, node_id id) {
 
 struct queue_line cluster_queue_line(const struct cluster *cluster, node_id id) {
     const struct node *node = cluster_node(cluster, id);
-    struct queue_line line = {.cores = node->system->cores, .has_service = node->has_service};
+    struct queue_line line = {.cores = node->system->cores, .has_service = node->has_service || node->has_worked};
     if (node->cores != NULL) {
         line.waiting = node->cores->count;
         line.busy = node->cores->busy;
@@ -174,7 +174,7 @@ static sim_time draw_service(struct node *node, const struct input *input) {
     struct cores *cores = node->cores;
     const struct dist *dist = service_of(node, input);
     struct draw draw = draw_at(world_key(node->cluster->world, cores->draw_key), cores->draws++);
-    sim_time service = dist_draw(dist, &draw);
+    sim_time service = input->kind == INPUT_WORK ? input->takes : dist_draw(dist, &draw);
     if (cores->slow != 1.0 && service > 0) {
         service = time_of((double)service * cores->slow);
         faults_count_service(node->cluster, node->id);
@@ -334,6 +334,11 @@ void core_submit(struct node *node, struct input input) {
     } else {
         line_up(node, input);
     }
+}
+
+void node_work(struct node *node, sim_time time, uint64_t tag) {
+    node->has_worked = true;
+    line_up(node, (struct input){.kind = INPUT_WORK, .word = tag, .takes = time > 0 ? time : 0});
 }
 
 void core_submit_packet(struct node *node, struct packet *packet) {

@@ -44,7 +44,7 @@ void packet_release(struct cluster *cluster, struct packet *packet);
 
 /* ---- Inputs: work that waits for a core of a node ---- */
 
-enum input_kind { INPUT_PACKET, INPUT_TIMER, INPUT_DISK, INPUT_CALL, INPUT_READ };
+enum input_kind { INPUT_PACKET, INPUT_TIMER, INPUT_DISK, INPUT_CALL, INPUT_READ, INPUT_WORK };
 
 struct input {
     enum input_kind kind;
@@ -52,6 +52,7 @@ struct input {
     /* INPUT_TIMER: its generation; INPUT_DISK: the ticket; INPUT_CALL: the caller's word; INPUT_READ: the read's id. */
     uint64_t word;
     struct packet *packet; /* INPUT_PACKET: owned */
+    sim_time takes;        /* INPUT_WORK: its time on a core; `word` is its tag */
     sim_time arrived;
     uint64_t cause; /* the recorder's id for the input's cause */
 };
@@ -210,6 +211,7 @@ struct node {
     uint16_t type_count;  /* number of the model's message types */
     bool is_up : 1;
     bool has_service : 1; /* false: handling takes no time, so inputs wait only if they arrive during a pause */
+    bool has_worked : 1;  /* the model has called node_work */
     bool is_drifting : 1; /* the node's clock runs faster or slower than true time */
     bool is_dark : 1;     /* the node's machine has no power, so callers get no reply */
     bool is_newcomer : 1; /* a new machine with an empty disk that replaces a member */
@@ -354,6 +356,7 @@ struct cluster {
     uint32_t type_count;
     uint32_t cancel_type; /* the last one */
     struct call_hooks call_hooks;
+    struct effect_hooks effect_hooks;
     struct net net;
     struct port *ports; /* by endpoint */
     bool has_speeds;    /* ports or links have a limited bandwidth, or had one before a change */

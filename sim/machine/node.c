@@ -154,6 +154,11 @@ void node_run(struct node *node, struct input *input) {
         }
     } else if (input->kind == INPUT_CALL) {
         node->cluster->call_hooks.woken(node->cluster->call_hooks.context, node->id, input->word);
+    } else if (input->kind == INPUT_WORK) {
+        if (model->work_done != NULL) {
+            node_enter(node, "work_done", NULL);
+            model->work_done(node, node->state, input->word);
+        }
     } else if (input->kind == INPUT_READ) {
         if (model->disk_read != NULL) {
             node_enter(node, "disk_read", NULL);
@@ -222,6 +227,13 @@ void node_send_after(struct node *node, disk_ticket ticket, node_id to, struct o
     disk_send_after(node, ticket, to, packet_of(node, &message));
 }
 
+void node_applied(struct node *node, const struct request *operation, int64_t result) {
+    const struct effect_hooks *hooks = &node->cluster->effect_hooks;
+    if (hooks->applied != NULL) {
+        hooks->applied(hooks->context, node->id, operation, result);
+    }
+}
+
 static struct packet *reply_packet(struct node *node, const struct request *request, struct reply reply) {
     reply.from = node->id;
     reply.call = request->call;
@@ -230,6 +242,10 @@ static struct packet *reply_packet(struct node *node, const struct request *requ
     reply.request = NULL;
     reply.failed = 0;
     node->served += reply.status == REPLY_OK;
+    const struct effect_hooks *hooks = &node->cluster->effect_hooks;
+    if (request->effect != 0 && reply.status == REPLY_OK && hooks->confirmed != NULL) {
+        hooks->confirmed(hooks->context, node->id, request, reply.value);
+    }
     if (reply.is_unwritten) {
         reply.value_bytes = request->kind == OP_READ ? stored_bytes_at_start(node->cluster, request->key) : 0;
         reply.is_unwritten = false;

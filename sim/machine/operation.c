@@ -130,6 +130,9 @@ struct operation_effect operation_apply(enum operation_kind kind, int64_t before
         break;
     case OP_INCREMENT:
         effect.after = effect.result = (int64_t)((uint64_t)before + (uint64_t)value);
+        if (expected != 0 && effect.after >= expected) {
+            return (struct operation_effect){.after = before, .result = OPERATION_FULL};
+        }
         break;
     case OP_APPEND:
         effect.after = effect.result = operation_append(before, value);

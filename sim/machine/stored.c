@@ -43,7 +43,11 @@ static int64_t apply_one(struct node *node, struct node_table *store, const stru
 
 static bool is_held(const struct node_table *store, const struct operation_part *part) {
     const struct stored_value *stored = node_table_find(store, part->key);
-    return part->kind != OP_CAS || (stored != NULL ? stored->value : 0) == part->expected;
+    int64_t before = stored != NULL ? stored->value : 0;
+    if (part->kind == OP_INCREMENT) {
+        return operation_apply(OP_INCREMENT, before, part->value, part->expected).writes;
+    }
+    return part->kind != OP_CAS || before == part->expected;
 }
 
 static bool is_read(const struct operation_part *part) {
@@ -107,7 +111,10 @@ static int64_t apply_parts(struct node *node, struct node_table *store, const st
 }
 
 int64_t stored_apply(struct node *node, struct node_table *store, const struct request *operation) {
-    return operation->kind == OP_TRANSACTION ? apply_parts(node, store, operation) : apply_one(node, store, operation);
+    int64_t result =
+        operation->kind == OP_TRANSACTION ? apply_parts(node, store, operation) : apply_one(node, store, operation);
+    node_applied(node, operation, result);
+    return result;
 }
 
 struct reply stored_get(const struct node_table *store, uint64_t key) {

@@ -56,6 +56,7 @@ struct lazy_results {
     struct messages messages;
     struct side_table sides;
     struct names names;
+    struct design_results *design;              /* NULL: not computed yet */
     struct windows *windows;                    /* by system; an element without items is not computed yet */
     struct budget **budgets;                    /* by workload; NULL: not computed yet */
     struct held_writes *held;                   /* by system; NULL: not computed yet */

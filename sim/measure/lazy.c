@@ -1,5 +1,6 @@
 /* Results that are computed from the history on first use. */
 #include "sim/base/memory.h"
+#include "sim/measure/design_metrics.h"
 #include "sim/measure/internal.h"
 #include "sim/measure/operations.h"
 #include "sim/measure/orders.h"
@@ -237,6 +238,7 @@ void lazy_free(struct measures *measures) {
     staleness_free(&lazy->staleness);
     messages_free(&lazy->messages);
     free(lazy->orders);
+    design_results_free(lazy->design);
     free(lazy->sides.items);
     free(lazy->model_metrics);
     for (uint32_t i = 0; lazy->budgets != NULL && i < measures->evidence.config->workload_count; i++) {

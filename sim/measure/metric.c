@@ -3,6 +3,7 @@
 #include "sim/base/arena.h"
 #include "sim/base/memory.h"
 #include "sim/measure/counted.h"
+#include "sim/measure/design_metrics.h"
 #include "sim/measure/model_metrics.h"
 #include "sim/measure/orders.h"
 #include "sim/measure/value.h"
@@ -433,7 +434,8 @@ static const char *without_workload(const char *name) {
 
 static const struct metric *find_row(const char *name) {
     uint32_t kind;
-    return metric_find(without_workload(name), &kind);
+    const struct metric *metric = metric_find(without_workload(name), &kind);
+    return metric != NULL ? metric : design_metric_row(without_workload(name));
 }
 
 enum unit metric_unit(const char *name) {
@@ -513,9 +515,12 @@ enum metric_importance metric_importance(const char *name) {
     };
     static const char *const of_systems[] = {"election.first", "election.time.p50", "messages_per_op",
                                              "queue.wait.mean", NULL};
-    return is_among(of_clients, name)   ? METRIC_OF_CLIENTS
-           : is_among(of_systems, name) ? METRIC_OF_SYSTEMS
-                                        : METRIC_UNUSUAL;
+    static const char *const of_endpoints[] = {"latency.p99", "availability", NULL};
+    const struct metric *row =
+        metric_is_known(without_workload(name)) ? NULL : design_metric_row(without_workload(name));
+    return is_among(of_clients, name) || (row != NULL && is_among(of_endpoints, row->name)) ? METRIC_OF_CLIENTS
+           : is_among(of_systems, name)                                                     ? METRIC_OF_SYSTEMS
+                                                                                            : METRIC_UNUSUAL;
 }
 
 bool metric_is_usual(const char *name) {

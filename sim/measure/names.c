@@ -1,10 +1,13 @@
 /* The metrics that a summary lists: those that apply to this run, in the order of their groups. */
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/design/journal.h"
+#include "sim/measure/design_metrics.h"
 #include "sim/measure/internal.h"
 #include "sim/measure/model_metrics.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 static void add_name(struct names *names, char *name) {
     names->items = memory_reserve(names->items, names->count, &names->capacity, sizeof *names->items);
@@ -233,12 +236,25 @@ static void add_counted(const struct measures *measures, struct names *names) {
     }
 }
 
+static void add_of_design(void *context, const char *name) {
+    struct names *names = context;
+    for (uint32_t i = 0; strchr(name, '/') == NULL && metric_is_known(name) && i < names->count; i++) {
+        if (strcmp(names->items[i], name) == 0) { /* an endpoint may have the name of a kind of operation */
+            return;
+        }
+    }
+    add_name(names, memory_format("%s", name));
+}
+
 struct names names_make(const struct measures *measures) {
     struct names names = {0};
     const struct measures_config *config = measures->evidence.config;
     add_operations(measures, &names, "", FILTER_ANY);
     for (uint32_t i = 0; config->workload_count > 1 && i < config->workload_count; i++) {
         add_operations(measures, &names, config->workloads[i].name, i);
+    }
+    if (journal_of(measures->cluster) != NULL) {
+        design_metrics_each(journal_of(measures->cluster)->design, add_of_design, &names);
     }
     add_messages(measures, &names);
     for (uint32_t group = GROUP_LATENCY + 1; group <= GROUP_COST; group++) {

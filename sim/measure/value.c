@@ -2,6 +2,8 @@
 #include "sim/measure/value.h"
 
 #include "sim/base/memory.h"
+#include "sim/design/journal.h"
+#include "sim/measure/design_metrics.h"
 #include "sim/measure/model_metrics.h"
 
 #include <string.h>
@@ -73,6 +75,12 @@ bool measures_value(const struct measures *measures, const char *name, const str
     const struct measures_config *config = measures->evidence.config;
     if (traffic_counted(&measures->edges->notes, name, window, config->warmup, measures->evidence.ended, value)) {
         return true;
+    }
+    const struct journal *journal = journal_of(measures->cluster);
+    struct design_metric metric;
+    if (journal != NULL &&
+        design_metric_find(journal->design, config->workloads, config->workload_count, name, &metric)) {
+        return design_metric_value(measures, &metric, window, value);
     }
     uint32_t scope;
     const char *rest = resolve_prefix(name, &query, &scope);

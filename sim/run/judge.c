@@ -3,6 +3,8 @@
 #include "sim/run/run.h"
 
 #include "sim/check/checks.h"
+#include "sim/check/data/designs.h"
+#include "sim/design/design.h"
 #include "sim/run/pacelc.h"
 
 #include <stdio.h>
@@ -17,7 +19,8 @@ static bool is_asked(const struct run *run, const char *check, bool *violation_e
     *violation_expected = false;
     for (uint32_t i = 0; i < run->scenario->expectation_count; i++) {
         const struct expectation *expectation = &run->scenario->expectations[i];
-        if (expectation->kind == EXPECT_CHECK && strcmp(expectation->subject, check) == 0) {
+        if (expectation->kind == EXPECT_CHECK && expectation->about == NULL &&
+            strcmp(expectation->subject, check) == 0) {
             asked = true;
             *violation_expected = *violation_expected || expectation->is_violated;
         }
@@ -171,6 +174,36 @@ static void judge_evidence(struct run *run, enum check_evidence evidence, enum c
     }
 }
 
+static bool is_for(const struct run_check *check, const struct expectation *expectation) {
+    bool has_subjects = check->about != NULL && expectation->about != NULL;
+    return strcmp(check->name, expectation->subject) == 0 &&
+           (has_subjects ? strcmp(check->about->text, expectation->about->text) == 0 : expectation->about == NULL);
+}
+
+/* A check of services is judged once for each subject that an expectation names. */
+static void judge_subject(struct run *run, const struct expectation *expectation) {
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        if (is_for(&run->checks[i], expectation)) {
+            return;
+        }
+    }
+    const struct check *check = check_find(expectation->subject);
+    struct check_memory memory = {.has_sessions = false};
+    struct check_question question = {.cluster = run->cluster,
+                                      .measures = run->measures,
+                                      .systems = run->scenario->systems,
+                                      .variant = check->variant,
+                                      .max_steps = run->options.linear_steps,
+                                      .subject = expectation->about,
+                                      .memory = &memory};
+    struct run_check *added = add_check(run, check, UINT32_MAX, UINT16_MAX);
+    added->about = expectation->about;
+    added->was_asked = true;
+    added->violation_expected = expectation->is_violated;
+    added->result = designs_check(check, &question);
+    drop_baseless(run, run->check_count - 1);
+}
+
 const char *run_check_owner(const struct run *run, const struct run_check *check) {
     const struct scenario *scenario = run->scenario;
     uint32_t system = check->data != UINT32_MAX ? check->data : check->system;
@@ -184,6 +217,9 @@ const char *run_check_owner(const struct run *run, const struct run_check *check
 /* Returns the check's name, plus its owner if another check has the same name. */
 static const char *label_of(const struct run *run, const struct run_check *check) {
     const char *owner = run_check_owner(run, check);
+    if (check->about != NULL) {
+        return arena_format(world_state(run->world), "%s %s", check->name, check->about->text);
+    }
     for (uint32_t i = 0; i < run->check_count && owner != NULL; i++) {
         if (&run->checks[i] != check && strcmp(run->checks[i].name, check->name) == 0) {
             return arena_format(world_state(run->world), "%s of %s", check->name, owner);
@@ -193,7 +229,7 @@ static const char *label_of(const struct run *run, const struct run_check *check
 }
 
 static void judge_checks(struct run *run) {
-    uint32_t most = 0;
+    uint32_t most = run->scenario->expectation_count;
     run->data = data_share(world_state(run->world), run->cluster, load_checker_history(run->load),
                            run->scenario->workloads, run->scenario->workload_count);
     for (const struct check *check = checks; check->name != NULL; check++) {
@@ -203,6 +239,11 @@ static void judge_checks(struct run *run) {
     for (int evidence = 0; evidence < CHECK_EVIDENCE_COUNT; evidence++) {
         for (int owner = 0; owner < CHECK_OWNER_COUNT; owner++) {
             judge_evidence(run, (enum check_evidence)evidence, (enum check_owner)owner);
+        }
+    }
+    for (uint32_t i = 0; i < run->scenario->expectation_count; i++) {
+        if (run->scenario->expectations[i].about != NULL) {
+            judge_subject(run, &run->scenario->expectations[i]);
         }
     }
     for (uint32_t i = 0; i < run->check_count; i++) {
@@ -266,7 +307,7 @@ static void judge_check(const struct run *run, struct run_expectation *judged) {
     uint64_t looked_at = 0;
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
-        if (strcmp(check->name, expectation->subject) == 0) {
+        if (is_for(check, expectation)) {
             is_violated = is_violated || check->result.verdict == VERDICT_VIOLATED;
             open = open == NULL && check->result.verdict == VERDICT_INCONCLUSIVE ? check : open;
             looked_at += check->result.looked_at;

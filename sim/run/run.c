@@ -1,6 +1,7 @@
 #include "sim/run/run.h"
 
 #include "sim/caller/node_calls.h"
+#include "sim/design/journal.h"
 #include "sim/run/branch.h"
 #include "sim/run/crash.h"
 #include "sim/run/slow_run.h"
@@ -56,15 +57,24 @@ static void name_clients(struct run *run) {
     run->cluster_config.client_regions = regions;
 }
 
+enum { INITIAL_BYTES = 64 }; /* of the values in a filled table that has no size */
+
 static void configure_data(struct run *run) {
     const struct scenario *scenario = run->scenario;
-    struct data_range *data = arena_alloc(world_inputs(run->world), scenario->workload_count * sizeof *data);
+    uint32_t count = scenario->workload_count, tables = scenario->design != NULL ? scenario->design->table_count : 0;
+    struct data_range *data = arena_alloc(world_inputs(run->world), (count + tables) * sizeof *data);
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         const struct workload_config *workload = &scenario->workloads[i];
         data[i] = (struct data_range){workload->keys.first, workload->existing_keys, workload->value_bytes};
     }
+    for (uint32_t i = 0; i < tables; i++) {
+        const struct design_table *table = &scenario->design->tables[i];
+        data[count] = (struct data_range){table->first_key, table->filled,
+                                          table->value_bytes > 0 ? table->value_bytes : INITIAL_BYTES};
+        count += table->filled > 0;
+    }
     run->cluster_config.data = data;
-    run->cluster_config.data_count = scenario->workload_count;
+    run->cluster_config.data_count = count;
 }
 
 static void configure(struct run *run) {
@@ -152,6 +162,9 @@ struct run *run_prepare(const struct scenario *scenario, const struct run_option
                                             name_of_node, run->cluster);
     }
     cluster_observe(run->cluster, (struct cluster_observer){.context = run, .probe = on_probe, .crashed = on_crash});
+    if (scenario->design != NULL) {
+        journal_new(run->cluster, scenario->design)->keeps_steps = options->keep_probes;
+    }
     struct calls *calls = calls_new(run->cluster);
     node_calls_new(calls);
     run->load = load_new(calls, &run->load_config);

@@ -15,7 +15,8 @@
 struct run_check {
     const char *name;  /* its name in the table of checks: "linearizable", "election-safety" */
     const char *label; /* the name, plus its owner if another check has the same name: "linearizable of shop" */
-    uint32_t system;   /* index of the system, for an invariant; UINT32_MAX means the whole run */
+    const struct check_subject *about; /* for a check of services: what its expectation names; else NULL */
+    uint32_t system;                   /* index of the system, for an invariant; UINT32_MAX means the whole run */
     uint32_t data;     /* index of the system that holds the data, if several workloads share it; else UINT32_MAX */
     uint16_t workload; /* for a check of histories, the first workload that shares the data; otherwise UINT16_MAX */
     bool was_asked;    /* named by an expectation */

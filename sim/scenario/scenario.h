@@ -14,6 +14,9 @@
 #include "sim/measure/metric.h"
 #include "sim/scenario/challenge.h"
 
+struct check_subject;  /* sim/design/design.h */
+struct service_design; /**/
+
 enum { SCENARIO_VERSION = 1, SCENARIO_MOST_ENDPOINTS = 1 << 24 };
 
 /* ---- Expectations ---- */
@@ -22,9 +25,10 @@ enum expectation_kind { EXPECT_CHECK, EXPECT_METRIC, EXPECT_FAULT, EXPECT_PACELC
 
 struct expectation {
     enum expectation_kind kind;
-    const char *subject; /* name of the check, metric or fault; or a PACELC label; or "A while B" */
-    bool is_violated;    /* check: the violation is expected */
-    bool is_effect;      /* the expectation demonstrates the scenario's point, so a changed scenario need not meet it */
+    const char *subject;               /* name of the check, metric or fault; or a PACELC label; or "A while B" */
+    const struct check_subject *about; /* check: its "of" and "in"; NULL: none */
+    bool is_violated;                  /* check: the violation is expected */
+    bool is_effect; /* the expectation demonstrates the scenario's point, so a changed scenario need not meet it */
     /* A metric's window: "all", "partition", or the name of a fault or phase; NULL: "all", or from..until. */
     const char *window;
     sim_time from, until; /* a metric's custom window; used if `window` is NULL and `until` is not 0 */
@@ -74,7 +78,8 @@ struct scenario {
     struct network_config network;
     const struct system_config *systems;
     uint32_t system_count;
-    const struct pods_config *pods; /* one per system */
+    const struct service_design *design; /* NULL: no system is a service */
+    const struct pods_config *pods;      /* one per system */
     const struct workload_config *workloads;
     uint32_t workload_count;
     const struct fault_config *faults;

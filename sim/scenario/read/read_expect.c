@@ -3,6 +3,7 @@
 #include "sim/check/checks.h"
 #include "sim/check/consistency/pacelc.h"
 #include "sim/measure/counted.h"
+#include "sim/measure/design_metrics.h"
 #include "sim/scenario/read/reader.h"
 
 #include <stdlib.h>
@@ -65,6 +66,17 @@ static const struct field expectation_fields[] = {
      .schema = "{\"enum\": [\"holds\", \"violated\"]}",
      .expected = "\"holds\" or \"violated\"",
      .meaning = "With \"check\": violated means that the check must fail. Default: holds"},
+    {.name = "of",
+     .type = FIELD_CUSTOM,
+     .schema = "{\"type\": [\"string\", \"array\", \"object\"]}",
+     .expected = "an endpoint, two tables, or {\"read\": \"get\", \"write\": \"edit\"}",
+     .meaning = "With a \"check\" of services: the endpoint whose requests it judges. For a check of reads and writes, "
+                "{\"read\": \"get\", \"write\": \"edit\"}; for tables-agree, two tables"},
+    {.name = "in",
+     .type = FIELD_CUSTOM,
+     .schema = "{\"type\": \"string\"}",
+     .expected = "a table such as \"db.items\"",
+     .meaning = "With a \"check\" of services: the table, topic or provider whose effects it counts"},
     {.name = "effect",
      .type = FIELD_FLAG,
      .offset = offsetof(struct expectation, is_effect),
@@ -185,6 +197,9 @@ static void read_check(struct reader *reader, const cJSON *item, struct expectat
         reader_fail_unknown(reader, at, false, "check", expectation->subject, names, count);
     }
     reader_leave(reader, mark);
+    if (check != NULL) {
+        read_subject(reader, item, check, expectation);
+    }
 }
 
 bool reader_parse_seeds(const char *text, uint64_t *first, uint64_t *last) {
@@ -287,6 +302,57 @@ static bool has_objective(const struct scenario *scenario) {
     return has;
 }
 
+struct name_list {
+    struct arena *arena;
+    const char **items;
+    uint32_t count, capacity;
+};
+
+static void add_name(void *context, const char *name) {
+    struct name_list *list = context;
+    list->items = arena_array_reserve(list->arena, list->items, list->count, &list->capacity, sizeof *list->items);
+    list->items[list->count++] = arena_text(list->arena, name);
+}
+
+/* True if the name is a metric of the design, or was probably meant as one; then it has been dealt with. */
+static bool read_design_metric(struct reader *reader, const cJSON *item, const cJSON *at,
+                               struct expectation *expectation) {
+    const struct scenario *scenario = reader->scenario;
+    const char *name = expectation->subject, *slash = strrchr(name, '/'), *rest = slash != NULL ? slash + 1 : name;
+    struct design_metric metric;
+    bool has_others = false;
+    if (design_metric_find(scenario->design, scenario->workloads, scenario->workload_count, name, &metric)) {
+        read_bounds(reader, item, metric.row->unit, expectation);
+        return true;
+    }
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        has_others = has_others || scenario->workloads[i].kind != WORKLOAD_API;
+    }
+    uint32_t kind = OP_REQUEST;
+    bool is_general =
+        (metric_find(rest, &kind) != NULL && (kind == OP_REQUEST || has_others)) || is_of_a_model(scenario, rest);
+    if (is_general) {
+        return false;
+    }
+    struct name_list names = {.arena = &reader->source->arena};
+    design_metrics_each(scenario->design, add_name, &names);
+    size_t count;
+    const char **general = metric_list(&count);
+    for (size_t i = 0; i < count; i++) {
+        add_name(&names, general[i]);
+    }
+    free(general);
+    const char *close = text_suggest(name, names.items, names.count);
+    close = close != NULL && strcmp(close, name) != 0 ? close : NULL;
+    size_t mark = reader_enter(reader, "metric");
+    reader_fail(reader, at,
+                "unknown metric \"%.100s\"; expected one that spacelike run --json lists, such as \"%s\"%s%s%s", name,
+                names.items[0], close != NULL ? "; did you mean \"" : "", close != NULL ? close : "",
+                close != NULL ? "\"?" : "");
+    reader_leave(reader, mark);
+    return true;
+}
+
 static void read_metric(struct reader *reader, const cJSON *item, struct expectation *expectation) {
     const struct scenario *scenario = reader->scenario;
     cJSON *metric = cJSON_GetObjectItemCaseSensitive(item, "metric");
@@ -296,6 +362,11 @@ static void read_metric(struct reader *reader, const cJSON *item, struct expecta
     }
     size_t mark = reader_enter(reader, "metric"), count = 0;
     const char *name = expectation->subject = reader_text(reader, metric, "the name of a metric");
+    reader_leave(reader, mark);
+    if (name != NULL && scenario->design != NULL && read_design_metric(reader, item, metric, expectation)) {
+        return;
+    }
+    mark = reader_enter(reader, "metric");
     const char *slash = name == NULL ? NULL : strchr(name, '/');
     if (slash != NULL && is_counted(scenario, strrchr(name, '/') + 1)) {
         check_counted(reader, metric, name);
@@ -434,6 +505,8 @@ static void check_extra(struct reader *reader, const cJSON *item, enum expectati
         const char *key;
         uint32_t kinds;
     } keys[] = {{"is", 1u << EXPECT_CHECK},
+                {"of", 1u << EXPECT_CHECK},
+                {"in", 1u << EXPECT_CHECK},
                 {"seeds", 1u << EXPECT_CHECK | 1u << EXPECT_PACELC | 1u << EXPECT_SOMETIMES},
                 {"share", 1u << EXPECT_CHECK | 1u << EXPECT_PACELC},
                 {"window", 1u << EXPECT_METRIC},

@@ -174,6 +174,9 @@ static void check_operations(struct reader *reader, const cJSON *item, const str
 }
 
 void read_mix(struct reader *reader, const cJSON *item, struct workload_config *workload) {
+    if (read_api(reader, item, workload)) {
+        return;
+    }
     if (read_ycsb(reader, item, workload) || read_shares(reader, item, workload)) {
         check_operations(reader, item, workload);
     }

@@ -130,6 +130,9 @@ static const struct field queue_fields[] = {
 const struct object_type queue_type = {
     .name = "queue", .what = "an object with \"limit\" or \"when_full\"", .fields = queue_fields};
 
+#define HANDLERS_SCHEMA                                                                                                \
+    "{\"type\": \"object\", \"additionalProperties\": {\"type\": \"array\", \"items\": {\"$ref\": \"#/$defs/step\"}}}"
+
 static const struct field system_fields[] = {
     {.name = "model",
      .type = FIELD_CUSTOM,
@@ -188,6 +191,23 @@ static const struct field system_fields[] = {
      .schema = "{\"type\": \"object\", \"additionalProperties\": {\"$ref\": \"#/$defs/use\"}}",
      .expected = "an object of systems, such as {\"db\": \"store\"}",
      .meaning = "Other systems that this one calls, under the names that its model gives them"},
+    {.name = "endpoints",
+     .type = FIELD_CUSTOM,
+     .schema = HANDLERS_SCHEMA,
+     .expected = "an object of names and steps, such as {\"get\": [{\"read\": \"db.items\"}]}",
+     .meaning = "For the model service: the steps that each endpoint runs for a request"},
+    {.name = "consumes",
+     .type = FIELD_CUSTOM,
+     .schema = HANDLERS_SCHEMA,
+     .expected = "an object such as {\"kafka.edits\": [{\"write\": \"search.items\"}]}",
+     .meaning =
+         "For the model service: the steps that it runs for each message of a queue or topic, or for each change "
+         "of a table"},
+    {.name = "every",
+     .type = FIELD_CUSTOM,
+     .schema = "{\"type\": \"object\", \"additionalProperties\": {\"type\": \"string\"}}",
+     .expected = "an object of periods and endpoints, such as {\"10s\": \"sweep\"}",
+     .meaning = "For the model service: endpoints that each node calls periodically, by its wall clock"},
     {.name = "bandwidth",
      .type = FIELD_BANDWIDTH,
      .offset = offsetof(struct system_config, port_bits_per_second),
@@ -506,4 +526,5 @@ void read_systems(struct reader *reader, const cJSON *systems) {
         reader_leave(reader, mark);
     }
     read_uses(reader, systems);
+    read_services(reader, systems);
 }

@@ -1,12 +1,13 @@
 /* Dependencies between systems: which system serves which dependency of a model, and how it is called. */
 #include "sim/measure/orders.h"
-#include "sim/scenario/read/reader.h"
+#include "sim/scenario/read/design_reader.h"
 
 #include <assert.h>
 #include <string.h>
 
 struct use_reading {
     struct call_policy policy;
+    sim_time pool_wait; /* only checked here; read_services.c takes it */
     double share;
     uint32_t count;
 };
@@ -18,6 +19,12 @@ static const struct field use_fields[] = {
      .schema = "{\"type\": \"string\"}",
      .expected = "the name of a system",
      .meaning = "The system to call"},
+    {.name = "pool_wait",
+     .type = FIELD_DURATION,
+     .offset = offsetof(struct use_reading, pool_wait),
+     .meaning =
+         "For a service: the longest wait for a connection of the \"pool\", after which the step fails. Default: "
+         "until the deadline"},
     {.name = "share",
      .type = FIELD_SHARE,
      .offset = offsetof(struct use_reading, share),
@@ -242,6 +249,23 @@ static struct use_config read_use(struct reader *reader, const cJSON *item, cons
     use.count = reading.count;
     cJSON_Delete(short_form);
     return use;
+}
+
+struct use_config read_plain_use(struct reader *reader, const cJSON *at, const struct system_config *system,
+                                 const char *name, uint32_t used) {
+    struct use_reading reading = {.policy = {.retries = {.timeout = SIM_NEVER}}};
+    const cJSON *outer = reader->preset_of;
+    cJSON *plain = cJSON_CreateObject();
+    cJSON_AddItemToObject(plain, "system", cJSON_CreateString(""));
+    reader->preset_of = at;
+    reader_object(reader, &use_type, plain, &reading);
+    read_route(reader, plain, used, system_is_placed(system), &reading.policy);
+    reader->preset_of = outer;
+    cJSON_Delete(plain);
+    struct call_policy *policy = reader_alloc(reader, 1, sizeof *policy);
+    *policy = reading.policy;
+    policy->deadline = SIM_NEVER;
+    return (struct use_config){arena_text(reader->arena, name), used, policy, reading.share, reading.count};
 }
 
 /* `at` is the system's "uses", or the system itself if it has none. `configs` has `count` dependencies; those that the

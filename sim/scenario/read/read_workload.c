@@ -49,7 +49,8 @@ static const struct field workload_fields[] = {
      .object = &mix_type,
      .meaning = "Share of each operation; the sum is 1. Default: for kv, register and rows, half reads and half "
                 "writes; for requests, only requests; for append, half reads and half appends; for feed, 95% loads and "
-                "5% posts; for questions, half orders, 40% timelines and 10% friends; for counter and set, half reads"},
+                "5% posts; for questions, half orders, 40% timelines and 10% friends; for counter and set, half reads. "
+                "For api, the keys are endpoints"},
     {.name = "keys",
      .type = FIELD_CUSTOM,
      .object = &keys_type,

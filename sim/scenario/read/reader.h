@@ -17,6 +17,7 @@ struct reader {
     char path[1024];        /* path of the value being read: "systems.store.nodes" */
     size_t path_length;
     struct system_config *systems; /* the scenario's systems, while it is being filled */
+    struct design_reader *design;  /* NULL: no system is a service */
     /* Set while a challenge's options are tested; the rest of the scenario is valid and unchanged. */
     bool tries_options;
 };
@@ -111,6 +112,14 @@ void read_like_end(cJSON *system, cJSON *whole);
 void read_systems(struct reader *reader, const cJSON *systems);
 /* Reads the dependencies of all systems, once all systems are known. */
 void read_uses(struct reader *reader, const cJSON *systems);
+/* Services (design_reader.h). */
+bool system_is_service(const struct system_config *system);
+void read_services(struct reader *reader, const cJSON *systems);
+/* Reads the mix of a workload that calls endpoints; false if the workload has nothing to do with them. */
+bool read_api(struct reader *reader, const cJSON *item, struct workload_config *workload);
+void read_tables(struct reader *reader, const cJSON *tables); /* NULL: none. Also checks the design as a whole */
+struct check;
+void read_subject(struct reader *reader, const cJSON *item, const struct check *check, struct expectation *expectation);
 /* Whether these operations are supported by the systems to which `system` forwards them. If not, adds a problem at
  * `at`. */
 void check_passed_on(struct reader *reader, const cJSON *at, uint32_t system, uint64_t abilities);
@@ -166,7 +175,7 @@ extern const struct object_type dist_type, network_type, path_type, link_type, m
     workload_type, arrivals_type, keys_type, retries_type, phase_type, fault_type, partition_type, one_way_type,
     random_faults_type, expectation_type, bounds_type, target_type, scenario_type, mix_type, prices_type, inputs_type,
     graph_type, followers_type, limit_type, objective_type, chance_type, challenge_type, challenge_choice_type,
-    challenge_option_type, challenge_design_type, pods_type;
+    challenge_option_type, challenge_design_type, step_type, table_type, pods_type;
 extern const struct object_type *const scenario_object_types[]; /* all object types; ends with NULL */
 /* The object type of the field's value, or of the values in it; NULL: none. */
 const struct object_type *field_part(const struct field *field);

@@ -1,0 +1,77 @@
+/* Requests to other systems, and the step `call`. A request has the node's own session, not the client's: a store
+ * recognises the retries of one call, but not a handler that runs again. */
+#include "models/service/internal.h"
+
+void call_send(struct server *server, struct frame *frame, struct request request, frame_answer *answered) {
+    const struct request *origin = &frame->task->request;
+    request.deadline = origin->deadline;
+    request.from = origin->from; /* these two let a cancellation of the origin end the call */
+    request.call = origin->call;
+    frame->answered = answered;
+    frame->change = request.effect;
+    frame->asked_at = journal_now(server->journal);
+    frame->task->may_have_changed |= request.kind != OP_READ;
+    node_rpc(server->node, frame->step->use, &request, frame_wait(server, frame));
+}
+
+static void note_success(struct server *server, const struct frame *frame, const struct reply *reply) {
+    struct journal *journal = server->journal;
+    sim_time took = journal_now(journal) - frame->asked_at;
+    if (reply->request->kind == OP_READ) {
+        journal_add_sample(journal, SAMPLE_READ, frame->step->table, took);
+    }
+    const struct change_record *first = frame->change != 0 ? &journal->changes[frame->change - 1] : NULL;
+    for (uint32_t i = 0; first != NULL && i < first->together; i++) {
+        journal_add_sample(journal, SAMPLE_WRITE, server->design->steps[first[i].step].table, took);
+    }
+}
+
+void call_on_reply(struct server *server, const struct reply *reply) {
+    struct frame *frame = frame_take_waiter(server, reply->call);
+    if (reply->status == REPLY_OK) {
+        note_success(server, frame, reply);
+        frame->answered(server, frame, reply);
+        return;
+    }
+    if (reply->status == REPLY_FAIL && frame->change != 0) {
+        journal_refuse(server->journal, frame->change);
+    }
+    frame_fail(server, frame);
+}
+
+/* ---- call ---- */
+
+static void on_answer(struct server *server, struct frame *frame, const struct reply *reply) {
+    if (frame->step->endpoint != 0) {
+        frame_note_read(frame, reply->value, reply->value_bytes);
+    }
+    bool is_rejected = frame->step->operation == OP_ORDER ? reply->value == 0 : reply->is_rejected;
+    frame_end(server, frame, is_rejected ? RESULT_REJECTED : RESULT_DONE);
+}
+
+static void send_call(struct server *server, struct frame *frame) {
+    const struct design_step *step = frame->step;
+    const struct carried *carried = &frame->carried;
+    struct request request = {.kind = step->operation, .key = carried->key, .value_bytes = carried->value_bytes};
+    if (step->endpoint != 0) {
+        request.endpoint = step->endpoint;
+        request.id = carried->id;
+        request.value = carried->value;
+    } else if (step->operation == OP_ORDER) { /* the id is the order's number, and the amount is always 1 */
+        request.key = carried->id;
+        request.value = request.expected = 1;
+        request.effect =
+            journal_add_change(server->journal, (struct change_record){.id = carried->id,
+                                                                       .key = carried->key,
+                                                                       .value = carried->value,
+                                                                       .step = frame_step_index(server, frame),
+                                                                       .task = frame->task->record,
+                                                                       .together = 1,
+                                                                       .operation = OP_ORDER});
+    }
+    call_send(server, frame, request, on_answer);
+}
+
+void call_begin_step(struct server *server, struct frame *frame) {
+    pool_connect(server, frame, send_call);
+}

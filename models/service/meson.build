@@ -1,0 +1,15 @@
+model_libs += static_library('model_service',
+  [
+    'call.c',
+    'consume.c',
+    'flow.c',
+    'frame.c',
+    'list.c',
+    'pool.c',
+    'scale.c',
+    'service.c',
+    'table.c',
+    'task.c',
+    'write.c',
+  ],
+  include_directories: root_includes)

@@ -1,0 +1,80 @@
+/* Pools of connections. A step keeps its connection for all attempts of its calls. Inside a `hold` or a transaction,
+ * it uses that step's connection. */
+#include "models/service/internal.h"
+
+static bool is_held(const struct frame *frame) {
+    for (const struct frame *outer = frame; outer != NULL; outer = outer->parent) {
+        if (outer->has_connection && outer->step->use == frame->step->use) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_wait(struct server *server, struct frame *frame) {
+    uint32_t system = (uint32_t)(server->service->system - server->design->systems);
+    sim_time waited = journal_now(server->journal) - frame->asked_at;
+    frame->record.pool_wait += waited;
+    journal_add_sample(server->journal, SAMPLE_POOL_WAIT, journal_pool(system, frame->step->use), waited);
+}
+
+static void hand_over(struct server *server, struct frame *frame) {
+    note_wait(server, frame);
+    frame->has_connection = true;
+    frame->connected(server, frame);
+}
+
+static void give_up(struct server *server, struct frame *frame) {
+    struct frame_queue *queue = &server->pools[frame->step->use].waiting;
+    struct frame *before = NULL;
+    for (struct frame *at = queue->first; at != frame; at = at->next) {
+        before = at;
+    }
+    *(before != NULL ? &before->next : &queue->first) = frame->next;
+    queue->last = queue->last == frame ? before : queue->last;
+    note_wait(server, frame);
+    frame_fail(server, frame);
+}
+
+void pool_connect(struct server *server, struct frame *frame, frame_action *connected) {
+    const struct service_pool *config = &server->service->pools[frame->step->use];
+    struct connections *pool = &server->pools[frame->step->use];
+    if (config->size == 0 || is_held(frame)) {
+        connected(server, frame);
+        return;
+    }
+    frame->connected = connected;
+    frame->asked_at = journal_now(server->journal);
+    if (pool->used < config->size) {
+        pool->used++;
+        hand_over(server, frame);
+        return;
+    }
+    sim_time deadline = frame->task->request.deadline;
+    sim_time left = deadline != 0 ? deadline - node_monotonic(server->node) : SIM_NEVER;
+    sim_time patience = config->wait < left ? config->wait : left;
+    if (patience <= 0) {
+        note_wait(server, frame);
+        frame_fail(server, frame);
+        return;
+    }
+    frames_push(&pool->waiting, frame);
+    if (patience != SIM_NEVER) {
+        frame_sleep(server, frame, patience, give_up);
+    }
+}
+
+void pool_disconnect(struct server *server, struct frame *frame) {
+    if (!frame->has_connection) {
+        return;
+    }
+    struct connections *pool = &server->pools[frame->step->use];
+    struct frame *next = frames_pop(&pool->waiting);
+    frame->has_connection = false;
+    if (next == NULL) {
+        pool->used--;
+    } else {
+        frame_stop_waiting(server, next);
+        hand_over(server, next);
+    }
+}

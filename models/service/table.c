@@ -1,0 +1,204 @@
+/* Steps on tables and topics, as operations that stores and queues have. */
+#include "models/service/internal.h"
+
+const struct design_table *table_of(const struct server *server, const struct design_step *step) {
+    return &server->design->tables[step->table];
+}
+
+static void look_up(struct server *server, struct frame *frame, frame_answer *answered) {
+    uint64_t key = table_of(server, frame->step)->first_key + frame->carried.key;
+    call_send(server, frame, (struct request){.kind = OP_READ, .key = key}, answered);
+}
+
+/* What the step finds in the reply to a read; 0: nothing. */
+static int64_t value_in(const struct frame *frame, const struct reply *reply) {
+    return write_overlay(frame, reply->value == 0 && reply_has_value(reply) ? VALUE_INITIAL : reply->value);
+}
+
+static struct write write_of(const struct server *server, const struct frame *frame, enum operation_kind kind) {
+    const struct design_step *step = frame->step;
+    const struct design_table *table = table_of(server, step);
+    int64_t value = step->writes_id ? (int64_t)frame->carried.id : frame->carried.value;
+    uint32_t bytes = table->value_bytes > 0 ? table->value_bytes : frame->carried.value_bytes;
+    return (struct write){.step = step,
+                          .kind = kind,
+                          .key = frame->carried.key,
+                          .id = frame->carried.id,
+                          .value = value,
+                          .carried = value,
+                          .value_bytes = step->value_bytes > 0 ? step->value_bytes : bytes};
+}
+
+/* Ends the step, or runs its branch if the write's condition failed. */
+static void on_written(struct server *server, struct frame *frame, const struct reply *reply) {
+    frame_branch(server, frame, reply->value != 0 ? (struct step_list){0} : frame->step->body);
+}
+
+/* ---- read ---- */
+
+static void on_read(struct server *server, struct frame *frame, const struct reply *reply) {
+    int64_t found = value_in(frame, reply);
+    if (table_of(server, frame->step)->kind == TABLE_LISTS) { /* it finds the newest element */
+        uint32_t count = list_elements(server->node, reply->value, &frame->elements);
+        found = count > 0 ? journal_content(server->journal, frame->elements[count - 1])->value : 0;
+    }
+    frame_note_read(frame, found, reply->value_bytes);
+    frame_branch(server, frame, found != 0 ? frame->step->body : frame->step->other);
+}
+
+/* ---- insert ---- */
+
+static void on_read_for_insert(struct server *server, struct frame *frame, const struct reply *reply) {
+    if (value_in(frame, reply) != 0) {
+        frame_branch(server, frame, frame->step->body);
+        return;
+    }
+    struct write write = write_of(server, frame, OP_CAS);
+    write.expected = reply->value; /* not 0 if the step's own transaction has deleted the key */
+    write_one(server, frame, write, on_written);
+}
+
+/* A transaction has to know which branch to take before it writes. And a store compares an initial value as 0. */
+static void insert(struct server *server, struct frame *frame) {
+    if (write_transaction_of(frame) != NULL || frame->carried.key < table_of(server, frame->step)->filled) {
+        look_up(server, frame, on_read_for_insert);
+    } else {
+        write_one(server, frame, write_of(server, frame, OP_CAS), on_written);
+    }
+}
+
+/* ---- increment ---- */
+
+/* A counter has no bytes, so that it counts as empty when it is back at 0. */
+static struct write increment_of(const struct server *server, const struct frame *frame) {
+    struct write write = write_of(server, frame, OP_INCREMENT);
+    write.value = frame->step->by;
+    write.expected = frame->step->most + 1;
+    write.value_bytes = 0;
+    return write;
+}
+
+static frame_answer on_read_for_increment;
+
+static void on_swapped(struct server *server, struct frame *frame, const struct reply *reply) {
+    if (reply->value != 0 || ++frame->restarts > DESIGN_MOST_RESTARTS) {
+        frame_end(server, frame, reply->value != 0 ? RESULT_DONE : RESULT_FAILED);
+    } else {
+        look_up(server, frame, on_read_for_increment);
+    }
+}
+
+/* The conditions of a transaction apply to the values from before it. */
+static void on_read_for_increment(struct server *server, struct frame *frame, const struct reply *reply) {
+    int64_t count = write_overlay(frame, reply->value);
+    struct write write = increment_of(server, frame);
+    if (count > frame->step->most - frame->step->by) {
+        frame_branch(server, frame, frame->step->body);
+        return;
+    }
+    write.expected -= count - reply->value;
+    if (!table_of(server, frame->step)->has_bounds || write.expected == 0) {
+        write.kind = OP_CAS;
+        write.value = count + frame->step->by;
+        write.expected = reply->value;
+    }
+    write_one(server, frame, write, on_swapped);
+}
+
+/* Where a store cannot check the limit itself, the step reads, and then compares and sets. */
+static void increment(struct server *server, struct frame *frame) {
+    bool store_decides = table_of(server, frame->step)->has_bounds && write_transaction_of(frame) == NULL;
+    if (frame->step->most >= 0 && !store_decides) {
+        look_up(server, frame, on_read_for_increment);
+    } else {
+        write_one(server, frame, increment_of(server, frame), on_written);
+    }
+}
+
+/* ---- lease ---- */
+
+/* First tries to take the key, then to renew it. */
+static void on_leased(struct server *server, struct frame *frame, const struct reply *reply) {
+    if (reply != NULL && (reply->value != 0 || frame->is_renewing)) {
+        on_written(server, frame, reply);
+        return;
+    }
+    struct write write = write_of(server, frame, OP_CAS);
+    frame->is_renewing = reply != NULL;
+    write.value = write.carried = (int64_t)id_make(ID_LEASE, node_self(server->node));
+    write.expected = frame->is_renewing ? write.value : 0;
+    write_one(server, frame, write, on_leased);
+}
+
+/* ---- take ---- */
+
+static void take_next(struct server *server, struct frame *frame) {
+    if (frame->begun == frame->total) {
+        frame_end(server, frame, RESULT_DONE);
+        return;
+    }
+    const struct change_record *content = journal_content(server->journal, frame->elements[frame->begun]);
+    pool_disconnect(server, frame);
+    struct frame *body = frame_add_list(server, frame, frame->step->body);
+    body->carried.id = content->id;
+    body->carried.value = content->value;
+}
+
+static void on_read_for_take(struct server *server, struct frame *frame, const struct reply *reply) {
+    frame->total = list_elements(server->node, reply->value, &frame->elements);
+    for (uint32_t i = 0; i < frame->total; i++) {
+        journal_receive(server->journal, (uint32_t)id_number((uint64_t)frame->elements[i]), reply->from);
+    }
+    take_next(server, frame);
+}
+
+static void on_removed(struct server *server, struct frame *frame, const struct reply *reply) {
+    (void)reply;
+    frame->begun++;
+    take_next(server, frame);
+}
+
+static void remove_element(struct server *server, struct frame *frame) {
+    struct write removal = {
+        .step = frame->step, .kind = OP_APPEND, .key = frame->carried.key, .value = -frame->elements[frame->begun]};
+    write_one(server, frame, removal, on_removed);
+}
+
+void table_taken(struct server *server, struct frame *frame, enum step_result result) {
+    if (result != RESULT_DONE) {
+        frame_end(server, frame, result);
+        return;
+    }
+    if (write_transaction_of(frame) == NULL) { /* otherwise the element is taken when the transaction commits */
+        journal_handle(server->journal, (uint32_t)id_number((uint64_t)frame->elements[frame->begun]), 0);
+    }
+    pool_connect(server, frame, remove_element);
+}
+
+/* ---- Dispatch ---- */
+
+static void begin(struct server *server, struct frame *frame) {
+    enum step_kind kind = frame->step->kind;
+    if (kind == STEP_READ || kind == STEP_TAKE) {
+        look_up(server, frame, kind == STEP_READ ? on_read : on_read_for_take);
+    } else if (kind == STEP_INSERT) {
+        insert(server, frame);
+    } else if (kind == STEP_INCREMENT) {
+        increment(server, frame);
+    } else if (kind == STEP_LEASE) {
+        on_leased(server, frame, NULL);
+    } else {
+        struct write write = write_of(server, frame,
+                                      kind == STEP_APPEND    ? OP_APPEND
+                                      : kind == STEP_PUBLISH ? OP_SEND
+                                                             : OP_WRITE);
+        if (kind == STEP_DELETE) {
+            write.value = write.carried = write.value_bytes = 0;
+        }
+        write_one(server, frame, write, on_written);
+    }
+}
+
+void table_begin_step(struct server *server, struct frame *frame) {
+    pool_connect(server, frame, begin);
+}

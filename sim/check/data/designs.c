@@ -1,0 +1,406 @@
+#include "sim/check/data/designs.h"
+
+#include "sim/base/memory.h"
+#include "sim/base/sort.h"
+#include "sim/check/linear/linear.h"
+#include "sim/measure/effects.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+static void name_request(struct check_result *result, uint64_t id) {
+    for (uint32_t i = 0; i < VERDICT_REQUESTS && id != 0; i++) {
+        if (result->requests[i] == 0 || result->requests[i] == id) {
+            result->requests[i] = id;
+            return;
+        }
+    }
+}
+
+/* "key 12", or "the key of request 7" */
+static void add_key(struct check_result *result, uint64_t key) {
+    char text[ID_WORDS_BYTES];
+    verdict_add(result, id_kind_of(key) == ID_COUNT ? "key %s" : "the key of %s", id_words(text, key));
+}
+
+/* "at 1.204 s by api/2 (write db.orders)" */
+static void add_change(const struct journal *journal, uint32_t number, struct check_result *result) {
+    const struct change_record *change = &journal->changes[number - 1];
+    char at[VERDICT_TIME_BYTES];
+    verdict_add(result, "at %s by %s (%s)", verdict_time(at, change->times > 0 ? change->applied : change->sent),
+                cluster_name(journal->cluster, journal->tasks[change->task].node),
+                journal->design->steps[change->step].text);
+}
+
+static void violate(struct check_result *result, sim_time at) {
+    result->verdict = VERDICT_VIOLATED;
+    result->at = at;
+}
+
+static void leave_open(struct check_result *result, uint64_t count, const char *what) {
+    if (result->verdict == VERDICT_HOLDS && count > 0) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        verdict_add(result, "for %" PRIu64 " %s%s, neither a reply nor the final state shows what the store applied",
+                    count, what, count == 1 ? "" : "s");
+    }
+}
+
+/* ---- How often each request has its effect ---- */
+
+struct tally {
+    uint64_t count;
+    const struct judged_request *first;
+};
+
+static void note(struct tally *tally, const struct judged_request *request, bool applies) {
+    tally->first = applies && tally->count == 0 ? request : tally->first;
+    tally->count += applies;
+}
+
+static void tell_lost(const struct journal *journal, const struct effects *effects, struct tally lost,
+                      const char *table, struct check_result *result) {
+    const struct request_effects *found = effects_of(effects, lost.first->id);
+    char id[ID_WORDS_BYTES], at[VERDICT_TIME_BYTES];
+    violate(result, journal_now(journal));
+    name_request(result, lost.first->id);
+    verdict_add(result, "%" PRIu64 " of %" PRIu64 " requests %s no effect in %s; the first: %s, which began at %s",
+                lost.count, result->looked_at, lost.count == 1 ? "has" : "have", table, id_words(id, lost.first->id),
+                verdict_time(at, lost.first->started));
+    if (lost.first->is_ok) {
+        verdict_add(result, " and was answered ok at %s", verdict_time(at, lost.first->ended));
+    }
+    if (found != NULL && found->changes[0] != 0) {
+        verdict_add(result, "; its change was applied ");
+        add_change(journal, found->changes[0], result);
+        verdict_add(result, ", and later undone");
+    }
+}
+
+static void tell_repeated(const struct journal *journal, const struct effects *effects, struct tally repeated,
+                          const char *table, struct check_result *result) {
+    const struct request_effects *found = effects_of(effects, repeated.first->id);
+    uint32_t second = found->changes[1] != 0 ? found->changes[1] : found->changes[0];
+    sim_time at = journal->changes[second - 1].applied;
+    char id[ID_WORDS_BYTES];
+    verdict_add(result, "%s%" PRIu64 " of %" PRIu64 " requests %s more than one effect in %s; the first: %s, ",
+                result->verdict == VERDICT_VIOLATED ? "\n" : "", repeated.count, result->looked_at,
+                repeated.count == 1 ? "has" : "have", table, id_words(id, found->id));
+    violate(result, at != SIM_NEVER ? at : journal_now(journal));
+    name_request(result, found->id);
+    add_change(journal, found->changes[0], result);
+    if (found->changes[1] != 0) {
+        verdict_add(result, " and ");
+        add_change(journal, second, result);
+    } else {
+        verdict_add(result, ", whose retry the store applied again");
+    }
+}
+
+/* A request that is still under way may yet get its effect, or undo one. */
+static void check_effects(const struct check *check, const struct check_question *question,
+                          struct check_result *result) {
+    const struct journal *journal = journal_of(question->cluster);
+    const struct effects *effects = measures_effects(question->measures, question->subject->table);
+    bool needs_one = strcmp(check->name, "at-most-once") != 0, allows_one = strcmp(check->name, "at-least-once") != 0;
+    bool may_undo = false;
+    for (uint32_t i = 0; i < journal->design->step_count; i++) {
+        may_undo = may_undo ||
+                   (journal->design->steps[i].table == question->subject->table && journal->design->steps[i].by < 0);
+    }
+    struct tally lost = {0}, repeated = {0}, open = {0};
+    uint32_t count;
+    struct judged_request *requests = requests_of(question->measures, question->subject->of, &count);
+    for (const struct judged_request *it = requests; count > 0 && it < requests + count; it++) {
+        const struct request_effects *found = effects_of(effects, it->id);
+        int64_t least = found != NULL ? found->least : 0, most = found != NULL ? found->most : 0;
+        bool is_pending = effects_are_pending(effects, it->id);
+        bool is_owed = needs_one && it->is_owed && (!is_pending || least > 0);
+        bool is_limited = allows_one && !(is_pending && may_undo);
+        result->looked_at += is_owed || (is_limited && (!needs_one || most > 0));
+        note(&lost, it, is_owed && most < 1);
+        note(&repeated, it, is_limited && least > 1);
+        note(&open, it, (is_owed && least < 1) || (is_limited && most > 1));
+    }
+    const char *table = journal->design->tables[question->subject->table].name;
+    if (lost.count > 0) {
+        tell_lost(journal, effects, lost, table, result);
+    }
+    if (repeated.count > 0) {
+        tell_repeated(journal, effects, repeated, table, result);
+    }
+    leave_open(result, open.count, "request");
+    free(requests);
+}
+
+/* ---- Once per key ---- */
+
+static void check_requests_per_key(const struct check_question *question, struct check_result *result) {
+    uint32_t count, ok = 0, extra = 0;
+    struct judged_request *requests = requests_of(question->measures, question->subject->of, &count);
+    struct sort_entry *entries = memory_new(2 * (size_t)count, sizeof *entries);
+    for (uint32_t i = 0; i < count; i++) {
+        entries[ok] = (struct sort_entry){(uint64_t)requests[i].ended, i};
+        ok += requests[i].is_ok;
+    }
+    sort_entries(entries, entries + ok, ok);
+    for (uint32_t i = 0; i < ok; i++) {
+        entries[i].key = requests[entries[i].what].key;
+    }
+    sort_entries(entries, entries + ok, ok);
+    const struct judged_request *one = NULL, *other = NULL;
+    for (uint32_t i = 1; i < ok; i++) {
+        if (entries[i].key == entries[i - 1].key && (extra++ == 0 || requests[entries[i].what].ended < other->ended)) {
+            one = &requests[entries[i - 1].what];
+            other = &requests[entries[i].what];
+        }
+    }
+    result->looked_at = ok;
+    if (extra > 0) {
+        char ids[2][ID_WORDS_BYTES], times[2][VERDICT_TIME_BYTES];
+        violate(result, other->ended);
+        name_request(result, one->id);
+        name_request(result, other->id);
+        verdict_add(result, "%u of %u ok requests got a key that another one already had; the first: ", extra, ok);
+        add_key(result, one->key);
+        verdict_add(result, " went to %s at %s, and to %s at %s", id_words(ids[0], one->id),
+                    verdict_time(times[0], one->ended), id_words(ids[1], other->id),
+                    verdict_time(times[1], other->ended));
+    }
+    free(entries);
+    free(requests);
+}
+
+static int compare_with_request(const void *id, const void *request) {
+    uint64_t a = *(const uint64_t *)id, b = ((const struct judged_request *)request)->id;
+    return (a > b) - (a < b);
+}
+
+/* The effects of one key so far. A deletion frees the key. */
+struct key_count {
+    int64_t least, most, peak;
+    uint32_t first, second; /* the changes that gave it two effects */
+};
+
+static void count_effect(const struct journal *journal, uint32_t number, enum change_fate fate, struct key_count *key) {
+    const struct change_record *change = &journal->changes[number - 1];
+    const struct design_step *step = &journal->design->steps[change->step];
+    int64_t effects = (step->by < 0 ? -1 : 1) * (change->times > 0 ? change->times : 1);
+    if (step->kind == STEP_DELETE) {
+        key->peak = key->least > key->peak ? key->least : key->peak;
+        key->least = 0;
+        key->most = fate == FATE_APPLIED ? 0 : key->most;
+        return;
+    }
+    key->least += fate == FATE_APPLIED || effects < 0 ? effects : 0;
+    key->most += fate == FATE_APPLIED || effects > 0 ? effects : 0;
+    if (fate == FATE_APPLIED && effects > 0 && key->peak < 2) {
+        key->first = key->least == effects ? number : key->first;
+        key->second = key->least - effects < 2 ? number : key->second;
+    }
+}
+
+static void check_effects_per_key(const struct check_question *question, struct check_result *result) {
+    const struct journal *journal = journal_of(question->cluster);
+    const struct effects *effects = measures_effects(question->measures, question->subject->table);
+    uint32_t count = 0, wrong = 0, open = 0;
+    bool is_of_all = question->subject->of.endpoint == 0;
+    struct judged_request *requests = is_of_all ? NULL : requests_of(question->measures, question->subject->of, &count);
+    struct key_count key = {0}, first = {0};
+    for (uint32_t i = 0; i < effects->change_count; i++) {
+        const struct change_record *change = &journal->changes[effects->changes[i] - 1];
+        const struct design_step *step = &journal->design->steps[change->step];
+        bool counts =
+            is_of_all || step->by < 0 || step->kind == STEP_DELETE ||
+            (count > 0 && bsearch(&change->id, requests, count, sizeof *requests, compare_with_request) != NULL);
+        if (counts && (effects->fates[i] == FATE_APPLIED || effects->fates[i] == FATE_UNKNOWN)) {
+            count_effect(journal, effects->changes[i], (enum change_fate)effects->fates[i], &key);
+            result->looked_at++;
+        }
+        if (i + 1 == effects->change_count || journal->changes[effects->changes[i + 1] - 1].key != change->key) {
+            bool is_wrong = key.least > 1 || key.peak > 1;
+            bool is_earlier = wrong == 0 || key.second < first.second;
+            first = is_wrong && is_earlier ? key : first;
+            wrong += is_wrong;
+            open += key.most > 1;
+            key = (struct key_count){0};
+        }
+    }
+    if (wrong > 0) {
+        const struct change_record *changes[] = {&journal->changes[(first.first != 0 ? first.first : first.second) - 1],
+                                                 &journal->changes[first.second - 1]};
+        violate(result, changes[1]->times > 0 ? changes[1]->applied : journal_now(journal));
+        verdict_add(result, "%u key%s more than one effect in %s; the first: ", wrong, wrong == 1 ? " has" : "s have",
+                    journal->design->tables[question->subject->table].name);
+        add_key(result, changes[0]->key);
+        for (uint32_t i = 0; i < 2; i++) {
+            char id[ID_WORDS_BYTES];
+            name_request(result, changes[i]->id);
+            verdict_add(result, "%s for %s ", i == 0 ? "," : ", and", id_words(id, changes[i]->id));
+            add_change(journal, (uint32_t)(changes[i] - journal->changes) + 1, result);
+        }
+    }
+    leave_open(result, open, "key");
+    free(requests);
+}
+
+/* ---- Tables that agree ---- */
+
+/* One table's side of a key. */
+struct side {
+    const struct design_table *table;
+    const struct effects *effects;
+    uint32_t at; /* in its changes */
+    int64_t value;
+    uint32_t last; /* the last change that was applied; 0: none */
+};
+
+/* Moves past the key's changes, and finds its final value. False: it is unknown. */
+static bool read_side(const struct check_question *question, struct side *side, uint64_t key) {
+    const struct journal *journal = journal_of(question->cluster);
+    const struct effects *effects = side->effects;
+    side->last = 0;
+    for (; side->at < effects->change_count && journal->changes[effects->changes[side->at] - 1].key == key;
+         side->at++) {
+        side->last = effects->fates[side->at] == FATE_APPLIED ? effects->changes[side->at] : side->last;
+    }
+    bool is_known =
+        measures_counter(question->measures, side->table->system, side->table->first_key + key, &side->value);
+    side->value = side->value == 0 && side->last == 0 && key < side->table->filled ? VALUE_INITIAL : side->value;
+    return is_known;
+}
+
+static uint64_t next_key(const struct journal *journal, const struct side *side) {
+    return side->at < side->effects->change_count ? journal->changes[side->effects->changes[side->at] - 1].key
+                                                  : UINT64_MAX;
+}
+
+/* Whether a request that has changed the key is still under way to either table. */
+static bool is_in_flux(const struct journal *journal, const struct side sides[2], uint64_t key) {
+    for (const struct side *side = sides; side < sides + 2; side++) {
+        for (uint32_t i = side->at; i-- > 0 && journal->changes[side->effects->changes[i] - 1].key == key;) {
+            uint64_t id = journal->changes[side->effects->changes[i] - 1].id;
+            if (effects_are_pending(sides[0].effects, id) || effects_are_pending(sides[1].effects, id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void tell_difference(const struct journal *journal, const struct side sides[2], uint64_t key,
+                            struct check_result *result) {
+    add_key(result, key);
+    for (uint32_t i = 0; i < 2; i++) {
+        char text[ID_WORDS_BYTES];
+        enum id_kind kind = id_kind_of((uint64_t)sides[i].value);
+        verdict_add(result, "%s %s has %s%s", i == 0 ? ":" : ", but", sides[i].table->name,
+                    kind == ID_REQUEST || kind == ID_TICK ? "the value of " : "",
+                    sides[i].value == 0 ? "nothing" : id_words(text, (uint64_t)sides[i].value));
+        if (sides[i].last != 0) {
+            name_request(result, journal->changes[sides[i].last - 1].id);
+            verdict_add(result, ", last changed ");
+            add_change(journal, sides[i].last, result);
+        }
+    }
+}
+
+static void check_tables(const struct check_question *question, struct check_result *result) {
+    const struct journal *journal = journal_of(question->cluster);
+    const uint32_t tables[] = {question->subject->table, question->subject->other_table};
+    struct side sides[2], first[2];
+    uint64_t wrong = 0, open = 0, first_key = 0;
+    for (uint32_t i = 0; i < 2; i++) {
+        first[i] = sides[i] = (struct side){.table = &journal->design->tables[tables[i]],
+                                            .effects = measures_effects(question->measures, tables[i])};
+    }
+    for (;;) {
+        uint64_t one = next_key(journal, &sides[0]), other = next_key(journal, &sides[1]),
+                 key = one < other ? one : other;
+        if (key == UINT64_MAX) {
+            break;
+        }
+        bool is_known = read_side(question, &sides[0], key);
+        is_known = read_side(question, &sides[1], key) && is_known;
+        bool differs = is_known && sides[0].value != sides[1].value;
+        if (differs && is_in_flux(journal, sides, key)) {
+            continue;
+        }
+        result->looked_at++;
+        open += !is_known;
+        if (differs && wrong++ == 0) {
+            memcpy(first, sides, sizeof first);
+            first_key = key;
+        }
+    }
+    if (wrong > 0) {
+        violate(result, journal_now(journal));
+        verdict_add(result, "%" PRIu64 " of %" PRIu64 " changed keys differ%s at the end; the first is ", wrong,
+                    result->looked_at, wrong == 1 ? "s" : "");
+        tell_difference(journal, first, first_key, result);
+    }
+    leave_open(result, open, "key");
+}
+
+/* ---- Endpoints as reads and writes ---- */
+
+/* A value appears as the number of the request that wrote it. A rejected request has done nothing. */
+static struct operation as_register(struct operation operation, bool is_read) {
+    int64_t value = is_read ? operation.result : operation.value;
+    value = value == VALUE_INITIAL                      ? 0
+            : id_kind_of((uint64_t)value) == ID_REQUEST ? (int64_t)id_number((uint64_t)value)
+                                                        : value;
+    operation.kind = is_read ? OP_READ : OP_WRITE;
+    operation.outcome = operation.expected != 0 ? OUTCOME_FAIL : operation.outcome;
+    operation.value = is_read ? 0 : value;
+    operation.result = value;
+    operation.expected = operation.offset = operation.workload = 0;
+    return operation;
+}
+
+static void check_registers(const struct check *check, const struct check_question *question,
+                            struct check_result *result) {
+    struct history reads = requests_history(question->measures, question->subject->of);
+    struct history writes = requests_history(question->measures, question->subject->writes);
+    struct history both = {.count = reads.count + writes.count};
+    uint64_t *ids = memory_new(both.count, sizeof *ids);
+    both.operations = memory_new(both.count, sizeof *both.operations);
+    for (uint32_t r = 0, w = 0; r + w < both.count;) {
+        bool is_read =
+            w == writes.count || (r < reads.count && reads.operations[r].invoked < writes.operations[w].invoked);
+        const struct operation *next = is_read ? &reads.operations[r++] : &writes.operations[w++];
+        ids[r + w - 1] = (uint64_t)next->value;
+        both.operations[r + w - 1] = as_register(*next, is_read);
+    }
+    if (strcmp(check->name, "linearizable") == 0) {
+        struct linear_witness witness = {0};
+        *result = linear_check(&both, 0, &(struct linear_options){.max_steps = question->max_steps}, &witness);
+        for (uint32_t i = 0; i < witness.conflict_count; i++) {
+            name_request(result, ids[witness.conflict[i]]);
+        }
+        linear_witness_free(&witness);
+    } else {
+        struct check_question renamed = *question;
+        renamed.history = &both;
+        renamed.workload = 0;
+        check->judge(&renamed, result);
+    }
+    free(ids);
+    free(both.operations);
+    free(reads.operations);
+    free(writes.operations);
+}
+
+struct check_result designs_check(const struct check *check, const struct check_question *question) {
+    struct check_result result = {.verdict = VERDICT_HOLDS, .at = -1};
+    if (check->about == CHECK_ABOUT_EFFECTS) {
+        check_effects(check, question, &result);
+    } else if (check->about == CHECK_ABOUT_KEYS) {
+        (question->subject->table == DESIGN_NONE ? check_requests_per_key : check_effects_per_key)(question, &result);
+    } else if (check->about == CHECK_ABOUT_TABLES) {
+        check_tables(question, &result);
+    } else {
+        check_registers(check, question, &result);
+    }
+    return result;
+}

@@ -1,0 +1,321 @@
+/* Writing the journal. */
+#include "sim/design/journal.h"
+
+#include "sim/design/number_map.h"
+#include "sim/load/keys.h"
+#include "sim/machine/cluster.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+struct step_draws {
+    uint64_t key, count, key_count;
+    struct keys keys;
+};
+
+struct journal_state {
+    struct world *world;
+    struct arena *arena;
+    uint32_t task_capacity, step_capacity, change_capacity, sample_capacity, member_capacity;
+    struct number_map unapplied;                /* numbers of changes, by the session and sequence of their operation */
+    struct number_map loops;                    /* counts by id */
+    struct step_draws *draws;                   /* by step */
+    int64_t (*backlogs)[DESIGN_MOST_CONSUMERS]; /* by table and rank */
+    void **platforms;                           /* by system */
+    struct lifetime {
+        uint32_t first_task, first_step;
+    } * lives; /* by node: its records since its last crash begin here */
+    uint64_t batches;
+};
+
+#define APPEND(journal, array, name, item)                                                                             \
+    ((journal)->array = arena_array_reserve((journal)->state->arena, (journal)->array, (journal)->name##_count,        \
+                                            &(journal)->state->name##_capacity, sizeof *(journal)->array),             \
+     (journal)->array[(journal)->name##_count++] = (item))
+
+sim_time journal_now(const struct journal *journal) {
+    return world_now(journal->state->world);
+}
+
+void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value) {
+    struct journal_sample sample = {journal_now(journal), value, kind, subject};
+    APPEND(journal, samples, sample, sample);
+}
+
+/* ---- Tasks and steps ---- */
+
+uint32_t journal_add_task(struct journal *journal, struct task_record task) {
+    task.arrived = journal_now(journal);
+    task.began = task.ended = SIM_NEVER;
+    task.is_busy = true;
+    APPEND(journal, tasks, task, task);
+    return journal->task_count - 1;
+}
+
+uint32_t journal_begin_step(struct journal *journal, struct step_record *step) {
+    step->began = journal_now(journal);
+    step->ended = SIM_NEVER;
+    if (journal->observer != NULL) {
+        journal->observer(journal->observer_context, step);
+    }
+    if (!journal->keeps_steps) {
+        return DESIGN_NONE;
+    }
+    APPEND(journal, steps, step, *step);
+    return journal->step_count - 1;
+}
+
+void journal_end_step(struct journal *journal, uint32_t index, struct step_record *step) {
+    step->ended = journal_now(journal);
+    if (index != DESIGN_NONE) {
+        journal->steps[index] = *step;
+    }
+    if (journal->observer != NULL) {
+        journal->observer(journal->observer_context, step);
+    }
+}
+
+static void on_crash(void *context, node_id node) {
+    struct journal *journal = context;
+    struct lifetime *life = &journal->state->lives[node];
+    if (journal->design->services[cluster_system_of(journal->cluster, node)] == NULL) {
+        return;
+    }
+    for (; life->first_task < journal->task_count; life->first_task++) {
+        struct task_record *task = &journal->tasks[life->first_task];
+        task->is_busy = task->is_busy && task->node != node;
+        if (task->node == node && task->result == RESULT_OPEN) {
+            task->result = RESULT_CRASHED;
+            task->ended = journal_now(journal);
+        }
+    }
+    for (; life->first_step < journal->step_count; life->first_step++) {
+        struct step_record *step = &journal->steps[life->first_step];
+        if (step->node == node && step->result == RESULT_OPEN) {
+            step->result = RESULT_CRASHED;
+            step->ended = journal_now(journal);
+        }
+    }
+}
+
+uint64_t journal_new_batch(struct journal *journal) {
+    return id_make(ID_BATCH, ++journal->state->batches);
+}
+
+void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member) {
+    struct batch_member added = {batch, member};
+    APPEND(journal, members, member, added);
+}
+
+/* ---- Backlogs ---- */
+
+static uint32_t count_ranks(const struct design_table *table) {
+    return table->kind == TABLE_LISTS ? 1 : table->consumer_count;
+}
+
+/* The consumers of a queue without groups compete for its messages, so they have one backlog. */
+static uint32_t ranks_like(const struct design_table *table, uint32_t rank) {
+    return table->kind == TABLE_TOPIC && !table->has_groups ? UINT32_MAX : 1u << rank;
+}
+
+static void change_backlog(struct journal *journal, uint32_t table, uint32_t ranks, int64_t by) {
+    uint32_t count = count_ranks(&journal->design->tables[table]);
+    int64_t longest = 0, *backlogs = journal->state->backlogs[table];
+    for (uint32_t rank = 0; rank < count; rank++) {
+        backlogs[rank] += (ranks >> rank & 1) != 0 ? by : 0;
+        longest = backlogs[rank] > longest ? backlogs[rank] : longest;
+    }
+    if (count > 0) {
+        journal_add_sample(journal, SAMPLE_BACKLOG, table, longest);
+    }
+}
+
+int64_t journal_backlog(const struct journal *journal, uint32_t table, uint32_t rank) {
+    return journal->state->backlogs[table][rank];
+}
+
+void journal_handle(struct journal *journal, uint32_t number, uint32_t rank) {
+    struct change_record *change = &journal->changes[number - 1];
+    uint32_t table = journal->design->steps[change->step].table;
+    uint32_t ranks = ranks_like(&journal->design->tables[table], rank) & ~change->handled;
+    change->handled |= ranks;
+    if (ranks != 0) {
+        change_backlog(journal, table, ranks, -1);
+    }
+}
+
+/* ---- Changes ---- */
+
+uint32_t journal_add_change(struct journal *journal, struct change_record change) {
+    change.sent = journal_now(journal);
+    change.applied = SIM_NEVER;
+    change.applier = NODE_NONE;
+    APPEND(journal, changes, change, change);
+    return journal->change_count;
+}
+
+const struct change_record *journal_content(const struct journal *journal, int64_t value) {
+    uint64_t number = id_kind_of((uint64_t)value) == ID_MESSAGE ? id_number((uint64_t)value) : 0;
+    return number >= 1 && number <= journal->change_count ? &journal->changes[number - 1] : NULL;
+}
+
+void journal_refuse(struct journal *journal, uint32_t change) {
+    struct change_record *first = &journal->changes[change - 1];
+    for (uint32_t i = 0; i < first->together; i++) {
+        first[i].is_refused = first[i].times == 0;
+    }
+}
+
+static void apply(struct journal *journal, struct change_record *change, node_id node) {
+    if (change->times == 0) {
+        change->applied = journal_now(journal);
+        change->applier = node;
+        change->applier_boots = cluster_boots(journal->cluster, node);
+        change->is_refused = false;
+        change_backlog(journal, journal->design->steps[change->step].table, UINT32_MAX, 1);
+    }
+    change->times = (uint16_t)(change->times + (change->times < UINT16_MAX));
+}
+
+void journal_receive(struct journal *journal, uint32_t change, node_id from) {
+    if (journal->changes[change - 1].times == 0) {
+        apply(journal, &journal->changes[change - 1], from);
+    }
+}
+
+static bool has_taken_effect(enum operation_kind kind, int64_t result) {
+    bool is_conditional = kind == OP_CAS || kind == OP_TRANSACTION || kind == OP_ORDER;
+    return is_conditional ? result != 0 : kind != OP_INCREMENT || result != OPERATION_FULL;
+}
+
+static void note_result(struct journal *journal, uint32_t change, node_id node, int64_t result, bool counts_again) {
+    struct change_record *first = &journal->changes[change - 1];
+    if (!has_taken_effect((enum operation_kind)first->operation, result)) {
+        journal_refuse(journal, change);
+        return;
+    }
+    for (uint32_t i = 0; i < first->together; i++) {
+        if (counts_again || first[i].times == 0) {
+            apply(journal, &first[i], node);
+        }
+    }
+}
+
+static uint64_t identity_of(const struct request *request) {
+    return hash_add(request->session, request->sequence);
+}
+
+static void on_sent(void *context, const struct request *request) {
+    struct journal *journal = context;
+    *number_map_add(&journal->state->unapplied, journal->state->arena, identity_of(request)) = request->effect;
+}
+
+/* The first replica that applies an operation takes it out of the map, so the others do not count. */
+static void on_applied(void *context, node_id node, const struct request *operation, int64_t result) {
+    struct journal *journal = context;
+    bool has_identity = operation->sequence != 0;
+    uint32_t change =
+        has_identity ? number_map_take(&journal->state->unapplied, identity_of(operation)) : operation->effect;
+    if (change != 0 && journal->changes[change - 1].operation == operation->kind) {
+        journal->is_watched[journal->design->steps[journal->changes[change - 1].step].table] = true;
+        note_result(journal, change, node, result, !has_identity);
+    }
+}
+
+/* A provider also confirms an order that it only remembers. */
+static void on_confirmed(void *context, node_id node, const struct request *request, int64_t result) {
+    struct journal *journal = context;
+    const struct change_record *change = &journal->changes[request->effect - 1];
+    bool is_reported = request->kind == OP_ORDER && journal->is_watched[journal->design->steps[change->step].table];
+    number_map_take(&journal->state->unapplied, identity_of(request));
+    if (change->operation == request->kind && !is_reported) {
+        note_result(journal, request->effect, node, result, false);
+    }
+}
+
+/* ---- Limits ---- */
+
+uint32_t journal_count_loop(struct journal *journal, uint64_t id) {
+    return ++*number_map_add(&journal->state->loops, journal->state->arena, id);
+}
+
+void journal_stop(struct journal *journal, struct node *node, const char *format, ...) {
+    char report[1024];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(report, sizeof report, format, arguments);
+    va_end(arguments);
+    node_report_exit(node, report);
+    world_stop(journal->state->world);
+}
+
+/* ---- Draws ---- */
+
+static struct draw next_draw(const struct journal *journal, uint32_t step) {
+    struct step_draws *draws = &journal->state->draws[step];
+    return draw_at(world_key(journal->state->world, draws->key), draws->count++);
+}
+
+uint64_t journal_draw_key(struct journal *journal, uint32_t step) {
+    struct step_draws *draws = &journal->state->draws[step];
+    struct draw draw = draw_at(world_key(journal->state->world, hash_add(draws->key, 1)), draws->key_count++);
+    return keys_choose(&draws->keys, &draw, step_has_effect(&journal->design->steps[step]));
+}
+
+sim_time journal_draw_time(struct journal *journal, uint32_t step) {
+    struct draw draw = next_draw(journal, step);
+    return dist_draw(&journal->design->steps[step].time, &draw);
+}
+
+uint32_t journal_draw_count(struct journal *journal, uint32_t step) {
+    struct draw draw = next_draw(journal, step);
+    const uint32_t *counts = journal->design->steps[step].counts;
+    return (uint32_t)draw_between(&draw, counts[0], counts[1]);
+}
+
+bool journal_draw_chance(struct journal *journal, uint32_t step) {
+    struct draw draw = next_draw(journal, step);
+    return draw_unit(&draw) < journal->design->steps[step].share;
+}
+
+/* ---- The journal itself ---- */
+
+void **journal_platform(struct journal *journal, uint32_t system) {
+    return &journal->state->platforms[system];
+}
+
+void *journal_alloc(struct journal *journal, size_t bytes) {
+    return arena_alloc(journal->state->arena, bytes);
+}
+
+struct journal *journal_new(struct cluster *cluster, const struct service_design *design) {
+    struct world *world = cluster_world(cluster);
+    struct arena *arena = world_state(world);
+    struct journal *journal = arena_alloc(arena, sizeof *journal);
+    struct journal_state *state = arena_alloc(arena, sizeof *state);
+    *journal = (struct journal){.design = design, .cluster = cluster, .state = state};
+    journal->is_watched = arena_alloc(arena, (design->table_count + 1) * sizeof *journal->is_watched);
+    state->world = world;
+    state->arena = arena;
+    state->backlogs = arena_alloc(arena, (design->table_count + 1) * sizeof *state->backlogs);
+    state->platforms = arena_alloc(arena, design->system_count * sizeof *state->platforms);
+    state->lives = arena_alloc(arena, cluster_node_count(cluster) * sizeof *state->lives);
+    state->draws = arena_alloc(arena, (design->step_count + 1) * sizeof *state->draws);
+    for (uint32_t i = 0; i < design->step_count; i++) {
+        state->draws[i].key = draw_key(world_seed(world), DRAW_MODEL, design->steps[i].draw_name);
+        if (design->steps[i].key == KEY_DRAWN) {
+            keys_init(&state->draws[i].keys, &design->steps[i].keys);
+        }
+    }
+    cluster_observe(cluster, (struct cluster_observer){.context = journal, .crashed = on_crash});
+    cluster_set_effect_hooks(cluster, (struct effect_hooks){journal, on_sent, on_applied, on_confirmed});
+    return journal;
+}
+
+struct journal *journal_of(const struct cluster *cluster) {
+    return cluster_effect_hooks(cluster)->context;
+}
+
+struct journal *journal_at(const struct node *node) {
+    return journal_of(cluster_of(node));
+}

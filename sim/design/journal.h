@@ -1,0 +1,136 @@
+/* The journal of a run with services: what their handlers did, and which effects that had. It is their history.
+ *
+ * Handlers report to it, and stores report the operations that they apply (node_applied). Metrics, checks, stories and
+ * hunts read it. It lives in the world's state, outside all nodes, so it survives crashes and is part of snapshots.
+ * Times are true times. */
+#ifndef SIM_DESIGN_JOURNAL_H
+#define SIM_DESIGN_JOURNAL_H
+
+#include "sim/design/design.h"
+
+struct cluster;
+
+enum task_origin { TASK_CALLED, TASK_TICK, TASK_MESSAGE, TASK_BACKGROUND, TASK_BATCH };
+
+/* One execution of a handler, or of the steps of a `background` or a `batch`. A retry is another task. */
+struct task_record {
+    uint64_t id, key; /* id 0: a health check, or a message that no service sent */
+    int64_t answer;
+    sim_time arrived, began, ended; /* `began`: it got a thread. SIM_NEVER: not yet */
+    uint32_t handler;
+    node_id node;
+    uint32_t cause; /* for TASK_MESSAGE: the number of the change that it handles; 0: unknown */
+    uint8_t origin; /* enum task_origin */
+    uint8_t result; /* enum step_result */
+    bool is_busy;   /* some of its steps still run, perhaps after it has answered */
+};
+
+/* One execution of a step. */
+struct step_record {
+    uint64_t id, key;
+    int64_t value;         /* the request's value at its beginning; for a read that has ended: what it found, or 0 */
+    sim_time began, ended; /* SIM_NEVER: not yet */
+    sim_time pool_wait;    /* the part of its time in which it waited for a connection */
+    uint32_t step, task;
+    node_id node;
+    uint8_t result; /* enum step_result */
+};
+
+/* What a step asked a table, topic or provider to do. It is an effect once it is applied. Changes are numbered from 1.
+ * A message, an element of a list and an entry in a table's changes are stored as the number of their change. */
+struct change_record {
+    uint64_t id, key;
+    int64_t value;          /* the request's value; 0 for a deletion */
+    sim_time sent, applied; /* SIM_NEVER: not known to be applied */
+    uint32_t step, task;
+    node_id applier;
+    uint32_t applier_boots;
+    uint32_t handled;  /* bit 1 << rank for each consumer that has finished with it; for a list: 1 once it is taken */
+    uint16_t times;    /* how often it was applied: a store that does not recognise retries applies each of them */
+    uint8_t together;  /* for the first change of an operation: how many changes the operation has */
+    uint8_t operation; /* enum operation_kind of that operation */
+    bool is_refused;   /* it was certainly not applied: the call failed, or its condition did */
+};
+
+enum sample_kind {
+    SAMPLE_READ,      /* `subject` is a table; `value` is the time that a successful read took */
+    SAMPLE_WRITE,     /* the same for changes and messages */
+    SAMPLE_POOL_WAIT, /* `subject` is journal_pool(system, use) */
+    SAMPLE_BACKLOG,   /* `subject` is a table; `value` is what its slowest consumer has not finished, from now on */
+    SAMPLE_CONSUMERS  /* `subject` is a system that scales; `value` is its consuming nodes, from now on */
+};
+
+struct journal_sample {
+    sim_time at;
+    int64_t value;
+    uint32_t kind, subject;
+};
+
+static inline uint32_t journal_pool(uint32_t system, uint32_t use) {
+    return system << 16 | use;
+}
+
+/* A batch has an id of its own. Its effects count for each member. */
+struct batch_member {
+    uint64_t batch, member;
+};
+
+/* Called when a step begins, and again when it has ended, but not if its node crashes. It runs inside the node's
+ * handler, so it may schedule events, but must not crash the node itself. */
+typedef void (*step_observer)(void *context, const struct step_record *step);
+
+struct journal {
+    const struct service_design *design;
+    struct cluster *cluster;
+    struct task_record *tasks;      /* by arrival */
+    struct step_record *steps;      /* by beginning; only if `keeps_steps` */
+    struct change_record *changes;  /* by the time at which they were sent */
+    struct journal_sample *samples; /* by time */
+    struct batch_member *members;   /* by batch */
+    uint32_t task_count, step_count, change_count, sample_count, member_count;
+    bool *is_watched; /* by table: its store reports what it applies, so a change without a report was not applied */
+    bool keeps_steps; /* may be set before the run starts */
+    step_observer observer; /* may be set at any time; NULL: none */
+    void *observer_context;
+    struct journal_state *state; /* private */
+};
+
+struct journal *journal_new(struct cluster *cluster, const struct service_design *design); /* before cluster_start */
+struct journal *journal_of(const struct cluster *cluster); /* NULL: the run has no services */
+
+/* ---- For the model ---- */
+
+struct journal *journal_at(const struct node *node);
+sim_time journal_now(const struct journal *journal);
+
+uint32_t journal_add_task(struct journal *journal, struct task_record task); /* sets its times; returns its index */
+/* `step` is the model's own copy. Returns the index for journal_end_step. */
+uint32_t journal_begin_step(struct journal *journal, struct step_record *step);
+void journal_end_step(struct journal *journal, uint32_t index, struct step_record *step);
+uint32_t journal_add_change(struct journal *journal, struct change_record change); /* returns its number */
+/* The change that a stored value stands for; NULL: none. Valid until the next change is added. */
+const struct change_record *journal_content(const struct journal *journal, int64_t value);
+void journal_refuse(struct journal *journal, uint32_t change); /* the operation that begins with this change failed */
+void journal_receive(struct journal *journal, uint32_t change, node_id from); /* which proves that it was applied */
+void journal_handle(struct journal *journal, uint32_t change, uint32_t rank);
+int64_t journal_backlog(const struct journal *journal, uint32_t table, uint32_t rank);
+void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value);
+uint64_t journal_new_batch(struct journal *journal); /* returns its id */
+void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member);
+uint32_t journal_count_loop(struct journal *journal, uint64_t id); /* how often it was called for this id */
+/* Ends the run, because the design has exceeded a limit. The check "no-exits" shows the sentence. */
+void journal_stop(struct journal *journal, struct node *node, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Each step has its own draws, which all nodes share: its n-th execution gets the same numbers in every variant. */
+uint64_t journal_draw_key(struct journal *journal, uint32_t step);
+sim_time journal_draw_time(struct journal *journal, uint32_t step);
+uint32_t journal_draw_count(struct journal *journal, uint32_t step);
+bool journal_draw_chance(struct journal *journal, uint32_t step);
+
+/* For what the platform knows about a service, such as its autoscaler: a pointer that is NULL at first, and zeroed
+ * memory. Both survive crashes. */
+void **journal_platform(struct journal *journal, uint32_t system);
+void *journal_alloc(struct journal *journal, size_t bytes);
+
+#endif

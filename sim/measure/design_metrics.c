@@ -1,0 +1,198 @@
+/* The tables of a design's metrics, and their names. */
+#include "sim/measure/design_metrics.h"
+
+#include "sim/design/journal.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define ROW(name, unit, better, label, meaning, argument)                                                              \
+    { name, unit, better, label, meaning, NULL, argument, SCOPE_SYSTEM, GROUP_SERVED }
+#define TIMES(name, label, what, quantity)                                                                             \
+    ROW(name ".mean", UNIT_SECONDS, BETTER_LESS, "mean " label, "mean " what, (quantity) + DESIGN_MEAN),               \
+        ROW(name ".p50", UNIT_SECONDS, BETTER_LESS, "median " label, "median " what, (quantity) + 500),                \
+        ROW(name ".p99", UNIT_SECONDS, BETTER_LESS, label ", p99", "99th percentile of the " what, (quantity) + 990),  \
+        ROW(name ".max", UNIT_SECONDS, BETTER_LESS, "longest " label, "longest " what, (quantity) + 1000)
+
+const struct metric endpoint_metrics[] = {
+    TIMES("age", "age of the answer", "time since the start of the request whose value is answered", DESIGN_AGE),
+    ROW("rejected.share", UNIT_SHARE, BETTER_NEITHER, "rejected", "share of the answers that are `rejected`",
+        DESIGN_REJECTED + DESIGN_MEAN),
+    {.name = NULL}};
+
+const struct metric table_metrics[] = {
+    ROW("read.throughput", UNIT_RATE, BETTER_NEITHER, "reads", "successful reads of the table per second",
+        DESIGN_READS + DESIGN_RATE),
+    ROW("write.throughput", UNIT_RATE, BETTER_NEITHER, "writes",
+        "changes, messages or calls that the system answered, per second", DESIGN_WRITES + DESIGN_RATE),
+    TIMES("effect.delay", "delay of the effect", "time from a request's start until its first effect here",
+          DESIGN_DELAY),
+    ROW("effect.lost", UNIT_COUNT, BETTER_LESS, "effects lost",
+        "ticks and `ok` requests that have no effect here, of the endpoints that always should", DESIGN_LOST),
+    ROW("effect.repeated", UNIT_COUNT, BETTER_LESS, "effects repeated", "requests that have more than one effect here",
+        DESIGN_REPEATED),
+    ROW("backlog.mean", UNIT_COUNT, BETTER_LESS, "mean backlog",
+        "messages, changes or elements that the slowest consumer has not finished, mean over time",
+        DESIGN_BACKLOG + DESIGN_MEAN),
+    ROW("backlog.max", UNIT_COUNT, BETTER_LESS, "greatest backlog",
+        "most messages, changes or elements that the slowest consumer had not finished", DESIGN_BACKLOG + 1000),
+    {.name = NULL}};
+
+const struct metric service_metrics[] = {
+    TIMES("threads.wait", "wait for a thread", "time that a request waits for a thread", DESIGN_THREAD_WAIT),
+    ROW("consumers.mean", UNIT_COUNT, BETTER_LESS, "mean consumers",
+        "nodes that the autoscaler runs, including those that are starting, mean over time",
+        DESIGN_CONSUMERS + DESIGN_MEAN),
+    ROW("consumers.max", UNIT_COUNT, BETTER_LESS, "most consumers", "most nodes that the autoscaler ran",
+        DESIGN_CONSUMERS + 1000),
+    {.name = NULL}};
+
+const struct metric pool_metrics[] = {TIMES("pool.wait", "wait for a connection",
+                                            "time that a step waits for a connection, or until it gives up",
+                                            DESIGN_POOL_WAIT),
+                                      {.name = NULL}};
+
+/* ---- Finding ---- */
+
+static bool find_in(const struct metric *table, const char *name, struct design_metric *metric) {
+    metric->table = table;
+    for (metric->row = table; metric->row->name != NULL; metric->row++) {
+        if (strcmp(metric->row->name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool find_of_endpoint(const char *name, struct design_metric *metric) {
+    const char *dot = strchr(name, '.');
+    return dot != NULL && (find_in(operation_metrics, dot + 1, metric) || find_in(endpoint_metrics, dot + 1, metric));
+}
+
+/* Returns the length of the pool's name, or 0. */
+static size_t find_of_pool(const char *name, struct design_metric *metric) {
+    const char *rest = strstr(name, ".pool.");
+    return rest != NULL && find_in(pool_metrics, rest + 1, metric) ? (size_t)(rest - name) : 0;
+}
+
+const struct metric *design_metric_row(const char *name) {
+    struct design_metric metric;
+    bool is_known = find_in(table_metrics, name, &metric) || find_in(service_metrics, name, &metric) ||
+                    find_of_pool(name, &metric) > 0 || find_of_endpoint(name, &metric);
+    return is_known ? metric.row : NULL;
+}
+
+static bool find_of_service(const struct service *service, uint32_t system, const char *name,
+                            struct design_metric *metric) {
+    size_t length = find_of_pool(name, metric);
+    for (uint32_t use = 0; length > 0 && use < service->system->use_count; use++) {
+        const char *used = service->system->uses[use].name;
+        if (strncmp(used, name, length) == 0 && used[length] == '\0' && service->pools[use].size > 0) {
+            metric->subject = journal_pool(system, use);
+            return true;
+        }
+    }
+    metric->subject = system;
+    return find_in(service_metrics, name, metric);
+}
+
+bool design_metric_find(const struct service_design *design, const struct workload_config *workloads,
+                        uint32_t workload_count, const char *name, struct design_metric *metric) {
+    const char *slash = strchr(name, '/'), *rest = slash != NULL ? slash + 1 : name;
+    size_t length = slash != NULL ? (size_t)(slash - name) : 0;
+    uint32_t system = design_find_system(design, name, length);
+    *metric = (struct design_metric){.endpoint = {design_find_endpoint(design, rest, strcspn(rest, ".")), system},
+                                     .workload = DESIGN_NONE,
+                                     .subject = design_find_table(design, name, length)};
+    if (metric->subject != DESIGN_NONE && find_in(table_metrics, rest, metric)) {
+        return true;
+    }
+    if (system != DESIGN_NONE && design->services[system] != NULL &&
+        find_of_service(design->services[system], system, rest, metric)) {
+        return true;
+    }
+    for (uint32_t i = 0; i < workload_count && length > 0; i++) {
+        if (strncmp(workloads[i].name, name, length) == 0 && workloads[i].name[length] == '\0') {
+            metric->workload = i;
+            metric->endpoint.system = DESIGN_NONE;
+        }
+    }
+    bool is_api = metric->workload == DESIGN_NONE || workloads[metric->workload].kind == WORKLOAD_API;
+    bool has_owner = slash == NULL || system != DESIGN_NONE || metric->workload != DESIGN_NONE;
+    return has_owner && is_api && metric->endpoint.endpoint != 0 && find_of_endpoint(rest, metric);
+}
+
+/* ---- Listing ---- */
+
+struct lister {
+    void (*visit)(void *context, const char *name);
+    void *context;
+};
+
+/* Visits the rows whose quantity is among `quantities`: bit 1 << (quantity / DESIGN_STATISTICS) for each. */
+static void list_rows(const struct lister *lister, const struct metric *table, const char *owner, const char *thing,
+                      uint32_t quantities) {
+    for (const struct metric *row = table; row->name != NULL; row++) {
+        char name[512];
+        if (table == operation_metrics || (quantities >> (row->argument / DESIGN_STATISTICS) & 1) != 0) {
+            snprintf(name, sizeof name, "%s%s%s%s%s", owner, *owner != '\0' ? "/" : "", thing,
+                     *thing != '\0' ? "." : "", row->name);
+            lister->visit(lister->context, name);
+        }
+    }
+}
+
+static uint32_t bit(enum design_quantity quantity, bool applies) {
+    return (uint32_t)applies << (quantity / DESIGN_STATISTICS);
+}
+
+static void list_endpoint(const struct service_design *design, const struct lister *lister,
+                          const struct handler *handler) {
+    uint32_t namesakes = 0;
+    for (uint32_t i = 0; i < design->handler_count; i++) {
+        namesakes += design->handlers[i].endpoint == handler->endpoint;
+    }
+    const char *owner = namesakes > 1 ? design->systems[handler->system].name : "";
+    list_rows(lister, operation_metrics, owner, handler->name, 0);
+    list_rows(lister, endpoint_metrics, owner, handler->name, UINT32_MAX);
+}
+
+static void list_table(const struct service_design *design, const struct lister *lister, uint32_t index) {
+    const struct design_table *table = &design->tables[index];
+    uint32_t quantities = bit(DESIGN_BACKLOG, table->consumer_count > 0 || table->kind == TABLE_LISTS);
+    for (uint32_t i = 0; i < design->step_count; i++) {
+        bool is_its = design->steps[i].table == index, changes = is_its && step_has_effect(&design->steps[i]);
+        quantities |= bit(DESIGN_READS, is_its && !changes) | bit(DESIGN_WRITES, changes) | bit(DESIGN_DELAY, changes) |
+                      bit(DESIGN_LOST, changes) | bit(DESIGN_REPEATED, changes);
+    }
+    list_rows(lister, table_metrics, table->name, "", quantities);
+}
+
+static void list_service(const struct lister *lister, const struct service *service) {
+    const struct system_config *system = service->system;
+    const struct service_params *params = system->params;
+    list_rows(lister, service_metrics, system->name, "",
+              bit(DESIGN_THREAD_WAIT, params->threads > 0) | bit(DESIGN_CONSUMERS, service_scales(params)));
+    for (uint32_t use = 0; use < system->use_count; use++) {
+        list_rows(lister, pool_metrics, system->name, system->uses[use].name,
+                  bit(DESIGN_POOL_WAIT, service->pools[use].size > 0));
+    }
+}
+
+void design_metrics_each(const struct service_design *design, void (*visit)(void *context, const char *name),
+                         void *context) {
+    const struct lister lister = {visit, context};
+    for (uint32_t i = 0; i < design->handler_count; i++) {
+        if (design->handlers[i].endpoint != 0) {
+            list_endpoint(design, &lister, &design->handlers[i]);
+        }
+    }
+    for (uint32_t i = 0; i < design->table_count; i++) {
+        list_table(design, &lister, i);
+    }
+    for (uint32_t i = 0; i < design->system_count; i++) {
+        if (design->services[i] != NULL && design->systems[i].params != NULL) {
+            list_service(&lister, design->services[i]);
+        }
+    }
+}

@@ -1,0 +1,283 @@
+/* The values of a design's metrics. A request, and what it causes, counts in the window in which it began. */
+#include "sim/base/memory.h"
+#include "sim/measure/design_metrics.h"
+#include "sim/measure/effects.h"
+#include "sim/measure/operations.h"
+#include "sim/measure/value.h"
+
+#include <stdlib.h>
+
+/* Values, each with the time that decides its window. */
+struct timed_values {
+    struct samples samples; /* only `value` and `invoked` are set; ascending by value */
+    uint32_t quantity, subject;
+    bool is_made;
+};
+
+/* Metrics are asked for in the order of their names, so the last endpoint and the last values are kept. */
+struct design_results {
+    struct effects *effects; /* by table; `changes` is NULL until it is computed */
+    uint32_t table_count;
+    struct endpoint_choice endpoint;
+    struct history history;
+    struct evidence evidence;
+    struct samples latency, completions;
+    struct timed_values values;
+};
+
+static struct design_results *results_of(const struct measures *measures) {
+    if (measures->lazy->design == NULL) {
+        struct design_results *results = measures->lazy->design = memory_new(1, sizeof *results);
+        results->table_count = journal_of(measures->cluster)->design->table_count;
+        results->effects = memory_new(results->table_count, sizeof *results->effects);
+    }
+    return measures->lazy->design;
+}
+
+static void forget_endpoint(struct design_results *results) {
+    free(results->history.operations);
+    samples_free(&results->latency);
+    samples_free(&results->completions);
+}
+
+void design_results_free(struct design_results *results) {
+    if (results == NULL) {
+        return;
+    }
+    for (uint32_t i = 0; i < results->table_count; i++) {
+        effects_release(&results->effects[i]);
+    }
+    forget_endpoint(results);
+    samples_free(&results->values.samples);
+    free(results->effects);
+    free(results);
+}
+
+const struct effects *measures_effects(const struct measures *measures, uint32_t table) {
+    struct effects *effects = &results_of(measures)->effects[table];
+    if (effects->changes == NULL) {
+        *effects = effects_make(measures, table);
+    }
+    return effects;
+}
+
+/* ---- Endpoints ---- */
+
+static struct design_results *choose_endpoint(const struct measures *measures, struct endpoint_choice choice) {
+    struct design_results *results = results_of(measures);
+    if (results->endpoint.endpoint != choice.endpoint || results->endpoint.system != choice.system) {
+        forget_endpoint(results);
+        results->endpoint = choice;
+        results->history = requests_history(measures, choice);
+        results->evidence = measures->evidence;
+        results->evidence.history = &results->history;
+        results->latency = operations_latency(&results->evidence);
+        results->completions = outages_completions(&results->evidence);
+    }
+    return results;
+}
+
+static bool statistic_of(const struct chosen *chosen, uint32_t statistic, enum unit unit, double *value) {
+    int64_t quantile = 0;
+    bool has_any = statistic > 1000 ? chosen_mean(chosen, value) : chosen_quantile(chosen, statistic, &quantile);
+    *value = (statistic > 1000 ? *value : (double)quantile) / (unit == UNIT_SECONDS ? 1e9 : 1);
+    return has_any;
+}
+
+static bool value_of_operations(const struct design_results *results, const struct metric *row,
+                                const struct filter *filter, double *value) {
+    if (row->value == value_availability || row->value == value_throughput) {
+        return (row->value == value_availability ? operations_availability : operations_throughput)(filter, value);
+    }
+    if (row->value == value_latency) {
+        struct chosen chosen = samples_choose(&results->latency, filter);
+        bool has_any = statistic_of(&chosen, row->argument, row->unit, value);
+        chosen_free(&chosen);
+        return has_any;
+    }
+    struct outage_walk walk = outage_walk_make(filter, &results->completions, results->evidence.config->outage_after);
+    struct outages outages = {0};
+    bool has_any = outages_measure(&walk, filter->window, &outages);
+    outage_walk_free(&walk);
+    *value = (double)outages.longest / 1e9;
+    return has_any;
+}
+
+/* ---- Values with times ---- */
+
+static void add_value(struct samples *samples, sim_time at, int64_t value) {
+    samples->items = memory_reserve(samples->items, samples->count, &samples->capacity, sizeof *samples->items);
+    samples->items[samples->count++] = (struct sample){.value = value, .invoked = at, .kind = OP_REQUEST};
+}
+
+static void add_answers(const struct measures *measures, const struct design_metric *metric, bool are_ages,
+                        struct samples *samples) {
+    const struct history *history = &choose_endpoint(measures, metric->endpoint)->history;
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *it = &history->operations[i];
+        sim_time born = requests_start(measures, (uint64_t)it->result);
+        bool is_chosen =
+            it->outcome == OUTCOME_OK && (metric->workload == DESIGN_NONE || it->workload == metric->workload);
+        if (is_chosen && (!are_ages || born != SIM_NEVER)) {
+            add_value(samples, it->invoked, are_ages ? it->completed - born : it->expected);
+        }
+    }
+}
+
+static void add_effects(const struct effects *effects, bool are_delays, struct samples *samples) {
+    for (uint32_t i = 0; i < effects->request_count; i++) {
+        const struct request_effects *it = &effects->requests[i];
+        if (it->started != SIM_NEVER && (are_delays ? it->first != SIM_NEVER : it->least > 1)) {
+            add_value(samples, it->started, are_delays ? it->first - it->started : 1);
+        }
+    }
+}
+
+/* Marks the handlers whose every `ok` leads to the table: through steps that are in no branch. */
+static void mark_certain(const struct service_design *design, uint32_t table, bool *handlers) {
+    bool tables[DESIGN_MOST_TABLES] = {false};
+    tables[table] = true;
+    for (bool has_grown = true; has_grown;) {
+        has_grown = false;
+        for (uint32_t i = 0; i < design->step_count; i++) {
+            const struct design_step *step = &design->steps[i];
+            uint32_t taken;
+            if (!step_leads_to(step, handlers, tables) || !step_is_certain(design, step, &taken)) {
+                continue;
+            }
+            const struct handler *handler = &design->handlers[step->handler];
+            bool *flag = taken != DESIGN_NONE     ? &tables[taken]
+                         : handler->endpoint == 0 ? &tables[handler->table]
+                                                  : &handlers[step->handler];
+            has_grown = has_grown || !*flag;
+            *flag = true;
+        }
+    }
+}
+
+/* An id counts once, even if it passes several such endpoints. */
+static void add_lost(const struct measures *measures, uint32_t table, struct samples *samples) {
+    const struct service_design *design = journal_of(measures->cluster)->design;
+    const struct effects *effects = measures_effects(measures, table);
+    bool handlers[DESIGN_MOST_HANDLERS] = {false};
+    mark_certain(design, table, handlers);
+    for (uint32_t h = 0; h < design->handler_count; h++) {
+        struct endpoint_choice choice = {design->handlers[h].endpoint, design->handlers[h].system};
+        uint32_t count = 0;
+        struct judged_request *requests = handlers[h] ? requests_of(measures, choice, &count) : NULL;
+        for (uint32_t i = 0; i < count; i++) {
+            const struct request_effects *found = effects_of(effects, requests[i].id);
+            if (requests[i].is_owed && (found == NULL || found->most < 1) &&
+                !effects_are_pending(effects, requests[i].id)) {
+                add_value(samples, requests[i].started, (int64_t)requests[i].id);
+            }
+        }
+        free(requests);
+    }
+    samples_sort(samples);
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < samples->count; i++) {
+        if (kept == 0 || samples->items[kept - 1].value != samples->items[i].value) {
+            samples->items[kept++] = samples->items[i];
+        }
+    }
+    samples->count = kept;
+}
+
+static void add_from_journal(const struct journal *journal, uint32_t quantity, uint32_t subject,
+                             struct samples *samples) {
+    enum sample_kind kind = quantity == DESIGN_READS    ? SAMPLE_READ
+                            : quantity == DESIGN_WRITES ? SAMPLE_WRITE
+                                                        : SAMPLE_POOL_WAIT;
+    for (uint32_t i = 0; quantity != DESIGN_THREAD_WAIT && i < journal->sample_count; i++) {
+        if (journal->samples[i].kind == kind && journal->samples[i].subject == subject) {
+            add_value(samples, journal->samples[i].at, journal->samples[i].value);
+        }
+    }
+    for (uint32_t i = 0; quantity == DESIGN_THREAD_WAIT && i < journal->task_count; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        if (journal->design->handlers[task->handler].system == subject && task->origin <= TASK_TICK &&
+            task->began != SIM_NEVER) {
+            add_value(samples, task->arrived, task->began - task->arrived);
+        }
+    }
+}
+
+static const struct samples *values_of(const struct measures *measures, const struct design_metric *metric,
+                                       uint32_t quantity) {
+    struct timed_values *values = &results_of(measures)->values;
+    bool is_of_endpoint = metric->table == endpoint_metrics;
+    if (values->is_made && values->quantity == quantity && values->subject == metric->subject && !is_of_endpoint) {
+        return &values->samples;
+    }
+    samples_free(&values->samples);
+    *values = (struct timed_values){.quantity = quantity, .subject = metric->subject, .is_made = true};
+    if (is_of_endpoint) {
+        add_answers(measures, metric, quantity == DESIGN_AGE, &values->samples);
+    } else if (quantity == DESIGN_DELAY || quantity == DESIGN_REPEATED) {
+        add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_DELAY, &values->samples);
+    } else if (quantity == DESIGN_LOST) {
+        add_lost(measures, metric->subject, &values->samples);
+    } else {
+        add_from_journal(journal_of(measures->cluster), quantity, metric->subject, &values->samples);
+    }
+    samples_sort(&values->samples);
+    return &values->samples;
+}
+
+/* ---- Levels: a value that holds from its sample until the next ---- */
+
+static bool value_of_level(const struct journal *journal, enum sample_kind kind, const struct design_metric *metric,
+                           const struct window *window, double *value) {
+    double area = 0;
+    int64_t level = 0, greatest = 0;
+    uint32_t at = 0;
+    for (uint32_t i = 0; i < window->count; i++) {
+        sim_time since = window->intervals[i].from, until = window->intervals[i].until;
+        for (; at < journal->sample_count && journal->samples[at].at < until; at++) {
+            const struct journal_sample *sample = &journal->samples[at];
+            if (sample->kind != kind || sample->subject != metric->subject) {
+                continue;
+            }
+            if (sample->at > since) {
+                area += (double)level * (double)(sample->at - since);
+                greatest = level > greatest ? level : greatest;
+                since = sample->at;
+            }
+            level = sample->value;
+        }
+        area += (double)level * (double)(until - since);
+        greatest = level > greatest ? level : greatest;
+    }
+    sim_time length = window_length(window);
+    bool is_mean = metric->row->argument % DESIGN_STATISTICS == DESIGN_MEAN;
+    *value = is_mean && length > 0 ? area / (double)length : (double)greatest;
+    return length > 0;
+}
+
+bool design_metric_value(const struct measures *measures, const struct design_metric *metric,
+                         const struct window *window, double *value) {
+    if (metric->table == operation_metrics) {
+        const struct design_results *results = choose_endpoint(measures, metric->endpoint);
+        struct filter filter = {&results->evidence, window, OP_REQUEST, metric->workload, FILTER_ANY};
+        return value_of_operations(results, metric->row, &filter, value);
+    }
+    uint32_t statistic = metric->row->argument % DESIGN_STATISTICS, quantity = metric->row->argument - statistic;
+    if (quantity == DESIGN_BACKLOG || quantity == DESIGN_CONSUMERS) {
+        return value_of_level(journal_of(measures->cluster),
+                              quantity == DESIGN_BACKLOG ? SAMPLE_BACKLOG : SAMPLE_CONSUMERS, metric, window, value);
+    }
+    struct filter filter = {&measures->evidence, window, OP_REQUEST, FILTER_ANY, FILTER_ANY};
+    struct chosen chosen = samples_choose(values_of(measures, metric, quantity), &filter);
+    sim_time length = window_length(window);
+    bool has_value = length > 0;
+    if (quantity == DESIGN_LOST || quantity == DESIGN_REPEATED) {
+        *value = chosen.count;
+    } else if (statistic == DESIGN_RATE) {
+        *value = length > 0 ? chosen.count / ((double)length / 1e9) : 0;
+    } else {
+        has_value = statistic_of(&chosen, statistic, metric->row->unit, value);
+    }
+    chosen_free(&chosen);
+    return has_value;
+}
