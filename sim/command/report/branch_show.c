@@ -73,7 +73,9 @@ void future_take(struct future *future, struct run *run, const char *replay) {
     future->story = memory_new(1, sizeof *future->story);
     story_tell(run, future->story);
     struct summary_host host = {.version = SPACELIKE_VERSION, .build = build_description(), .is_deterministic = -1};
-    summary_json(run, replay, &host, &future->summary);
+    if (replay != NULL) {
+        summary_json(run, replay, &host, &future->summary);
+    }
 }
 
 void future_free(struct future *future) {

@@ -32,7 +32,8 @@ struct future {
     struct text summary; /* JSON */
 };
 
-/* Copies the results of a concluded run. Set `from` and `changes` first. */
+/* Copies the results of a concluded run. Set `from` and `changes` first. Without `replay`, there is no `summary`,
+ * whose search for consistency levels can take seconds. */
 void future_take(struct future *future, struct run *run, const char *replay);
 void future_free(struct future *future);
 

@@ -98,7 +98,7 @@ static void collect_branch(void *context, struct run *run, uint32_t branch) {
     const struct telling *telling = context;
     struct text replay = {0};
     replay_of(telling->branching, run->scenario, branch, &replay);
-    future_take(&telling->futures[branch], run, replay.bytes);
+    future_take(&telling->futures[branch], run, telling->branching->json ? replay.bytes : NULL);
     text_free(&replay);
 }
 
