@@ -506,6 +506,7 @@ endforeach
 
 # Programs that run as nodes.
 test('models-program_mistakes', find_program('models/program_mistakes'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+test('models-program_limits', find_program('models/program_limits'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_templates', find_program('models/program_templates'), args: [spacelike, 'python'], protocol: 'tap', suite: 'quick',
   timeout: 300)
 test('models-program_templates-all', find_program('models/program_templates'), args: [spacelike, 'python', 'javascript', 'go', 'rust', 'c', 'c++'],

@@ -10,6 +10,11 @@ struct process *process_start(const struct process_plan *plan, char *error, size
     return NULL;
 }
 
+bool process_is_possible(char *error, size_t size) {
+    snprintf(error, size, "programs need Linux on x86-64");
+    return false;
+}
+
 void process_end(struct process *process) {
     (void)process;
 }

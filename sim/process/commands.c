@@ -3,6 +3,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "sim/process/process.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -101,6 +102,9 @@ bool commands_set(const char *system, const char *line, char *error, size_t size
                               ? "is in this folder, but not on the path; put ./ or its interpreter first"
                               : "does not exist, or is not on the path";
         snprintf(error, size, "the program %s %s", words[0], why);
+        return false;
+    }
+    if (known.count == 0 && !process_is_possible(error, size)) {
         return false;
     }
     size_t at = 0;

@@ -183,7 +183,8 @@ bool memory_get(const struct process *process, pid_t group, uint64_t address, vo
 bool memory_get_text(const struct process *process, pid_t group, uint64_t address, char *text, size_t size);
 bool memory_put(const struct process *process, pid_t group, uint64_t address, const void *bytes, size_t size);
 
-/* sandbox.c: in the new process, before the program starts. On failure, returns false and sets errno. */
-bool sandbox_enter(const char *folder);
+/* sandbox.c: in the new process, before the program starts. Returns NULL, or the system call that failed, and sets
+ * errno. */
+const char *sandbox_enter(const struct process_plan *plan);
 
 #endif

@@ -43,7 +43,7 @@ static char **environment_of(const char *folder) {
     text_add(&temporary, "TMPDIR=%s", folder);
     size_t kept = 0;
     variables[kept++] = temporary.bytes;
-    variables[kept++] = (char[]){"LANG=C.UTF-8"};
+    variables[kept++] = strdup("LANG=C.UTF-8");
     for (size_t i = 0; i < count; i++) {
         if (is_passed_on(environ[i])) {
             variables[kept++] = environ[i];
@@ -51,6 +51,12 @@ static char **environment_of(const char *folder) {
     }
     return variables;
 }
+
+/* Why a new process did not become the program. */
+struct failure {
+    int error;           /* errno; 0: it did */
+    const char *refused; /* the system call that this machine refuses; NULL: the program itself cannot be started */
+};
 
 /* Runs in the new process. It reports errors through the pipe `errors`, which closes when the program starts. */
 static void become_program(const struct process_plan *plan, const int files[3], int errors) {
@@ -65,12 +71,17 @@ static void become_program(const struct process_plan *plan, const int files[3], 
     bool is_ready =
         dup2(files[0], 0) == 0 && dup2(files[1], 1) == 1 && dup2(files[2], 2) == 2 && chdir(plan->folder) == 0;
     char **variables = plan->environment != NULL ? (char **)(uintptr_t)plan->environment : environment_of(plan->folder);
-    if (is_ready && ptrace(PTRACE_TRACEME, 0, NULL, NULL) == 0 && raise(SIGSTOP) == 0 && sandbox_enter(plan->folder)) {
+    struct failure failure = {0};
+    if (is_ready) {
+        bool is_traced = ptrace(PTRACE_TRACEME, 0, NULL, NULL) == 0 && raise(SIGSTOP) == 0;
+        failure.refused = is_traced ? sandbox_enter(plan) : "ptrace";
+    }
+    if (is_ready && failure.refused == NULL) {
         execvpe(plan->command[0], (char *const *)(uintptr_t)plan->command, variables);
     }
-    int error = errno;
-    ssize_t written = write(errors, &error, sizeof error);
-    _exit(written == sizeof error ? 127 : 126);
+    failure.error = errno;
+    ssize_t written = write(errors, &failure, sizeof failure);
+    _exit(written == sizeof failure ? 127 : 126);
 }
 
 static void close_all(const int *files, size_t count) {
@@ -81,23 +92,20 @@ static void close_all(const int *files, size_t count) {
     }
 }
 
-/* Runs the new process until the program first waits. On failure, returns false and sets errno. */
-static bool begin(struct process *process, pid_t id, int errors) {
+/* Runs the new process until the program first waits. */
+static struct failure begin(struct process *process, pid_t id, int errors) {
     const long options = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK |
                          PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC;
-    int status, error = 0;
+    struct failure failure = {0}, told;
+    int status;
     process->first = id;
     if (!thread_await_stop(id, &status) || ptrace(PTRACE_SETOPTIONS, id, NULL, options) != 0) {
-        error = errno;
+        failure = (struct failure){errno != 0 ? errno : ECHILD, "ptrace"};
     } else {
         thread_add(process, id, id);
         threads_run(process);
     }
-    if (read(errors, &error, sizeof error) != sizeof error && error == 0) {
-        return true;
-    }
-    errno = error;
-    return false;
+    return read(errors, &told, sizeof told) == sizeof told ? told : failure;
 }
 
 /* ---- One processor ---- */
@@ -134,7 +142,7 @@ static void leave_processor(void) {
     }
 }
 
-struct process *process_start(const struct process_plan *plan, char *error, size_t size) {
+static struct process *start(const struct process_plan *plan, struct failure *failure) {
     enum { INPUT, INPUT_END, OUTPUT, OUTPUT_END, FAILURE, FAILURE_END, ERRORS, FILE_COUNT };
     int files[FILE_COUNT] = {-1, -1, -1, -1, -1, -1, -1};
     struct process *process = calloc(1, sizeof *process);
@@ -146,7 +154,6 @@ struct process *process_start(const struct process_plan *plan, char *error, size
     process->seconds = plan->seconds;
     process->folder = strdup(plan->folder);
     files[ERRORS] = open(plan->errors, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
-    bool is_begun = false;
     if (files[ERRORS] >= 0 && pipe2(files + INPUT, O_CLOEXEC) == 0 && pipe2(files + OUTPUT, O_CLOEXEC) == 0 &&
         pipe2(files + FAILURE, O_CLOEXEC) == 0) {
         fcntl(files[INPUT], F_SETPIPE_SZ, 1 << 20);
@@ -160,13 +167,12 @@ struct process *process_start(const struct process_plan *plan, char *error, size
         if (id == 0) {
             become_program(plan, (const int[]){files[INPUT], files[OUTPUT_END], files[ERRORS]}, files[FAILURE_END]);
         }
-        is_begun = id > 0 && begin(process, id, files[FAILURE]);
+        *failure = id > 0 ? begin(process, id, files[FAILURE]) : (struct failure){errno, "fork"};
+    } else {
+        *failure = (struct failure){errno, NULL};
     }
-    int reason = errno;
     close_all((const int[]){files[OUTPUT_END], files[FAILURE], files[FAILURE_END], files[ERRORS]}, 4);
-    if (!is_begun) {
-        snprintf(error, size, "cannot be started: %s%s", strerror(reason),
-                 reason == EPERM ? "; a container needs --security-opt seccomp=unconfined for that" : "");
+    if (failure->error != 0) {
         process->input = files[INPUT_END];
         process->input_end = files[INPUT];
         process->output = files[OUTPUT];
@@ -174,6 +180,35 @@ struct process *process_start(const struct process_plan *plan, char *error, size
         return NULL;
     }
     return process;
+}
+
+static void explain_refusal(struct failure failure, const char *before, char *error, size_t size) {
+    snprintf(error, size, "%sthis machine refuses the system call %s (%s)%s", before, failure.refused,
+             strerror(failure.error),
+             failure.error == EPERM ? "; a container needs --security-opt seccomp=unconfined" : "");
+}
+
+struct process *process_start(const struct process_plan *plan, char *error, size_t size) {
+    struct failure failure;
+    struct process *process = start(plan, &failure);
+    if (failure.refused != NULL) {
+        explain_refusal(failure, "cannot be started: ", error, size);
+    } else if (process == NULL) {
+        snprintf(error, size, "cannot be started: %s", strerror(failure.error));
+    }
+    return process;
+}
+
+/* A folder is no program, so this start takes every step but the last. */
+bool process_is_possible(char *error, size_t size) {
+    const struct process_plan plan = {
+        .command = (const char *const[]){"/", NULL}, .folder = "/", .errors = "/dev/null", .seconds = 60};
+    struct failure failure;
+    process_end(start(&plan, &failure));
+    if (failure.refused != NULL) {
+        explain_refusal(failure, "programs cannot run here: ", error, size);
+    }
+    return failure.refused == NULL;
 }
 
 void process_end(struct process *process) {
@@ -224,6 +259,8 @@ static bool pass_line(struct process *process) {
     return written > 0;
 }
 
+enum { MOST_OUTPUT_MIB = 64 };
+
 static bool collect_output(struct process *process) {
     char bytes[65536];
     ssize_t count;
@@ -231,6 +268,14 @@ static bool collect_output(struct process *process) {
     while ((count = read(process->output, bytes, sizeof bytes)) > 0) {
         text_add_bytes(&process->said, bytes, (size_t)count);
         has_some = true;
+        if (process->said.length - process->said_at > (size_t)MOST_OUTPUT_MIB << 20) {
+            process_stop(process, "was stopped because it wrote more than %d MiB to standard output at once",
+                         MOST_OUTPUT_MIB);
+            process->said.length = process->said_at = 0;
+            threads_kill(process);
+            while (read(process->output, bytes, sizeof bytes) > 0) {
+            }
+        }
     }
     return has_some;
 }

@@ -34,6 +34,8 @@ enum process_doubt {
 
 /* NULL if the program cannot be started; `error` says why, as a sentence without its subject. */
 struct process *process_start(const struct process_plan *plan, char *error, size_t size);
+/* Whether this machine lets programs run in simulated time. If not, `error` says what it refuses. */
+bool process_is_possible(char *error, size_t size);
 void process_end(struct process *process); /* kills it; NULL is allowed */
 
 /* Passes one line, without its newline, to the standard input. Lines arrive one by one: the next one follows when the

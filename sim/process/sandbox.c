@@ -102,8 +102,12 @@ static bool allow(int rules, const char *path, uint64_t what) {
 }
 
 /* Kernels without Landlock leave the user's files writable. */
-static bool guard_files(const char *folder) {
-    const uint64_t writing = LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_REMOVE_DIR |
+static bool guard_files(const struct process_plan *plan) {
+    /* Rights of later versions, which older headers lack (landlock(7)). Without the first, a file cannot be renamed
+     * into another folder. */
+    const long version = syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION);
+    const uint64_t referring = version >= 2 ? UINT64_C(1) << 13 : 0, truncating = version >= 3 ? UINT64_C(1) << 14 : 0;
+    const uint64_t writing = referring | truncating | LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_REMOVE_DIR |
                              LANDLOCK_ACCESS_FS_REMOVE_FILE | LANDLOCK_ACCESS_FS_MAKE_CHAR |
                              LANDLOCK_ACCESS_FS_MAKE_DIR | LANDLOCK_ACCESS_FS_MAKE_REG | LANDLOCK_ACCESS_FS_MAKE_SOCK |
                              LANDLOCK_ACCESS_FS_MAKE_FIFO | LANDLOCK_ACCESS_FS_MAKE_BLOCK | LANDLOCK_ACCESS_FS_MAKE_SYM;
@@ -113,14 +117,15 @@ static bool guard_files(const char *folder) {
         return errno == ENOSYS || errno == EOPNOTSUPP;
     }
     allow(rules, "/dev/null", LANDLOCK_ACCESS_FS_WRITE_FILE);
-    bool is_done = allow(rules, folder, writing) && syscall(SYS_landlock_restrict_self, rules, 0) == 0;
+    allow(rules, plan->errors, LANDLOCK_ACCESS_FS_WRITE_FILE);
+    bool is_done = allow(rules, plan->folder, writing) && syscall(SYS_landlock_restrict_self, rules, 0) == 0;
     close(rules);
     return is_done;
 }
 
 /* ---- The whole sandbox ---- */
 
-bool sandbox_enter(const char *folder) {
+const char *sandbox_enter(const struct process_plan *plan) {
     const struct sock_fprog program = {.len = sizeof filter / sizeof filter[0],
                                        .filter = (struct sock_filter *)(uintptr_t)filter};
     struct rlimit no_dump = {0, 0}, most_files = {1024, 1024};
@@ -129,8 +134,11 @@ bool sandbox_enter(const char *folder) {
     CPU_SET((size_t)sched_getcpu(), &one);
     /* Only one thread runs at a time, so a second processor would only cost time. Addresses are the same in each run.
      */
-    return sched_setaffinity(0, sizeof one, &one) == 0 && personality(ADDR_NO_RANDOMIZE) != -1 &&
-           setrlimit(RLIMIT_CORE, &no_dump) == 0 && setrlimit(RLIMIT_NOFILE, &most_files) == 0 &&
-           prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && guard_files(folder) &&
-           prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
+    return sched_setaffinity(0, sizeof one, &one) != 0                                           ? "sched_setaffinity"
+           : personality(ADDR_NO_RANDOMIZE) == -1                                                ? "personality"
+           : setrlimit(RLIMIT_CORE, &no_dump) != 0 || setrlimit(RLIMIT_NOFILE, &most_files) != 0 ? "setrlimit"
+           : prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0                                         ? "prctl"
+           : !guard_files(plan)                                        ? "landlock_restrict_self"
+           : prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0 ? "seccomp"
+                                                                       : NULL;
 }

@@ -490,6 +490,10 @@ static enum call_result open_file(struct process *process, const struct thread *
         return CALL_GOES_ON;
     }
     counter_notice_open(process, thread, name);
+    if (strcmp(name, "/dev/stderr") == 0 || strcmp(name, "/dev/stdout") == 0) { /* the log is a file, and only grows */
+        make_changed(thread, word + 1, (thread->words[word + 1] & ~(uint64_t)O_TRUNC) | O_APPEND);
+        return CALL_GOES_ON;
+    }
     bool is_random = (strcmp(name, "/dev/urandom") == 0 || strcmp(name, "/dev/random") == 0) &&
                      make_random_file(process, path, sizeof path);
     if (!is_random && !find_own_file(process, name, (int)thread->words[word + 1], path, sizeof path)) {

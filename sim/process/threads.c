@@ -256,9 +256,10 @@ static bool handle_stop(struct process *process, pid_t id, int status) {
         pid_t group = thread->group;
         thread_remove(process, id);
         syscalls_notice_exit(process, id, group);
-        if (id == group) {
+        struct address_space *space = space_of(process, group); /* NULL: it ended before it became the program */
+        if (id == group && space != NULL) {
             timers_forget(process, group);
-            signal_notice(process, space_of(process, group)->parent, 0, SIGCHLD);
+            signal_notice(process, space->parent, 0, SIGCHLD);
         }
         if (id == process->first) {
             process_stop(process, WIFSIGNALED(status) ? "was killed by signal %d" : "exited with status %d",

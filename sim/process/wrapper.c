@@ -1,6 +1,7 @@
 #define _GNU_SOURCE
 #include "sim/process/wrapper.h"
 
+#include "sim/process/folder.h"
 #include "sim/process/process.h"
 
 #include <limits.h>
@@ -80,5 +81,5 @@ void wrapper_skip(struct command_line *command) {
         command->variables = split(found.variables, found.variables_length, NULL, "TMPDIR=");
     }
     process_end(process);
-    rmdir(folder);
+    folder_remove(folder);
 }

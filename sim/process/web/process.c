@@ -29,6 +29,11 @@ struct process *process_start(const struct process_plan *plan, char *error, size
     return process;
 }
 
+bool process_is_possible(char *error, size_t size) {
+    (void)error, (void)size;
+    return true;
+}
+
 void process_end(struct process *process) {
     if (process != NULL) {
         page_program_end(process->number);
