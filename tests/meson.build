@@ -471,6 +471,10 @@ foreach name : [
   'models/mended',
   'models/parameters',
   'models/salted_total',
+  'models/service/checks',
+  'models/service/mistakes',
+  'models/service/steps',
+  'models/service/stores',
   'scenario/common_names',
   'scenario/like',
   'command/surroundings',
@@ -619,6 +623,11 @@ fuzz_scenario = executable('fuzz_scenario', ['fuzz/fuzz_scenario.c', 'fuzz/mutat
 seeds = files('data/scenario/everything.json', 'data/scenario/over.json', 'data/scenario/base.json')
 test('fuzz-scenario', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'quick', timeout: 120)
 test('fuzz-scenario-long', fuzz_scenario, args: seeds, protocol: 'tap', suite: 'full', timeout: 1200,
+  env: {'FUZZ_ROUNDS': '100000'})
+fuzz_service = executable('fuzz_service', ['fuzz/fuzz_service.c', 'fuzz/mutate.c'], dependencies: [simulator, models])
+every_step = files('data/service/everything.json')
+test('fuzz-service', fuzz_service, args: every_step, protocol: 'tap', suite: 'quick', timeout: 120)
+test('fuzz-service-long', fuzz_service, args: every_step, protocol: 'tap', suite: 'full', timeout: 1200,
   env: {'FUZZ_ROUNDS': '100000'})
 fuzz_stored = executable('fuzz_stored', ['fuzz/fuzz_stored.c', 'fuzz/mutate.c'], dependencies: [viz, simulator, models, gsl])
 samples = [meson.current_source_dir() / 'data/released', meson.current_source_dir() / 'data/inputs']

@@ -20,6 +20,9 @@ static void note_success(struct server *server, const struct frame *frame, const
     if (reply->request->kind == OP_READ) {
         journal_add_sample(journal, SAMPLE_READ, frame->step->table, took);
     }
+    if (frame->change != 0) { /* the node that replied may not have had the request itself, as in a chain */
+        journal_note_success(journal, reply->from, reply->request, reply->value);
+    }
     const struct change_record *first = frame->change != 0 ? &journal->changes[frame->change - 1] : NULL;
     for (uint32_t i = 0; first != NULL && i < first->together; i++) {
         journal_add_sample(journal, SAMPLE_WRITE, server->design->steps[first[i].step].table, took);

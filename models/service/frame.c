@@ -77,7 +77,8 @@ static void continue_list(struct server *server, struct frame *frame, enum step_
 static bool is_endless(struct server *server, const struct frame *frame) {
     const struct design_step *step = frame->step;
     char id[ID_WORDS_BYTES];
-    if (!step->is_in_loop || journal_count_loop(server->journal, frame->carried.id) <= DESIGN_MOST_LOOPS) {
+    if (!step->is_in_loop || frame->carried.id == 0 ||
+        journal_count_loop(server->journal, frame->carried.id) <= DESIGN_MOST_LOOPS) {
         return false;
     }
     journal_stop(server->journal, server->node,

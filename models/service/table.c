@@ -10,9 +10,12 @@ static void look_up(struct server *server, struct frame *frame, frame_answer *an
     call_send(server, frame, (struct request){.kind = OP_READ, .key = key}, answered);
 }
 
-/* What the step finds in the reply to a read; 0: nothing. */
-static int64_t value_in(const struct frame *frame, const struct reply *reply) {
-    return write_overlay(frame, reply->value == 0 && reply_has_value(reply) ? VALUE_INITIAL : reply->value);
+/* What the step finds in the reply to a read; 0: nothing. A store has an initial value as 0, with its size. */
+static int64_t value_in(const struct server *server, const struct frame *frame, const struct reply *reply) {
+    const struct design_table *table = table_of(server, frame->step);
+    bool is_initial =
+        reply->value == 0 && frame->carried.key < table->filled && (!table->is_emptied || reply_has_value(reply));
+    return write_overlay(frame, is_initial ? VALUE_INITIAL : reply->value);
 }
 
 static struct write write_of(const struct server *server, const struct frame *frame, enum operation_kind kind) {
@@ -37,7 +40,7 @@ static void on_written(struct server *server, struct frame *frame, const struct 
 /* ---- read ---- */
 
 static void on_read(struct server *server, struct frame *frame, const struct reply *reply) {
-    int64_t found = value_in(frame, reply);
+    int64_t found = value_in(server, frame, reply);
     if (table_of(server, frame->step)->kind == TABLE_LISTS) { /* it finds the newest element */
         uint32_t count = list_elements(server->node, reply->value, &frame->elements);
         found = count > 0 ? journal_content(server->journal, frame->elements[count - 1])->value : 0;
@@ -49,7 +52,7 @@ static void on_read(struct server *server, struct frame *frame, const struct rep
 /* ---- insert ---- */
 
 static void on_read_for_insert(struct server *server, struct frame *frame, const struct reply *reply) {
-    if (value_in(frame, reply) != 0) {
+    if (value_in(server, frame, reply) != 0) {
         frame_branch(server, frame, frame->step->body);
         return;
     }

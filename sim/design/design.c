@@ -57,8 +57,16 @@ uint32_t design_find_system(const struct service_design *design, const char *nam
 }
 
 uint32_t design_find_table(const struct service_design *design, const char *name, size_t length) {
+    size_t dot = length;
+    while (dot > 0 && name[--dot] != '.') {
+    }
+    uint32_t front = design_find_system(design, name, dot);
+    uint32_t keeper = front != DESIGN_NONE ? design_keeper(design, front) : DESIGN_NONE;
     for (uint32_t i = 0; i < design->table_count; i++) {
-        if (is_named(design->tables[i].name, name, length)) {
+        const struct design_table *table = &design->tables[i];
+        bool is_behind = table->system == keeper && table->kind != TABLE_PROVIDER;
+        if (is_behind ? is_named(strrchr(table->name, '.'), name + dot, length - dot)
+                      : is_named(table->name, name, length)) {
             return i;
         }
     }
@@ -89,6 +97,22 @@ uint32_t design_find_handler(const struct service_design *design, uint32_t syste
 uint32_t design_passes_to(const struct system_config *system, uint32_t use) {
     bool has_rows = system->model != NULL && system->model->uses != NULL && system->model->uses[0].name != NULL;
     return has_rows && model_use_at(system->model, use)->is_passed_on ? system->uses[use].system : DESIGN_NONE;
+}
+
+uint32_t design_keeper(const struct service_design *design, uint32_t system) {
+    for (uint32_t hops = 0; hops < design->system_count; hops++) {
+        uint32_t next = DESIGN_NONE, count = 0;
+        for (uint32_t use = 0; use < design->systems[system].use_count; use++) {
+            uint32_t to = design_passes_to(&design->systems[system], use);
+            count += to != DESIGN_NONE && to != next;
+            next = to != DESIGN_NONE ? to : next;
+        }
+        if (count != 1 || design->systems[system].model->home != NULL) {
+            break;
+        }
+        system = next;
+    }
+    return system;
 }
 
 void design_reach(const struct service_design *design, uint32_t system, bool *reached) {

@@ -135,6 +135,7 @@ struct design_table {
     uint32_t value_bytes; /* 0: not given */
     uint32_t consumers[DESIGN_MOST_CONSUMERS], consumer_count; /* handlers */
     bool expires;                                              /* some step gives its values a lifetime */
+    bool is_emptied;                                           /* values expire, or some step deletes them */
     bool has_bounds, has_versions, has_offsets, has_groups;    /* as in the model of its system */
 };
 
@@ -204,6 +205,8 @@ uint32_t design_find_handler(const struct service_design *design, uint32_t syste
 
 /* The system to which a dependency forwards its system's requests unchanged; DESIGN_NONE if it does not. */
 uint32_t design_passes_to(const struct system_config *system, uint32_t use);
+/* The system whose tables `system` has: itself, or the one store behind a cache or a balancer. */
+uint32_t design_keeper(const struct service_design *design, uint32_t system);
 /* Marks the systems that requests to `system` can reach unchanged, itself included. `reached` starts all false. */
 void design_reach(const struct service_design *design, uint32_t system, bool *reached);
 /* Marks every handler and table from which work can flow to one that is already marked: through calls and, with

@@ -223,14 +223,17 @@ static void on_applied(void *context, node_id node, const struct request *operat
 }
 
 /* A provider also confirms an order that it only remembers. */
-static void on_confirmed(void *context, node_id node, const struct request *request, int64_t result) {
-    struct journal *journal = context;
+void journal_note_success(struct journal *journal, node_id node, const struct request *request, int64_t result) {
     const struct change_record *change = &journal->changes[request->effect - 1];
     bool is_reported = request->kind == OP_ORDER && journal->is_watched[journal->design->steps[change->step].table];
     number_map_take(&journal->state->unapplied, identity_of(request));
     if (change->operation == request->kind && !is_reported) {
         note_result(journal, request->effect, node, result, false);
     }
+}
+
+static void on_confirmed(void *context, node_id node, const struct request *request, int64_t result) {
+    journal_note_success(context, node, request, result);
 }
 
 /* ---- Limits ---- */

@@ -110,6 +110,8 @@ void journal_end_step(struct journal *journal, uint32_t index, struct step_recor
 uint32_t journal_add_change(struct journal *journal, struct change_record change); /* returns its number */
 /* The change that a stored value stands for; NULL: none. Valid until the next change is added. */
 const struct change_record *journal_content(const struct journal *journal, int64_t value);
+/* A node has replied to an operation with an effect, with success. */
+void journal_note_success(struct journal *journal, node_id node, const struct request *request, int64_t result);
 void journal_refuse(struct journal *journal, uint32_t change); /* the operation that begins with this change failed */
 void journal_receive(struct journal *journal, uint32_t change, node_id from); /* which proves that it was applied */
 void journal_handle(struct journal *journal, uint32_t change, uint32_t rank);

@@ -98,7 +98,7 @@ static struct check_question question_of(const struct run *run, const struct che
 /* Data that several workloads share are judged once, under the first of them. */
 static bool is_judged(const struct run *run, const struct check *check, uint32_t owner) {
     bool expected, has_workload = check->owner == CHECK_OF_WORKLOAD || check->owner == CHECK_OF_DATA;
-    return (check->is_always || is_asked(run, check->name, &expected)) &&
+    return check->judge != NULL && (check->is_always || is_asked(run, check->name, &expected)) &&
            (!has_workload || understands(check, &run->scenario->workloads[owner])) &&
            (check->owner != CHECK_OF_DATA || run->data.first[owner] == owner);
 }

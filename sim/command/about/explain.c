@@ -11,6 +11,7 @@
 #include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "sim/measure/counted.h"
+#include "sim/measure/design_metrics.h"
 #include "sim/measure/metric.h"
 #include "sim/scenario/explain/products.h"
 
@@ -107,6 +108,13 @@ static void explain_metrics(const struct description *to) {
     explain_metrics_of(to, "OP.", operation_metrics);
     explain_metrics_of(to, "", other_metrics);
     text_add(to->out, "\n");
+    describe_words(to, 0, "Metrics of services, whose endpoints also count as operations:");
+    text_add(to->out, "\n");
+    explain_metrics_of(to, "ENDPOINT.", endpoint_metrics);
+    explain_metrics_of(to, "TABLE/", table_metrics);
+    explain_metrics_of(to, "SERVICE/", service_metrics);
+    explain_metrics_of(to, "SERVICE/USE.", pool_metrics);
+    text_add(to->out, "\n");
     describe_words(to, 0,
                    "A run counts these only if \"expect\" or --metric names them. Prefix a metric with a system or "
                    "node to count only what that system or node sent or served, such as store/1/network.bytes:");
@@ -120,6 +128,8 @@ static void explain_metrics(const struct description *to) {
 static bool explain_metric(const struct description *to, const char *name) {
     uint32_t kind;
     const struct metric *metric = metric_find(name, &kind);
+    const char *slash = strrchr(name, '/');
+    metric = metric != NULL ? metric : design_metric_row(slash != NULL ? slash + 1 : name);
     if (metric == NULL) {
         return false;
     }

@@ -204,6 +204,9 @@ static void write_value(const struct field *field, struct text *out) {
     case FIELD_CUSTOM:
         if (field->object != NULL) {
             write_type(field->object, out);
+            if (field->schema != NULL) {
+                text_add(out, ", %s", field->schema);
+            }
         } else {
             text_add(out, "%s", field->schema);
         }

@@ -33,6 +33,8 @@ uint32_t names_use(struct design_reader *reading, const cJSON *at, uint32_t syst
 uint32_t names_table(struct design_reader *reading, const cJSON *at, bool at_key, uint32_t system, const char *name,
                      uint32_t *use);
 uint32_t names_known_table(struct design_reader *reading, const cJSON *at, bool at_key, const char *name);
+/* A topic's name is its number if it has up to three digits, as for a queue's `dead_letters`; otherwise 0. */
+uint64_t names_topic_number(const struct design_table *table);
 void names_call(struct design_reader *reading, const cJSON *at, uint32_t system, const char *name,
                 struct design_step *step);
 /* The endpoint of this name in the services that requests to `target` reach, or 0. */

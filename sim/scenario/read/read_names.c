@@ -1,6 +1,7 @@
 /* What the names in steps refer to: systems, tables, topics and endpoints; and what those systems can do. */
 #include "sim/scenario/read/design_reader.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const char *part_of(const struct design_reader *reading, const char *text, size_t length) {
@@ -139,23 +140,6 @@ uint32_t names_use(struct design_reader *reading, const cJSON *at, uint32_t syst
 
 /* ---- Tables ---- */
 
-/* A cache or a balancer in front of one store has that store's tables. */
-static uint32_t keeper_of(const struct service_design *design, uint32_t system) {
-    for (uint32_t hops = 0; hops < design->system_count; hops++) {
-        uint32_t next = DESIGN_NONE, count = 0;
-        for (uint32_t use = 0; use < design->systems[system].use_count; use++) {
-            uint32_t to = design_passes_to(&design->systems[system], use);
-            count += to != DESIGN_NONE && to != next;
-            next = to != DESIGN_NONE ? to : next;
-        }
-        if (count != 1 || design->systems[system].model->home != NULL) {
-            break;
-        }
-        system = next;
-    }
-    return system;
-}
-
 static uint32_t add_table(struct design_reader *reading, const cJSON *at, const char *name, uint32_t system,
                           enum table_kind kind) {
     struct service_design *design = reading->design;
@@ -194,7 +178,7 @@ uint32_t names_table(struct design_reader *reading, const cJSON *at, bool at_key
     if (*use == DESIGN_NONE || !reader_check_name(reader, at, at_key, dot + 1, reserved)) {
         return DESIGN_NONE;
     }
-    uint32_t keeper = keeper_of(reading->design, reader->systems[system].uses[*use].system);
+    uint32_t keeper = design_keeper(reading->design, reader->systems[system].uses[*use].system);
     const struct system_config *config = &reader->systems[keeper];
     const bool *reached = names_reached(reading, keeper);
     bool keeps = config->model == NULL;
@@ -223,6 +207,12 @@ uint32_t names_known_table(struct design_reader *reading, const cJSON *at, bool 
         reader_fail_unknown(reading->reader, at, at_key, "table", name, names, design->table_count);
     }
     return table;
+}
+
+uint64_t names_topic_number(const struct design_table *table) {
+    const char *name = strrchr(table->name, '.') + 1;
+    size_t digits = strspn(name, "0123456789");
+    return name[digits] == '\0' && digits <= 3 ? strtoull(name, NULL, 10) : 0;
 }
 
 /* ---- Endpoints ---- */

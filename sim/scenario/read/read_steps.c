@@ -118,6 +118,7 @@ static void read_table(struct design_reader *reading, const cJSON *at, const str
     needs |= step->most >= 0 && !table->has_bounds ? 1u << OP_CAS : 0;
     names_check_able(reading, at, reading->design->systems[system].uses[step->use].system, needs, step->text);
     table->expires = table->expires || step->ttl > 0;
+    table->is_emptied = table->is_emptied || step->ttl > 0 || step->kind == STEP_DELETE;
     if (table->kind == TABLE_VALUES && (step->kind == STEP_APPEND || step->kind == STEP_TAKE)) {
         table->kind = TABLE_LISTS;
     }

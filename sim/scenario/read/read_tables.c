@@ -1,7 +1,6 @@
 /* The key "tables", and the numbers of topics. */
 #include "sim/scenario/read/design_reader.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 struct table_reading {
@@ -41,6 +40,11 @@ static uint64_t count_keys(const struct design_reader *reading) {
     return count;
 }
 
+/* These models answer alike for a key that still has its initial value and for one that was emptied. */
+static bool hides_deletions(const struct model *model) {
+    return text_has_word("shards storage", model->name);
+}
+
 static void fill(struct design_reader *reading, const cJSON *item, uint32_t index) {
     struct design_table *table = &reading->tables[index];
     const bool *reached = names_reached(reading, table->system);
@@ -58,6 +62,12 @@ static void fill(struct design_reader *reading, const cJSON *item, uint32_t inde
                         "the model \"%s\" of \"%s\" starts empty; expected no \"filled\", but a \"warmup\" in which "
                         "steps fill it",
                         system->model->name, system->name);
+        } else if (reached[i] && system->model != NULL && table->is_emptied && hides_deletions(system->model)) {
+            reader_fail(
+                reading->reader, item,
+                "the model \"%s\" of \"%s\" cannot delete initial values; expected no \"filled\", no \"delete\", "
+                "or a model such as leader",
+                system->model->name, system->name);
         }
     }
     table->filled = count_keys(reading);
@@ -79,13 +89,6 @@ static void read_table(struct design_reader *reading, const cJSON *item) {
 
 /* ---- Topics ---- */
 
-/* A topic's name is its number if it has only digits, as for a queue's `dead_letters`; otherwise 0. */
-static uint64_t number_in(const struct design_table *table) {
-    const char *name = strrchr(table->name, '.') + 1;
-    size_t digits = strspn(name, "0123456789");
-    return name[digits] == '\0' && digits <= 3 ? strtoull(name, NULL, 10) : 0;
-}
-
 /* A log gets as many topics as the design names. */
 static void make_room(struct design_reader *reading, struct system_config *system, uint64_t topics) {
     char *params = reader_alloc(reading->reader, system->model->params_bytes, 1);
@@ -105,11 +108,12 @@ static void number_topics(struct design_reader *reading, uint32_t system) {
     for (uint32_t pass = 0; pass < 2; pass++) {
         for (uint32_t i = 0; i < reading->design->table_count; i++) {
             struct design_table *table = &reading->tables[i];
-            if (table->kind == TABLE_TOPIC && table->system == system && (number_in(table) == 0) == (pass == 1)) {
+            if (table->kind == TABLE_TOPIC && table->system == system &&
+                (names_topic_number(table) == 0) == (pass == 1)) {
                 while (is_taken[next]) {
                     next++;
                 }
-                table->first_key = pass == 0 ? number_in(table) : next;
+                table->first_key = pass == 0 ? names_topic_number(table) : next;
                 is_taken[table->first_key] = true;
                 most = table->first_key > most ? table->first_key : most;
             }

@@ -47,6 +47,7 @@ static const struct field workload_fields[] = {
     {.name = "mix",
      .type = FIELD_CUSTOM,
      .object = &mix_type,
+     .schema = "{\"type\": \"object\", \"additionalProperties\": {\"$ref\": \"#/$defs/share\"}}", /* endpoints */
      .meaning = "Share of each operation; the sum is 1. Default: for kv, register and rows, half reads and half "
                 "writes; for requests, only requests; for append, half reads and half appends; for feed, 95% loads and "
                 "5% posts; for questions, half orders, 40% timelines and 10% friends; for counter and set, half reads. "

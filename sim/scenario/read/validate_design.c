@@ -46,15 +46,9 @@ static const char *suggest(const struct design_reader *reading, const struct des
                : arena_format(arena, "; did you mean \"%s.%s\"?", reading->design->systems[table->system].name, close);
 }
 
-/* Messages may also come from a workload, or be dead letters; those have topics with numbers for names. */
-static bool is_numbered(const struct design_table *table) {
-    const char *name = strrchr(table->name, '.') + 1;
-    return strspn(name, "0123456789") == strlen(name);
-}
-
 static void check_table(struct design_reader *reading, const struct design_table *table, struct table_use use) {
     bool is_topic = table->kind == TABLE_TOPIC;
-    if (is_topic && is_numbered(table)) {
+    if (is_topic && names_topic_number(table) != 0) { /* it may be for dead letters, or shared with a workload */
         return;
     }
     if (is_topic && table->consumer_count == 0) {
