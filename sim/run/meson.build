@@ -20,7 +20,7 @@ run_sources = [
 run_signal_sources = ['crash_report.c', 'slow_run.c']
 if is_web
   run_package_lib = static_library('run_package', run_signal_sources, include_directories: root_includes, dependencies: cjson,
-    build_by_default: false)
+    c_args: '-D_WASI_EMULATED_MMAN', build_by_default: false)
 else
   run_sources += run_signal_sources + ['crash.c']
 endif
