@@ -498,7 +498,6 @@ foreach name : [
   'learn/traces/findings',
   'learn/traces/way_back',
   'study/baseline/baseline',
-  'study/capacity/capacity',
   'search/hunt/found_bugs',
   'runs/stored_runs',
   'study/sweep/sweeping',
@@ -600,6 +599,7 @@ test('study-baseline_rates', baseline_rates, protocol: 'tap', suite: 'full', tim
 test('study-stored_baseline', find_program('study/baseline/stored_baseline'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 
 # Every scenario meets its expectations: with its own seed, and with twenty seeds in the full suite.
+test('study-capacity', find_program('study/capacity/capacity'), args: spacelike, protocol: 'tap', suite: 'strict', timeout: 300)
 test('scenarios', find_program('runs/own_seeds'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300, priority: 15)
 foreach part : range(1, 9)
   test('scenarios-seeds-part@0@'.format(part), find_program('runs/other_seeds'), args: [spacelike, '@0@/8'.format(part)], protocol: 'tap',

@@ -16,7 +16,7 @@
 
 enum { MOST_POINTS = 1000, MOST_SHOWN = 6, WORD_BYTES = 48 };
 
-static const double nearly_full = 0.98, half_full = 0.5;
+static const double nearly_full = 0.98, long_full = 0.9, half_full = 0.5;
 
 struct study {
     const struct invocation *line;
@@ -53,11 +53,12 @@ static void add_capacity(const struct capacity *capacity, struct text *out) {
 
 static void add_fullest(const struct capacity *capacity, struct text *out) {
     const struct resource *first = capacity->fullness.resources;
-    if (first == NULL || first->share < half_full) {
-        text_add(out, "nothing is half full");
+    if (first == NULL) {
+        text_add(out, "nothing that is measured");
     } else {
+        text_add(out, "%s", first->share < half_full ? "perhaps " : "");
         resource_words(first, out);
-        text_add(out, ", %.0f%% busy", 100 * first->share);
+        text_add(out, ", %s%.0f%% busy", first->share < half_full ? "only " : "", 100 * first->share);
     }
 }
 
@@ -112,6 +113,13 @@ static void print_one(const struct capacity *capacity) {
         text_add(&out, "Next: ");
         resource_words(&resources[capacity->next], &out);
         text_add(&out, ", at about %s\n", load_word(capacity, capacity->full_at[capacity->next]).text);
+    }
+    for (uint32_t i = 1; i < capacity->fullness.count; i++) {
+        if (resources[i].share >= long_full && isinf(capacity->full_at[i]) && resources[i].kind != RESOURCE_SYNCS) {
+            text_add(&out, "Full even at half that load, but no expectation notices: ");
+            resource_words(&resources[i], &out);
+            text_add(&out, "\n");
+        }
     }
     fputs(out.bytes, stdout);
     text_free(&out);

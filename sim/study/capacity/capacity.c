@@ -75,6 +75,9 @@ static void try_load(struct search *search, struct bracket *bracket, double load
     run_conclude(run);
     search->runs++;
     if (meets_requirements(run, &failure)) {
+        if (bracket->failed == 0) {
+            load_dial_note(&search->dial, load, load_ended(run->load).ok);
+        }
         bracket->held = load;
         fullness_free(&bracket->fullness);
         bracket->fullness = fullness;
@@ -142,6 +145,36 @@ static double estimate_full_at(const struct resource *resource, double load, con
     return load + (1 - resource->share) * (load - load_before) / (resource->share - share_before);
 }
 
+/* The resource after the first that would be full at the lowest load; 0: none. Threads and connections that are about
+ * as full as the first only wait for it. */
+static uint32_t find_next(const struct capacity *capacity) {
+    const struct resource *resources = capacity->fullness.resources;
+    double lowest = INFINITY;
+    uint32_t next = 0;
+    for (uint32_t i = 1; i < capacity->fullness.count; i++) {
+        bool only_waits = resources[i].kind >= RESOURCE_POOL && resources[0].kind < RESOURCE_POOL &&
+                          resources[i].share >= resources[0].share * (1 - 2 * precision);
+        if (!only_waits && capacity->full_at[i] < lowest) {
+            lowest = capacity->full_at[i];
+            next = i;
+        }
+    }
+    return next;
+}
+
+/* What was already as full at half the load is not what broke the expectations: consumers that nobody waits for. */
+static void pass_over_steady(const struct capacity *capacity) {
+    struct resource *resources = capacity->fullness.resources;
+    uint32_t next = find_next(capacity);
+    if (next > 0 && isinf(capacity->full_at[0]) && resources[0].kind != RESOURCE_SYNCS) {
+        const struct resource steady = resources[0];
+        resources[0] = resources[next];
+        resources[next] = steady;
+        capacity->full_at[0] = capacity->full_at[next];
+        capacity->full_at[next] = INFINITY;
+    }
+}
+
 static void look_ahead(struct search *search, struct capacity *capacity) {
     const struct fullness *fullness = &capacity->fullness;
     struct bracket half = {.seed = capacity->seed};
@@ -152,16 +185,15 @@ static void look_ahead(struct search *search, struct capacity *capacity) {
         load = 0;
     }
     capacity->full_at = memory_new(fullness->count, sizeof *capacity->full_at);
-    double lowest = INFINITY;
     for (uint32_t i = 0; i < fullness->count; i++) {
         const struct resource *resource = &fullness->resources[i];
         capacity->full_at[i] =
             estimate_full_at(resource, capacity->held, fullness_find(&half.fullness, resource), load);
-        if (i > 0 && capacity->full_at[i] < lowest) {
-            lowest = capacity->full_at[i];
-            capacity->next = i;
-        }
     }
+    if (!capacity->counts_clients) { /* closed clients keep the limiting resource busy over a wide range */
+        pass_over_steady(capacity);
+    }
+    capacity->next = find_next(capacity);
     bracket_free(&half);
 }
 

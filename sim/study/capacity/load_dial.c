@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LEAST_OPERATIONS = 20, MOST_OPERATIONS = 4000000, MOST_CLIENTS = 100000, SET_DIGITS = 9 };
+enum { LEAST_OPERATIONS = 20, MOST_OPERATIONS = 2000000, MOST_CLIENTS = 100000, SET_DIGITS = 9 };
 
 static double load_of(const struct workload_config *workload, bool counts_clients) {
     if (counts_clients) {
@@ -44,6 +44,13 @@ struct load_dial load_dial_of(const struct scenario *scenario) {
     dial.least = dial.least < dial.own ? dial.least : dial.own;
     dial.most = dial.most > dial.own ? dial.most : dial.own;
     return dial;
+}
+
+void load_dial_note(struct load_dial *dial, double load, uint64_t operations) {
+    if (dial->counts_clients && operations > 0) {
+        double affordable = (double)(uint64_t)(load * MOST_OPERATIONS / (double)operations);
+        dial->most = affordable < load ? load : affordable < MOST_CLIENTS ? affordable : MOST_CLIENTS;
+    }
 }
 
 double load_dial_round(const struct load_dial *dial, double load) {

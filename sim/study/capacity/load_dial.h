@@ -16,6 +16,9 @@ struct load_dial {
 
 struct load_dial load_dial_of(const struct scenario *scenario);
 
+/* Closed clients send as fast as they are served, so only a run tells how many of them the next one can afford. */
+void load_dial_note(struct load_dial *dial, double load, uint64_t operations);
+
 /* The nearest load within the dial's range that has three digits, or is a whole number of clients. */
 double load_dial_round(const struct load_dial *dial, double load);
 
