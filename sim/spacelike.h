@@ -950,7 +950,7 @@ struct run_plan {
  *   abilities      has_leader, has_versions, has_lifetimes, has_groups, has_fences, is_spread, is_single,
  *                  has_small_values, has_bounds, has_offsets, starts_empty
  *   other systems  uses, check_use, check_used, companions, home
- *   views          inspect, peek, siblings, holds, member, writes, id_text
+ *   views          inspect, peek, siblings, holds, member, writes, id_text, usage
  *   exploration    digest, ignores, has_equal_nodes
  *
  * C++ initialises members in the order of their declaration, so their order must not change: add new ones at the
