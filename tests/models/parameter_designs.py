@@ -86,6 +86,8 @@ DESIGNS = {
     "ratelimit": {"workload": {"kind": "requests"} | keys(1)},
     "rpc": {"system": {"nodes": 4, "uses": {"store": "db"}}, "others": {"db": RAFT}, "workload": keys(5) | {"route": "sticky", "clients": 3}},
     "saga": {"system": {"uses": {"stock": "stock", "payment": "bank"}}, "others": {"stock": RAFT, "bank": RAFT}, "workload": ORDERS},
+    "service": {"system": {"consumes": {"jobs.all": [{"compute": "30ms"}]}}, "faults": [], "workload": {"kind": "api", "target": "api"},
+                "others": {"api": {"model": "service", "endpoints": {"put": [{"publish": "jobs.all"}]}}, "jobs": QUEUE}},
     "shards": {"system": {"uses": {"a": "a", "b": "b", "c": "c"}}, "others": {"a": RAFT, "b": RAFT, "c": RAFT},
                "params": {"slots": 12}, "workload": keys(20)},
     "station": {"system": {"uses": {"a": {"system": "a", "share": 0.5}, "b": {"system": "b", "share": 0.5}}},
@@ -153,6 +155,7 @@ CHECKED = having(check_every="100ms")
 UPGRADE = both(calling({"servers": "servers", "next": "next"}, next=SERVERS | {"params": {"fails": 0.1}}), faults(),
                having(upgrade_at="500ms", warm_up="100ms", drain="100ms", upgrade_watch="1s", upgrade_look="300ms", canary=0.5))
 SCALING = both(having(least=1, load=0.2, scale_every="300ms", warm_up="100ms", drain="100ms"), faults())
+CONSUMERS = having(least=1, load=2, scale_every="300ms", warm_up="100ms")
 SMALL_CACHE = both(having(capacity="2KB", ttl="10s"), work(keys(50), value_size="200B"))
 FULL = having(length=2)
 LATE = both(having(visibility="30ms"), work(rate(10), work="50ms", consumers=9))
@@ -245,6 +248,10 @@ NEEDS = {
     **each("rpc", "most_cost", PAGES, to(10)),
     **each("rpc", "rows", work(keys(1), mix={"read": 0.5, "append": 0.5})),
     **each("saga", "protocol=choreographed", calling({"stock": "stock", "payment": "bank", "events": "queue"}, queue=QUEUE)),
+    **each("service", "batch", {"others": {"jobs": {"model": "log", "nodes": 3}}}),
+    **each("service", "scale_every warm_up", CONSUMERS),
+    **each("service", "scale_down_after", CONSUMERS, work(until="1s")),
+    **each("service", "load cpu", CONSUMERS, having(load=0)),
     **each("shards", "bound", having(points=1), to(1)),
     **each("shards", "balance balance_every", SKEWED, having(scheme="range", keys=20)),
     **each("shards", "joins leaves", MAPPED, having(reshard_at="300ms")),
