@@ -162,7 +162,7 @@ static uint32_t find_next(const struct capacity *capacity) {
     return next;
 }
 
-/* What was already as full at half the load is not what broke the expectations: consumers that nobody waits for. */
+/* What was already as full at half the load is not what broke the expectations, such as slow consumers. */
 static void pass_over_steady(const struct capacity *capacity) {
     struct resource *resources = capacity->fullness.resources;
     uint32_t next = find_next(capacity);
