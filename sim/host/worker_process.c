@@ -66,6 +66,11 @@ struct worker_process *worker_process_new(int (*work)(const void *context, uint6
                                           const void *context, uint64_t task) {
     struct worker_process *worker = memory_new(1, sizeof *worker);
     int ends[2];
+    /* An alarm cuts a worker short. It must wait until the worker's crash reports go to its note, not to stderr. */
+    sigset_t held, before;
+    sigemptyset(&held);
+    sigaddset(&held, SIGALRM);
+    sigprocmask(SIG_BLOCK, &held, &before);
     fflush(stdout);
     fflush(stderr);
     worker->note = mmap(NULL, CRASH_NOTE_BYTES, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -79,8 +84,10 @@ struct worker_process *worker_process_new(int (*work)(const void *context, uint6
         close(ends[0]);
         stop_in_worker();
         crash_note_to(worker->note);
+        sigprocmask(SIG_SETMASK, &before, NULL);
         _exit(work(context, task, &line));
     }
+    sigprocmask(SIG_SETMASK, &before, NULL);
     close(ends[1]);
     worker->line.file = ends[0];
     return worker;
