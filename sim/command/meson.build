@@ -73,6 +73,7 @@ command_sources = [
   'hunt/gameday_recovery.c',
   'hunt/hunt_page.c',
   'hunt/hunt_print.c',
+  'hunt/unjudged.c',
   'hunt/why_settings.c',
   'learn/learn_files.c',
   'report/branch_show.c',

@@ -263,6 +263,9 @@ void html_hunt_begin(const struct html_hunt *hunt, struct text *out) {
     }
     text_add(out, "</span>%s</p>\n</header>\n",
              hunt->prey_count > 0 ? " <a href=\"#first-error\">jump to the first error</a>" : "");
+    if (hunt->unjudged != NULL) {
+        page_pre(out, hunt->unjudged, MOST_OUTPUT);
+    }
     if (hunt->prey_count == 0) {
         return;
     }

@@ -56,7 +56,8 @@ struct html_prey {
 };
 
 struct html_hunt {
-    const char *title; /* "Hunt: raft" */
+    const char *title;    /* "Hunt: raft" */
+    const char *unjudged; /* lines about the expectations that the hunt did not judge; NULL: none */
     uint64_t runs, failed, inconclusive;
     double simulated_s, wall_s;
     const struct html_prey *preys;

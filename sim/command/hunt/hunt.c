@@ -294,11 +294,10 @@ static bool read_goals(const struct arguments *arguments, const struct scenario 
 }
 
 static enum exit_status hunt_for_goals(const char *operand, const struct arguments *arguments,
-                                       const struct hunt_options *options, const struct scenario *scenario,
-                                       struct swarm_options *swarm) {
+                                       const struct hunt_options *options, struct swarm_options *swarm) {
     cJSON *goals = cJSON_CreateArray();
     enum exit_status status = EXIT_INPUT;
-    if (read_goals(arguments, scenario, goals)) {
+    if (read_goals(arguments, options->given, goals)) {
         char *text = cJSON_PrintUnformatted(goals);
         swarm->goals = text;
         status = hunt(operand, arguments, options, swarm);
@@ -343,7 +342,7 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
         swarm.params = arguments->sets;
         swarm.param_count = arguments->set_count;
         return arguments->goals ? usage_error("hunt", "--goals needs a scenario; for a model, use --expect")
-                                : hunt_for_goals(operand, arguments, options, NULL, &swarm);
+                                : hunt_for_goals(operand, arguments, options, &swarm);
     }
     if (strchr(operand, '/') == NULL && strchr(operand, '.') == NULL) {
         return fail_operand(operand);
@@ -355,7 +354,9 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
     if (scenario != NULL) {
         swarm.scenario = scenario->resolved;
         swarm.scenario_path = operand;
-        status = hunt_for_goals(operand, arguments, options, scenario, &swarm);
+        struct hunt_options with_scenario = *options;
+        with_scenario.given = scenario;
+        status = hunt_for_goals(operand, arguments, &with_scenario, &swarm);
     }
     scenario_free(scenario);
     return status;
@@ -438,7 +439,8 @@ const struct command command_hunt = {
              "For a SCENARIO, systems, network and workloads stay as they are, and only the\n"
              "faults are generated. Violations that it expects are not failures (unless you\n"
              "--set expect=[]). Progress and similar checks, which need sufficient timeouts\n"
-             "and capacity, apply only if the scenario asks for them.\n",
+             "and capacity, apply only if the scenario asks for them. The report lists the\n"
+             "scenario's expectations that were not judged, and how to have them judged.\n",
     .notes = "The report lists states that no run reached (spacelike explain sometimes);\n"
              "--json has the whole table. Inconclusive runs are counted and listed, and do not\n"
              "change the exit status: 0 nothing failed, 1 something did, 3 nothing was tested.\n"

@@ -1,6 +1,7 @@
 #include "sim/command/hunt/hunt_page.h"
 
 #include "sim/command/base/playable.h"
+#include "sim/command/hunt/unjudged.h"
 #include "sim/run/summary.h"
 #include "viz/report/html_cases.h"
 
@@ -55,7 +56,7 @@ static void describe_draw(const struct hunt_options *options, uint64_t seed, str
 enum exit_status hunt_page_write(const struct hunt_page *page, const struct hunt_options *options,
                                  const struct hunt_result *result) {
     struct html_prey preys[HUNT_MOST_FINDINGS];
-    struct text drawn[HUNT_MOST_FINDINGS] = {{0}}, out = {0}, title = {0};
+    struct text drawn[HUNT_MOST_FINDINGS] = {{0}}, out = {0}, title = {0}, unjudged = {0};
     for (uint32_t i = 0; i < result->finding_count; i++) {
         const struct hunt_finding *finding = &result->findings[i];
         describe_draw(options, finding->seed, &drawn[i]);
@@ -69,7 +70,9 @@ enum exit_status hunt_page_write(const struct hunt_page *page, const struct hunt
                                       .options = summary_plugins()};
     }
     text_add(&title, "Hunt: %s", page->operand);
+    unjudged_describe(options, result, &unjudged);
     struct html_hunt hunt = {.title = title.bytes,
+                             .unjudged = unjudged.length > 0 ? unjudged.bytes : NULL,
                              .runs = result->totals.runs,
                              .failed = result->totals.failed,
                              .inconclusive = result->totals.inconclusive,
@@ -94,5 +97,6 @@ enum exit_status hunt_page_write(const struct hunt_page *page, const struct hunt
     }
     text_free(&out);
     text_free(&title);
+    text_free(&unjudged);
     return status;
 }

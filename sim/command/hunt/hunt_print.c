@@ -2,6 +2,7 @@
 
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
+#include "sim/command/hunt/unjudged.h"
 #include "sim/format/json_write.h"
 #include "sim/run/summary.h"
 #include "sim/statistics/statistics.h"
@@ -105,6 +106,7 @@ void hunt_tell_json(const struct hunt_options *options, const struct hunt_result
     }
     add_goals(options, result, true, &json);
     add_goals(options, result, false, &json);
+    unjudged_json(options, result, "not_judged", &json);
     hunt_coverage_json(&result->reached, "reached", &json);
     add_host(totals->wall_s, &json);
     json_end(&json);
@@ -189,6 +191,10 @@ void hunt_tell(const struct hunt_options *options, const struct hunt_result *res
     print_totals(result);
     print_doubts(result);
     print_goals(options, result);
+    struct text unjudged = {0};
+    unjudged_describe(options, result, &unjudged);
+    fputs(unjudged.bytes, stdout);
+    text_free(&unjudged);
     if (result->totals.failed == 0) {
         print_reached(options, result);
     }

@@ -145,15 +145,26 @@ static bool is_lasting_window(const cJSON *root, const cJSON *window) {
     return is_lasting;
 }
 
+static bool is_lasting(const cJSON *root, const cJSON *item) {
+    bool is_bound = json_get(item, "metric") != NULL, is_label = json_get(item, "pacelc") != NULL;
+    bool is_reached = json_get(item, "sometimes") != NULL;
+    return ((is_label || is_reached) && json_get(item, "seeds") == NULL) ||
+           (is_bound && is_lasting_window(root, json_get(item, "window")));
+}
+
+bool goal_can_take(const char *scenario, uint32_t expectation) {
+    cJSON *root = cJSON_Parse(scenario);
+    bool is_goal = is_lasting(root, cJSON_GetArrayItem(json_get(root, "expect"), (int)expectation));
+    cJSON_Delete(root);
+    return is_goal;
+}
+
 uint32_t goal_take(const char *scenario, cJSON *goals) {
     cJSON *root = cJSON_Parse(scenario);
     const cJSON *item;
     uint32_t left_out = 0;
     cJSON_ArrayForEach(item, json_get(root, "expect")) {
-        bool is_bound = json_get(item, "metric") != NULL, is_label = json_get(item, "pacelc") != NULL;
-        bool is_reached = json_get(item, "sometimes") != NULL;
-        bool is_goal = ((is_label || is_reached) && json_get(item, "seeds") == NULL) ||
-                       (is_bound && is_lasting_window(root, json_get(item, "window")));
+        bool is_goal = is_lasting(root, item);
         if (is_goal) {
             cJSON_AddItemToArray(goals, cJSON_Duplicate(item, true));
         }

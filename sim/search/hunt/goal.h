@@ -16,5 +16,6 @@ cJSON *goal_read(const char *words, struct text *error);
  * must sometimes be reached, and bounds on metrics (unless their window depends on the scenario's own faults or times).
  * Returns how many were left out. */
 uint32_t goal_take(const char *scenario, cJSON *goals);
+bool goal_can_take(const char *scenario, uint32_t expectation); /* whether goal_take adds the one with this index */
 
 #endif

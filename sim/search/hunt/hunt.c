@@ -152,6 +152,7 @@ static void record_seed(struct hunt *hunt, const struct seed_report *report) {
     totals->events += report->trial.events;
     totals->simulated_s += (double)report->trial.ended / 1e9;
     count_goals(hunt->result, report->trial.goals_judged);
+    check_set_join(&hunt->result->checks_judged, &report->trial.checks_judged);
     hunt_coverage_add(&hunt->result->reached, &report->trial.reached, report->drawn);
     if (report->trial.fingerprint.text[0] != '\0') {
         add_finding(hunt, report);

@@ -34,6 +34,7 @@ struct hunt_progress {
 
 struct hunt_options {
     const struct swarm_options *swarm;
+    const struct scenario *given; /* the scenario whose text the swarm has, for reports; NULL: none */
     uint64_t seed_first, seed_last;
     double seconds; /* number of worker processes; 0 means one per core */
     uint32_t jobs;  /* 0: one per core */
@@ -58,6 +59,7 @@ struct hunt_result {
     struct hunt_finding findings[HUNT_MOST_FINDINGS];
     uint32_t finding_count;
     struct hunt_coverage reached;
+    struct check_set checks_judged;          /* by at least one run */
     struct hunt_goal goals[HUNT_MOST_GOALS]; /* if the swarm has more goals than fit, only the last ones */
     uint32_t goal_count;
     uint64_t next_seed;        /* if the hunt was interrupted (stop.h): all seeds before this one are done */

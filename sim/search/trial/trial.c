@@ -74,6 +74,9 @@ struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps) {
     trial.fingerprint = fingerprint_of(run);
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *open = &run->checks[i];
+        if (open->result.verdict != VERDICT_INCONCLUSIVE) {
+            check_set_add(&trial.checks_judged, open->name);
+        }
         if (open->result.verdict == VERDICT_INCONCLUSIVE && !open->is_baseless && !trial.is_inconclusive) {
             trial.is_inconclusive = true;
             snprintf(trial.open_check, sizeof trial.open_check, "%s", open->name);

@@ -2,6 +2,7 @@
 #ifndef SIM_SEARCH_TRIAL_TRIAL_H
 #define SIM_SEARCH_TRIAL_TRIAL_H
 
+#include "sim/search/trial/check_set.h"
 #include "sim/search/trial/fingerprint.h"
 
 enum { TRIAL_DETAIL_BYTES = 400, TRIAL_SECONDS = 120, TRIAL_SLOWEST_MACHINE = 10, TRIAL_CHECKER_STEPS = 400000 };
@@ -16,6 +17,7 @@ struct trial {
     bool is_judged;                 /* some check or expectation found something to judge */
     bool lacks_samples;             /* only bounds on metrics without samples broke */
     uint64_t goals_judged;          /* bit set of the goals judged or reached; the lowest bit is the last expectation */
+    struct check_set checks_judged; /* checks with a verdict */
     struct states_reached reached;  /* empty if the process crashed */
     int32_t expectation; /* index of the failed expectation, if a bound broke but no check did; otherwise -1 */
     sim_time failed_at;  /* -1: unknown */

@@ -1,0 +1,94 @@
+#include "sim/command/hunt/unjudged.h"
+
+#include "sim/base/memory.h"
+#include "sim/check/checks.h"
+#include "sim/command/base/command.h"
+#include "sim/run/expectation.h"
+#include "sim/search/hunt/goal.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct unjudged {
+    struct text name;
+    const char *options[2];
+    size_t option_count;
+};
+
+/* The hunt reports on its goals, whether it could judge them or not. */
+static bool is_goal(const struct hunt_options *options, const struct hunt_result *result, const char *name) {
+    bool is_found = false;
+    for (uint32_t i = 0; i < result->goal_count && !is_found; i++) {
+        struct text words = {0};
+        hunt_goal_words(options, result, i, &words);
+        is_found = words.length > 0 && strcmp(words.bytes, name) == 0;
+        text_free(&words);
+    }
+    return is_found;
+}
+
+/* Returns how many there are. Free the list with free_list. */
+static size_t find(const struct hunt_options *options, const struct hunt_result *result, struct unjudged **list) {
+    const struct scenario *scenario = options->given;
+    size_t count = 0;
+    *list = memory_new(scenario != NULL ? scenario->expectation_count : 0, sizeof **list);
+    for (uint32_t i = 0; scenario != NULL && i < scenario->expectation_count; i++) {
+        const struct expectation *expected = &scenario->expectations[i];
+        bool must_hold = expected->kind == EXPECT_CHECK && !expected->is_violated && expected->seed_last == 0;
+        struct unjudged one = {0};
+        expectation_name(expected, &one.name);
+        if ((must_hold && check_set_has(&result->checks_judged, expected->subject)) ||
+            is_goal(options, result, one.name.bytes)) {
+            text_free(&one.name);
+            continue;
+        }
+        if (must_hold) {
+            one.options[one.option_count++] = "--expect";
+            one.options[one.option_count++] = one.name.bytes;
+        } else if (goal_can_take(scenario->resolved, i)) {
+            one.options[one.option_count++] = "--goals";
+        }
+        (*list)[count++] = one;
+    }
+    return count;
+}
+
+static void free_list(struct unjudged *list, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        text_free(&list[i].name);
+    }
+    free(list);
+}
+
+void unjudged_describe(const struct hunt_options *options, const struct hunt_result *result, struct text *out) {
+    struct unjudged *list;
+    size_t count = find(options, result, &list);
+    text_add(out, "%s", count > 0 ? "not judged, although the scenario expects it:\n" : "");
+    for (size_t i = 0; i < count; i++) {
+        text_add(out, "  %s: %s", list[i].name.bytes,
+                 list[i].option_count > 0
+                     ? "to judge it, add"
+                     : "it depends on the scenario's own faults, times or seeds; spacelike test judges it");
+        for (size_t j = 0; j < list[i].option_count; j++) {
+            text_add(out, " ");
+            shell_word(out, list[i].options[j]);
+        }
+        text_add(out, "\n");
+    }
+    free_list(list, count);
+}
+
+void unjudged_json(const struct hunt_options *options, const struct hunt_result *result, const char *key,
+                   struct json_writer *json) {
+    struct unjudged *list;
+    size_t count = find(options, result, &list);
+    json_begin_array(json, key);
+    for (size_t i = 0; i < count; i++) {
+        json_begin_object(json, NULL);
+        json_put_string(json, "expectation", list[i].name.bytes);
+        json_put_strings(json, "options", list[i].options, list[i].option_count);
+        json_end(json);
+    }
+    json_end(json);
+    free_list(list, count);
+}
