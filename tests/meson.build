@@ -452,6 +452,7 @@ foreach name : [
   'command/bench/figures',
   'command/test/ci_text',
   'command/test/pipelines',
+  'command/mcp/lifecycle',
   'command/mcp/talking',
   'command/run/faults_as',
   'command/run/toxiproxy',
@@ -514,6 +515,8 @@ test('models-program_templates', find_program('models/program_templates'), args:
   timeout: 300)
 test('models-program_templates-all', find_program('models/program_templates'), args: [spacelike, 'python', 'javascript', 'go', 'rust', 'c', 'c++'],
   protocol: 'tap', suite: 'full', timeout: 600)
+test('command-mcp-official_client', find_program('command/mcp/official_client'), args: [spacelike, meson.current_build_dir()],
+  protocol: 'tap', suite: 'strict', timeout: 600)
 test('command-test-ci_job', find_program('command/test/ci_job'), args: spacelike, protocol: 'tap', suite: 'strict', timeout: 600)
 test('models-program_walk', find_program('models/program_walk'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 3600)
 

@@ -11,6 +11,7 @@ _UNREACHABLE = ("ENOTFOUND", "EAI_AGAIN", "ETIMEDOUT", "ECONNREFUSED", "ECONNRES
 PLAYWRIGHT = "playwright-core@1.49.1"  # the last version that runs on Debian 12's Node
 TYPESCRIPT = "typescript@5.9.3"
 ESLINT = "eslint@9.39.5"  # the same
+MCP_CLIENT = "@modelcontextprotocol/client@2.6.0"
 NODE_TYPES = "@types/node@20.19.43"
 
 

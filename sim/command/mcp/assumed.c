@@ -1,90 +1,164 @@
 #include "sim/command/mcp/assumed.h"
 
-#include "sim/command/base/command.h"
-#include "sim/scenario/common_name.h"
-#include "sim/scenario/like.h"
+#include "sim/base/hash.h"
+#include "sim/base/memory.h"
+#include "sim/command/mcp/defaults.h"
+#include "sim/host/stop.h"
+#include "sim/run/crash.h"
+#include "sim/run/run.h"
 
-#include <cjson/cJSON.h>
+#include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 
-static void add(struct text *out, const char *path, const char *value) {
-    text_add(out, "%s%s=%s", out->length > 0 ? ", " : "", path, value);
+enum { STEPS = 32, BUSY_SECONDS = 3, REAL_SECONDS = 30 };
+
+enum effect { EFFECT_UNKNOWN, EFFECT_NONE, EFFECT_SOME };
+
+struct search {
+    const struct scenario *scenario;
+    struct defaults defaults;
+    uint64_t hashes[STEPS]; /* of the unchanged run, after each step */
+    enum effect *effects;   /* one for each default: what the values tried so far have shown */
+};
+
+/* ---- In a worker, which may crash or run out of time ---- */
+
+/* The hash of a run's events does not cover the values that clients read. */
+static uint64_t hash_at(struct run *run, int step) {
+    sim_time duration = run->scenario->duration;
+    run_advance(run, step + 1 == STEPS ? duration : duration / STEPS * (step + 1), UINT64_MAX);
+    uint64_t hash = world_hash(run->world);
+    const struct history *history = load_history(run->load);
+    for (uint32_t i = 0; step + 1 == STEPS && i < history->count; i++) {
+        hash = hash_add(hash_add(hash, history->operations[i].outcome), (uint64_t)history->operations[i].result);
+    }
+    return hash;
 }
 
-/* A feature that is off by default needs no mention. */
-static bool is_off(const char *preset) {
-    static const char *const off[] = {"0", "\"0s\"", "\"0B\"", "\"none\"", "\"never\"", "false"};
-    for (size_t i = 0; i < sizeof off / sizeof off[0]; i++) {
-        if (strcmp(preset, off[i]) == 0) {
-            return true;
+/* Gives each default of `group` its other value number `round`. Ends at the first difference, which mostly comes early.
+ * EFFECT_UNKNOWN: the scenario refuses the values. */
+static enum effect try_values(const struct search *search, const size_t *group, size_t count, int round) {
+    const struct scenario *usual = search->scenario;
+    const struct run_options options = {0};
+    const char **sets = memory_new(count, sizeof *sets);
+    for (size_t i = 0; i < count; i++) {
+        sets[i] = search->defaults.items[group[i]].others.items[round];
+    }
+    const struct scenario_options reading = {
+        .models = built_in_models(), .sets = sets, .set_count = (uint32_t)count, .has_seed = true, .seed = usual->seed};
+    struct text errors = {0};
+    struct scenario *changed = scenario_parse(usual->resolved, strlen(usual->resolved), usual->path, &reading, &errors);
+    struct run *run = changed != NULL ? run_prepare(changed, &options) : NULL;
+    enum effect effect = run != NULL ? EFFECT_NONE : EFFECT_UNKNOWN;
+    for (int step = 0; step < STEPS && effect == EFFECT_NONE; step++) {
+        effect = hash_at(run, step) == search->hashes[step] ? EFFECT_NONE : EFFECT_SOME;
+    }
+    run_free(run);
+    scenario_free(changed);
+    text_free(&errors);
+    free(sets);
+    return effect;
+}
+
+/* Only a whole run shows that a value has no effect, so many values share a run. If it differs, they are halved. */
+static void try_group(struct search *search, const size_t *group, size_t count, int round, struct worker_line *line) {
+    enum effect effect = try_values(search, group, count, round);
+    if (effect != EFFECT_NONE && count > 1) {
+        try_group(search, group, count / 2, round, line);
+        try_group(search, group + count / 2, count - count / 2, round, line);
+        return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        enum effect *known = &search->effects[group[i]];
+        *known = effect != EFFECT_UNKNOWN ? effect : *known;
+        if (*known == EFFECT_NONE && round + 1 == search->defaults.items[group[i]].others.count) {
+            worker_line_write(line, (const char *)&group[i], sizeof group[i]);
         }
     }
-    return false;
 }
 
-static void add_parameters(const struct system_config *system, const cJSON *given, struct text *out) {
-    const cJSON *params = cJSON_GetObjectItemCaseSensitive(given, "params");
-    for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
-        if (it->preset != NULL && !is_off(it->preset) && strcmp(it->name, "bug") != 0 &&
-            common_name_given(params, system->model->name, it->name) == NULL) {
-            struct text path = {0};
-            text_add(&path, "%s.params.%s", system->name, it->name);
-            add(out, path.bytes, it->preset);
-            text_free(&path);
-        }
+/* Writes the index of each default without an effect, as soon as that is known. */
+static int find_idle(const void *context, uint64_t task, struct worker_line *line) {
+    struct search search = *(const struct search *)context;
+    const struct run_options options = {0};
+    (void)task;
+    crash_after(BUSY_SECONDS, REAL_SECONDS);
+    struct run *run = run_prepare(search.scenario, &options);
+    for (int step = 0; step < STEPS; step++) {
+        search.hashes[step] = hash_at(run, step);
     }
-}
-
-/* Adds the settings, other than model parameters, that affect results most. */
-static void add_common(const cJSON *root, struct text *out) {
-    static const struct {
-        const char *part, *key, *value;
-    } common[] = {{"network", "latency", "0.5 ms"},
-                  {"network", "loss", "0"},
-                  {"workload", "deadline", "1 s"},
-                  {"workload", "retries", "none"}};
-    for (size_t i = 0; i < sizeof common / sizeof common[0]; i++) {
-        const cJSON *part = cJSON_GetObjectItemCaseSensitive(root, common[i].part);
-        if (!cJSON_HasObjectItem(part, common[i].key) && (part != NULL || strcmp(common[i].part, "network") == 0)) {
-            struct text path = {0};
-            text_add(&path, "%s.%s", common[i].part, common[i].key);
-            add(out, path.bytes, common[i].value);
-            text_free(&path);
-        }
-    }
-}
-
-void assumed_add(const char *path, struct text *out) {
-    struct text errors = {0}, found = {0};
-    const struct scenario_options reading = {.models = built_in_models()};
-    struct scenario *scenario = scenario_read(path, &reading, &errors);
-    cJSON *root = scenario != NULL ? like_parse(scenario->resolved) : NULL;
-    if (root != NULL) {
-        add_common(root, &found);
-        const cJSON *systems = cJSON_GetObjectItemCaseSensitive(root, "systems");
-        for (uint32_t i = 0; i < scenario->system_count; i++) {
-            const struct system_config *system = &scenario->systems[i];
-            const cJSON *given = cJSON_GetObjectItemCaseSensitive(systems, system->name);
-            if (!cJSON_HasObjectItem(given, "cores")) {
-                struct text name = {0};
-                text_add(&name, "%s.cores", system->name);
-                add(&found, name.bytes, "1");
-                text_free(&name);
+    run_free(run);
+    search.effects = memory_new(search.defaults.count, sizeof *search.effects);
+    size_t *group = memory_new(search.defaults.count, sizeof *group), count = 1;
+    for (int round = 0; count > 0; round++) {
+        count = 0;
+        for (size_t i = 0; i < search.defaults.count; i++) {
+            if (search.effects[i] != EFFECT_SOME && round < search.defaults.items[i].others.count) {
+                group[count++] = i;
             }
-            if (!cJSON_HasObjectItem(given, "service")) {
-                struct text name = {0};
-                text_add(&name, "%s.service", system->name);
-                add(&found, name.bytes, "0 ms");
-                text_free(&name);
-            }
-            add_parameters(system, given, &found);
+        }
+        if (count > 0) {
+            try_group(&search, group, count, round, line);
         }
     }
-    if (found.length > 0) {
-        text_add(out, "\nAssumed, because the scenario does not say: %s\n", found.bytes);
+    free(group);
+    free(search.effects);
+    return 0;
+}
+
+/* ---- In the call's process ---- */
+
+/* Returns false if some defaults were not tried to the end. */
+static bool mark_idle(const struct search *search, bool *is_idle) {
+    struct text indexes = {0};
+    stop_watch(); /* if the call's time is up, the report is still good */
+    struct worker_process *worker = worker_process_new(find_idle, search, 0);
+    bool has_ended = false, has_news = false;
+    while (!has_ended && stop_signal() == 0) {
+        has_ended = worker_process_wait(&worker, &has_news, 1, 100) > 0 && worker_process_read(worker, &indexes);
     }
-    cJSON_Delete(root);
+    if (!has_ended) {
+        worker_process_kill(worker, SIGKILL);
+    }
+    struct worker_end end = worker_process_end(worker);
+    worker_process_free(worker);
+    stop_end();
+    for (size_t at = 0, index; at + sizeof index <= indexes.length; at += sizeof index) {
+        memcpy(&index, indexes.bytes + at, sizeof index);
+        is_idle[index] = true;
+    }
+    text_free(&indexes);
+    return end.signal == 0 && end.status == 0;
+}
+
+static void print_defaults(const struct scenario *scenario) {
+    struct search search = {.scenario = scenario, .defaults = defaults_of(scenario)};
+    bool *is_idle = memory_new(search.defaults.count, sizeof *is_idle);
+    bool is_complete = mark_idle(&search, is_idle);
+    size_t listed = 0;
+    for (size_t i = 0; i < search.defaults.count; i++) {
+        if (!is_idle[i]) {
+            printf("%s%s", listed++ == 0 ? "\nAssumed, because the scenario does not say: " : ", ",
+                   search.defaults.items[i].setting);
+        }
+    }
+    printf("\n%s", is_complete ? "" : "Not all of these were tried with other values, so some may not matter.\n");
+    if (listed < search.defaults.count) {
+        printf("Defaults left out, because this run was the same with other values: %zu. They may matter under other "
+               "faults or loads.\n",
+               search.defaults.count - listed);
+    }
+    free(is_idle);
+    defaults_free(&search.defaults);
+}
+
+void assumed_print(const char *path, const struct scenario_options *reading) {
+    struct text errors = {0};
+    struct scenario *scenario = scenario_read(path, reading, &errors);
+    if (scenario != NULL) {
+        print_defaults(scenario);
+    }
     scenario_free(scenario);
-    text_free(&found);
     text_free(&errors);
 }

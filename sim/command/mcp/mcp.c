@@ -1,135 +1,103 @@
-/* spacelike mcp: a Model Context Protocol server on standard input and output, for assistants. Each line is a message
- * of JSON-RPC 2.0. Source: modelcontextprotocol.io, specification 2025-06-18. */
-#include "sim/command/mcp/tools.h"
-
+/* spacelike mcp: a Model Context Protocol server on standard input and output, for assistants. This file waits for
+ * lines of input and for the output of calls, and decides when the client has gone. */
 #include "sim/command/base/command.h"
+#include "sim/command/mcp/protocol.h"
 
-#include <stdlib.h>
+#include <errno.h>
+#include <signal.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
-static const char version[] = "2025-06-18";
+enum { MOST_LINE_BYTES = 64 << 20, TICK_MS = 100 };
 
-enum { ERROR_PARSE = -32700, ERROR_REQUEST = -32600, ERROR_METHOD = -32601, ERROR_PARAMS = -32602 };
-
-/* ---- Answers ---- */
-
-/* Takes ownership of `result`. */
-static void respond(const cJSON *id, const char *kind, cJSON *result) {
-    cJSON *message = cJSON_CreateObject();
-    cJSON_AddStringToObject(message, "jsonrpc", "2.0");
-    cJSON_AddItemToObject(message, "id", id != NULL ? cJSON_Duplicate(id, true) : cJSON_CreateNull());
-    cJSON_AddItemToObject(message, kind, result);
-    char *line = cJSON_PrintUnformatted(message);
-    printf("%s\n", line);
-    fflush(stdout);
-    cJSON_free(line);
-    cJSON_Delete(message);
-}
-
-static void fail(const cJSON *id, int code, const char *text) {
-    cJSON *error = cJSON_CreateObject();
-    cJSON_AddNumberToObject(error, "code", code);
-    cJSON_AddStringToObject(error, "message", text);
-    respond(id, "error", error);
-}
-
-/* ---- Methods ---- */
-
-static void initialize(const cJSON *id, const cJSON *params) {
-    const char *asked = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(params, "protocolVersion"));
-    cJSON *result = cJSON_CreateObject();
-    /* The tools have been the same since the protocol's first version. */
-    cJSON_AddStringToObject(result, "protocolVersion", asked != NULL && strcmp(asked, version) < 0 ? asked : version);
-    cJSON_AddObjectToObject(cJSON_AddObjectToObject(result, "capabilities"), "tools");
-    cJSON *server = cJSON_AddObjectToObject(result, "serverInfo");
-    cJSON_AddStringToObject(server, "name", "spacelike");
-    cJSON_AddStringToObject(server, "version", SPACELIKE_VERSION);
-    cJSON_AddStringToObject(result, "instructions",
-                            "Spacelike simulates distributed systems and checks their guarantees. To judge a design: "
-                            "begin with the example tool, write a scenario with the design's numbers, validate it, run "
-                            "it, and hunt for failures. State which "
-                            "values were assumed, and quote the command that repeats a result.");
-    respond(id, "result", result);
-}
-
-static void call_tool(const cJSON *id, const cJSON *params) {
-    const char *name = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(params, "name"));
-    struct text answer = {0};
-    if (name == NULL) {
-        fail(id, ERROR_PARAMS, "expected params with the name of a tool");
-        return;
+static void end_line(struct calls *calls, struct text *line) {
+    if (line->length > MOST_LINE_BYTES) {
+        reply_fail(reply_new(NULL, NULL), ERROR_REQUEST, "the line is too long; expected at most 64 MiB");
+    } else if (line->length > 0 && strspn(line->bytes, " \t\r") < line->length) {
+        protocol_receive(calls, line->bytes, line->length);
     }
-    bool is_good = tools_call(name, cJSON_GetObjectItemCaseSensitive(params, "arguments"), &answer);
-    cJSON *result = cJSON_CreateObject(), *content = cJSON_AddArrayToObject(result, "content");
-    cJSON *part = cJSON_CreateObject();
-    cJSON_AddStringToObject(part, "type", "text");
-    cJSON_AddStringToObject(part, "text", answer.bytes != NULL ? answer.bytes : "");
-    cJSON_AddItemToArray(content, part);
-    cJSON_AddBoolToObject(result, "isError", !is_good);
-    respond(id, "result", result);
-    text_free(&answer);
+    text_free(line);
 }
 
-static void list_tools(const cJSON *id) {
-    cJSON *result = cJSON_CreateObject();
-    cJSON_AddItemToObject(result, "tools", tools_list());
-    respond(id, "result", result);
-}
-
-static void handle(const cJSON *message) {
-    const char *method = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(message, "method"));
-    const cJSON *id = cJSON_GetObjectItemCaseSensitive(message, "id");
-    const cJSON *params = cJSON_GetObjectItemCaseSensitive(message, "params");
-    if (method == NULL) {
-        fail(id, ERROR_REQUEST, "expected a request with a method");
-    } else if (id == NULL) {
-        return; /* a notification */
-    } else if (strcmp(method, "initialize") == 0) {
-        initialize(id, params);
-    } else if (strcmp(method, "ping") == 0) {
-        respond(id, "result", cJSON_CreateObject());
-    } else if (strcmp(method, "tools/list") == 0) {
-        list_tools(id);
-    } else if (strcmp(method, "tools/call") == 0) {
-        call_tool(id, params);
-    } else {
-        fail(id, ERROR_METHOD, "this server supports only these methods: initialize, ping, tools/list and tools/call");
+/* `line` keeps an incomplete line for the next time. Returns false at the end of the input. */
+static bool read_input(struct calls *calls, struct text *line) {
+    char bytes[65536];
+    ssize_t count = read(STDIN_FILENO, bytes, sizeof bytes);
+    if (count < 0 && (errno == EINTR || errno == EAGAIN)) {
+        return true;
     }
-}
-
-static enum exit_status run_mcp(const struct invocation *unused) {
-    (void)unused;
-    char *line = NULL;
-    size_t room = 0;
-    ssize_t length;
-    while ((length = getline(&line, &room, stdin)) > 0) {
-        if (strspn(line, " \t\r\n") == (size_t)length) {
-            continue;
+    if (count <= 0) {
+        end_line(calls, line);
+        return false;
+    }
+    for (size_t at = 0; at < (size_t)count;) {
+        const char *end = memchr(bytes + at, '\n', (size_t)count - at);
+        size_t length = end != NULL ? (size_t)(end - bytes) - at : (size_t)count - at;
+        if (line->length <= MOST_LINE_BYTES) {
+            text_add_bytes(line, bytes + at, length);
         }
-        cJSON *message = cJSON_ParseWithLength(line, (size_t)length);
-        if (message != NULL) {
-            handle(message);
-        } else {
-            fail(NULL, ERROR_PARSE, "expected a line of JSON");
+        if (end != NULL) {
+            end_line(calls, line);
         }
-        cJSON_Delete(message);
+        at += length + 1;
     }
-    free(line);
+    return true;
+}
+
+static bool reads_file(void) {
+    struct stat input;
+    return fstat(STDIN_FILENO, &input) == 0 && S_ISREG(input.st_mode);
+}
+
+static enum exit_status run_mcp(const struct invocation *invocation) {
+    struct calls calls = {.limit_s = (double)option_duration(invocation, "--stop-after") / 1e9,
+                          .sender = reads_file() ? SENDER_FILE : SENDER_SCRIPT};
+    struct text line = {0};
+    signal(SIGPIPE, SIG_IGN);
+    signal(SIGCHLD, SIG_DFL); /* if the client ignores it, exit statuses would be lost */
+    for (bool has_input = true; has_input || calls.first != NULL;) {
+        struct pollfd files[2 + CALLS_MOST_RUNNING] = {{.fd = has_input ? STDIN_FILENO : -1, .events = POLLIN},
+                                                       {.fd = STDOUT_FILENO}};
+        poll(files, 2 + calls_watch(&calls, files + 2), calls.first != NULL ? TICK_MS : -1);
+        if (files[1].revents != 0) { /* nobody reads the replies any more */
+            break;
+        }
+        if (files[0].revents != 0 && !read_input(&calls, &line)) {
+            has_input = false;
+            calls_end_input(&calls);
+        }
+        calls_advance(&calls);
+    }
+    calls_cancel(&calls, NULL);
+    text_free(&line);
     return EXIT_HELD;
 }
+
+static const struct option_row rows[] = {
+    {.name = "--stop-after",
+     .type = OPTION_DURATION,
+     .value = "TIME",
+     .least = 1,
+     .usual = "50s",
+     .help = "stop a call after this time, and reply within 5 s more; many clients give up after 60 s"},
+    {0},
+};
 
 const struct command command_mcp = {
     .name = "mcp",
     .group = COMMANDS_OTHERS,
-    .arguments = "",
+    .arguments = "[options]",
     .summary = "let an assistant simulate designs (Model Context Protocol)",
     .about = "A server for assistants that speak the Model Context Protocol over standard\n"
              "input and output. It offers these tools: models, explain, example, validate,\n"
-             "run, compare, hunt, why and check_history. Each reply lists the values that were\n"
-             "assumed, and ends with the command that repeats the result. Scenarios that the\n"
-             "assistant writes go to the folder spacelike-scenarios.\n"
+             "run, compare, hunt, why and check_history. A run lists the values that were\n"
+             "assumed, and each result ends with the command that repeats it. Scenarios that\n"
+             "the assistant writes go to the folder spacelike-scenarios; if the server starts\n"
+             "in / or cannot write there, they go to ~/.local/state/spacelike.\n"
              "\n"
              "Most assistants are configured with a name and a command:\n"
              "  {\"mcpServers\": {\"spacelike\": {\"command\": \"spacelike\", \"args\": [\"mcp\"]}}}\n",
+    .options = rows,
     .run = run_mcp,
 };
