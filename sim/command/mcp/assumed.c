@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { STEPS = 32, BUSY_SECONDS = 3, REAL_SECONDS = 30 };
+enum { STEPS = 32, BUSY_SECONDS = 8, REAL_SECONDS = 30 };
 
 enum effect { EFFECT_UNKNOWN, EFFECT_NONE, EFFECT_SOME };
 
@@ -19,6 +19,7 @@ struct search {
     const struct scenario *scenario;
     struct defaults defaults;
     uint64_t hashes[STEPS]; /* of the unchanged run, after each step */
+    int steps;              /* how far runs go */
     enum effect *effects;   /* one for each default: what the values tried so far have shown */
 };
 
@@ -51,7 +52,7 @@ static enum effect try_values(const struct search *search, const size_t *group, 
     struct scenario *changed = scenario_parse(usual->resolved, strlen(usual->resolved), usual->path, &reading, &errors);
     struct run *run = changed != NULL ? run_prepare(changed, &options) : NULL;
     enum effect effect = run != NULL ? EFFECT_NONE : EFFECT_UNKNOWN;
-    for (int step = 0; step < STEPS && effect == EFFECT_NONE; step++) {
+    for (int step = 0; step < search->steps && effect == EFFECT_NONE; step++) {
         effect = hash_at(run, step) == search->hashes[step] ? EFFECT_NONE : EFFECT_SOME;
     }
     run_free(run);
@@ -69,13 +70,29 @@ static void try_group(struct search *search, const size_t *group, size_t count, 
         try_group(search, group + count / 2, count - count / 2, round, line);
         return;
     }
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count && (effect == EFFECT_SOME || search->steps == STEPS); i++) {
         enum effect *known = &search->effects[group[i]];
         *known = effect != EFFECT_UNKNOWN ? effect : *known;
         if (*known == EFFECT_NONE && round + 1 == search->defaults.items[group[i]].others.count) {
             worker_line_write(line, (const char *)&group[i], sizeof group[i]);
         }
     }
+}
+
+static void try_all(struct search *search, struct worker_line *line) {
+    size_t *group = memory_new(search->defaults.count, sizeof *group), count = 1;
+    for (int round = 0; count > 0; round++) {
+        count = 0;
+        for (size_t i = 0; i < search->defaults.count; i++) {
+            if (search->effects[i] != EFFECT_SOME && round < search->defaults.items[i].others.count) {
+                group[count++] = i;
+            }
+        }
+        if (count > 0) {
+            try_group(search, group, count, round, line);
+        }
+    }
+    free(group);
 }
 
 /* Writes the index of each default without an effect, as soon as that is known. */
@@ -90,19 +107,10 @@ static int find_idle(const void *context, uint64_t task, struct worker_line *lin
     }
     run_free(run);
     search.effects = memory_new(search.defaults.count, sizeof *search.effects);
-    size_t *group = memory_new(search.defaults.count, sizeof *group), count = 1;
-    for (int round = 0; count > 0; round++) {
-        count = 0;
-        for (size_t i = 0; i < search.defaults.count; i++) {
-            if (search.effects[i] != EFFECT_SOME && round < search.defaults.items[i].others.count) {
-                group[count++] = i;
-            }
-        }
-        if (count > 0) {
-            try_group(&search, group, count, round, line);
-        }
-    }
-    free(group);
+    search.steps = 1; /* most effects show at once, and finding these first saves whole runs */
+    try_all(&search, line);
+    search.steps = STEPS;
+    try_all(&search, line);
     free(search.effects);
     return 0;
 }
