@@ -104,13 +104,24 @@ static cJSON *find_element(const struct setting *setting, const cJSON *array, co
     return cJSON_GetArrayItem(array, index);
 }
 
+/* Whether the object is a system, a use or a workload: the scenario's author has chosen its name. */
+static bool is_named_freely(const cJSON *root, const cJSON *object, const char *name) {
+    const cJSON *system;
+    bool is_found = json_get(json_get(root, "workloads"), name) == object;
+    cJSON_ArrayForEach(system, json_get(root, "systems")) {
+        is_found = is_found || system == object || json_get(json_get(system, "uses"), name) == object;
+    }
+    return is_found;
+}
+
 /* The length of a key that does not exist yet. Keys that are message types have two parts ("raft.append"), except for
  * the types that all models have. */
-static size_t key_length(const cJSON *object, const char *path) {
+static size_t key_length(const cJSON *root, const cJSON *object, const char *path) {
     static const char *const plain[] = {"default", "request", "reply", "timer"};
     size_t length = strcspn(path, ".");
     const char *name = object->string != NULL ? object->string : "";
-    bool has_parts = strcmp(name, "messages") == 0 || strcmp(name, "service") == 0;
+    bool has_parts =
+        (strcmp(name, "messages") == 0 || strcmp(name, "service") == 0) && !is_named_freely(root, object, name);
     for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++) {
         has_parts = has_parts && !(strlen(plain[i]) == length && strncmp(path, plain[i], length) == 0);
     }
@@ -119,7 +130,7 @@ static size_t key_length(const cJSON *object, const char *path) {
 
 /* Adds the first key of `path`. It gets the value if the path ends there, and an object otherwise. */
 static bool add_member(struct setting *setting, cJSON *object, const char *path) {
-    size_t length = key_length(object, path);
+    size_t length = key_length(setting->source->tree, object, path);
     if (length == 0) {
         return fail(setting, "found an empty key in the path; expected keys separated by single dots");
     }

@@ -296,6 +296,16 @@ START_TEST(a_set_path_adds_a_key_with_a_dot) {
 }
 END_TEST
 
+START_TEST(a_system_may_be_called_service) {
+    write_file("a.json", "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"service\": {\"model\": \"fake\"}}}");
+    static const char *const sets[] = {"systems.service.disk.sync=1ms", "systems.service.service.fake.append=2ms"};
+    struct scenario *scenario = read_file("a.json", sets, 2);
+    ck_assert_msg(scenario != NULL, "%s", errors.bytes);
+    ck_assert_double_eq(scenario->systems[0].type_services[0].a, 2e6);
+    scenario_free(scenario);
+}
+END_TEST
+
 static const struct {
     const char *set, *message;
 } bad_sets[] = {
@@ -405,6 +415,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, a_set_path_reaches_keys_with_dots);
     tcase_add_test(tcase, a_set_path_names_a_fault_or_takes_it_away);
     tcase_add_test(tcase, a_set_path_adds_a_key_with_a_dot);
+    tcase_add_test(tcase, a_system_may_be_called_service);
     tcase_add_test(tcase, a_set_path_names_one_of_several_workloads);
     tcase_add_loop_test(tcase, a_bad_set_is_told_with_its_path, 0, (int)(sizeof bad_sets / sizeof bad_sets[0]));
     tcase_add_test(tcase, the_seed_of_the_command_line_wins_and_leaves_the_hash);
