@@ -490,6 +490,11 @@ foreach name : [
   'command/hunt/why',
   'command/sweep/rare',
   'command/base/files',
+  'command/base/outputs',
+  'command/base/pairs',
+  'command/base/agreement',
+  'command/base/unfinished',
+  'docs/commands',
   'command/base/plugin',
   'command/base/released_plugins',
   'scenario/measured',
@@ -524,6 +529,7 @@ test('models-program_walk', find_program('models/program_walk'), args: spacelike
 test('models-libraft_crashes', find_program('models/libraft_crashes'), args: [spacelike, meson.project_build_root()], protocol: 'tap',
   suite: 'quick', timeout: 120)
 
+test('command-base-pairs-all', find_program('command/base/pairs'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 1200)
 # Interrupts the same long commands at many more moments.
 test('command-interrupted-often', find_program('command/interrupted'), args: [spacelike, '20'], protocol: 'tap', suite: 'full',
   timeout: 3600)

@@ -110,6 +110,7 @@ command_sources = [
   'test/github.c',
   'test/junit.c',
   'test/test_design.c',
+  'test/test_results.c',
   'view/view_many.c',
   'view/view_run.c',
   commit,

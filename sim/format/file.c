@@ -12,16 +12,19 @@ static const char *too_large(size_t most) {
     return problem;
 }
 
-/* zlib's messages begin with the path, which callers print anyway. */
+/* zlib's messages begin with the path, which callers print anyway. They are freed with the file, so this copies them.
+ */
 static const char *problem_of(gzFile file, const char *path) {
+    static char copy[128];
     int code = Z_OK;
     const char *problem = gzerror(file, &code);
     size_t length = strlen(path);
     if (code == Z_ERRNO) {
         return strerror(errno);
     }
-    return strncmp(problem, path, length) == 0 && strncmp(problem + length, ": ", 2) == 0 ? problem + length + 2
-                                                                                          : problem;
+    bool has_path = strncmp(problem, path, length) == 0 && strncmp(problem + length, ": ", 2) == 0;
+    snprintf(copy, sizeof copy, "%s", has_path ? problem + length + 2 : problem);
+    return copy;
 }
 
 /* Reads until the end. zlib passes uncompressed files through. */

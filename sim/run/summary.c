@@ -3,6 +3,7 @@
 #include "sim/caller/node_calls.h"
 #include "sim/scenario/read/alias.h"
 
+#include "sim/base/shell.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/summary_budget.h"
 
@@ -14,30 +15,9 @@ static double seconds(sim_time time) {
     return (double)time / 1e9;
 }
 
-static bool needs_quotes(const char *word) {
-    return word[strcspn(word, " \t\n\r\"'$&|;<>()*?[]{}\\`!#~")] != '\0' || word[0] == '\0';
-}
-
-/* Adds a word, quoted so that a POSIX shell reads it back unchanged. */
-static void add_shell_word(struct text *out, const char *word) {
-    if (!needs_quotes(word)) {
-        text_add(out, "%s", word);
-        return;
-    }
-    text_add(out, "'");
-    for (; *word != '\0'; word++) {
-        if (*word == '\'') {
-            text_add(out, "'\\''");
-        } else {
-            text_add_bytes(out, word, 1);
-        }
-    }
-    text_add(out, "'");
-}
-
 void summary_add_option(struct text *out, const char *option, const char *value) {
     text_add(out, " %s ", option);
-    add_shell_word(out, value);
+    shell_word(out, value);
 }
 
 /* These come from the command line, so one list serves the whole process. */
@@ -45,12 +25,12 @@ static struct text plugins;
 
 void summary_add_plugin(const char *path) {
     text_add(&plugins, " --plugin ");
-    add_shell_word(&plugins, path);
+    shell_word(&plugins, path);
 }
 
 void summary_add_program(const char *program) {
     text_add(&plugins, " --program ");
-    add_shell_word(&plugins, program);
+    shell_word(&plugins, program);
 }
 
 const char *summary_plugins(void) {
@@ -58,8 +38,8 @@ const char *summary_plugins(void) {
 }
 
 void summary_replay_of(const char *path, uint64_t seed, const char *const *sets, uint32_t set_count, struct text *out) {
-    text_add(out, "spacelike run %s", path[0] == '-' ? "./" : ""); /* so that it is not mistaken for an option */
-    add_shell_word(out, path);
+    text_add(out, "spacelike run ");
+    shell_path(out, path);
     text_add(out, " --seed %llu", (unsigned long long)seed);
     for (uint32_t i = 0; i < set_count; i++) {
         struct text set = {0};

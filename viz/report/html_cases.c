@@ -1,5 +1,6 @@
 #include "viz/report/html_cases.h"
 
+#include "sim/base/shell.h"
 #include "viz/canvas/axis.h"
 #include "viz/report/html.h"
 #include "viz/report/html_figures.h"
@@ -298,15 +299,18 @@ void html_hunt_prey(const struct html_prey *prey, bool is_first, struct text *ou
     }
     text_add(out, "<h3>Generated scenario</h3>\n");
     page_pre(out, prey->drawn, MOST_OUTPUT);
+    struct text path = {0};
+    shell_path(&path, prey->path);
     text_add(out, "<h3>Run it, shrink it</h3>\n<pre>");
     page_text(out, prey->folder);
     text_add(out, "spacelike run ");
-    page_text(out, prey->path);
+    page_text(out, path.bytes);
     page_text(out, prey->options);
     text_add(out, "\n");
     page_text(out, prey->folder);
     text_add(out, "spacelike shrink ");
-    page_text(out, prey->path);
+    page_text(out, path.bytes);
+    text_free(&path);
     page_text(out, prey->options);
     text_add(out, "</pre>\n");
     page_section_end(out);

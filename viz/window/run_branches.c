@@ -1,4 +1,5 @@
 /* The runs of a player. Each user action creates another run with the same past. */
+#include "sim/base/shell.h"
 #include "sim/format/output.h"
 #include "sim/run/crash.h"
 #include "viz/window/player_internal.h"
@@ -136,8 +137,11 @@ void run_branches_save(struct player *player) {
     }
     text_add(&content, "%s", scenario->resolved);
     if (output_write_file(path, &content, &error)) {
-        snprintf(player->notice, sizeof player->notice, "saved: spacelike run %s   trace %016" PRIx64, path,
+        struct text word = {0};
+        shell_path(&word, path);
+        snprintf(player->notice, sizeof player->notice, "saved: spacelike run %s   trace %016" PRIx64, word.bytes,
                  player->loaded->run->trace_hash);
+        text_free(&word);
     } else {
         snprintf(player->notice, sizeof player->notice, "%.*s", (int)strcspn(error.bytes, "\n"), error.bytes);
     }

@@ -1,7 +1,8 @@
 #include "sim/command/base/command.h"
 
+#include "sim/run/summary.h"
+
 #include <stdarg.h>
-#include <string.h>
 
 enum exit_status exit_worse(enum exit_status a, enum exit_status b) {
     static const int rank[] = {
@@ -40,14 +41,14 @@ const char *build_description(void) {
 #endif
 }
 
-void shell_word(struct text *out, const char *word) {
-    if (word[0] != '\0' && word[strcspn(word, " \t\n\r\"'$&|;<>()*?[]{}\\`!#~")] == '\0') {
-        text_add(out, "%s", word);
-        return;
-    }
-    text_add(out, "'");
-    for (; *word != '\0'; word++) {
-        text_add(out, *word == '\'' ? "'\\''" : "%c", *word);
-    }
-    text_add(out, "'");
+void command_add(struct text *out, const char *command, const char *path) {
+    text_add(out, "%sspacelike %s ", program_folder(), command);
+    shell_path(out, path);
+}
+
+void command_print(FILE *to, const char *before, const char *command, const char *path) {
+    struct text line = {0};
+    command_add(&line, command, path);
+    fprintf(to, "%s%s%s\n", before, line.bytes, summary_plugins());
+    text_free(&line);
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_COMMAND_BASE_COMMAND_H
 #define SIM_COMMAND_BASE_COMMAND_H
 
+#include "sim/base/shell.h"
 #include "sim/base/text.h"
 #include "sim/base/wall_clock.h"
 #include "sim/command/base/options.h"
@@ -98,7 +99,9 @@ void program_called(const char *name);
  * "../build/", or "" if the program is on the path. */
 const char *program_folder(void);
 
-/* Quotes the word for a POSIX shell. */
-void shell_word(struct text *out, const char *word);
+/* Adds a command for the user to paste: "./spacelike run 'my shop.json'". */
+void command_add(struct text *out, const char *command, const char *path);
+/* Prints such a command after `before`, with this command's --plugin and --program, and ends the line. */
+void command_print(FILE *to, const char *before, const char *command, const char *path);
 
 #endif

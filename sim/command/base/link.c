@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { PART_COUNT = 4, MOST_CHANGES = 1024, MOST_TEXT_BYTES = 16 << 20 };
+enum { PART_COUNT = 4, MOST_CHANGES = 10000, MOST_TEXT_BYTES = 16 << 20 };
 enum { PATH, TEXT, CHANGES, PROGRAM };
 
 bool is_link(const char *operand) {
@@ -42,20 +42,36 @@ static void decode_path(char *path) {
 
 /* ---- Reading ---- */
 
-/* Appends the settings of the command line to the lines of `changes`. */
-static struct scenario_options with_changes(const struct scenario_options *reading, char *changes,
-                                            const char *sets[MOST_CHANGES]) {
+/* The lines of `changes`, followed by the settings of the command line. The caller frees the array. */
+static struct option_list list_settings(const struct scenario_options *reading, char *changes) {
+    struct option_list sets = {0};
+    for (char *line = strtok(changes, "\n"); line != NULL; line = strtok(NULL, "\n")) {
+        sets.items = memory_grow(sets.items, sets.count, sizeof *sets.items);
+        sets.items[sets.count++] = line;
+    }
+    for (uint32_t i = 0; i < reading->set_count; i++) {
+        sets.items = memory_grow(sets.items, sets.count, sizeof *sets.items);
+        sets.items[sets.count++] = reading->sets[i];
+    }
+    return sets;
+}
+
+static struct scenario *read_parts(char *path, const struct text *text, char *changes,
+                                   const struct scenario_options *reading, struct text *errors) {
+    struct option_list sets = list_settings(reading, changes);
     struct scenario_options options = *reading;
-    options.sets = sets;
-    options.set_count = 0;
-    for (char *line = strtok(changes, "\n"); line != NULL && options.set_count < MOST_CHANGES;
-         line = strtok(NULL, "\n")) {
-        sets[options.set_count++] = line;
+    struct scenario *scenario = NULL;
+    options.sets = sets.items;
+    options.set_count = sets.count;
+    if (sets.count - reading->set_count > MOST_CHANGES) {
+        text_add(errors, "the link has %u changes; expected at most %d\n", sets.count - reading->set_count,
+                 MOST_CHANGES);
+    } else {
+        scenario = text->length > 0 ? scenario_parse(text->bytes, text->length, path, &options, errors)
+                                    : scenario_read(shipped_path(path), &options, errors);
     }
-    for (uint32_t i = 0; i < reading->set_count && options.set_count < MOST_CHANGES; i++) {
-        sets[options.set_count++] = reading->sets[i];
-    }
-    return options;
+    free(sets.items);
+    return scenario;
 }
 
 struct scenario *link_read(const char *link, const struct scenario_options *reading, struct text *errors) {
@@ -74,10 +90,7 @@ struct scenario *link_read(const char *link, const struct scenario_options *read
     if (!unpack(parts[TEXT], &text) || !unpack(parts[CHANGES], &changes)) {
         text_add(errors, "the link is damaged: its end may be missing; expected a link copied from a Spacelike page\n");
     } else {
-        const char *sets[MOST_CHANGES];
-        struct scenario_options options = with_changes(reading, changes.bytes, sets);
-        scenario = text.length > 0 ? scenario_parse(text.bytes, text.length, parts[PATH], &options, errors)
-                                   : scenario_read(shipped_path(parts[PATH]), &options, errors);
+        scenario = read_parts(parts[PATH], &text, changes.bytes, reading, errors);
     }
     if (scenario != NULL) {
         scenario->path = link; /* printed commands contain the link */

@@ -1,6 +1,7 @@
 #include "sim/command/base/outputs.h"
 
 #include "sim/command/base/paths.h"
+#include "sim/format/file.h"
 #include "sim/format/output.h"
 
 #include <assert.h>
@@ -122,8 +123,7 @@ bool outputs_check(const struct invocation *line) {
 
 void outputs_name_after(const char *original, const char *kind, struct text *path) {
     original = is_shipped(original) ? name_in(original) : original;
-    size_t length = strlen(original) - (strcmp(ending_of(original), ".json") == 0 ? strlen(".json") : 0);
-    text_add(path, "%.*s.%s.json", (int)length, original, kind);
+    text_add(path, "%.*s.%s.json", (int)file_stem_length(original), original, kind);
 }
 
 bool outputs_write_scenario(const struct invocation *line, const char *usual, const struct text *content,

@@ -3,7 +3,6 @@
 #include "sim/base/memory.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/format/json.h"
-#include "sim/search/trial/trial.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,4 +61,17 @@ struct scenario *failing_read(const struct invocation *line) {
     text_free(&set);
     free(sets);
     return scenario;
+}
+
+enum exit_status failing_doubt(const char *command, const struct trial *trial) {
+    if (trial->lacks_memory) {
+        fprintf(stderr, "spacelike %s: no verdict, because the run had too little memory\n", command);
+        return EXIT_OWN_FAULT;
+    }
+    if (trial->is_inconclusive) {
+        fprintf(stderr, "spacelike %s: no verdict, because %s is inconclusive: %s\n", command, trial->open_check,
+                trial->open_why);
+        return EXIT_INCONCLUSIVE;
+    }
+    return EXIT_HELD;
 }

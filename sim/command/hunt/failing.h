@@ -3,11 +3,18 @@
 #define SIM_COMMAND_HUNT_FAILING_H
 
 #include "sim/command/base/command.h"
+#include "sim/search/trial/trial.h"
 
 /*
  * Reads the single scenario that a command was given, with --seed and --set. An expected violation is treated as a
  * failure; unless --json was given, a note says so. On failure, prints a message and returns NULL.
  */
 struct scenario *failing_read(const struct invocation *line);
+
+/*
+ * For a run without a failure: EXIT_HELD if the scenario really does not fail. Otherwise the run had no verdict; then
+ * prints why on stderr, and returns the status for that.
+ */
+enum exit_status failing_doubt(const char *command, const struct trial *trial);
 
 #endif

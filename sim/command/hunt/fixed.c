@@ -1,6 +1,7 @@
 #include "sim/command/hunt/fixed.h"
 
 #include "sim/base/memory.h"
+#include "sim/command/hunt/failing.h"
 #include "sim/format/json.h"
 #include "sim/format/json_write.h"
 #include "sim/scenario/source.h"
@@ -82,7 +83,7 @@ static enum exit_status try_found(const struct proof_order *order, const char *t
     struct trial trial = trial_of_scenario(scenario);
     scenario_free(scenario);
     if (trial.fingerprint.text[0] == '\0') {
-        return EXIT_HELD;
+        return failing_doubt(order->command, &trial);
     }
     (order->tells ? tell_failure : tell_failure_json)(order, &trial);
     return EXIT_BROKE;

@@ -7,7 +7,6 @@
 #include "sim/command/report/report.h"
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary.h"
 #include "sim/search/gameday/recovery.h"
 #include "sim/search/why/setting_search.h"
 
@@ -105,12 +104,9 @@ static bool write_collapse(const struct scenario *scenario, const struct recover
     outputs_name_after(scenario->path, "collapse", &usual);
     bool is_written = outputs_write_scenario(line, usual.bytes, &content, &path);
     if (path.length > 0 && !option_given(line, "--json")) {
-        struct text word = {0};
-        shell_word(&word, path.bytes);
-        printf("Wrote %s, in which %s. To see the collapse: %sspacelike run %s%s\n", path.bytes, worst->words,
-               program_folder(), word.bytes, summary_plugins());
+        printf("Wrote %s, in which %s. ", path.bytes, worst->words);
+        command_print(stdout, "To see the collapse: ", "run", path.bytes);
         why_settings_suggest(scenario, path.bytes, NULL);
-        text_free(&word);
     }
     text_free(&content);
     text_free(&path);

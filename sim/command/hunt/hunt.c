@@ -117,10 +117,41 @@ static bool save(const struct hunt_options *options, const struct hunt_finding *
     return is_saved;
 }
 
+/* The findings that were saved while the hunt went on, so that they survive if it is killed. */
+struct saving {
+    const struct hunt_options *options;
+    const char *folder;
+    uint64_t seeds[HUNT_MOST_FINDINGS];
+    struct text paths[HUNT_MOST_FINDINGS];
+    uint32_t count;
+};
+
+static void save_at_once(void *context, const struct hunt_finding *finding) {
+    struct saving *saving = context;
+    struct text *path = &saving->paths[saving->count];
+    if (stop_signal() == 0 && save(saving->options, finding, saving->folder, path)) {
+        fprintf(stderr, "%sseed %" PRIu64 " fails; saved as %s\n", is_terminal(stderr) ? TERMINAL_CLEAR : "",
+                finding->seed, path->bytes);
+        saving->seeds[saving->count++] = finding->seed;
+    } else {
+        text_free(path); /* the end of the hunt tries again */
+    }
+}
+
+static bool save_unless_saved(const struct saving *saving, const struct hunt_finding *finding, struct text *path) {
+    for (uint32_t i = 0; i < saving->count; i++) {
+        if (saving->seeds[i] == finding->seed) {
+            text_add(path, "%s", saving->paths[i].bytes);
+            return true;
+        }
+    }
+    return save(saving->options, finding, saving->folder, path);
+}
+
 /* ---- Reporting findings ---- */
 
-static enum exit_status report(const struct hunt_options *options, const struct hunt_result *result, const char *folder,
-                               const char *operand, const struct arguments *arguments) {
+static enum exit_status report(const struct hunt_options *options, const struct hunt_result *result,
+                               const struct saving *saving, const char *operand, const struct arguments *arguments) {
     bool json = arguments->json;
     char *paths[HUNT_MOST_FINDINGS] = {NULL};
     bool is_open = hunt_lack(result) != NULL || hunt_has_open_goal(result) || !proof_is_complete(options, result);
@@ -133,7 +164,7 @@ static enum exit_status report(const struct hunt_options *options, const struct 
     }
     for (uint32_t i = 0; i < result->finding_count; i++) {
         struct text path = {0};
-        if (!save(options, &result->findings[i], folder, &path)) {
+        if (!save_unless_saved(saving, &result->findings[i], &path)) {
             status = exit_worse(status, EXIT_INPUT);
         }
         paths[i] = path.bytes;
@@ -239,7 +270,10 @@ static enum exit_status hunt(const char *operand, const struct arguments *argume
     }
     struct hunt_result *result = memory_new(1, sizeof *result);
     double shown_at = 0;
+    struct saving saving = {.options = &options, .folder = folder.bytes};
     options.swarm = swarm;
+    options.found = save_at_once;
+    options.found_context = &saving;
     options.progress = is_terminal(stderr) ? show_progress : NULL;
     options.progress_context = &shown_at;
     stop_watch();
@@ -248,9 +282,12 @@ static enum exit_status hunt(const char *operand, const struct arguments *argume
     if (is_terminal(stderr)) {
         fprintf(stderr, TERMINAL_CLEAR);
     }
-    status = report(&options, result, folder.bytes, operand, arguments);
+    status = report(&options, result, &saving, operand, arguments);
     if (stopped != 0) {
         tell_rest(arguments, &options, result->next_seed);
+    }
+    for (uint32_t i = 0; i < saving.count; i++) {
+        text_free(&saving.paths[i]);
     }
     text_free(&folder);
     free(result->doubts);
@@ -411,7 +448,7 @@ static const struct option_row rows[] = {
      .help = "what else has to hold, in the words of reports: 'write.availability in healing at least 90%', 'PA/EL', "
              "'linearizable holds'; or as in a scenario's \"expect\""},
     {.name = "--goals", .help = "for a SCENARIO: also check its expectations of metrics and labels under any faults"},
-    {.name = "--all", .help = "continue after a failure, and count distinct failures"},
+    {.name = "--all", .help = "continue after a failure, and count distinct failures; each is saved when it is found"},
     {.name = "--beyond", .help = "also use faults under which the model guarantees nothing"},
     {ROW_JOBS},
     {ROW_OUT_FOLDER, .otherwise = "hunt-NAME",

@@ -27,8 +27,8 @@ void hunt_tell_finding(const struct hunt_options *options, const struct hunt_fin
         swarm_describe(scenario, &drawn);
         printf("%s", drawn.bytes);
     }
-    printf("run it:    %sspacelike run %s%s\n", program_folder(), path, summary_plugins());
-    printf("shrink it: %sspacelike shrink %s%s\n", program_folder(), path, summary_plugins());
+    command_print(stdout, "run it:    ", "run", path);
+    command_print(stdout, "shrink it: ", "shrink", path);
     scenario_free(scenario);
     text_free(&errors);
     text_free(&drawn);

@@ -8,9 +8,9 @@
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/why_settings.h"
 #include "sim/command/report/report.h"
+#include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
-#include "sim/run/summary.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -84,42 +84,81 @@ static void explain_no_failure(const struct scenario *scenario) {
     free(difference);
 }
 
+static void print_result(const struct scenario *scenario, const struct invocation *line,
+                         const struct shrink_result *result, const char *path, bool is_stopped, bool is_late) {
+    printf("%.*s\n", fingerprint_title(&result->fingerprint), result->fingerprint.text);
+    print_size("before:", &result->before);
+    print_size("after:", &result->after);
+    printf("  %" PRIu64 " runs%s\n", result->runs,
+           !result->ran_out || is_stopped ? ""
+           : is_late                      ? ", then the time was up: shrinking the result again may make it smaller"
+                                          : ", the limit: more --runs may make it smaller");
+    if (result->sets_tried == 1) {
+        printf("  without its fault, it does not fail like this\n");
+    } else if (result->sets_tried > 1) {
+        printf("  with this seed, no smaller set of its faults fails like this: all %u were tried\n",
+               result->sets_tried);
+    }
+    if (!fingerprint_is_crash(&result->fingerprint) && !is_stopped) {
+        printf("\n");
+        tell_story(path);
+    }
+    command_print(stdout, "\nrun it: ", "run", path);
+    if (!is_stopped && strncmp(result->fingerprint.text, "expected ", 9) == 0) { /* no check broke */
+        why_settings_suggest(scenario, scenario->path, line);
+    }
+}
+
+static void put_size(struct json_writer *json, const char *key, const struct shrink_size *size) {
+    json_begin_object(json, key);
+    json_put_count(json, "faults", size->faults);
+    json_put_count(json, "nodes", size->nodes);
+    json_put_count(json, "clients", size->clients);
+    json_put_count(json, "params", size->params);
+    json_put_seconds(json, "duration_s", size->duration);
+    json_put_count(json, "bytes", size->bytes);
+    json_end(json);
+}
+
+/* `path` is NULL if no file was written. */
+static void print_json(const struct scenario *scenario, const struct shrink_result *result, const char *path) {
+    struct json_writer json = {.file = stdout};
+    bool has_failed = result->fingerprint.text[0] != '\0';
+    json_begin_object_lines(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_string(&json, "scenario", scenario->path);
+    json_put_seed(&json, "seed", scenario->seed);
+    json_put_string(&json, "verdict",
+                    verdict_name(has_failed                      ? VERDICT_VIOLATED
+                                 : result->first.is_inconclusive ? VERDICT_INCONCLUSIVE
+                                                                 : VERDICT_HOLDS));
+    json_put_string(&json, "failure", has_failed ? result->fingerprint.text : NULL);
+    json_put_string(&json, "file", path);
+    put_size(&json, "before", &result->before);
+    put_size(&json, "after", &result->after);
+    json_put_count(&json, "runs", result->runs);
+    json_put_count(&json, "fault_sets_tried", result->sets_tried);
+    json_put_bool(&json, "stopped", result->ran_out);
+    json_end(&json);
+}
+
 static enum exit_status write_and_tell(const struct scenario *scenario, const struct invocation *line,
                                        const struct shrink_result *result, bool is_stopped, bool is_late) {
     struct text path = {0}, usual = {0};
     outputs_name_after(scenario->path, "small", &usual);
-    enum exit_status status =
-        outputs_write_scenario(line, usual.bytes, &result->scenario, &path) ? EXIT_BROKE : EXIT_INPUT;
-    if (path.length > 0) {
-        printf("%.*s\n", fingerprint_title(&result->fingerprint), result->fingerprint.text);
-        print_size("before:", &result->before);
-        print_size("after:", &result->after);
-        printf("  %" PRIu64 " runs%s\n", result->runs,
-               !result->ran_out || is_stopped ? ""
-               : is_late                      ? ", then the time was up: shrinking the result again may make it smaller"
-                                              : ", the limit: more --runs may make it smaller");
-        if (result->sets_tried == 1) {
-            printf("  without its fault, it does not fail like this\n");
-        } else if (result->sets_tried > 1) {
-            printf("  with this seed, no smaller set of its faults fails like this: all %u were tried\n",
-                   result->sets_tried);
-        }
-        if (!fingerprint_is_crash(&result->fingerprint) && !is_stopped) {
-            printf("\n");
-            tell_story(path.bytes);
-        }
-        printf("\nrun it: %sspacelike run %s%s\n", program_folder(), path.bytes, summary_plugins());
-        if (!is_stopped && strncmp(result->fingerprint.text, "expected ", 9) == 0) { /* no check broke */
-            why_settings_suggest(scenario, scenario->path, line);
-        }
-        if (is_stopped) {
-            stopped_tell("stopped early, after %" PRIu64 " runs", result->runs);
-            fprintf(stderr, "continue: %sspacelike shrink %s%s\n", program_folder(), path.bytes, summary_plugins());
-        }
+    bool is_written = outputs_write_scenario(line, usual.bytes, &result->scenario, &path);
+    if (option_given(line, "--json")) {
+        print_json(scenario, result, path.bytes);
+    } else if (path.length > 0) {
+        print_result(scenario, line, result, path.bytes, is_stopped, is_late);
+    }
+    if (is_stopped && path.length > 0) {
+        stopped_tell("stopped early, after %" PRIu64 " runs", result->runs);
+        command_print(stderr, "continue: ", "shrink", path.bytes);
     }
     text_free(&path);
     text_free(&usual);
-    return status;
+    return is_written ? EXIT_BROKE : EXIT_INPUT;
 }
 
 static bool can_write(const struct scenario *scenario, const struct invocation *line) {
@@ -156,7 +195,12 @@ static enum exit_status shrink(const struct scenario *scenario, const struct inv
         stopped_tell("stopped before the first run ended");
         stopped_begin_again(NULL, "%s", "");
     } else {
-        explain_no_failure(scenario);
+        status = failing_doubt(line->command, &result.first);
+        if (option_given(line, "--json")) {
+            print_json(scenario, &result, NULL);
+        } else if (status == EXIT_HELD) {
+            explain_no_failure(scenario);
+        }
     }
     text_free(&result.scenario);
     stop_as(stopped);
@@ -180,6 +224,7 @@ static const struct option_row rows[] = {
     {ROW_REPLACE},
     {.name = "--runs", .type = OPTION_NUMBER, .value = "N", .usual = "10000", .help = "maximum number of runs"},
     {ROW_FOR, .least = 1, .otherwise = "none; with --program, 4min", .help = "time limit"},
+    {ROW_JSON},
     {0},
 };
 
@@ -197,7 +242,7 @@ const struct command command_shrink = {
              "expects a violation, that violation counts as the failure. The result is written\n"
              "to a file, and its story is printed.\n",
     .notes = "Exit status: 1 if the scenario fails, and so does the result; 0 if it does not\n"
-             "fail.\n"
+             "fail; 3 if its run is inconclusive; 4 if the run has too little memory.\n"
              "\n"
              "examples:\n"
              "  spacelike shrink scenarios/raft/vote-not-durable.json --out small.json\n"

@@ -219,13 +219,13 @@ static enum exit_status find(const struct scenario *scenario, const struct turni
     int stopped = stop_end();
     progress_clear();
     bool has_failed = turning->trial.fingerprint.text[0] != '\0';
-    enum exit_status status = has_failed ? EXIT_BROKE : EXIT_HELD;
+    enum exit_status status = has_failed ? EXIT_BROKE : failing_doubt("why", &turning->trial);
     if (arguments->json) {
         print_json(scenario, turning);
-    } else if (!has_failed && stopped == 0) {
+    } else if (status == EXIT_HELD && stopped == 0) {
         printf("%s with seed %" PRIu64 " does not fail, so there is nothing to explain\n", scenario->path,
                scenario->seed);
-    } else if (turning->count == 0 && stopped == 0) {
+    } else if (has_failed && turning->count == 0 && stopped == 0) {
         printf("%s\nNo moment can be found, because a crash of a model also ends the search; the message says where it "
                "crashed\n",
                turning->trial.fingerprint.text);

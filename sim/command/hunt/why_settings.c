@@ -14,8 +14,7 @@
 
 /* Writes a command such as "spacelike run shop.json", with the options that selected this run. */
 static void add_command(const char *command, const char *path, const struct invocation *line, struct text *out) {
-    text_add(out, "%sspacelike %s %s", program_folder(), command, path[0] == '-' ? "./" : "");
-    shell_word(out, path);
+    command_add(out, command, path);
     if (line != NULL && option_given(line, "--seed")) {
         summary_add_option(out, "--seed", option_text(line, "--seed"));
     }

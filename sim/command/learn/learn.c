@@ -18,11 +18,9 @@ static enum exit_status write_scenario(const char *command, const struct text *s
     bool is_written = output_check_unchanged(to, scenario, "use --out FILE to choose another file", &error) &&
                       output_write_file(to, scenario, &error);
     if (is_written) {
-        struct text word = {0};
-        shell_word(&word, to);
-        printf("Wrote %s. Read its first lines, then: %sspacelike run %s\n", to, program_folder(), word.bytes);
-        printf("To see whether it recovers from faults: %sspacelike gameday %s\n", program_folder(), word.bytes);
-        text_free(&word);
+        printf("Wrote %s. ", to);
+        command_print(stdout, "Read its first lines, then: ", "run", to);
+        command_print(stdout, "To see whether it recovers from faults: ", "gameday", to);
     } else {
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
     }

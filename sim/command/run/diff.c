@@ -5,8 +5,10 @@
 #include "sim/command/base/decisions_format.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/report/report_moved.h"
+#include "sim/format/json_write.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,10 +44,61 @@ static void print_diff(const struct diff *diff) {
     printf("\nverdicts: %s, %s\n", verdict_name(diff->verdicts[0]), verdict_name(diff->verdicts[1]));
 }
 
-static enum exit_status compare(const struct scenario *a, const struct scenario *b) {
+static const char *or_null(const char *line) {
+    return line[0] != '\0' ? line : NULL;
+}
+
+static void put_side(struct json_writer *json, const struct diff *diff, int side) {
+    const struct run *run = diff->runs[side];
+    json_begin_object(json, NULL);
+    json_put_string(json, "scenario", run->scenario->path);
+    json_put_seed(json, "seed", run->scenario->seed);
+    json_put_string(json, "verdict", verdict_name(diff->verdicts[side]));
+    json_put_format(json, "trace_hash", "%016" PRIx64, run->trace_hash);
+    json_put_string(json, "event", diff->is_same ? NULL : or_null(diff->first[side]));
+    json_begin_array(json, "consequences");
+    for (uint32_t i = 0; i < diff->following_count[side]; i++) {
+        json_put_string(json, NULL, diff->following[side][i]);
+    }
+    json_end(json);
+    json_end(json);
+}
+
+static void put_moved(struct json_writer *json, const struct moved_metric *metric) {
+    json_begin_object(json, NULL);
+    json_put_string(json, "metric", metric->name);
+    json_put_number(json, "first", metric->has[0] ? metric->values[0] : (double)NAN);
+    json_put_number(json, "second", metric->has[1] ? metric->values[1] : (double)NAN);
+    json_put_string(json, "change", or_null(moved_metric_direction(metric)));
+    json_end(json);
+}
+
+static void print_json(const struct diff *diff) {
+    struct json_writer json = {.file = stdout};
+    json_begin_object_lines(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_bool(&json, "same", diff->is_same);
+    if (!diff->is_same) {
+        json_put_count(&json, "event", diff->event);
+        json_put_seconds(&json, "at_s", diff->at);
+    }
+    json_begin_array_lines(&json, "runs");
+    put_side(&json, diff, 0);
+    put_side(&json, diff, 1);
+    json_end(&json);
+    json_put_count(&json, "metrics_changed", diff->moved.total);
+    json_begin_array_lines(&json, "metrics");
+    for (uint32_t i = 0; i < diff->moved.count; i++) {
+        put_moved(&json, &diff->moved.items[i]);
+    }
+    json_end(&json);
+    json_end(&json);
+}
+
+static enum exit_status compare(const struct scenario *a, const struct scenario *b, bool is_json) {
     struct diff *diff = memory_new(1, sizeof *diff);
     diff_runs(a, b, diff);
-    print_diff(diff);
+    (is_json ? print_json : print_diff)(diff);
     enum exit_status status = diff->is_same ? EXIT_HELD : EXIT_BROKE;
     diff_free(diff);
     free(diff);
@@ -54,7 +107,21 @@ static enum exit_status compare(const struct scenario *a, const struct scenario 
 
 /* ---- A run compared with the record of a failure ---- */
 
-static enum exit_status compare_with_kept(const char *command, const struct scenario *scenario) {
+static void print_kept_json(const struct decisions_difference *difference) {
+    struct json_writer json = {.file = stdout};
+    json_begin_object_lines(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_bool(&json, "same", difference->is_same);
+    json_put_string(&json, "saved_as", difference->fingerprint.text);
+    if (!difference->is_same) {
+        json_put_count(&json, "decision", difference->line);
+        json_put_string(&json, "was", or_null(difference->was));
+        json_put_string(&json, "is", or_null(difference->is));
+    }
+    json_end(&json);
+}
+
+static enum exit_status compare_with_kept(const char *command, const struct scenario *scenario, bool is_json) {
     struct decisions_difference *difference = memory_new(1, sizeof *difference);
     decisions_compare(scenario, difference);
     enum exit_status status = EXIT_BROKE;
@@ -63,6 +130,9 @@ static enum exit_status compare_with_kept(const char *command, const struct scen
     } else if (!difference->is_kept) {
         status = usage_error(command, "no saved decisions for %s; expected a second scenario, --seed-b or --set-b",
                              scenario->path);
+    } else if (is_json) {
+        print_kept_json(difference);
+        status = difference->is_same ? EXIT_HELD : EXIT_BROKE;
     } else if (difference->is_same) {
         printf("every decision is the same as when this failure was saved: %s\n", difference->fingerprint.text);
         status = EXIT_HELD;
@@ -91,10 +161,10 @@ static enum exit_status run_diff(const struct invocation *line) {
     enum exit_status status = EXIT_INPUT;
     bool has_second = line->operand_count == 2 || option_given(line, "--seed-b") || option_given(line, "--set-b");
     if (first != NULL && !has_second) {
-        status = compare_with_kept(line->command, first);
+        status = compare_with_kept(line->command, first, option_given(line, "--json"));
     } else if (first != NULL) {
         second = read_second(line);
-        status = second != NULL ? compare(first, second) : EXIT_INPUT;
+        status = second != NULL ? compare(first, second, option_given(line, "--json")) : EXIT_INPUT;
     }
     scenario_free(first);
     scenario_free(second);
@@ -110,6 +180,7 @@ static const struct option_row rows[] = {
      .value = "PATH=VALUE",
      .repeats = true,
      .help = "change a value for the second run"},
+    {ROW_JSON},
     {0},
 };
 

@@ -9,6 +9,7 @@
 #include "sim/study/sweep/sweep.h"
 #include "viz/report/html_many.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
@@ -53,17 +54,27 @@ enum { USUAL_OBJECTIVES = sizeof usual_objectives / sizeof usual_objectives[0] }
 
 /* ---- Running ---- */
 
-/* `count` is the number of designs that have runs: all of them, unless the command was interrupted. */
-static void add_designs(struct comparison *comparison, struct store *store, const char *path, const struct grid *grid,
-                        uint64_t count) {
-    for (uint64_t point = 0; point < count; point++) {
+static enum exit_status add_designs(struct comparison *comparison, const struct sweeping *sweeping) {
+    const struct grid *grid = &sweeping->grid;
+    uint32_t first = comparison->count;
+    struct text error = {0};
+    if (!points_read(sweeping->store, &comparison->summaries[first], &comparison->summary_counts[first], &error)) {
+        fprintf(stderr, "spacelike %s: %s", comparison->command, error.bytes);
+        text_free(&error);
+        return EXIT_INPUT;
+    }
+    assert(comparison->summary_counts[first] == grid_point_count(grid));
+    for (uint64_t point = 0; point < grid_point_count(grid); point++) {
         uint32_t d = comparison->count++;
-        comparison->designs[d] = (struct design){store, point};
-        text_add(&comparison->names[d], "%s", path);
+        comparison->designs[d] = (struct design){sweeping->store, point};
+        text_add(&comparison->names[d], "%s", sweeping->options.path);
         for (uint32_t a = 0; a < grid->axis_count; a++) {
             text_add(&comparison->names[d], "  %s=%s", grid->axes[a].path, grid_value(grid, point, a));
         }
     }
+    comparison->status =
+        exit_worse(comparison->status, points_status(comparison->summaries[first], comparison->summary_counts[first]));
+    return EXIT_HELD;
 }
 
 static void add_subjects(struct comparison *comparison, const struct scenario *scenario) {
@@ -80,53 +91,27 @@ static void add_subjects(struct comparison *comparison, const struct scenario *s
     }
 }
 
-/* Counts the points that have runs. Points run in order, so these are the first ones. */
-static uint64_t count_begun(const struct point_summary *summaries, uint64_t count) {
-    uint64_t begun = 0;
-    while (begun < count && summaries[begun].point == begun) {
-        begun++;
-    }
-    return begun;
-}
-
-static enum exit_status run_design(struct comparison *comparison, const struct sweep_plan *plan, const char *path,
-                                   bool with_vary, bool is_alone) {
-    struct sweeping sweeping = {0};
-    enum exit_status status = sweeping_open(&sweeping, plan, path, with_vary);
-    if (status == EXIT_HELD && comparison->count == 0) { /* all others are compared with the first */
-        status = sweep_check_owners(plan, sweeping.scenario);
-    }
-    if (status == EXIT_HELD && comparison->count + grid_point_count(&sweeping.grid) > COMPARISON_DESIGNS) {
-        status = usage_error(comparison->command, "expected at most %d designs", COMPARISON_DESIGNS);
-    }
-    if (status == EXIT_HELD && is_alone && grid_point_count(&sweeping.grid) < 2) {
-        status = usage_error(comparison->command, "found one design; expected several scenarios, or one with --vary");
-    }
-    if (status == EXIT_HELD) {
-        add_subjects(comparison, sweeping.scenario);
-        sweeping.shows_part = true;
-        status = sweeping_run(&sweeping, SWEEP_UNKEPT);
-        comparison->stopped = sweeping.stopped;
-        comparison->runs += sweeping.result.done;
-        comparison->points = grid_point_count(&sweeping.grid);
-    }
-    if (status == EXIT_HELD) {
-        uint32_t first = comparison->count;
-        comparison->stores[comparison->store_count++] = sweeping.store;
-        struct text error = {0};
-        if (!points_read(sweeping.store, &comparison->summaries[first], &comparison->summary_counts[first], &error)) {
-            fprintf(stderr, "spacelike %s: %s", comparison->command, error.bytes);
-            status = EXIT_INPUT;
+/* Reads all scenarios before the first run. */
+static enum exit_status open_designs(struct comparison *comparison, const struct sweep_plan *plan, char **paths,
+                                     uint32_t count, struct sweeping *sweepings) {
+    uint64_t designs = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        enum exit_status status = sweeping_open(&sweepings[i], plan, paths[i], count == 1 || plan->vary_count > 0);
+        if (status == EXIT_HELD && i == 0) { /* all others are compared with the first */
+            status = sweep_check_owners(plan, sweepings[i].scenario);
         }
-        text_free(&error);
-        add_designs(comparison, sweeping.store, path, &sweeping.grid,
-                    count_begun(comparison->summaries[first], comparison->summary_counts[first]));
-        comparison->status = exit_worse(comparison->status,
-                                        points_status(comparison->summaries[first], comparison->summary_counts[first]));
-        sweeping.store = NULL;
+        if (status != EXIT_HELD) {
+            return status;
+        }
+        designs += grid_point_count(&sweepings[i].grid);
+        if (designs > COMPARISON_DESIGNS) {
+            return usage_error(comparison->command, "expected at most %d designs", COMPARISON_DESIGNS);
+        }
+        add_subjects(comparison, sweepings[i].scenario);
     }
-    sweeping_close(&sweeping);
-    return status;
+    return designs > 1
+               ? EXIT_HELD
+               : usage_error(comparison->command, "found one design; expected several scenarios, or one with --vary");
 }
 
 /* ---- Compared metrics ---- */
@@ -296,34 +281,39 @@ static enum exit_status show(struct comparison *comparison, const struct sweep_p
 
 /* ---- The command ---- */
 
-/* Suggests a number of seeds that would have finished in the time spent so far. */
-static void tell_stop(const struct comparison *comparison, const struct sweep_plan *plan, uint64_t scenarios) {
-    uint64_t seeds = comparison->runs / (comparison->points * scenarios), first = plan->options.seed_first;
-    fflush(stdout);
+/* Suggests the seeds that were finished. */
+static void tell_stop(const struct sweep_plan *plan, uint64_t seeds) {
+    uint64_t first = plan->options.seed_first;
+    stopped_tell("stopped after %" PRIu64 " of %" PRIu64 " seeds of every design", seeds,
+                 plan->options.seed_last - first + 1);
     stopped_begin_again("--seeds", "%" PRIu64 "-%" PRIu64, first, first + (seeds > 2 ? seeds : 2) - 1);
 }
 
 static enum exit_status compare_all(struct comparison *comparison, const struct sweep_plan *plan, char **paths,
-                                    int path_count, bool json) {
-    bool with_vary = path_count == 1 || plan->vary_count > 0;
-    enum exit_status status = EXIT_HELD;
-    for (int i = 0; i < path_count && status == EXIT_HELD && comparison->stopped == 0; i++) {
-        status = run_design(comparison, plan, paths[i], with_vary, path_count == 1);
+                                    uint32_t count, bool json) {
+    struct sweeping *sweepings = memory_new(count, sizeof *sweepings);
+    uint64_t seeds = 0;
+    enum exit_status status = open_designs(comparison, plan, paths, count, sweepings);
+    status = status == EXIT_HELD ? sweeping_run_in_turns(sweepings, count, &seeds) : status;
+    for (uint32_t i = 0; i < count && seeds > 0 && status == EXIT_HELD; i++) {
+        status = add_designs(comparison, &sweepings[i]);
     }
-    if (status == EXIT_HELD && comparison->count > 0) {
+    if (status == EXIT_HELD && seeds > 0) {
         status = show(comparison, plan, json);
     }
     for (uint32_t d = 0; d < comparison->count; d++) {
         text_free(&comparison->names[d]);
         points_free(comparison->summaries[d], comparison->summary_counts[d]);
     }
-    for (uint32_t s = 0; s < comparison->store_count; s++) {
-        store_close(comparison->stores[s]);
+    int stopped = sweepings[0].stopped;
+    for (uint32_t i = 0; i < count; i++) {
+        sweeping_close(&sweepings[i]);
     }
-    if (comparison->stopped != 0) {
-        tell_stop(comparison, plan, (uint64_t)path_count);
+    free(sweepings);
+    if (stopped != 0) {
+        tell_stop(plan, seeds);
     }
-    stop_as(comparison->stopped);
+    stop_as(stopped);
     return status;
 }
 
@@ -340,7 +330,8 @@ static enum exit_status run_compare(const struct invocation *line) {
     page_command(line, &comparison.again);
     sweep_plan_count(&plan, objectives.items, objectives.count);
     if (status == EXIT_HELD) {
-        status = compare_all(&comparison, &plan, line->operands, line->operand_count, option_given(line, "--json"));
+        status = compare_all(&comparison, &plan, line->operands, (uint32_t)line->operand_count,
+                             option_given(line, "--json"));
     }
     text_free(&comparison.again);
     sweep_plan_free(&plan);

@@ -23,8 +23,6 @@ struct comparison {
     struct point_summary *summaries[COMPARISON_DESIGNS]; /* one for each point of the design's store */
     uint64_t summary_counts[COMPARISON_DESIGNS];
     uint32_t count;
-    struct store *stores[COMPARISON_DESIGNS];
-    uint32_t store_count;
     const char *const *objectives;
     uint32_t objective_count;
     const char *window;
@@ -32,8 +30,6 @@ struct comparison {
     struct text again;  /* the command as it was given */
     double started;
     enum exit_status status;
-    int stopped;           /* the signal that stopped it, after which partial results are shown; 0: none */
-    uint64_t runs, points; /* number of completed runs; number of points of the last scenario */
 };
 
 const struct point_summary *comparison_summary(const struct comparison *comparison, uint32_t design);

@@ -61,8 +61,8 @@ static enum exit_status merge_files(const char *command, const char *into, char 
     if (json && store != NULL) {
         json_end(&writer);
     } else if (status == EXIT_HELD) {
-        printf("%s: %" PRIu64 " runs added in total; to see them: %sspacelike query %s\n", into, total,
-               program_folder(), into);
+        printf("%s: %" PRIu64 " runs added in total; ", into, total);
+        command_print(stdout, "to see them: ", "query", into);
     }
     status = status == EXIT_HELD ? points_tell_gaps(store, &error) : status;
     if (error.length > 0) {

@@ -116,7 +116,10 @@ static void show_failing(struct store *store, const struct grid *grid, const str
     if (failing > FAILING_SHOWN) {
         fprintf(to, "  and %" PRIu64 " more", failing - FAILING_SHOWN);
         if (strcmp(store_path(store), SWEEP_UNKEPT) != 0) {
-            fprintf(to, ": %sspacelike query %s --failing", program_folder(), store_path(store));
+            struct text query = {0};
+            command_add(&query, "query", store_path(store));
+            fprintf(to, ": %s --failing", query.bytes);
+            text_free(&query);
         }
         fprintf(to, "\n");
     }

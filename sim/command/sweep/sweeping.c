@@ -5,6 +5,7 @@
 #include "sim/command/base/requirements.h"
 #include "sim/command/base/stopped.h"
 #include "sim/format/json_write.h"
+#include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/measure/counted.h"
 #include "sim/run/summary.h"
@@ -98,11 +99,10 @@ static bool show_progress(void *context, const struct sweep_progress *sweep) {
     return true;
 }
 
-static void show_end(const char *path, const struct sweep_progress *sweep, const struct progress *progress) {
+static void show_end(const char *path, const struct sweep_progress *sweep, double wall_s) {
     if (is_terminal(stderr)) {
         fprintf(stderr, TERMINAL_CLEAR);
     }
-    double wall_s = wall_seconds() - progress->started;
     char wall[32], each[32];
     fprintf(stderr, "%s: %" PRIu64 " runs in %s", path, sweep->done, units_print_duration(wall, sizeof wall, wall_s));
     if (sweep->done > 0) {
@@ -325,7 +325,8 @@ enum exit_status sweeping_run(struct sweeping *sweeping, const char *db) {
                     is_terminal(stderr) ? TERMINAL_CLEAR : "", options->path, sweeping->result.done,
                     sweeping->result.runs, sweeping->takes_more ? "" : "; these are their results");
         }
-        show_end(sweeping->label != NULL ? sweeping->label : sweeping->options.path, &sweeping->result, &progress);
+        show_end(sweeping->label != NULL ? sweeping->label : sweeping->options.path, &sweeping->result,
+                 sweeping->wall_s);
     } else {
         fprintf(stderr, "%sspacelike %s: %s", is_terminal(stderr) ? TERMINAL_CLEAR : "", sweeping->plan->command,
                 error.bytes);
@@ -333,6 +334,96 @@ enum exit_status sweeping_run(struct sweeping *sweeping, const char *db) {
     text_free(&error);
     return is_good ? EXIT_HELD : EXIT_INPUT;
 }
+
+/* ---- In turns ---- */
+
+struct turns {
+    struct progress progress;
+    struct sweep_progress all; /* of the turns that are over, but `runs` counts all turns */
+};
+
+static bool show_turns(void *context, const struct sweep_progress *turn) {
+    struct turns *turns = context;
+    struct sweep_progress all = turns->all;
+    all.done += turn->done;
+    all.violated += turn->violated;
+    all.crashed += turn->crashed;
+    return show_progress(&turns->progress, &all);
+}
+
+static bool take_turn(struct sweeping *sweeping, struct seed_range seeds, struct turns *turns, struct text *error) {
+    struct sweep_options options = sweeping->options;
+    struct sweep_progress turn;
+    double started = wall_seconds();
+    options.seed_first = seeds.first;
+    options.seed_last = seeds.last;
+    options.progress = is_terminal(stderr) ? show_turns : NULL;
+    options.progress_context = turns;
+    bool is_good = sweep_run(sweeping->store, &options, &turn, error);
+    sweeping->wall_s += wall_seconds() - started;
+    sweeping->result.done += turn.done;
+    turns->all.done += turn.done;
+    turns->all.violated += turn.violated;
+    turns->all.crashed += turn.crashed;
+    return is_good;
+}
+
+/*
+ * Workers idle at the end of a turn, and an interruption wastes the last turn. So turns start with one seed for each
+ * worker, and grow until they take about a second, or an eighth of the time so far.
+ */
+static bool take_turns(struct sweeping *sweepings, uint32_t count, uint64_t *seeds, struct text *error) {
+    const struct sweep_options *options = &sweepings[0].options;
+    const uint64_t wanted = options->seed_last - options->seed_first + 1;
+    uint64_t length = options->jobs > 0 ? options->jobs : cores_given();
+    struct turns turns = {.progress.started = wall_seconds()};
+    bool is_good = true;
+    for (uint32_t i = 0; i < count; i++) {
+        turns.all.runs += wanted * grid_point_count(&sweepings[i].grid);
+    }
+    while (*seeds < wanted && is_good && stop_signal() == 0) {
+        double started = wall_seconds();
+        length = length < wanted - *seeds ? length : wanted - *seeds;
+        const struct seed_range turn = {options->seed_first + *seeds, options->seed_first + *seeds + length - 1};
+        for (uint32_t i = 0; i < count && is_good && stop_signal() == 0; i++) {
+            is_good = take_turn(&sweepings[i], turn, &turns, error);
+        }
+        *seeds += stop_signal() == 0 ? length : 0;
+        double took_s = wall_seconds() - started;
+        length *= took_s < 0.5 || took_s < (started - turns.progress.started) / 16 ? 2 : 1;
+    }
+    return is_good;
+}
+
+enum exit_status sweeping_run_in_turns(struct sweeping *sweepings, uint32_t count, uint64_t *seeds) {
+    const struct sweep_options *options = &sweepings[0].options;
+    struct text error = {0};
+    bool is_good = true;
+    *seeds = 0;
+    stop_watch();
+    for (uint32_t i = 0; i < count && is_good; i++) {
+        is_good = open_store(&sweepings[i], SWEEP_UNKEPT, &error);
+    }
+    is_good = is_good && take_turns(sweepings, count, seeds, &error);
+    int stopped = stop_end();
+    for (uint32_t i = 0; i < count; i++) {
+        struct sweeping *sweeping = &sweepings[i];
+        sweeping->stopped = stopped;
+        if (is_good && *seeds > 0) {
+            is_good =
+                requested_seeds_only(sweeping->store, options->seed_first, options->seed_first + *seeds - 1, &error);
+            show_end(sweeping->options.path, &sweeping->result, sweeping->wall_s);
+        }
+    }
+    if (!is_good) {
+        fprintf(stderr, "%sspacelike %s: %s", is_terminal(stderr) ? TERMINAL_CLEAR : "", sweepings[0].plan->command,
+                error.bytes);
+    }
+    text_free(&error);
+    return is_good ? EXIT_HELD : EXIT_INPUT;
+}
+
+/* ---- More seeds ---- */
 
 bool sweeping_extend(struct sweeping *sweeping, uint64_t seeds) {
     struct sweep_options *options = &sweeping->options;

@@ -56,6 +56,12 @@ enum exit_status sweeping_open(struct sweeping *sweeping, const struct sweep_pla
 /* Runs whatever is missing in the file `db`, shows progress on a terminal, and prints the time taken. */
 enum exit_status sweeping_run(struct sweeping *sweeping, const char *db);
 
+/*
+ * Runs several sweeps of one plan, whose results are not kept, in turns of a few seeds each. So after an interruption
+ * (`stopped`), all their points have the same seeds: `seeds` of them, which may be 0.
+ */
+enum exit_status sweeping_run_in_turns(struct sweeping *sweepings, uint32_t count, uint64_t *seeds);
+
 /* Adds runs until there are this many seeds. Returns false if it cannot: either something went wrong and it printed a
  * message, or the command was interrupted (`stopped`). */
 bool sweeping_extend(struct sweeping *sweeping, uint64_t seeds);

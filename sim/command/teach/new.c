@@ -65,10 +65,8 @@ static enum exit_status copy_to(const char *command, const char *from, const cha
     bool is_written = output_check_unchanged(to, &content, "use --out FILE to choose another file", &error) &&
                       output_write_file(to, &content, &error);
     if (is_written) {
-        struct text word = {0};
-        shell_word(&word, to);
-        printf("Wrote %s. Edit it, then: %sspacelike run %s\n", to, program_folder(), word.bytes);
-        text_free(&word);
+        printf("Wrote %s. ", to);
+        command_print(stdout, "Edit it, then: ", "run", to);
     } else {
         fprintf(stderr, "spacelike %s: %s", command, error.bytes);
     }

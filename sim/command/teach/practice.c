@@ -105,20 +105,24 @@ static enum exit_status try_design(struct practice *practice, const struct argum
     struct judged_design judged = {.runs = 0};
     struct decision decision;
     judge(practice, arguments, design, &judged);
-    bool is_decided = decision_find(practice->scenario, built_in_models(), design, &judged, &decision);
+    bool is_decided =
+        !judged.has_crashed && decision_find(practice->scenario, built_in_models(), design, &judged, &decision);
     if (arguments->json) {
         practice_tell(practice->scenario, design, &judged, is_decided ? &decision : NULL,
                       &(struct json_writer){.file = stdout});
     } else {
         const char *comment = find_comment(practice->scenario->challenge, design);
         show_result(practice, design, &judged);
-        if (comment != NULL) {
+        if (comment != NULL && !judged.has_crashed) {
             printf("\n");
             report_wrapped(stdout, comment, 0, 0);
         }
         if (is_decided) {
             show_decision(practice, design, &decision);
         }
+    }
+    if (judged.has_crashed) {
+        return EXIT_OWN_FAULT;
     }
     return judged.problem[0] != '\0' ? EXIT_INPUT : judged.holds ? EXIT_HELD : EXIT_BROKE;
 }
@@ -143,7 +147,7 @@ static void explain_designs(const struct practice *practice, const char *title, 
 }
 
 /* Measures the starting design, the solutions and the popular fixes that fail, and shows them side by side. */
-static void show_solution(struct practice *practice, const struct arguments *arguments) {
+static enum exit_status show_solution(struct practice *practice, const struct arguments *arguments) {
     const struct challenge *challenge = practice->scenario->challenge;
     uint32_t count = 1 + challenge->solution_count + challenge->trap_count;
     struct challenge_design *designs = memory_new(count, sizeof *designs);
@@ -163,8 +167,13 @@ static void show_solution(struct practice *practice, const struct arguments *arg
         printf("\n");
         report_wrapped(stdout, challenge->source, 0, 0);
     }
+    enum exit_status status = EXIT_HELD;
+    for (uint32_t i = 0; i < count; i++) {
+        status = tell_crash(practice, &designs[i], &judged[i]) ? EXIT_OWN_FAULT : status;
+    }
     free(designs);
     free(judged);
+    return status;
 }
 
 /* ---- The dialogue ---- */
@@ -273,7 +282,9 @@ static enum exit_status describe(struct practice *practice, const struct argumen
     }
     bool is_dialogue = terminal_can_ask();
     show_challenge(practice, &design);
-    try_design(practice, arguments, &design);
+    if (try_design(practice, arguments, &design) == EXIT_OWN_FAULT) {
+        return EXIT_OWN_FAULT;
+    }
     if (is_dialogue) {
         return talk(practice, arguments, &design);
     }
@@ -300,8 +311,7 @@ static enum exit_status practise(const char *command, struct practice *practice,
         return EXIT_HELD;
     }
     if (arguments->solution) {
-        show_solution(practice, arguments);
-        return EXIT_HELD;
+        return show_solution(practice, arguments);
     }
     if (arguments->best) {
         return show_best(practice, arguments->most, arguments->jobs, arguments->json);
@@ -384,7 +394,7 @@ const struct command command_practice = {
              "\n"
              "A CHANGE is a choice and its option, such as \"Web servers=8\". \"web=8\" is\n"
              "enough, or the code from the list, such as 1c.\n",
-    .notes = "Exit status: 0 if the design reaches all goals, 1 if not.\n"
+    .notes = "Exit status: 0 if the design reaches all goals, 1 if not, 4 if a run crashed.\n"
              "\n"
              "examples:\n"
              "  spacelike practice\n"

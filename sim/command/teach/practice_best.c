@@ -74,8 +74,12 @@ static int try_design(void *context, uint64_t task, struct text *out) {
 static bool tried(void *context, const struct worker_result *result) {
     struct trying *trying = context;
     struct judged_design *judged = memory_new(1, sizeof *judged);
-    if (result->length == sizeof *judged) { /* otherwise the run crashed, and the design does not hold */
+    if (result->length == sizeof *judged) {
         memcpy(judged, result->bytes, sizeof *judged);
+    } else {
+        judged->has_crashed = true;
+        snprintf(judged->problem, sizeof judged->problem, "a run crashed%s%s", result->note[0] != '\0' ? ": " : "",
+                 result->note);
     }
     trying->candidates[result->task].judged = judged;
     trying->done++;
@@ -178,6 +182,23 @@ static void print_json(const struct practice *practice, const struct trying *try
     json_end(&json);
 }
 
+/* Names the first crash, and counts the others. Returns whether there was any. */
+static bool tell_crashes(const struct practice *practice, const struct trying *trying) {
+    uint64_t crashed = 0;
+    for (uint64_t i = 0; i < trying->count; i++) {
+        const struct candidate *candidate = &trying->candidates[i];
+        if (candidate->judged != NULL && candidate->judged->has_crashed && crashed++ == 0) {
+            tell_crash(practice, &candidate->design, candidate->judged);
+        }
+    }
+    if (crashed > 0) {
+        fprintf(stderr,
+                "spacelike practice: %" PRIu64 " of %" PRIu64 " designs have no result, because a run crashed\n",
+                crashed, trying->done);
+    }
+    return crashed > 0;
+}
+
 enum exit_status show_best(const struct practice *practice, uint64_t most, uint32_t jobs, bool is_json) {
     struct trying trying = {.scenario = practice->scenario, .is_shown = is_terminal(stderr)};
     uint64_t all, holding = 0;
@@ -205,6 +226,7 @@ enum exit_status show_best(const struct practice *practice, uint64_t most, uint3
                practice->scenario->challenge->has_budget ? " that the budget allows" : "", holding,
                trying.done < all && stopped == 0 ? " --most N tries more." : "");
     }
+    bool has_crashed = tell_crashes(practice, &trying);
     if (stopped != 0) {
         stopped_tell("stopped after %" PRIu64 " of %" PRIu64 " designs", trying.done, trying.count);
         stopped_begin_again("--most", "%" PRIu64, trying.done > 0 ? trying.done : 1);
@@ -215,5 +237,5 @@ enum exit_status show_best(const struct practice *practice, uint64_t most, uint3
     }
     free(trying.candidates);
     stop_as(stopped);
-    return count > 0 ? EXIT_HELD : EXIT_BROKE;
+    return has_crashed ? EXIT_OWN_FAULT : count > 0 ? EXIT_HELD : EXIT_BROKE;
 }

@@ -138,7 +138,7 @@ void show_result(const struct practice *practice, const struct challenge_design 
     printf("\n%s%s%s: ", paint(practice, TERMINAL_BOLD), words.bytes, paint(practice, TERMINAL_PLAIN));
     text_free(&words);
     if (judged->problem[0] != '\0') {
-        printf("this design cannot run\n  %s\n", judged->problem);
+        printf("%s\n  %s\n", judged->has_crashed ? "no result" : "this design cannot run", judged->problem);
         return;
     }
     printf(judged->holds ? "solved, in all %" PRIu32 " %s\n" : "the worst of %" PRIu32 " %s\n", judged->runs,
@@ -159,8 +159,7 @@ static void add_command(const struct practice *practice, const char *command, co
     const char *sets[DESIGN_MOST_SETS], *path = practice->scenario->path;
     uint32_t count = design_sets(practice->scenario->challenge, design, sets);
     const char *below = is_shipped(path) ? strstr(path, "scenarios/practice/") : NULL;
-    text_add(out, "%sspacelike %s ", program_folder(), command);
-    shell_word(out, below != NULL ? below : path);
+    command_add(out, command, below != NULL ? below : path);
     for (uint32_t i = 0; i < count; i++) {
         text_add(out, " --set ");
         shell_word(out, sets[i]);
@@ -246,9 +245,12 @@ void show_designs(const struct practice *practice, const char *const *titles, co
         }
         for (uint32_t j = 0; j < scenario->expectation_count; j++) {
             struct text result = {0};
-            bool is_missed = judged[i].goals[j].missed > 0;
-            text_add(&result, "%s", "");
-            design_result_words(&scenario->expectations[j], &judged[i].goals[j], &result);
+            bool has_run = judged[i].problem[0] == '\0', is_missed = judged[i].goals[j].missed > 0 || !has_run;
+            if (has_run) {
+                design_result_words(&scenario->expectations[j], &judged[i].goals[j], &result);
+            } else {
+                text_add(&result, "%s", judged[i].has_crashed ? "crashed" : "cannot run");
+            }
             table_cell(&table, "%s%s%s", paint(practice, is_missed ? TERMINAL_RED : ""),
                        result.length > 0 ? result.bytes
                        : is_missed       ? "missed"
@@ -261,4 +263,16 @@ void show_designs(const struct practice *practice, const char *const *titles, co
         text_free(&price);
     }
     table_print(&table, INDENT, stdout);
+}
+
+bool tell_crash(const struct practice *practice, const struct challenge_design *design,
+                const struct judged_design *judged) {
+    if (judged->has_crashed) {
+        struct text words = {0};
+        design_words(practice->scenario->challenge, design, &words);
+        fflush(stdout);
+        fprintf(stderr, "spacelike practice: %s: %s\n", words.bytes, judged->problem);
+        text_free(&words);
+    }
+    return judged->has_crashed;
 }

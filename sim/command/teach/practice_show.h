@@ -33,4 +33,8 @@ void add_metric_words(const char *metric, struct text *out);
 void show_designs(const struct practice *practice, const char *const *titles, const struct challenge_design *designs,
                   const struct judged_design *judged, uint32_t count);
 
+/* Returns whether a run of the design crashed, and if so names it on stderr. */
+bool tell_crash(const struct practice *practice, const struct challenge_design *design,
+                const struct judged_design *judged);
+
 #endif

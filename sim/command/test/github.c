@@ -40,7 +40,7 @@ static void find_place(struct github_failure *failure) {
     }
 }
 
-static void annotate(struct github_failure failure) {
+static void annotate(struct github_failure failure, int to) {
     struct text out = {0};
     find_place(&failure);
     text_add(&out, "::error file=");
@@ -56,7 +56,7 @@ static void annotate(struct github_failure failure) {
     text_add(&out, "::");
     add_escaped(&out, failure.output, false);
     fflush(stdout);
-    dprintf(STDOUT_FILENO, "%s\n", out.bytes); /* `stdout` would disarm the command (terminal.c) */
+    dprintf(to, "%s\n", out.bytes); /* `stdout` would disarm the command (terminal.c) */
     text_free(&title);
     text_free(&out);
 }
@@ -105,9 +105,10 @@ static void summarise(const struct github_failure *failures, size_t count, size_
     text_free(&out);
 }
 
-void github_tell(const struct github_failure *failures, size_t count, size_t cases, size_t skipped) {
+void github_tell(const struct github_failure *failures, size_t count, size_t cases, size_t skipped,
+                 bool is_stdout_taken) {
     for (size_t i = 0; i < count && i < MOST_ANNOTATIONS; i++) {
-        annotate(failures[i]);
+        annotate(failures[i], is_stdout_taken ? STDERR_FILENO : STDOUT_FILENO);
     }
     summarise(failures, count, cases, skipped);
 }

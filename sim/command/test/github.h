@@ -12,7 +12,9 @@ struct github_failure {
 };
 
 bool github_is_here(void); /* whether this process runs on a GitHub runner */
-/* Prints the failures for the runner, and adds them to the summary. `cases` is the number of cases that ran. */
-void github_tell(const struct github_failure *failures, size_t count, size_t cases, size_t skipped);
+/* Prints the failures for the runner, and adds them to the summary. `cases` is the number of cases that ran. The runner
+ * also reads stderr, which is used if stdout is taken by JSON. */
+void github_tell(const struct github_failure *failures, size_t count, size_t cases, size_t skipped,
+                 bool is_stdout_taken);
 
 #endif

@@ -6,61 +6,21 @@
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/page.h"
 #include "sim/command/base/paths.h"
-#include "sim/command/base/playable.h"
 #include "sim/command/base/requirements.h"
 #include "sim/command/base/stopped.h"
 #include "sim/command/report/report.h"
 #include "sim/command/test/github.h"
-#include "sim/command/test/junit.h"
 #include "sim/command/test/test_design.h"
-#include "sim/format/output.h"
+#include "sim/command/test/test_results.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
 #include "sim/run/expectation.h"
 #include "sim/run/summary.h"
-#include "viz/report/html_cases.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 enum { MOST_SEEDS = 1000000 };
-
-/* One line of TAP: a scenario with a seed, an expectation over many seeds, or a design of a challenge. */
-struct test_point {
-    const char *path;
-    size_t about; /* index of its scenario */
-    bool has_seed;
-    uint64_t seed;
-    uint32_t expectation; /* index of an expectation over many seeds; UINT32_MAX: the scenario itself */
-    uint64_t first, last; /* the seeds to run if the expectation names none */
-    struct design_test design;
-    char *design_label;  /* a design of a challenge; NULL: the point is not a design */
-    const char *skipped; /* reason for skipping it; NULL: it runs */
-    bool is_done;
-    enum exit_status status;
-    double wall_s;
-    char *output; /* diagnostics */
-};
-
-/* A scenario's description of itself; NULL if the scenario cannot be read. */
-struct about {
-    char *title, *question;
-};
-
-struct test {
-    struct path_list files;
-    struct about *abouts; /* one per file */
-    size_t about_count;
-    struct test_point *points;
-    size_t point_count;
-    size_t printed; /* number of points printed so far, in order */
-    bool with_large;
-    bool with_all_designs;
-    bool with_hashes;
-    bool has_player; /* the report can play back the failures */
-    enum exit_status worst;
-    size_t failed;
-};
 
 /* ---- Points ---- */
 
@@ -69,11 +29,6 @@ static struct test_point *add_point(struct test *test, const char *path) {
     struct test_point *point = &test->points[test->point_count++];
     *point = (struct test_point){.path = path, .about = test->about_count - 1, .expectation = UINT32_MAX};
     return point;
-}
-
-static struct scenario *read_scenario(const char *path, bool has_seed, uint64_t seed, struct text *errors) {
-    struct scenario_options options = {.models = built_in_models(), .has_seed = has_seed, .seed = seed};
-    return scenario_read(path, &options, errors);
 }
 
 struct adding {
@@ -94,7 +49,7 @@ static void add_design(void *context, const struct design_test *design) {
 /* An unreadable file also counts as a test point, which fails. */
 static void add_points(struct test *test, const char *path, bool has_seeds, uint64_t first, uint64_t last) {
     struct text errors = {0};
-    struct scenario *scenario = read_scenario(path, false, 0, &errors);
+    struct scenario *scenario = test_read_scenario(path, false, 0, &errors);
     struct about *about = &test->abouts[test->about_count++];
     if (scenario != NULL) {
         fprintf(stderr, "%s", scenario->warnings); /* once for all seeds */
@@ -163,7 +118,7 @@ static void add_failures(const struct run *run, struct text *out) {
 }
 
 static enum exit_status run_scenario_point(const struct test_point *point, bool with_hash, struct text *out) {
-    struct scenario *scenario = read_scenario(point->path, point->has_seed, point->seed, out);
+    struct scenario *scenario = test_read_scenario(point->path, point->has_seed, point->seed, out);
     if (scenario == NULL) {
         return EXIT_INPUT;
     }
@@ -184,7 +139,7 @@ static enum exit_status run_scenario_point(const struct test_point *point, bool 
 /* Whether a run with this seed gives the verdict that the expectation names. An inconclusive run does not count. */
 static enum exit_status run_seed_of_share(const struct test_point *point, uint64_t seed, bool *is_kept,
                                           struct text *out) {
-    struct scenario *scenario = read_scenario(point->path, true, seed, out);
+    struct scenario *scenario = test_read_scenario(point->path, true, seed, out);
     if (scenario == NULL) {
         return EXIT_INPUT;
     }
@@ -212,7 +167,7 @@ static void add_share_failure(const struct expectation *expectation, uint64_t ke
  * one seed.
  */
 static enum exit_status run_share_point(const struct test_point *point, struct text *out) {
-    struct scenario *scenario = read_scenario(point->path, false, 0, out);
+    struct scenario *scenario = test_read_scenario(point->path, false, 0, out);
     if (scenario == NULL) {
         return EXIT_INPUT;
     }
@@ -240,7 +195,7 @@ static enum exit_status run_share_point(const struct test_point *point, struct t
 }
 
 static enum exit_status run_design_point(const struct test_point *point, struct text *out) {
-    struct scenario *scenario = read_scenario(point->path, false, 0, out);
+    struct scenario *scenario = test_read_scenario(point->path, false, 0, out);
     enum exit_status status =
         scenario != NULL ? test_design(scenario, built_in_models(), &point->design, out) : EXIT_INPUT;
     scenario_free(scenario);
@@ -260,32 +215,22 @@ static int run_point(void *context, uint64_t index, struct text *out) {
 
 /* ---- In the parent ---- */
 
-/* The label of a test point: "", "seed 7", "expectation 2 over its seeds"; free() it. */
-static char *label_of(const struct test_point *point) {
-    struct text label = {0};
-    text_add(&label, "%s", "");
-    if (point->design_label != NULL) {
-        text_add(&label, "%s", point->design_label);
-    } else if (point->has_seed) {
-        text_add(&label, "seed %llu", (unsigned long long)point->seed);
-    } else if (point->expectation != UINT32_MAX) {
-        text_add(&label, "expectation %u over its seeds", point->expectation + 1);
-    }
-    return label.bytes;
-}
-
 /* A "#" in a name would start a directive of TAP. */
 static void print_point_name(const struct test_point *point, FILE *to) {
     for (const char *at = point->path; *at != '\0'; at++) {
         fprintf(to, "%s%c", *at == '#' || *at == '\\' ? "\\" : "", *at == '\n' ? ' ' : *at);
     }
-    char *label = label_of(point);
+    char *label = test_label_of(point);
     fprintf(to, "%s%s", label[0] != '\0' ? " " : "", label);
     free(label);
 }
 
-static void print_point(const struct test_point *point, size_t number) {
-    printf("%s %zu - ", point->status == EXIT_HELD ? "ok" : "not ok", number);
+static void print_point(const struct test *test, size_t index) {
+    const struct test_point *point = &test->points[index];
+    if (test->is_json) {
+        return;
+    }
+    printf("%s %zu - ", point->status == EXIT_HELD ? "ok" : "not ok", index + 1);
     print_point_name(point, stdout);
     printf("%s%s\n", point->skipped != NULL ? " # SKIP " : "", point->skipped != NULL ? point->skipped : "");
     for (const char *line = point->output; line != NULL && *line != '\0';) {
@@ -298,7 +243,7 @@ static void print_point(const struct test_point *point, size_t number) {
 
 static void print_points(struct test *test) {
     for (; test->printed < test->point_count && test->points[test->printed].is_done; test->printed++) {
-        print_point(&test->points[test->printed], test->printed + 1);
+        print_point(test, test->printed);
     }
 }
 
@@ -326,13 +271,15 @@ static void print_rest(struct test *test) {
     for (size_t i = test->printed; i < test->point_count; i++) {
         struct test_point *point = &test->points[i];
         if (point->is_done) {
-            print_point(point, i + 1);
+            print_point(test, i);
             done++;
         } else {
             point->skipped = "not run, because the tests were stopped";
         }
     }
-    printf("Bail out! stopped after %zu of %zu\n", done, test->point_count);
+    if (!test->is_json) {
+        printf("Bail out! stopped after %zu of %zu\n", done, test->point_count);
+    }
     stopped_tell("stopped after %zu of %zu, %zu failed", done, test->point_count, test->failed);
     if (done < test->point_count) {
         tell_next(first, &test->points[test->point_count - 1]);
@@ -341,7 +288,7 @@ static void print_rest(struct test *test) {
 
 static void add_replay_of(const struct test_point *point, struct text *out) {
     struct text errors = {0};
-    struct scenario *scenario = read_scenario(point->path, point->has_seed, point->seed, &errors);
+    struct scenario *scenario = test_read_scenario(point->path, point->has_seed, point->seed, &errors);
     if (scenario != NULL) {
         add_replay(scenario, &(struct run_options){0}, out);
     }
@@ -368,133 +315,6 @@ static bool point_done(void *context, const struct worker_result *result) {
     test->worst = exit_worse(test->worst, point->status);
     print_points(test);
     return true;
-}
-
-/* ---- JUnit ---- */
-
-static enum exit_status write_junit(const struct test *test, const char *path) {
-    struct junit_case *cases = memory_new(test->point_count + 1, sizeof *cases);
-    struct text out = {0}, error = {0};
-    for (size_t i = 0; i < test->point_count; i++) {
-        const struct test_point *point = &test->points[i];
-        cases[i] = (struct junit_case){.path = point->path,
-                                       .label = label_of(point),
-                                       .wall_s = point->wall_s,
-                                       .skipped = point->skipped,
-                                       .has_failed = point->status != EXIT_HELD,
-                                       .output = point->output != NULL ? point->output : ""};
-    }
-    junit_write(cases, test->point_count, &out);
-    bool is_written = output_write_file(path, &out, &error);
-    if (!is_written) {
-        fprintf(stderr, "spacelike test: %s", error.bytes);
-    }
-    for (size_t i = 0; i < test->point_count; i++) {
-        free(cases[i].label);
-    }
-    free(cases);
-    text_free(&out);
-    text_free(&error);
-    return is_written ? EXIT_HELD : EXIT_INPUT;
-}
-
-/* ---- For GitHub ---- */
-
-/* Finds the position in the scenario of the first expectation that the output reports as not met. */
-static void find_expectation(const struct test_point *point, struct github_failure *failure) {
-    struct text errors = {0};
-    struct scenario *scenario = read_scenario(point->path, point->has_seed, point->seed, &errors);
-    for (uint32_t i = 0; scenario != NULL && i < scenario->expectation_count && failure->line == 0; i++) {
-        struct text words = {0};
-        expectation_words(&scenario->expectations[i], &words);
-        if (strstr(failure->output, words.bytes) != NULL || point->expectation == i) {
-            failure->line = scenario->expectations[i].line;
-            failure->column = scenario->expectations[i].column;
-        }
-        text_free(&words);
-    }
-    scenario_free(scenario);
-    text_free(&errors);
-}
-
-static void tell_github(const struct test *test) {
-    struct github_failure *failures = memory_new(test->point_count + 1, sizeof *failures);
-    size_t count = 0, cases = 0;
-    for (size_t i = 0; i < test->point_count; i++) {
-        const struct test_point *point = &test->points[i];
-        cases += point->skipped == NULL;
-        if (point->skipped == NULL && point->status != EXIT_HELD) {
-            failures[count] = (struct github_failure){
-                .path = point->path, .label = label_of(point), .output = point->output != NULL ? point->output : ""};
-            find_expectation(point, &failures[count++]);
-        }
-    }
-    github_tell(failures, count, cases, test->point_count - cases);
-    for (size_t i = 0; i < count; i++) {
-        free((char *)(uintptr_t)failures[i].label); // NOLINT(performance-no-int-to-ptr)
-    }
-    free(failures);
-}
-
-/* ---- As a page ---- */
-
-static void add_player(const struct test *test, struct text *page) {
-    struct playable playable = {0};
-    struct text errors = {0};
-    for (size_t i = 0, added = 0; i < test->point_count && added < PLAYABLE_MOST; i++) {
-        const struct test_point *point = &test->points[i];
-        bool is_run = point->skipped == NULL && point->status != EXIT_HELD && point->expectation == UINT32_MAX &&
-                      point->design_label == NULL;
-        struct scenario *scenario = is_run ? read_scenario(point->path, point->has_seed, point->seed, &errors) : NULL;
-        if (scenario != NULL) {
-            char *label = label_of(point);
-            struct text name = {0};
-            text_add(&name, "%s%s%s", point->path, label[0] != '\0' ? " " : "", label);
-            playable_add_run(&playable, name.bytes, scenario, 0);
-            added++;
-            free(label);
-            text_free(&name);
-        }
-        scenario_free(scenario);
-    }
-    playable_add_to_report("test", &playable, page);
-    playable_free(&playable);
-    text_free(&errors);
-}
-
-static enum exit_status write_report(const struct test *test, const char *path, const char *again, double wall_s) {
-    static const enum case_state states[] = {[EXIT_HELD] = CASE_PASSED,
-                                             [EXIT_BROKE] = CASE_FAILED,
-                                             [EXIT_INPUT] = CASE_UNREADABLE,
-                                             [EXIT_INCONCLUSIVE] = CASE_INCONCLUSIVE,
-                                             [EXIT_OWN_FAULT] = CASE_FAILED};
-    struct html_case *cases = memory_new(test->point_count + 1, sizeof *cases);
-    char **labels = memory_new(test->point_count + 1, sizeof *labels);
-    struct text page = {0};
-    for (size_t i = 0; i < test->point_count; i++) {
-        const struct test_point *point = &test->points[i];
-        labels[i] = label_of(point);
-        cases[i] = (struct html_case){.path = point->path,
-                                      .title = test->abouts[point->about].title,
-                                      .question = test->abouts[point->about].question,
-                                      .label = labels[i],
-                                      .state = point->skipped != NULL ? CASE_SKIPPED : states[point->status],
-                                      .wall_s = point->wall_s,
-                                      .output = point->output};
-    }
-    struct page_origin origin = page_origin_of(again, wall_s);
-    html_test_report(cases, test->point_count, &origin, &page);
-    if (test->has_player) {
-        add_player(test, &page);
-    }
-    enum exit_status status = page_write("test", path, &page, stderr); /* stdout is TAP */
-    text_free(&page);
-    for (size_t i = 0; i < test->point_count; i++) {
-        free(labels[i]);
-    }
-    free(cases);
-    free(labels);
-    return status;
 }
 
 /* ---- The command ---- */
@@ -542,7 +362,9 @@ static enum exit_status tell_counts(const struct test *test) {
 static enum exit_status run_all(struct test *test, uint32_t jobs, const char *junit, const char *report,
                                 const char *again) {
     double start = wall_seconds();
-    printf("TAP version 13\n1..%zu\n", test->point_count);
+    if (!test->is_json) {
+        printf("TAP version 13\n1..%zu\n", test->point_count);
+    }
     stop_watch();
     workers_run(test->point_count, jobs, run_point, point_done, test);
     int stopped = stop_end();
@@ -551,22 +373,26 @@ static enum exit_status run_all(struct test *test, uint32_t jobs, const char *ju
     } else {
         test->worst = exit_worse(test->worst, tell_counts(test));
     }
+    if (test->is_json) {
+        test_print_json(test, stopped != 0);
+    }
     if (github_is_here()) {
-        tell_github(test);
+        test_tell_github(test);
     }
     enum exit_status status = test->worst;
     if (junit != NULL) {
-        status = exit_worse(status, write_junit(test, junit));
+        status = exit_worse(status, test_write_junit(test, junit));
     }
     if (report != NULL) {
-        status = exit_worse(status, write_report(test, report, again, wall_seconds() - start));
+        status = exit_worse(status, test_write_report(test, report, again, wall_seconds() - start));
     }
     stop_as(stopped);
     return status;
 }
 
 static enum exit_status run_test(const struct invocation *line) {
-    struct test test = {.has_player = option_given(line, "--player"),
+    struct test test = {.is_json = option_given(line, "--json"),
+                        .has_player = option_given(line, "--player"),
                         .with_large = option_given(line, "--large"),
                         .with_hashes = option_given(line, "--hashes"),
                         .with_all_designs = option_given(line, "--all-designs")};
@@ -595,7 +421,9 @@ static const struct option_row rows[] = {
     {ROW_SEEDS, .most = MOST_SEEDS, .help = "run each scenario with each of these seeds instead"},
     {ROW_FILE("--from", PATH_INPUT), .help = "start with this scenario"},
     {ROW_ANY_JOBS},
-    {.name = "--list", .excludes = "--junit --report --hashes", .help = "only print the scenarios that would run"},
+    {.name = "--list",
+     .excludes = "--junit --report --hashes --json",
+     .help = "only print the scenarios that would run"},
     {.name = "--large", .help = "also run the scenarios of \"size\": \"large\""},
     {.name = "--all-designs", .help = "for challenges, also run designs besides solutions and traps"},
     {.name = "--hashes",
@@ -603,6 +431,7 @@ static const struct option_row rows[] = {
     {ROW_FILE("--junit", PATH_RESULT), .help = "also write the results as JUnit XML"},
     {ROW_REPORT, .help = "also write a page that lists the scenarios with their verdicts"},
     {ROW_PLAYER},
+    {ROW_JSON_FOR("print the results as JSON instead of TAP")},
     {0},
 };
 

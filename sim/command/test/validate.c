@@ -1,12 +1,14 @@
 /* spacelike validate: reads scenarios without running them. */
-#include "sim/command/base/one_scenario.h"
+#include "sim/base/memory.h"
 #include "sim/command/base/paths.h"
 #include "sim/command/report/report_advice.h"
+#include "sim/format/json_write.h"
 #include "sim/process/commands.h"
 #include "sim/study/sweep/sweep.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 static void describe(const struct scenario *scenario) {
     printf("%s: valid; %u system%s with %u node%s, %u client%s, %u fault%s, %u expectation%s\n", scenario->path,
@@ -18,7 +20,7 @@ static void describe(const struct scenario *scenario) {
 }
 
 /* Validates the scenario at every point of its own "vary" grid, or only at the first points if the grid is large. */
-static bool check_vary(const struct scenario *scenario, const struct scenario_options *reading) {
+static bool check_vary(const struct scenario *scenario, const struct scenario_options *reading, struct text *mistakes) {
     enum { MOST_POINTS = 100 };
     struct grid grid = {0};
     struct text errors = {0};
@@ -35,51 +37,117 @@ static bool check_vary(const struct scenario *scenario, const struct scenario_op
         scenario_free(there);
     }
     if (!is_good) {
-        fprintf(stderr, "%s: vary: %s", scenario->path, errors.bytes);
+        text_add(mistakes, "%s: vary: %s", scenario->path, errors.bytes);
     }
     text_free(&errors);
     grid_free(&grid);
     return is_good;
 }
 
-static enum exit_status validate(const struct path_list *files, const struct scenario_options *reading) {
-    enum exit_status status = EXIT_HELD;
-    for (size_t i = 0; i < files->count; i++) {
-        struct scenario *scenario = single_read(files->paths[i], reading);
-        if (scenario == NULL) {
-            status = EXIT_INPUT;
-            continue;
+/* Finds ":LINE:COLUMN: " in a message. Returns where the text after it begins, or NULL. */
+static const char *find_place(const char *message, size_t *file_length, uint64_t place[2]) {
+    static const char digits[] = "0123456789";
+    for (const char *at = strchr(message, ':'); at != NULL; at = strchr(at + 1, ':')) {
+        const char *second = at + 1 + strspn(at + 1, digits);
+        const char *end = *second == ':' ? second + 1 + strspn(second + 1, digits) : second;
+        if (second > at + 1 && end > second + 1 && strncmp(end, ": ", 2) == 0) {
+            *file_length = (size_t)(at - message);
+            place[0] = strtoull(at + 1, NULL, 10);
+            place[1] = strtoull(second + 1, NULL, 10);
+            return end + 2;
         }
-        if (check_vary(scenario, reading)) {
-            describe(scenario);
-            report_vain_retries(scenario, stdout);
-        } else {
-            status = EXIT_INPUT;
-        }
-        scenario_free(scenario);
     }
-    return status;
+    return NULL;
+}
+
+/* Each line is one message. */
+static void put_messages(struct json_writer *json, const char *key, const char *lines) {
+    char *copy = memory_text(lines != NULL ? lines : ""), *rest = NULL;
+    json_begin_array_lines(json, key);
+    for (char *message = strtok_r(copy, "\n", &rest); message != NULL; message = strtok_r(NULL, "\n", &rest)) {
+        size_t file_length = 0;
+        uint64_t place[2];
+        const char *text = find_place(message, &file_length, place);
+        json_begin_object(json, NULL);
+        if (text != NULL) {
+            json_put_format(json, "file", "%.*s", (int)file_length, message);
+            json_put_count(json, "line", place[0]);
+            json_put_count(json, "column", place[1]);
+        }
+        json_put_string(json, "text", text != NULL ? text : message);
+        json_end(json);
+    }
+    json_end(json);
+    free(copy);
+}
+
+/* `json` is NULL unless JSON is wanted. */
+static bool validate(const char *path, const struct scenario_options *reading, struct json_writer *json) {
+    struct text errors = {0};
+    struct scenario *scenario = scenario_read(path, reading, &errors);
+    const char *warnings = scenario != NULL ? scenario->warnings : "";
+    bool is_valid = scenario != NULL && check_vary(scenario, reading, &errors);
+    if (json != NULL) {
+        json_begin_object_lines(json, NULL);
+        json_put_string(json, "scenario", path);
+        json_put_bool(json, "valid", is_valid);
+        put_messages(json, "errors", errors.bytes);
+        put_messages(json, "warnings", warnings);
+        json_end(json);
+    } else {
+        fprintf(stderr, "%s%s", warnings, errors.length > 0 ? errors.bytes : "");
+    }
+    if (is_valid && json == NULL) {
+        describe(scenario);
+    }
+    if (is_valid) {
+        report_vain_retries(scenario, json != NULL ? stderr : stdout);
+    }
+    scenario_free(scenario);
+    text_free(&errors);
+    return is_valid;
+}
+
+static enum exit_status validate_all(const struct path_list *files, const struct scenario_options *reading,
+                                     struct json_writer *json) {
+    bool is_valid = true;
+    if (json != NULL) {
+        json_begin_object_lines(json, NULL);
+        json_put_count(json, "schema", 1);
+        json_begin_array_lines(json, "scenarios");
+    }
+    for (size_t i = 0; i < files->count; i++) {
+        is_valid = validate(files->paths[i], reading, json) && is_valid;
+    }
+    if (json != NULL) {
+        json_end(json);
+        json_put_bool(json, "valid", is_valid);
+        json_end(json);
+    }
+    return is_valid ? EXIT_HELD : EXIT_INPUT;
 }
 
 static enum exit_status run_validate(const struct invocation *line) {
     const struct scenario_options reading = options_reading(line);
     struct path_list files = {0};
+    struct json_writer json = {.file = stdout};
     commands_are_needed(false);
     enum exit_status status = paths_find(line->command, &files, line->operands, line->operand_count);
-    status = status == EXIT_HELD ? validate(&files, &reading) : status;
+    status = status == EXIT_HELD ? validate_all(&files, &reading, option_given(line, "--json") ? &json : NULL) : status;
     paths_free(&files);
     return status;
 }
 
 static const struct option_row rows[] = {
     {ROW_SET_FOR("change a value first")},
+    {ROW_JSON_FOR("print the mistakes and warnings as JSON")},
     {0},
 };
 
 const struct command command_validate = {
     .name = "validate",
     .group = COMMANDS_RUN,
-    .arguments = "SCENARIO... [--set PATH=VALUE]",
+    .arguments = "SCENARIO... [options]",
     .summary = "check scenario files for mistakes without running them",
     .about = "Reads each scenario, or every scenario in a folder, and prints its mistakes with\n"
              "line and column, and warnings about values that are valid but probably wrong.\n"

@@ -203,11 +203,17 @@ static bool is_overlap(const char *a, const char *b) {
            (b[length] == '\0' || b[length] == '.');
 }
 
+/* NULL unless "set" is an object: read_option reports anything else, and the items of an array have no paths. */
+static const cJSON *settings_in(const cJSON *option) {
+    const cJSON *set = json_get(option, "set");
+    return cJSON_IsObject(set) ? set : NULL;
+}
+
 /* The option of `choice` whose settings touch `path`; NULL: none. */
 static const cJSON *find_setter(const cJSON *choice, const char *path) {
     const cJSON *option, *setting;
     cJSON_ArrayForEach(option, json_get(choice, "options")) {
-        cJSON_ArrayForEach(setting, json_get(option, "set")) {
+        cJSON_ArrayForEach(setting, settings_in(option)) {
             if (is_overlap(setting->string, path)) {
                 return option;
             }
@@ -220,7 +226,7 @@ static const cJSON *find_setter(const cJSON *choice, const char *path) {
 static void check_overlap(struct reader *reader, const cJSON *choices, const cJSON *choice) {
     const cJSON *option, *setting;
     cJSON_ArrayForEach(option, json_get(choice, "options")) {
-        cJSON_ArrayForEach(setting, json_get(option, "set")) {
+        cJSON_ArrayForEach(setting, settings_in(option)) {
             for (const cJSON *other = choices->child; other != choice; other = other->next) {
                 const cJSON *name = json_get(other, "name");
                 if (find_setter(other, setting->string) != NULL) {
@@ -276,6 +282,14 @@ static void read_choice(struct reader *reader, const cJSON *item, struct challen
     reader_leave(reader, mark);
 }
 
+static uint32_t most_sets(const struct challenge_choice *choice) {
+    uint32_t most = 0;
+    for (uint32_t i = 0; i < choice->option_count; i++) {
+        most = choice->options[i].set_count > most ? choice->options[i].set_count : most;
+    }
+    return most;
+}
+
 static void read_choices(struct reader *reader, const cJSON *items, struct challenge *challenge) {
     size_t mark = reader_enter(reader, "choices");
     uint32_t count = reader_array(reader, items, 1, CHALLENGE_MOST_CHOICES, "an array of choices"), i = 0;
@@ -291,9 +305,14 @@ static void read_choices(struct reader *reader, const cJSON *items, struct chall
         }
         challenge->choices = choices;
         challenge->choice_count = count;
-        uint64_t designs = 1;
+        uint64_t designs = 1, sets = 0;
         for (i = 0; i < count; i++) {
             designs *= choices[i].option_count > 0 ? choices[i].option_count : 1;
+            sets += most_sets(&choices[i]);
+        }
+        if (sets > CHALLENGE_MOST_SETS) {
+            reader_fail(reader, items, "one design can set %llu values; expected at most %d", (unsigned long long)sets,
+                        CHALLENGE_MOST_SETS);
         }
         if (designs > MOST_DESIGNS) {
             reader_fail(reader, items, "the options can be combined in %llu ways; expected at most %d",

@@ -36,6 +36,7 @@ struct hunt {
     uint64_t batch_count, settled; /* all batches before index `settled` are done */
     double started;
     bool is_stopped;
+    bool is_told[HUNT_MOST_FINDINGS]; /* `found` was called for the finding */
 };
 
 /* ---- In the worker ---- */
@@ -115,6 +116,19 @@ static uint64_t lowest_failing(const struct hunt *hunt) {
     return lowest;
 }
 
+/* A lower seed may still fail in the same way, and would then stand for the finding. */
+static void tell_settled(struct hunt *hunt) {
+    const struct hunt_options *options = hunt->options;
+    for (uint32_t i = 0; i < hunt->result->finding_count && options->finds_all && options->found != NULL; i++) {
+        const struct hunt_finding *finding = &hunt->result->findings[i];
+        if (!hunt->is_told[i] &&
+            (hunt->settled == hunt->batch_count || hunt->batches[hunt->settled].next > finding->seed)) {
+            hunt->is_told[i] = true;
+            options->found(options->found_context, finding);
+        }
+    }
+}
+
 /* Without `finds_all`, the hunt ends once all seeds below the failing one are done. */
 static bool goes_on(struct hunt *hunt) {
     const struct hunt_options *options = hunt->options;
@@ -123,6 +137,7 @@ static bool goes_on(struct hunt *hunt) {
     while (hunt->settled < hunt->batch_count && hunt->batches[hunt->settled].is_done) {
         hunt->settled++;
     }
+    tell_settled(hunt);
     bool is_found = hunt->result->finding_count > 0 && !options->finds_all &&
                     (hunt->settled == hunt->batch_count || hunt->batches[hunt->settled].next > lowest_failing(hunt));
     bool is_late = options->seconds > 0 && totals->wall_s >= options->seconds;

@@ -44,6 +44,9 @@ struct hunt_options {
     /* Called after each run, and periodically while no run ends; returning false stops the hunt. NULL: no callback. */
     bool (*progress)(void *context, const struct hunt_progress *progress);
     void *progress_context;
+    /* With `finds_all`: called once for each finding, as soon as all lower seeds are done. NULL: no callback. */
+    void (*found)(void *context, const struct hunt_finding *finding);
+    void *found_context;
 };
 
 enum { HUNT_MOST_FINDINGS = 64, HUNT_MOST_GOALS = 64 };

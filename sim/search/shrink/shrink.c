@@ -389,6 +389,7 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
         shrink.checker_steps = 0;
     }
     text_free(&text);
+    result->first = trial;
     result->fingerprint = shrink.wanted = trial.fingerprint;
     shrink.failed_at = trial.failed_at;
     shrink.events = trial.events;

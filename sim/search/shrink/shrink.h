@@ -41,6 +41,7 @@ struct shrink_options {
 
 struct shrink_result {
     struct fingerprint fingerprint; /* empty: the scenario does not fail, and nothing was done */
+    struct trial first;             /* the run of the scenario as it was given */
     struct text scenario;           /* free with text_free */
     struct shrink_size before, after;
     uint64_t runs;

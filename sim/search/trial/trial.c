@@ -151,8 +151,12 @@ static int work(void *context, uint64_t task, struct text *out) {
 static bool receive_trial(void *context, const struct worker_result *result) {
     struct ordered *ordered = context;
     if (worker_lacked_memory(result)) {
-        ordered->trial =
-            (struct trial){.is_readable = true, .is_inconclusive = true, .failed_at = -1, .expectation = -1, .runs = 1};
+        ordered->trial = (struct trial){.is_readable = true,
+                                        .is_inconclusive = true,
+                                        .lacks_memory = true,
+                                        .failed_at = -1,
+                                        .expectation = -1,
+                                        .runs = 1};
         snprintf(ordered->trial.open_check, sizeof ordered->trial.open_check, "the run");
         snprintf(ordered->trial.open_why, sizeof ordered->trial.open_why, TOO_LITTLE_MEMORY);
     } else if (result->status < 0) {

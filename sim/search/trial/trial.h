@@ -13,6 +13,7 @@ enum { TRIAL_DETAIL_BYTES = 400, TRIAL_SECONDS = 120, TRIAL_SLOWEST_MACHINE = 10
 struct trial {
     bool is_readable; /* the text is a valid scenario; otherwise nothing ran */
     bool is_inconclusive;
+    bool lacks_memory;              /* it is inconclusive because its process had too little memory */
     struct fingerprint fingerprint; /* empty: it did not fail */
     bool is_judged;                 /* some check or expectation found something to judge */
     bool lacks_samples;             /* only bounds on metrics without samples broke */

@@ -4,7 +4,7 @@
 
 #include "sim/run/run.h"
 
-enum { DESIGN_DETAIL_BYTES = 256, DESIGN_MOST_SETS = 256 };
+enum { DESIGN_DETAIL_BYTES = 256, DESIGN_MOST_SETS = CHALLENGE_MOST_SETS };
 
 struct judged_goal {
     uint32_t missed; /* number of runs that miss it */

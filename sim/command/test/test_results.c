@@ -1,0 +1,203 @@
+#include "sim/command/test/test_results.h"
+
+#include "sim/base/memory.h"
+#include "sim/command/base/page.h"
+#include "sim/command/base/playable.h"
+#include "sim/command/test/github.h"
+#include "sim/command/test/junit.h"
+#include "sim/format/json_write.h"
+#include "sim/format/output.h"
+#include "sim/run/expectation.h"
+#include "viz/report/html_cases.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+char *test_label_of(const struct test_point *point) {
+    struct text label = {0};
+    text_add(&label, "%s", "");
+    if (point->design_label != NULL) {
+        text_add(&label, "%s", point->design_label);
+    } else if (point->has_seed) {
+        text_add(&label, "seed %llu", (unsigned long long)point->seed);
+    } else if (point->expectation != UINT32_MAX) {
+        text_add(&label, "expectation %u over its seeds", point->expectation + 1);
+    }
+    return label.bytes;
+}
+
+struct scenario *test_read_scenario(const char *path, bool has_seed, uint64_t seed, struct text *errors) {
+    struct scenario_options options = {.models = built_in_models(), .has_seed = has_seed, .seed = seed};
+    return scenario_read(path, &options, errors);
+}
+
+/* ---- JUnit ---- */
+
+enum exit_status test_write_junit(const struct test *test, const char *path) {
+    struct junit_case *cases = memory_new(test->point_count + 1, sizeof *cases);
+    struct text out = {0}, error = {0};
+    for (size_t i = 0; i < test->point_count; i++) {
+        const struct test_point *point = &test->points[i];
+        cases[i] = (struct junit_case){.path = point->path,
+                                       .label = test_label_of(point),
+                                       .wall_s = point->wall_s,
+                                       .skipped = point->skipped,
+                                       .has_failed = point->status != EXIT_HELD,
+                                       .output = point->output != NULL ? point->output : ""};
+    }
+    junit_write(cases, test->point_count, &out);
+    bool is_written = output_write_file(path, &out, &error);
+    if (!is_written) {
+        fprintf(stderr, "spacelike test: %s", error.bytes);
+    }
+    for (size_t i = 0; i < test->point_count; i++) {
+        free(cases[i].label);
+    }
+    free(cases);
+    text_free(&out);
+    text_free(&error);
+    return is_written ? EXIT_HELD : EXIT_INPUT;
+}
+
+/* ---- For GitHub ---- */
+
+/* Finds the position in the scenario of the first expectation that the output reports as not met. */
+static void find_expectation(const struct test_point *point, struct github_failure *failure) {
+    struct text errors = {0};
+    struct scenario *scenario = test_read_scenario(point->path, point->has_seed, point->seed, &errors);
+    for (uint32_t i = 0; scenario != NULL && i < scenario->expectation_count && failure->line == 0; i++) {
+        struct text words = {0};
+        expectation_words(&scenario->expectations[i], &words);
+        if (strstr(failure->output, words.bytes) != NULL || point->expectation == i) {
+            failure->line = scenario->expectations[i].line;
+            failure->column = scenario->expectations[i].column;
+        }
+        text_free(&words);
+    }
+    scenario_free(scenario);
+    text_free(&errors);
+}
+
+void test_tell_github(const struct test *test) {
+    struct github_failure *failures = memory_new(test->point_count + 1, sizeof *failures);
+    size_t count = 0, cases = 0;
+    for (size_t i = 0; i < test->point_count; i++) {
+        const struct test_point *point = &test->points[i];
+        cases += point->skipped == NULL;
+        if (point->skipped == NULL && point->status != EXIT_HELD) {
+            failures[count] = (struct github_failure){.path = point->path,
+                                                      .label = test_label_of(point),
+                                                      .output = point->output != NULL ? point->output : ""};
+            find_expectation(point, &failures[count++]);
+        }
+    }
+    github_tell(failures, count, cases, test->point_count - cases, test->is_json);
+    for (size_t i = 0; i < count; i++) {
+        free((char *)(uintptr_t)failures[i].label); // NOLINT(performance-no-int-to-ptr)
+    }
+    free(failures);
+}
+
+/* ---- As a page ---- */
+
+static void add_player(const struct test *test, struct text *page) {
+    struct playable playable = {0};
+    struct text errors = {0};
+    for (size_t i = 0, added = 0; i < test->point_count && added < PLAYABLE_MOST; i++) {
+        const struct test_point *point = &test->points[i];
+        bool is_run = point->skipped == NULL && point->status != EXIT_HELD && point->expectation == UINT32_MAX &&
+                      point->design_label == NULL;
+        struct scenario *scenario =
+            is_run ? test_read_scenario(point->path, point->has_seed, point->seed, &errors) : NULL;
+        if (scenario != NULL) {
+            char *label = test_label_of(point);
+            struct text name = {0};
+            text_add(&name, "%s%s%s", point->path, label[0] != '\0' ? " " : "", label);
+            playable_add_run(&playable, name.bytes, scenario, 0);
+            added++;
+            free(label);
+            text_free(&name);
+        }
+        scenario_free(scenario);
+    }
+    playable_add_to_report("test", &playable, page);
+    playable_free(&playable);
+    text_free(&errors);
+}
+
+enum exit_status test_write_report(const struct test *test, const char *path, const char *again, double wall_s) {
+    static const enum case_state states[] = {[EXIT_HELD] = CASE_PASSED,
+                                             [EXIT_BROKE] = CASE_FAILED,
+                                             [EXIT_INPUT] = CASE_UNREADABLE,
+                                             [EXIT_INCONCLUSIVE] = CASE_INCONCLUSIVE,
+                                             [EXIT_OWN_FAULT] = CASE_FAILED};
+    struct html_case *cases = memory_new(test->point_count + 1, sizeof *cases);
+    char **labels = memory_new(test->point_count + 1, sizeof *labels);
+    struct text page = {0};
+    for (size_t i = 0; i < test->point_count; i++) {
+        const struct test_point *point = &test->points[i];
+        labels[i] = test_label_of(point);
+        cases[i] = (struct html_case){.path = point->path,
+                                      .title = test->abouts[point->about].title,
+                                      .question = test->abouts[point->about].question,
+                                      .label = labels[i],
+                                      .state = point->skipped != NULL ? CASE_SKIPPED : states[point->status],
+                                      .wall_s = point->wall_s,
+                                      .output = point->output};
+    }
+    struct page_origin origin = page_origin_of(again, wall_s);
+    html_test_report(cases, test->point_count, &origin, &page);
+    if (test->has_player) {
+        add_player(test, &page);
+    }
+    enum exit_status status = page_write("test", path, &page, stderr); /* stdout is TAP */
+    text_free(&page);
+    for (size_t i = 0; i < test->point_count; i++) {
+        free(labels[i]);
+    }
+    free(cases);
+    free(labels);
+    return status;
+}
+
+/* ---- As JSON ---- */
+
+static void put_point(struct json_writer *json, const struct test_point *point) {
+    static const char *const verdicts[] = {[EXIT_HELD] = "holds",
+                                           [EXIT_BROKE] = "violated",
+                                           [EXIT_INPUT] = "unreadable",
+                                           [EXIT_INCONCLUSIVE] = "inconclusive",
+                                           [EXIT_OWN_FAULT] = "crashed"};
+    char *label = test_label_of(point);
+    json_begin_object(json, NULL);
+    json_put_string(json, "scenario", point->path);
+    json_put_string(json, "label", label);
+    if (point->has_seed) {
+        json_put_seed(json, "seed", point->seed);
+    }
+    json_put_string(json, "verdict", point->skipped != NULL ? "skipped" : verdicts[point->status]);
+    json_put_string(json, "detail", point->skipped != NULL ? point->skipped : point->output);
+    json_put_number(json, "wall_s", point->wall_s);
+    json_end(json);
+    free(label);
+}
+
+void test_print_json(const struct test *test, bool is_stopped) {
+    struct json_writer json = {.file = stdout};
+    size_t skipped = 0;
+    for (size_t i = 0; i < test->point_count; i++) {
+        skipped += test->points[i].skipped != NULL;
+    }
+    json_begin_object_lines(&json, NULL);
+    json_put_count(&json, "schema", 1);
+    json_put_count(&json, "passed", test->point_count - skipped - test->failed);
+    json_put_count(&json, "failed", test->failed);
+    json_put_count(&json, "skipped", skipped);
+    json_put_bool(&json, "stopped", is_stopped);
+    json_begin_array_lines(&json, "tests");
+    for (size_t i = 0; i < test->point_count; i++) {
+        put_point(&json, &test->points[i]);
+    }
+    json_end(&json);
+    json_end(&json);
+}

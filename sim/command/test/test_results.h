@@ -1,0 +1,56 @@
+/* The points of spacelike test, and their results in other forms than TAP. */
+#ifndef SIM_COMMAND_TEST_TEST_RESULTS_H
+#define SIM_COMMAND_TEST_TEST_RESULTS_H
+
+#include "sim/command/base/paths.h"
+#include "sim/command/test/test_design.h"
+
+/* One line of TAP: a scenario with a seed, an expectation over many seeds, or a design of a challenge. */
+struct test_point {
+    const char *path;
+    size_t about; /* index of its scenario */
+    bool has_seed;
+    uint64_t seed;
+    uint32_t expectation; /* index of an expectation over many seeds; UINT32_MAX: the scenario itself */
+    uint64_t first, last; /* the seeds to run if the expectation names none */
+    struct design_test design;
+    char *design_label;  /* a design of a challenge; NULL: the point is not a design */
+    const char *skipped; /* reason for skipping it; NULL: it runs */
+    bool is_done;
+    enum exit_status status;
+    double wall_s;
+    char *output; /* diagnostics */
+};
+
+/* A scenario's description of itself; NULL if the scenario cannot be read. */
+struct about {
+    char *title, *question;
+};
+
+struct test {
+    struct path_list files;
+    struct about *abouts; /* one per file */
+    size_t about_count;
+    struct test_point *points;
+    size_t point_count;
+    size_t printed; /* number of points printed so far, in order */
+    bool with_large;
+    bool with_all_designs;
+    bool with_hashes;
+    bool is_json;    /* stdout gets JSON at the end, instead of TAP */
+    bool has_player; /* the report can play back the failures */
+    enum exit_status worst;
+    size_t failed;
+};
+
+/* The label of a test point: "", "seed 7", "expectation 2 over its seeds"; free() it. */
+char *test_label_of(const struct test_point *point);
+struct scenario *test_read_scenario(const char *path, bool has_seed, uint64_t seed, struct text *errors);
+
+enum exit_status test_write_junit(const struct test *test, const char *path);
+/* `again` is the command line as it was typed. */
+enum exit_status test_write_report(const struct test *test, const char *path, const char *again, double wall_s);
+void test_tell_github(const struct test *test);
+void test_print_json(const struct test *test, bool is_stopped);
+
+#endif
