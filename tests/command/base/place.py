@@ -22,7 +22,7 @@ DESK = {"title": "Desk", "duration": "2s", "systems": {"desk": {"model": "statio
         "workload": {"kind": "requests", "target": "desk", "clients": 5, "arrivals": {"poisson": "50/s"}}}
 FAILING = {**DESK, "workload": {**DESK["workload"], "clients": 50, "deadline": "100ms"},
            "faults": [{"name": f"down-{node}", "at": "500ms", "for": "1s", "crash": f"desk/{node}"} for node in (1, 2)],
-           "expect": [{"metric": "availability", "at_least": 0.999}]}
+           "expect": [{"metric": "request.availability", "at_least": 0.9}]}
 CHALLENGE = {**DESK, "question": "How many?", "expect": [{"metric": "request.latency.p99", "at_most": "50ms"}], "challenge": {
     "seeds": "1-2", "hint": "Capacity.", "solutions": [{"choose": {"Desks": "2"}, "why": "Enough."}],
     "choices": [{"name": "Desks", "options": [{"name": "1", "set": {"systems.desk.nodes": 1}}, {"name": "2"}]}]}}
