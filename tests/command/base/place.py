@@ -26,6 +26,7 @@ FAILING = {**DESK, "workload": {**DESK["workload"], "clients": 50, "deadline": "
 CHALLENGE = {**DESK, "question": "How many?", "expect": [{"metric": "request.latency.p99", "at_most": "50ms"}], "challenge": {
     "seeds": "1-2", "hint": "Capacity.", "solutions": [{"choose": {"Desks": "2"}, "why": "Enough."}],
     "choices": [{"name": "Desks", "options": [{"name": "1", "set": {"systems.desk.nodes": 1}}, {"name": "2"}]}]}}
+IMPOSSIBLE = ("--expect", "request.latency.p99 at most 1ms")  # a hunt finds that DESK misses it
 
 
 def write(name, content):
