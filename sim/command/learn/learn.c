@@ -123,6 +123,15 @@ static void add_last_part(struct text *names, const char *path) {
     text_add(names, "%s%.*s", names->length > 0 ? ", " : "", (int)(end - begin), path + begin);
 }
 
+/* Prints a message and returns false if an option needs traces, and there are none. */
+static bool uses_all_options(const struct invocation *line, const struct learn_files *files) {
+    if (files->spans.count == 0 && (option_given(line, "--share") || option_given(line, "--skip"))) {
+        usage_error(line->command, "--share and --skip are about traces, and these files have none");
+        return false;
+    }
+    return true;
+}
+
 static enum exit_status run_learn(const struct invocation *line) {
     struct learn_order order = {.command = line->command,
                                 .to = option_text(line, "--out"),
@@ -138,7 +147,7 @@ static enum exit_status run_learn(const struct invocation *line) {
     enum exit_status status = EXIT_INPUT;
     if (is_good && (files.manifests == NULL || manifests_finish(files.manifests, &error))) {
         order.names = names.bytes;
-        status = learn(&order, &files);
+        status = uses_all_options(line, &files) ? learn(&order, &files) : EXIT_INPUT;
     } else {
         fprintf(stderr, "spacelike %s: %s", line->command, error.bytes);
     }
