@@ -191,11 +191,11 @@ void hunt_tell(const struct hunt_options *options, const struct hunt_result *res
     print_totals(result);
     print_doubts(result);
     print_goals(options, result);
+    if (result->totals.failed == 0) {
+        print_reached(options, result);
+    }
     struct text unjudged = {0};
     unjudged_describe(options, result, &unjudged);
     fputs(unjudged.bytes, stdout);
     text_free(&unjudged);
-    if (result->totals.failed == 0) {
-        print_reached(options, result);
-    }
 }
