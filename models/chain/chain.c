@@ -172,5 +172,6 @@ const struct model chain_model = {
     .disk_done = on_disk_done,
     .inspect = inspect,
     .peek = peek,
+    .has_bounds = true,
     .advise = chain_advise,
 };

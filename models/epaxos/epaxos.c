@@ -188,5 +188,6 @@ const struct model ep_model = {
     .disk_done = on_disk_done,
     .inspect = inspect,
     .peek = peek,
+    .has_bounds = true,
     .stories = stories,
 };

@@ -187,6 +187,7 @@ const struct model lr_model = {
     .disk_done = on_disk_done,
     .inspect = inspect,
     .peek = peek,
+    .has_bounds = true,
     .member = member,
     .join = join,
 };

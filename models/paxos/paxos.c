@@ -204,4 +204,5 @@ const struct model px_model = {
     .inspect = inspect,
     .digest = px_single_digest,
     .peek = peek,
+    .has_bounds = true,
 };

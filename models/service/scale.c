@@ -5,7 +5,7 @@
 struct platform {
     struct autoscaler autoscaler;
     sim_time now, decided_at; /* true times, like those in `ready_at` */
-    uint32_t wanted;          /* the first so many nodes run */
+    uint32_t wanted;          /* number of nodes that run, from the first on */
     sim_time ready_at[];      /* by node: when it has warmed up */
 };
 

@@ -81,7 +81,7 @@ static struct write increment_of(const struct server *server, const struct frame
     return write;
 }
 
-static frame_answer on_read_for_increment;
+static void on_read_for_increment(struct server *server, struct frame *frame, const struct reply *reply);
 
 static void on_swapped(struct server *server, struct frame *frame, const struct reply *reply) {
     if (reply->value != 0 || ++frame->restarts > DESIGN_MOST_RESTARTS) {

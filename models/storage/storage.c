@@ -333,5 +333,6 @@ const struct model storage_model = {
     .disk_read = on_disk_read,
     .inspect = inspect,
     .peek = peek,
+    .has_bounds = true,
     .is_spread = true,
 };

@@ -220,6 +220,7 @@ const struct model vr_model = {
     .admin = on_admin,
     .inspect = inspect,
     .peek = peek,
+    .has_bounds = true,
     .member = member,
     .join = join,
 };

@@ -172,4 +172,5 @@ const struct model zb_model = {
     .disk_done = on_disk_done,
     .inspect = inspect,
     .peek = peek,
+    .has_bounds = true,
 };

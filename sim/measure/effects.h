@@ -1,4 +1,4 @@
-/* What became of the requests of a design, from its journal and the final state: which effects they had, and whether
+/* The outcomes of the requests of a design, from its journal and the final state: which effects they had, and whether
  * some of their work is still under way. */
 #ifndef SIM_MEASURE_EFFECTS_H
 #define SIM_MEASURE_EFFECTS_H

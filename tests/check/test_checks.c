@@ -13,7 +13,7 @@
 
 START_TEST(every_row_is_whole) {
     for (const struct check *check = checks; check->name != NULL; check++) {
-        ck_assert_msg(check->judge != NULL, "%s cannot be judged", check->name);
+        ck_assert_msg(check->judge != NULL || check->about != CHECK_ABOUT_NOTHING, "%s cannot be judged", check->name);
         ck_assert_msg(strlen(check->meaning) > 20, "%s says too little", check->name);
         bool is_of_data = check->owner == CHECK_OF_DATA || check->family == CHECK_TRANSACTIONS;
         ck_assert_msg(is_of_data || check->evidence != CHECK_HISTORY, "%s uses a history, but no data", check->name);

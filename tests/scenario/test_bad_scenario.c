@@ -27,14 +27,15 @@ static const struct {
      "bad.json:3:12: version: found 2; expected 1, the version of the scenario language\n"},
     {"unknown key", TOP("'sede': 1"),
      "bad.json:3:1: unknown key 'sede'; expected one of $schema, version, extends, let, title, question, answer, seed, "
-     "tie_salt, chance, reseed, duration, warmup, outage_after, available_at, inputs, network, systems, workload, "
+     "tie_salt, chance, reseed, duration, warmup, outage_after, available_at, inputs, network, systems, tables, "
+     "workload, "
      "workloads, "
      "phases, "
      "faults, expect, vary, challenge, prices, pods, size; did you mean 'seed'?\n"},
     {"unknown key of a system", SYSTEM("'nodez': 3"),
      "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "
-     "service, queue, placement, uses, bandwidth; did you mean 'nodes'?\n"},
+     "service, queue, placement, uses, endpoints, consumes, every, bandwidth; did you mean 'nodes'?\n"},
     {"feed without a graph", TOP("'workload': {'kind': 'feed'}"),
      "bad.json:3:22: workload: the model 'fake' has no operation 'post'; expected only read, write, "
      "cas\nbad.json:3:22: workload: the model 'fake' has no operation 'load'; expected only read, write, "
@@ -126,7 +127,7 @@ static const struct {
     {"another word for a key", SYSTEM("'replicas': 3"),
      "bad.json:3:1: systems.store: unknown key 'replicas'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "
-     "service, queue, placement, uses, bandwidth; did you mean 'nodes'?\n"},
+     "service, queue, placement, uses, endpoints, consumes, every, bandwidth; did you mean 'nodes'?\n"},
     {"no model", HEAD "'systems': {'store': {'nodes': 5}}}",
      "bad.json:2:22: systems.store: 'model' is missing; expected the name of a model\n"},
     {"reserved system name", HEAD "'systems': {'leader': {'model': 'fake'}}}",
@@ -238,7 +239,7 @@ static const struct {
      "bad.json:4:14: found both 'workload' and 'workloads'; expected one of them\n"},
     {"unknown kind", TOP("'workload': {'kind': 'kw'}"),
      "bad.json:3:22: workload.kind: unknown choice 'kw'; expected one of kv, register, requests, staleness, append, "
-     "queue, log, feed, lock, ids, payments, questions, rows, echo, counter, set; did you mean 'kv'?\n"},
+     "queue, log, feed, lock, ids, payments, questions, rows, echo, counter, set, api; did you mean 'kv'?\n"},
     {"transactions of a store without", TOP("'workload': {'kind': 'append'}"),
      "bad.json:3:22: workload: the model 'fake' has no operation 'transaction'; expected only read, write, cas\n"},
     {"lifetime in a store without", WORK("'lifetime': '1s'"),
@@ -431,7 +432,8 @@ static const struct {
     {"fault touched", EXPECT("{'fault': 'cut'}"),
      "bad.json:4:12: expect.0: 'touched' is missing; expected bounds such as {'at_least': 1}\n"},
     {"expect kind", EXPECT("{'chek': 'linearizable'}"),
-     "bad.json:4:13: expect.0: unknown key 'chek'; expected one of check, metric, fault, pacelc, sometimes, is, "
+     "bad.json:4:13: expect.0: unknown key 'chek'; expected one of check, metric, fault, pacelc, sometimes, is, of, "
+     "in, "
      "effect, seeds, share, window, touched, goal, at_least, at_most, equals; did you mean 'check'?\n"},
     {"label", EXPECT("{'pacelc': 'PX/EC'}"),
      "bad.json:4:23: expect.0.pacelc: 'PX/EC' is not a PACELC label; expected 'PA', 'PC', 'P-' or 'P?', 'EL', 'EC' or "
