@@ -209,26 +209,34 @@ void frame_fail(struct server *server, struct frame *frame) {
 
 /* ---- Waiting ---- */
 
-struct waiter {
-    uint64_t tag;
-    struct frame *frame;
-};
+/* A tag is a serial number and the index of a slot. Free slots form a list. */
+enum { SLOT_BITS = 20 };
+static_assert(DESIGN_MOST_FAN_OUT < 1 << SLOT_BITS, "every frame of a node can wait");
 
 uint64_t frame_wait(struct server *server, struct frame *frame) {
     assert(frame->tag == 0);
-    frame->tag = ++server->last_tag;
-    struct waiter *waiter = node_table_add(server->node, &server->waiters, frame->tag, sizeof *waiter);
-    waiter->frame = frame;
+    if (server->free_waiter == server->waiter_count) {
+        uint32_t count = server->waiter_count == 0 ? 16 : 2 * server->waiter_count;
+        server->waiters = node_resize(server->node, server->waiters, count * sizeof *server->waiters);
+        for (; server->waiter_count < count; server->waiter_count++) {
+            server->waiters[server->waiter_count].next_free = server->waiter_count + 1;
+        }
+    }
+    uint32_t slot = server->free_waiter;
+    server->free_waiter = server->waiters[slot].next_free;
+    server->waiters[slot].frame = frame;
+    frame->tag = ++server->last_tag << SLOT_BITS | slot;
     return frame->tag;
 }
 
 struct frame *frame_take_waiter(struct server *server, uint64_t tag) {
-    struct waiter *waiter = node_table_find(&server->waiters, tag);
-    if (waiter == NULL) {
+    uint32_t slot = (uint32_t)tag & ((1u << SLOT_BITS) - 1);
+    struct frame *frame = slot < server->waiter_count ? server->waiters[slot].frame : NULL;
+    if (frame == NULL || frame->tag != tag) {
         return NULL;
     }
-    struct frame *frame = waiter->frame;
-    node_table_remove(server->node, &server->waiters, waiter);
+    server->waiters[slot] = (struct waiter){.next_free = server->free_waiter};
+    server->free_waiter = slot;
     frame->tag = 0;
     return frame;
 }

@@ -60,12 +60,12 @@ struct frame {
     const struct design_step *step; /* NULL: the frame runs `list` */
     struct step_list list;
     struct carried carried;
-    uint32_t references;          /* one until it ends, and one for each child that still exists */
-    uint32_t begun, open, total;  /* children, steps of the list, or elements */
-    uint32_t succeeded, restarts; /**/
-    enum step_result result;      /* the first result of a child that ends this step */
-    bool is_over, is_recovering;  /* is_recovering: its `on_error` runs */
-    bool is_recovery;             /* it is the `on_error` of its parent */
+    uint32_t references;         /* one until it ends, and one for each child that still exists */
+    uint32_t begun, open, total; /* children, steps of the list, or elements */
+    uint32_t succeeded, restarts;
+    enum step_result result;     /* the first result of a child that ends this step */
+    bool is_over, is_recovering; /* is_recovering: its `on_error` runs */
+    bool is_recovery;            /* it is the `on_error` of its parent */
     bool has_connection, is_renewing;
 
     uint64_t tag;        /* while it waits for a time, a core or a reply */
@@ -121,7 +121,11 @@ struct server {
     struct journal *journal;
 
     struct frame_queue ready;
-    struct node_table waiters; /* frames by tag */
+    struct waiter {
+        struct frame *frame; /* NULL: the slot is free */
+        uint32_t next_free;
+    } * waiters;
+    uint32_t waiter_count, free_waiter; /* free_waiter == waiter_count: none is free */
     struct wake_queue wakes;
     sim_time wakes_at; /* when TIMER_WAKE fires; SIM_NEVER: it is not armed */
     uint64_t last_tag;

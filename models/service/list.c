@@ -8,7 +8,9 @@ static bool keep_live(struct node *node, int64_t *entries, size_t count, uint32_
     size_t at = 0;
     for (*live = 0; at < count; at++) {
         if (entries[at] < 0) {
-            node_table_add(node, &removed, (uint64_t)-entries[at], sizeof(uint64_t));
+            node_table_add(node, &removed, -(uint64_t)entries[at], sizeof(uint64_t));
+        } else if (journal_content(journal_at(node), entries[at]) == NULL) {
+            continue; /* a corrupt disk has changed it */
         } else if (node_table_find(&removed, (uint64_t)entries[at]) == NULL) {
             entries[(*live)++] = entries[at];
         } else {

@@ -212,7 +212,7 @@ uint32_t names_known_table(struct design_reader *reading, const cJSON *at, bool 
 uint64_t names_topic_number(const struct design_table *table) {
     const char *name = strrchr(table->name, '.') + 1;
     size_t digits = strspn(name, "0123456789");
-    return name[digits] == '\0' && digits <= 3 ? strtoull(name, NULL, 10) : 0;
+    return digits <= 3 && name[digits] == '\0' ? strtoull(name, NULL, 10) : 0;
 }
 
 /* ---- Endpoints ---- */
