@@ -66,10 +66,13 @@ static void settle_counter(struct key_changes key, int64_t final) {
     }
 }
 
-/* The final value shows the last change that survived. Changes that were sent after it was applied are gone. */
+/* The final value shows the last change that survived. Changes that were sent after it was applied are gone.
+ * If the key has only inserts, no other one has survived. */
 static void settle_value(struct key_changes key, int64_t final) {
     uint32_t last = key.count;
+    bool are_inserts = true;
     for (uint32_t i = 0; i < key.count; i++) {
+        are_inserts = are_inserts && step_of(key.journal, key.numbers[i])->kind == STEP_INSERT;
         bool is_it = key.fates[i] != FATE_NONE && change_at(key.journal, key.numbers[i])->value == final;
         last = is_it && (key.fates[i] == FATE_APPLIED || last == key.count) ? i : last;
     }
@@ -78,7 +81,8 @@ static void settle_value(struct key_changes key, int64_t final) {
     }
     sim_time since = last < key.count ? change_at(key.journal, key.numbers[last])->applied : -1;
     for (uint32_t i = 0; i < key.count; i++) {
-        if (i != last && change_at(key.journal, key.numbers[i])->sent > since) {
+        bool is_later = change_at(key.journal, key.numbers[i])->sent > since;
+        if (i != last && (is_later || (are_inserts && key.fates[i] == FATE_UNKNOWN))) {
             key.fates[i] = key.fates[i] == FATE_APPLIED ? FATE_UNDONE : FATE_NONE;
         }
     }
@@ -285,6 +289,22 @@ static void add_stored(const struct measures *measures, uint32_t table, const bo
     effects_release(&stored);
 }
 
+/* A queue may have moved a message to another of its topics, as a dead letter. */
+static void add_dead_letters(const struct journal *journal, uint32_t index, const bool *handlers, struct id_list *ids) {
+    const struct design_table *table = &journal->design->tables[index];
+    bool may_have = table->kind == TABLE_TOPIC && !table->has_offsets && table->first_key < DESIGN_MOST_TABLES;
+    for (uint32_t number = 1; may_have && number <= journal->change_count; number++) {
+        const struct change_record *change = change_at(journal, number);
+        const struct design_table *source = &journal->design->tables[step_of(journal, number)->table];
+        bool is_open = source != table && source->system == table->system && change->times > 0 && change->handled == 0;
+        for (uint32_t rank = 0; is_open && rank < table->consumer_count; rank++) {
+            if (handlers[table->consumers[rank]] && is_queued(journal, table, rank, number)) {
+                add_id(journal, ids, change->id, 0);
+            }
+        }
+    }
+}
+
 static void find_pending(const struct measures *measures, uint32_t table, struct effects *effects) {
     const struct journal *journal = journal_of(measures->cluster);
     bool handlers[DESIGN_MOST_HANDLERS] = {false}, tables[DESIGN_MOST_TABLES] = {false};
@@ -299,6 +319,7 @@ static void find_pending(const struct measures *measures, uint32_t table, struct
     for (uint32_t i = 0; i < journal->design->table_count; i++) {
         if (tables[i]) {
             add_stored(measures, i, handlers, &ids);
+            add_dead_letters(journal, i, handlers, &ids);
         }
     }
     sort_ids(&ids);
