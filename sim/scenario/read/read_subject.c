@@ -95,6 +95,15 @@ void read_subject(struct reader *reader, const cJSON *item, const struct check *
     const cJSON *of = json_get(item, "of"), *in = json_get(item, "in"), *given = of != NULL ? of : in;
     enum check_about about = check->about;
     bool is_needed = check->judge == NULL || (about != CHECK_ABOUT_NOTHING && has_only_api(reader->scenario));
+    bool needs_data = check->family != CHECK_ANY_OPERATION && check->family != CHECK_LIMITS;
+    if (about == CHECK_ABOUT_NOTHING && needs_data && has_only_api(reader->scenario)) {
+        reader_fail(
+            reader, item,
+            "the check \"%s\" judges clients of a store or queue, but these call a service; expected a check of "
+            "services, such as {\"check\": \"at-least-once\", %s}",
+            check->name, examples[CHECK_ABOUT_EFFECTS]);
+        return;
+    }
     if (given == NULL && !is_needed) {
         return;
     }
