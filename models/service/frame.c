@@ -88,6 +88,14 @@ static bool is_endless(struct server *server, const struct frame *frame) {
     return true;
 }
 
+static uint32_t outer_record(const struct frame *frame) {
+    const struct frame *outer = frame->parent;
+    while (outer != NULL && outer->step == NULL) {
+        outer = outer->parent;
+    }
+    return outer != NULL ? outer->record_index : DESIGN_NONE;
+}
+
 static void begin_step(struct server *server, struct frame *frame) {
     const struct design_step *step = frame->step;
     uint32_t index = frame_step_index(server, frame);
@@ -99,6 +107,7 @@ static void begin_step(struct server *server, struct frame *frame) {
                                          .value = frame->carried.value,
                                          .step = index,
                                          .task = frame->task->record,
+                                         .parent = outer_record(frame),
                                          .node = node_self(server->node)};
     frame->record_index = journal_begin_step(server->journal, &frame->record);
     if (is_endless(server, frame)) {

@@ -24,6 +24,12 @@ static void hand_over(struct server *server, struct frame *frame) {
     frame->connected(server, frame);
 }
 
+static void refuse(struct server *server, struct frame *frame) {
+    note_wait(server, frame);
+    frame->record.got_no_connection = true;
+    frame_fail(server, frame);
+}
+
 static void give_up(struct server *server, struct frame *frame) {
     struct frame_queue *queue = &server->pools[frame->step->use].waiting;
     struct frame *before = NULL;
@@ -32,8 +38,7 @@ static void give_up(struct server *server, struct frame *frame) {
     }
     *(before != NULL ? &before->next : &queue->first) = frame->next;
     queue->last = queue->last == frame ? before : queue->last;
-    note_wait(server, frame);
-    frame_fail(server, frame);
+    refuse(server, frame);
 }
 
 void pool_connect(struct server *server, struct frame *frame, frame_action *connected) {
@@ -54,8 +59,7 @@ void pool_connect(struct server *server, struct frame *frame, frame_action *conn
     sim_time left = deadline != 0 ? deadline - node_monotonic(server->node) : SIM_NEVER;
     sim_time patience = config->wait < left ? config->wait : left;
     if (patience <= 0) {
-        note_wait(server, frame);
-        frame_fail(server, frame);
+        refuse(server, frame);
         return;
     }
     frames_push(&pool->waiting, frame);

@@ -32,8 +32,10 @@ struct step_record {
     sim_time began, ended; /* SIM_NEVER: not yet */
     sim_time pool_wait;    /* the part of its time in which it waited for a connection */
     uint32_t step, task;
+    uint32_t parent; /* if steps are kept: the record of the step in the same task that it is inside, or DESIGN_NONE */
     node_id node;
     uint8_t result; /* enum step_result */
+    bool got_no_connection;
 };
 
 /* What a step asked a table, topic or provider to do. It is an effect once it is applied. Changes are numbered from 1.

@@ -1,5 +1,6 @@
 #include "sim/run/expectation.h"
 
+#include "sim/design/design.h"
 #include "sim/measure/metric.h"
 
 #include <stdio.h>
@@ -59,7 +60,11 @@ static void add_window(const struct expectation *expectation, struct text *out) 
 
 void expectation_words(const struct expectation *expectation, struct text *out) {
     bool is_bare = expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_SOMETIMES;
-    text_add(out, "%s%s%s", expectation->kind == EXPECT_SOMETIMES ? "sometimes " : "", expectation->subject,
+    text_add(out, "%s%s", expectation->kind == EXPECT_SOMETIMES ? "sometimes " : "", expectation->subject);
+    if (expectation->about != NULL) {
+        text_add(out, " %s", expectation->about->text);
+    }
+    text_add(out, "%s",
              expectation->kind == EXPECT_FAULT    ? " touches"
              : expectation->kind == EXPECT_PACELC ? " is the label"
              : is_bare                            ? ""

@@ -237,5 +237,5 @@ void resource_words(const struct resource *resource, struct text *out) {
     if (resource->number > 0) {
         text_add(out, " %u", resource->number);
     }
-    text_add(out, " %s %s", resource->kind == RESOURCE_POOL ? "at" : "of", resource->where);
+    text_add(out, " %s %s", strstr(resource->name, " for ") != NULL ? "at" : "of", resource->where);
 }

@@ -1,8 +1,10 @@
 run_sources = [
   'branch.c',
+  'design_sheets.c',
   'diff.c',
   'expectation.c',
   'fullness.c',
+  'handler_times.c',
   'judge.c',
   'lagging_nodes.c',
   'model_story.c',
@@ -10,11 +12,15 @@ run_sources = [
   'pacelc.c',
   'pacelc_json.c',
   'probes.c',
+  'request_story.c',
+  'request_words.c',
+  'request_work.c',
   'run.c',
   'story.c',
   'story_fault.c',
   'summary.c',
   'summary_budget.c',
+  'summary_design.c',
 ]
 # Sources that need signals. In web pages and in the npm package, sim/host replaces what is missing.
 run_signal_sources = ['crash_report.c', 'slow_run.c']

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/measure/effects.h"
 #include "sim/run/lagging_nodes.h"
 #include "sim/run/model_story.h"
 
@@ -74,17 +75,26 @@ static void add_phases(const struct run *run, struct draft *draft) {
     }
 }
 
+/* How its stores and queues start during a warm-up without faults says nothing about a design. */
+static bool is_start_of_design(const struct run *run, sim_time at) {
+    bool is_calm = cluster_occurrence_count(run->cluster) == 0 || cluster_occurrence(run->cluster, 0)->start > at;
+    return run->scenario->design != NULL && is_calm && at < run->scenario->warmup;
+}
+
 static void add_leaders(const struct run *run, struct draft *draft) {
     bool *has_led = memory_new(run->scenario->system_count + (size_t)1, sizeof *has_led);
     for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
         const struct leadership *leadership = measures_leadership(run->measures, i);
         const char *name = cluster_name(run->cluster, leadership->leader);
-        struct story_line *line = add_line(draft, leadership->from);
         uint32_t system = cluster_system_of(run->cluster, leadership->leader);
-        line->rank = has_led[system] ? STORY_EVENT : STORY_ROUTINE;
+        struct story_line *line;
+        if (has_led[system] || !is_start_of_design(run, leadership->from)) {
+            line = add_line(draft, leadership->from);
+            line->rank = has_led[system] ? STORY_EVENT : STORY_ROUTINE;
+            snprintf(line->text, sizeof line->text, "%s is elected leader of term %llu", name,
+                     (unsigned long long)leadership->term);
+        }
         has_led[system] = true;
-        snprintf(line->text, sizeof line->text, "%s is elected leader of term %llu", name,
-                 (unsigned long long)leadership->term);
         if (leadership->until < run->ended) {
             line = add_line(draft, leadership->until);
             snprintf(line->text, sizeof line->text, "%s is no longer leader", name);
@@ -129,7 +139,9 @@ static void add_model_stories(const struct run *run, struct draft *draft) {
     uint32_t count;
     struct story_line *lines = model_story(run, &count);
     for (uint32_t i = 0; i < count; i++) {
-        *add_line(draft, 0) = lines[i];
+        if (!is_start_of_design(run, lines[i].at)) {
+            *add_line(draft, 0) = lines[i];
+        }
     }
     free(lines);
 }
@@ -161,9 +173,10 @@ static void add_violations(const struct run *run, struct draft *draft) {
         if (check->result.verdict == VERDICT_VIOLATED) {
             struct story_line *line = add_line(draft, check->result.at >= 0 ? check->result.at : run->ended);
             line->is_violation = true;
-            int first_line = (int)strcspn(check->result.detail, "\n");
-            int length = snprintf(line->text, sizeof line->text, "%s is violated: %.*s", check->name, first_line,
-                                  check->result.detail);
+            /* The example of a design has a story of its own. */
+            int first_line = (int)strcspn(check->result.detail, check->about != NULL ? ";\n" : "\n");
+            int length = snprintf(line->text, sizeof line->text, "%s is violated: %.*s",
+                                  check->about != NULL ? check->label : check->name, first_line, check->result.detail);
             if (length >= (int)sizeof line->text) {
                 end_at_word(line->text);
             }
@@ -339,6 +352,26 @@ static void add_named_operations(const struct run *run, struct draft *draft) {
     }
 }
 
+/* Checks of a design are often judged long after the request that broke them. Returns its start; 0: there is none. */
+static sim_time first_named_request(const struct run *run) {
+    sim_time first = SIM_NEVER;
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        uint64_t id = run->checks[i].result.requests[0];
+        sim_time start = id != 0 ? requests_start(run->measures, id) : SIM_NEVER;
+        first = start < first ? start : first;
+    }
+    return first != SIM_NEVER ? first : 0;
+}
+
+/* Whether all violated checks are about services, so that the protocols of the stores explain nothing. */
+static bool is_about_design(const struct run *run) {
+    bool is_all = true;
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        is_all = is_all && (run->checks[i].result.verdict != VERDICT_VIOLATED || run->checks[i].about != NULL);
+    }
+    return is_all;
+}
+
 void story_tell(const struct run *run, struct story *story) {
     story_tell_decided(run, 0, story);
 }
@@ -360,7 +393,7 @@ void story_tell_decided(const struct run *run, sim_time decided_at, struct story
     add_violations(run, &draft);
     sort(&draft);
     uint32_t first = find_first_violation(&draft);
-    if (first < draft.count) {
+    if (first < draft.count && !is_about_design(run)) {
         sim_time violated_at = draft.lines[first].at;
         add_votes(run, &draft, violated_at);
         add_log_changes(run, &draft, violated_at);
@@ -369,7 +402,7 @@ void story_tell_decided(const struct run *run, sim_time decided_at, struct story
     }
     bool *is_kept = memory_new(draft.count + (size_t)1, sizeof *is_kept);
     if (first < draft.count || decided_at > 0) {
-        choose_causes(&draft, first, decided_at, is_kept);
+        choose_causes(&draft, first, decided_at > 0 ? decided_at : first_named_request(run), is_kept);
     } else {
         choose_ends(&draft, is_kept);
     }

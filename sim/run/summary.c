@@ -1,11 +1,13 @@
 #include "sim/run/summary.h"
 
 #include "sim/caller/node_calls.h"
+#include "sim/design/design.h"
 #include "sim/scenario/read/alias.h"
 
 #include "sim/base/shell.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/summary_budget.h"
+#include "sim/run/summary_design.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -87,6 +89,9 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         const struct run_check *check = &run->checks[i];
         json_begin_object(json, NULL);
         json_put_string(json, "name", check->name);
+        if (check->about != NULL) {
+            json_put_string(json, "about", check->about->text);
+        }
         if (check->system != UINT32_MAX && run->scenario->system_count > 1) {
             json_put_string(json, "system", run->scenario->systems[check->system].name);
         }
@@ -99,6 +104,7 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         json_put_count(json, "looked_at", check->result.looked_at);
         json_put_string(json, "detail", check->result.detail);
         json_put_number(json, "at_s", check->result.at < 0 ? NAN : seconds(check->result.at));
+        summary_add_story(run, check, json);
         json_end(json);
     }
     json_end(json);
@@ -128,6 +134,9 @@ static void add_expectations(const struct run *run, struct json_writer *json) {
         const struct expectation *expectation = judged->expectation;
         json_begin_object(json, NULL);
         json_put_string(json, kinds[expectation->kind], expectation->subject);
+        if (expectation->about != NULL) {
+            json_put_string(json, "about", expectation->about->text);
+        }
         if (expectation->is_violated) {
             json_put_string(json, "is", "violated");
         }
@@ -235,6 +244,7 @@ void summary_json(struct run *run, const char *replay, const struct summary_host
     add_absences(run, &json);
     add_uses(run, &json);
     summary_add_budgets(run, &json);
+    summary_add_handlers(run, &json);
     json_put_part(&json, host->more);
     json_put_string(&json, "replay", replay);
     if (host->is_deterministic >= 0) {

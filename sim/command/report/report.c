@@ -8,6 +8,7 @@
 #include "sim/command/report/report_budget.h"
 #include "sim/command/report/report_cores.h"
 #include "sim/command/report/report_critical_path.h"
+#include "sim/command/report/report_design.h"
 #include "sim/command/report/report_detection.h"
 #include "sim/command/report/report_latency.h"
 #include "sim/command/report/report_moved.h"
@@ -81,7 +82,7 @@ static const char *value_in(const struct run *run, const char *metric, const str
 
 /* ---- The story ---- */
 
-void report_story(const struct run *run, const struct report_style *style, FILE *to) {
+static void report_events(const struct run *run, const struct report_style *style, FILE *to) {
     struct story *story = malloc(sizeof *story);
     if (story == NULL) {
         return;
@@ -106,6 +107,11 @@ void report_story(const struct run *run, const struct report_style *style, FILE 
         fprintf(to, "%s", line->is_violation ? paint(style, plain) : "");
     }
     free(story);
+}
+
+void report_story(const struct run *run, const struct report_style *style, FILE *to) {
+    report_events(run, style, to);
+    report_requests(run, style, to);
 }
 
 /* ---- The picture: one line shows operations over time, and each fault and phase has its own line ---- */
@@ -380,10 +386,15 @@ static void report_detail(const char *detail, FILE *to) {
     }
 }
 
+static const char *counted_by(const struct run_check *check) {
+    const struct check *row = check_find(check->name);
+    return check->about != NULL && row->about == CHECK_ABOUT_EFFECTS ? "requests" : row->counts;
+}
+
 static void report_checks(const struct run *run, const struct report_style *style, FILE *to) {
     size_t width = 24;
     for (uint32_t i = 0; i < run->check_count; i++) {
-        size_t length = strlen(run->checks[i].label);
+        size_t length = style->is_whole || run->checks[i].about == NULL ? strlen(run->checks[i].label) : 0;
         width = length > width ? length : width;
     }
     bool has_heading = style->is_whole;
@@ -402,10 +413,11 @@ static void report_checks(const struct run *run, const struct report_style *styl
         char looked_at[NUMBER_BYTES], evidence[NUMBER_BYTES + 40] = "nothing to judge";
         units_print_count(looked_at, sizeof looked_at, (double)check->result.looked_at);
         if (check->result.looked_at > 0) {
-            snprintf(evidence, sizeof evidence, "%s %s checked", looked_at, check_find(check->name)->counts);
+            snprintf(evidence, sizeof evidence, "%s %s checked", looked_at, counted_by(check));
         }
-        fprintf(to, "  %s  %-*s %s%s%s%s\n", report_verdict(check->result.verdict, style->colour), (int)width,
-                check->label, paint(style, dim), evidence, paint(style, plain),
+        fprintf(to, "  %s  %-*s %s%s%s%s%s\n", report_verdict(check->result.verdict, style->colour), (int)width,
+                check->label, run->scenario->design != NULL ? " " : "", paint(style, dim), evidence,
+                paint(style, plain),
                 check->violation_expected ? "; a violation is expected here"
                 : check->result.verdict == VERDICT_VIOLATED && !run_check_is_unexpected(run, check)
                     ? "; follows from the expected violation"
@@ -486,7 +498,9 @@ void report_run(struct run *run, const struct report_style *style, FILE *to) {
     report_unused(run, to);
     report_advice(run->scenario, to);
     report_waiting(run, to);
-    report_story(run, style, to);
+    report_requests(run, style, to);
+    report_design(run, style, to);
+    report_events(run, style, to);
     report_picture(run, style, to);
     if (style->is_whole) {
         report_details(run, style, to);
@@ -512,6 +526,7 @@ void report_run(struct run *run, const struct report_style *style, FILE *to) {
             (double)run->ended / 1e9 / (style->wall_s > 0 ? style->wall_s : 1e-9));
     fprintf(to, "replay: %s%s\n", program_folder(), style->replay);
     if (!style->is_whole) {
-        fprintf(to, "more:   --verbose adds latencies by window, other metrics, checks and PACELC\n");
+        fprintf(to, "more:   --verbose adds latencies by window, other metrics, checks and %s\n",
+                scenario->design != NULL ? "short steps" : "PACELC");
     }
 }

@@ -4,7 +4,7 @@
 
 #include "sim/export/detection/telemetry.h"
 #include "sim/export/trace/slowest.h"
-#include "sim/run/run.h"
+#include "sim/run/fullness.h"
 
 #include <stdio.h>
 
@@ -14,6 +14,7 @@ struct report_style {
     const char *replay;
     const struct where *where;           /* NULL: not requested */
     const struct telemetry_report *seen; /* NULL: not requested */
+    const struct fullness *fullness;     /* NULL: not measured */
     bool is_whole;                       /* prints all tables, not only the most important ones */
     const struct run *unchanged;         /* the same run without the changes of --set; NULL: not compared */
     const char *const *metrics;          /* names given with --metric, ending with NULL; NULL: none */
@@ -29,7 +30,7 @@ void report_run(struct run *run, const struct report_style *style, FILE *to);
 void report_heading(const struct report_style *style, FILE *to, const char *text);
 void report_wrapped(FILE *to, const char *text, size_t column, size_t indent);
 
-/* Prints only the story: about a dozen lines on what happened. */
+/* Prints only the story: about a dozen lines on what happened, and the requests behind a design's violations. */
 void report_story(const struct run *run, const struct report_style *style, FILE *to);
 
 /* The verdict as one word, such as "holds", optionally in colour. For progress lines and tests. */

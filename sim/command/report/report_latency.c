@@ -1,8 +1,10 @@
 #include "sim/command/report/report_latency.h"
 
 #include "sim/base/memory.h"
+#include "sim/command/report/report_design.h"
 #include "sim/measure/operations.h"
 #include "sim/measure/quantile.h"
+#include "sim/run/handler_times.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -27,6 +29,13 @@ struct rows {
     struct row items[4 * MOST_ROWS + 3];
     uint32_t count;
     int name_width, label_width; /* widths of the operations' names and of the rows' labels */
+};
+
+/* A kind of operation, or an endpoint. */
+struct subject {
+    const char *name;
+    uint32_t kind;
+    uint16_t endpoint; /* 0: none */
 };
 
 static const char *const columns[] = {"latency.p50", "latency.p99", "latency.p999", "latency.max", "availability"};
@@ -103,7 +112,8 @@ static void choose_rows(const struct run *run, struct rows *rows) {
  * Computes the metrics of `columns` for the clients in one region. Returns false if they sent no operation of this
  * kind.
  */
-static bool measure_region(const struct run *run, uint32_t kind, const struct row *row, double values[COLUMNS]) {
+static bool measure_region(const struct run *run, const struct subject *subject, const struct row *row,
+                           double values[COLUMNS]) {
     static const uint32_t permille[] = {500, 990, 999, 1000};
     const struct history *history = load_history(run->load);
     const struct measures_config config = {.workloads = run->scenario->workloads,
@@ -113,7 +123,8 @@ static bool measure_region(const struct run *run, uint32_t kind, const struct ro
     uint32_t succeeded = 0, asked = 0, served = 0, clients = client_count(run);
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *it = &history->operations[i];
-        if (it->kind != kind || it->process >= clients || !window_has(row->window, it->invoked) ||
+        if (it->kind != subject->kind || (subject->endpoint != 0 && it->offset != subject->endpoint) ||
+            it->process >= clients || !window_has(row->window, it->invoked) ||
             cluster_region_of(run->cluster, cluster_node_count(run->cluster) + it->process) != row->region) {
             continue;
         }
@@ -144,11 +155,12 @@ static bool measure(const struct run *run, const char *operation, const struct r
     return !isnan(values[COLUMNS - 1]);
 }
 
-static void report_row(const struct run *run, FILE *to, uint32_t kind, const struct rows *rows, const struct row *row) {
-    const char *operation = operation_name((enum operation_kind)kind);
+static void report_row(const struct run *run, FILE *to, const struct subject *subject, const struct rows *rows,
+                       const struct row *row) {
+    const char *operation = subject->name;
     double values[COLUMNS];
-    bool is_there =
-        row->region != CONFIG_NO_REGION ? measure_region(run, kind, row, values) : measure(run, operation, row, values);
+    bool is_there = row->region != CONFIG_NO_REGION ? measure_region(run, subject, row, values)
+                                                    : measure(run, operation, row, values);
     if (!is_there) {
         return;
     }
@@ -170,12 +182,36 @@ static int width_of_names(const struct history *history) {
     return (int)width;
 }
 
+static void report_subject(const struct run *run, FILE *to, struct subject subject, const struct rows *rows) {
+    for (uint32_t i = 0; i < rows->count; i++) {
+        report_row(run, to, &subject, rows, &rows->items[i]);
+    }
+}
+
+/* With `to` NULL, it only makes room for their names. */
+static void report_endpoint_rows(const struct run *run, FILE *to, struct rows *rows) {
+    const struct service_design *design = run->scenario->design;
+    for (uint32_t i = 0; design != NULL && i < design->handler_count; i++) {
+        struct text name = {0};
+        if (design->handlers[i].endpoint == 0) {
+            continue;
+        }
+        handler_words(design, &design->handlers[i], &name);
+        rows->name_width = (int)name.length > rows->name_width ? (int)name.length : rows->name_width;
+        if (to != NULL) {
+            report_subject(run, to, (struct subject){name.bytes, OP_REQUEST, design->handlers[i].endpoint}, rows);
+        }
+        text_free(&name);
+    }
+}
+
 void report_latencies(const struct run *run, const struct report_style *style, FILE *to) {
     struct rows rows = {.name_width = width_of_names(load_history(run->load)), .label_width = LEAST_WIDTH};
     if (load_history(run->load)->count == 0) {
         return;
     }
     choose_rows(run, &rows);
+    report_endpoint_rows(run, NULL, &rows);
     for (uint32_t i = 0; i < rows.count; i++) {
         int length = (int)strlen(rows.items[i].label);
         rows.label_width = length > rows.label_width ? length : rows.label_width;
@@ -188,9 +224,10 @@ void report_latencies(const struct run *run, const struct report_style *style, F
         fprintf(to, "%9s", metric_label(metric));
     }
     fprintf(to, "\n");
+    report_endpoint_rows(run, to, &rows);
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
-        for (uint32_t i = 0; i < rows.count; i++) {
-            report_row(run, to, kind, &rows, &rows.items[i]);
+        if (!report_is_of_endpoints(run, (enum operation_kind)kind)) {
+            report_subject(run, to, (struct subject){operation_name((enum operation_kind)kind), kind, 0}, &rows);
         }
     }
 }

@@ -2,6 +2,7 @@
 
 #include "sim/command/base/table.h"
 #include "sim/command/base/terminal.h"
+#include "sim/command/report/report_design.h"
 #include "sim/measure/evidence.h"
 #include "sim/measure/metric.h"
 
@@ -61,7 +62,7 @@ static bool is_asked(const struct run *run, const char *operation, const struct 
     return measures_value(run->measures, metric, all, &value);
 }
 
-/* One line for each kind of operation that clients requested. */
+/* One line for each kind of operation that clients requested, apart from requests to endpoints. */
 static void print_operations(const struct run *run, FILE *to) {
     enum { COLUMNS = 4 };
     static const char *const columns[COLUMNS][2] = {{"succeed", "availability"},
@@ -71,7 +72,9 @@ static void print_operations(const struct run *run, FILE *to) {
     const struct window *all = measures_find_window(run->measures, "all");
     struct table table = {0};
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
-        const char *operation = !evidence_is_asked(kind) ? NULL : operation_name((enum operation_kind)kind);
+        const char *operation = !evidence_is_asked(kind) || report_is_of_endpoints(run, (enum operation_kind)kind)
+                                    ? NULL
+                                    : operation_name((enum operation_kind)kind);
         if (operation == NULL || !is_asked(run, operation, all)) {
             continue;
         }
@@ -123,6 +126,7 @@ void report_summary(const struct run *run, const struct report_style *style, FIL
     print_counts(run, to);
     print_failed(run, to);
     fprintf(to, "\n");
+    report_endpoints(run, to);
     print_operations(run, to);
     print_troubles(run, to);
 }

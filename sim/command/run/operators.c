@@ -2,6 +2,20 @@
 
 #include "sim/export/monitoring/metrics.h"
 #include "sim/format/output.h"
+#include "sim/run/crash.h"
+
+/* Scrapes and the looks at what is full each need a run that they can pause. */
+static struct fullness measure_again(const struct run *run) {
+    struct run *again = run_prepare(
+        run->scenario, &(struct run_options){.tie_salt = run->options.tie_salt, .progress = run->options.progress});
+    struct fullness fullness = fullness_measure(again);
+    if (again->was_stopped) {
+        fullness_free(&fullness);
+    }
+    run_free(again);
+    crash_about(run->cluster);
+    return fullness;
+}
 
 void operators_watch(struct operators *operators, struct run *run) {
     if (operators->log != NULL || operators->slow > 0) {
@@ -9,8 +23,14 @@ void operators_watch(struct operators *operators, struct run *run) {
     }
     if (operators->metrics != NULL || operators->slow > 0) {
         operators->scrapes = scrapes_run(run, operators->distance > 0 ? operators->distance : 15 * SIM_SECOND);
+        operators->fullness = run->scenario->design != NULL ? measure_again(run) : (struct fullness){0};
+    } else if (run->scenario->design != NULL) {
+        operators->fullness = fullness_measure(run);
     } else {
         run_until(run, run->scenario->duration);
+    }
+    if (run->was_stopped || world_is_stopped(run->world)) { /* the shares would be of a time that never came */
+        fullness_free(&operators->fullness);
     }
 }
 
@@ -43,6 +63,7 @@ enum exit_status operators_write(struct operators *operators, const struct run *
         log_conclude(&operators->lines);
         status = exit_worse(status, write_file(operators, "log", operators->log, &operators->lines.text, say_to));
     }
+    fullness_free(&operators->fullness);
     scrapes_free(&operators->scrapes);
     log_free(&operators->lines);
     return status;

@@ -7,12 +7,14 @@
 
 #include "sim/command/base/command.h"
 #include "sim/export/detection/telemetry.h"
+#include "sim/run/fullness.h"
 
 struct operators {
     const char *command;
     const char *metrics, *log; /* paths; NULL: not requested */
     sim_time distance;         /* between two scrapes; 0: 15 s */
     sim_time slow; /* requests slower than this count as slow; 0: do not report what operators would have seen */
+    struct fullness fullness; /* measured for a design */
     struct scrapes scrapes;
     struct run_log lines;
 };

@@ -20,6 +20,7 @@
 #include "sim/process/determinism.h"
 #include "sim/run/crash.h"
 #include "sim/run/summary.h"
+#include "sim/run/summary_design.h"
 #include "viz/report/html.h"
 
 #include <dirent.h>
@@ -143,6 +144,7 @@ struct answers {
 static void find_answers(const struct run *run, const struct arguments *arguments, struct answers *answers) {
     *answers = (struct answers){.sampled = sampled_of(run, &arguments->traces)};
     struct json_writer json = {.out = &answers->json, .is_part = true};
+    summary_add_fullness(run, &arguments->operators.fullness, &json);
     if (arguments->where) {
         answers->where = where_of(run);
         where_json(&answers->where, &json);
@@ -184,6 +186,7 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
                                      .replay = replay.bytes,
                                      .is_whole = arguments->verbose,
                                      .unchanged = unchanged,
+                                     .fullness = &arguments->operators.fullness,
                                      .metrics = run->options.metrics,
                                      .where = arguments->where ? &answers.where : NULL,
                                      .seen = arguments->operators.slow > 0 ? &answers.seen : NULL};

@@ -1,0 +1,13 @@
+/* The members of a run's JSON summary that are about a design. Each adds nothing where it does not apply. */
+#ifndef SIM_RUN_SUMMARY_DESIGN_H
+#define SIM_RUN_SUMMARY_DESIGN_H
+
+#include "sim/format/json_write.h"
+#include "sim/run/fullness.h"
+
+void summary_add_handlers(const struct run *run, struct json_writer *json);                             /* "handlers" */
+void summary_add_story(const struct run *run, const struct run_check *check, struct json_writer *json); /* "story" */
+void summary_add_fullness(const struct run *run, const struct fullness *fullness,
+                          struct json_writer *json); /* "resources" */
+
+#endif
