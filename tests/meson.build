@@ -516,6 +516,14 @@ endforeach
 # Programs that run as nodes.
 test('models-program_mistakes', find_program('models/program_mistakes'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_limits', find_program('models/program_limits'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+foreach name : ['network', 'disk']
+  test('models-server_' + name, find_program('models/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+endforeach
+test('models-server_commands', find_program('models/server_commands'), args: spacelike, protocol: 'tap', suite: 'strict', timeout: 600)
+foreach server : ['etcd', 'redis', 'postgres', 'nats', 'zookeeper']
+  test('models-server_starters-' + server, find_program('models/server_starters'), args: [spacelike, server], protocol: 'tap',
+    suite: 'full', timeout: 1200)
+endforeach
 test('models-program_templates', find_program('models/program_templates'), args: [spacelike, 'python'], protocol: 'tap', suite: 'quick',
   timeout: 300)
 test('models-program_templates-all', find_program('models/program_templates'), args: [spacelike, 'python', 'javascript', 'go', 'rust', 'c', 'c++'],

@@ -21,8 +21,6 @@ struct program_message {
 
 /* ---- The process ---- */
 
-enum { LIFE, MOMENT };
-
 static struct life *life_of(const struct program_state *state) {
     return node_lasting(state->node)[LIFE];
 }
@@ -46,6 +44,13 @@ static void begin_life(struct node *node) {
                                 .seed = node_system_id(node),
                                 .memory_bytes = (uint64_t)params->memory,
                                 .seconds = (uint32_t)params->seconds};
+    struct host host = {0};
+    if (params->role != PROGRAM_NODE) { /* a start script depends on its node, so it is never skipped */
+        server_describe(node, &host);
+        plan.host = &host;
+        plan.command = command != NULL ? command->given : NULL;
+        plan.environment = NULL;
+    }
     node_lasting(node)[LIFE] = life_new(&plan, name.bytes);
     text_free(&name);
 }
@@ -178,7 +183,7 @@ static uint64_t hash_of(const char *line, size_t length) {
 }
 
 /* Forwards the program's output, and schedules the next time that it wakes without input. */
-static void follow(struct program_state *state) {
+void program_follow(struct program_state *state) {
     struct process *process = life_process(life_of(state));
     const char *line;
     size_t length;
@@ -193,6 +198,7 @@ static void follow(struct program_state *state) {
         end_program(state, reason.bytes);
         text_free(&reason);
     }
+    server_follow(state);
     sim_time next = !state->has_ended ? process_wakes_at(process) : SIM_NEVER, now = node_monotonic(state->node);
     if (next == SIM_NEVER) {
         node_cancel(state->node, PROGRAM_WAKE);
@@ -204,9 +210,10 @@ static void follow(struct program_state *state) {
 void program_give(struct program_state *state, const char *line, size_t length) {
     struct node *node = state->node;
     if (!state->has_ended) {
+        server_notice_disk(state);
         set_moment(state,
                    life_go_on(life_of(state), moment_of(state), line, length, node_monotonic(node), node_wall(node)));
-        follow(state);
+        program_follow(state);
     }
 }
 
@@ -284,11 +291,14 @@ static void on_start(struct node *node, void *memory) {
     if (node_lasting(node)[LIFE] == NULL) {
         begin_life(node);
     }
+    server_boot(state);
     set_moment(state, life_start(life_of(state), moment_of(state), node_monotonic(node), node_wall(node)));
     state->started = state->count_began = node_monotonic(node);
     state->last_id = (uint64_t)(life_starts(moment_of(state)) - 1) * REQUESTS_IN_A_LIFE;
-    follow(state);
-    introduce(state);
+    program_follow(state);
+    if (program_role(node) != PROGRAM_SERVER) {
+        introduce(state);
+    }
 }
 
 /* ---- Events ---- */
@@ -300,6 +310,10 @@ static void on_message(struct node *node, void *memory, const struct message *me
     struct program_state *state = memory;
     const struct program_message *received = message->body;
     state->node = node;
+    if (message->type == PROGRAM_PACKET) {
+        server_receive(state, message);
+        return;
+    }
     if (received->about.id != 0 && node_table_find(&state->requests, received->about.id) == NULL) {
         struct open_request *about =
             node_table_add(node, &state->requests, received->about.id, sizeof(struct open_request));
@@ -321,6 +335,12 @@ static void on_timer(struct node *node, void *memory, uint32_t timer) {
 static void on_request(struct node *node, void *memory, const struct request *request) {
     struct program_state *state = memory;
     state->node = node;
+    if (program_role(node) == PROGRAM_SERVER) {
+        program_warn(state, "is a server, which takes no operations; expected a workload whose \"target\" is a system "
+                            "with the role \"client\"");
+        node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
+        return;
+    }
     clients_request(state, request);
     if (!state->has_written && !state->has_ended && node_monotonic(node) - state->started >= longest_silence) {
         program_warn(state, "has not written a line, not even a reply to \"init\"; end each message with a newline, "
@@ -355,7 +375,14 @@ static const char *const survival_choices[] = {"crashes", "partitions", NULL};
 static const char *const survival_meanings[] = {
     "whatever happens to a machine", "partitions, pauses and lost messages, as in Maelstrom, but no crashes", NULL};
 
+static const char *const roles[] = {"node", "server", "client", NULL};
+static const char *const role_meanings[] = {
+    "it speaks Maelstrom's protocol, has no sockets, and keeps all that it writes to files",
+    "it speaks TCP or UDP, and a power failure loses what it has not synced",
+    "it turns the workload's operations into calls of servers", NULL};
+
 static const struct parameter parameters[] = {
+    SPACELIKE_PARAM_CHOICE(struct program_params, role, "node", roles, role_meanings, "What kind of program it is."),
     SPACELIKE_PARAM_CHOICE(struct program_params, sets, "add", set_choices, set_meanings,
                            "Messages with which clients put elements into a set and read it."),
     SPACELIKE_PARAM_CHOICE(struct program_params, topology, "grid", topologies, topology_meanings,
@@ -372,7 +399,10 @@ static const struct parameter parameters[] = {
     {0},
 };
 
-static const struct message_type messages[] = {{"program.message", "a line that a program wrote to another node"}, {0}};
+static const struct message_type messages[] = {{"program.message", "a line that a program wrote to another node"},
+                                               {"program.packet", "a TCP or UDP packet of a server or its client"},
+                                               {0}};
+static const char *const records[] = {"sync", NULL};
 static const char *const timers[] = {"wake", "poll", NULL};
 
 static const struct model_metric metrics[] = {{"exits", "Programs that exited by themselves, or had to be stopped."},
@@ -433,6 +463,7 @@ const struct model program_model = {
     .claim_stands = claim_stands,
     .messages = messages,
     .timers = timers,
+    .records = records,
     .metrics = metrics,
     .stories = stories,
     .uses = uses,
@@ -445,6 +476,7 @@ const struct model program_model = {
     .timer = on_timer,
     .request = on_request,
     .reply = on_reply,
+    .disk_done = server_disk_done,
     .inspect = inspect,
     .check_system = command_lacks,
     .release = release,

@@ -3,7 +3,7 @@
  *
  * program.c carries lines between the process and the simulated network. clients.c translates operations of clients
  * into messages, and replies into results. services.c passes messages to the systems that represent Maelstrom's
- * services. */
+ * services. server.c is for servers and their clients, which speak TCP or UDP. */
 #ifndef MODELS_PROGRAM_PROGRAM_H
 #define MODELS_PROGRAM_PROGRAM_H
 
@@ -16,7 +16,10 @@ enum program_sets { SETS_ADD, SETS_BROADCAST };
 enum program_topology { TOPOLOGY_GRID, TOPOLOGY_LINE, TOPOLOGY_TREE, TOPOLOGY_TOTAL };
 enum program_survives { SURVIVES_CRASHES, SURVIVES_PARTITIONS };
 
+enum program_role { PROGRAM_NODE, PROGRAM_SERVER, PROGRAM_CLIENT };
+
 struct program_params {
+    int32_t role;     /* enum program_role */
     int32_t sets;     /* enum program_sets */
     int32_t topology; /* enum program_topology */
     int32_t survives; /* enum program_survives */
@@ -25,7 +28,8 @@ struct program_params {
     int64_t messages;
 };
 
-enum { PROGRAM_MESSAGE };
+enum { LIFE, MOMENT }; /* in node_lasting */
+enum { PROGRAM_MESSAGE, PROGRAM_PACKET };
 enum { PROGRAM_WAKE, PROGRAM_POLL };
 enum { PROGRAM_EXIT, PROGRAM_UNREADABLE };
 enum { SERVICE_LIN_KV, SERVICE_SEQ_KV, SERVICE_LWW_KV, SERVICE_LIN_TSO, SERVICE_COUNT };
@@ -69,12 +73,26 @@ struct program_state {
     sim_time started;           /* start time, on the node's monotonic clock */
     sim_time count_began;       /* start of the second for which `sent` counts messages */
     int64_t sent;               /* messages sent to nodes and services */
+    disk_ticket synced;         /* a server's last sync that the disk has acknowledged */
+    bool is_disk_full;          /* as the server's volume was last told */
     bool has_written, has_ended;
     char name[80];       /* the node's name, such as "mine/3" */
     char last_said[120]; /* the beginning of the program's last output line */
 };
 
+/* server.c */
+struct host;
+enum program_role program_role(const struct node *node);
+void server_describe(struct node *node, struct host *host);
+/* These three do nothing for a node without sockets. */
+void server_boot(struct program_state *state);        /* call it before the program starts */
+void server_notice_disk(struct program_state *state); /* call it before the program runs */
+void server_follow(struct program_state *state);      /* call it after the program has run */
+void server_receive(struct program_state *state, const struct message *message);
+void server_disk_done(struct node *node, void *memory, disk_ticket ticket, bool has_failed);
+
 /* program.c */
+void program_follow(struct program_state *state);
 void program_give(struct program_state *state, const char *line, size_t length);
 /* Warns the user about an error in the line that the program wrote last; `mistake` is a sentence without its
  * subject. */

@@ -1,7 +1,13 @@
 # Plug-ins and programs to begin with. They are compiled by who takes them; here they become texts of the program.
 template_sources = files('pingpong.c', 'primary-backup.c', 'gateway.c', 'node.json')
+server_files = files('servers/adapter.py', 'servers/redis/sentinel.sh')
+foreach server : ['etcd', 'redis', 'postgres', 'nats', 'zookeeper']
+  foreach name : ['client.py', 'programs.json', 'scenario.json', 'server.sh']
+    server_files += files('servers' / server / name)
+  endforeach
+endforeach
 template_texts = custom_target('templates', output: 'templates.c', input: template_sources,
   depend_files: files('pingpong.json', 'primary-backup.json', 'gateway.json', 'node.py', 'node.go', 'node.rs', 'node.c',
-    'node.js', 'embed'),
+    'node.js', 'embed') + server_files,
   command: [find_program('embed'), '@OUTPUT@', '@INPUT@'])
 templates_lib = static_library('templates', template_texts, include_directories: root_includes)

@@ -23,4 +23,16 @@ struct program_template {
 extern const struct program_template program_templates[]; /* the last one has no language */
 extern const char program_template_scenario[];            /* for all of them */
 
+/* The files with which a real server starts: its scripts, a client, a scenario and the list of programs. */
+enum { STARTER_MOST_FILES = 8 };
+struct server_starter {
+    const char *name;     /* as users type it: "etcd" */
+    const char *packages; /* of Debian */
+    struct starter_file {
+        const char *name, *text;
+    } files[STARTER_MOST_FILES]; /* unused ones have no name */
+};
+
+extern const struct server_starter server_starters[]; /* the last one has no name */
+
 #endif

@@ -525,6 +525,7 @@ uint32_t cluster_boots(const struct cluster *cluster, node_id node) {
 /* ---- Direct faults ---- */
 
 void cluster_crash(struct cluster *cluster, node_id node) {
+    outside_tell_harm(&cluster->nodes[node], OUTSIDE_POWER, cluster->nodes[node].boots, 0);
     node_crash(&cluster->nodes[node]);
 }
 

@@ -165,7 +165,7 @@ static const struct dist *service_of(const struct node *node, const struct input
     if (input->packet->type < TYPE_FIRST_OF_MODELS) {
         return system->has_request_service ? &system->request_service : &system->service;
     }
-    uint32_t type = input->packet->type - node->first_type;
+    uint32_t type = node_message_type(node, input->packet);
     return system->type_services != NULL && system->type_has_service[type] ? &system->type_services[type]
                                                                            : &system->service;
 }

@@ -23,12 +23,19 @@ bool fault_holds_down(const struct cluster *cluster, node_id node, const struct 
     return false;
 }
 
-bool effect_crash(struct cluster *cluster, const struct active_fault *active, node_id id) {
+static bool cut_power(struct cluster *cluster, const struct active_fault *active, node_id id, enum outside_harm harm) {
     struct node *node = cluster_node(cluster, id);
     bool was_alive = node_is_alive(node);
+    if (!node->is_dark || harm == OUTSIDE_WIPE) {
+        outside_tell_harm(node, harm, active->draw_key, 0);
+    }
     occurrence_of(cluster, active)->disk_writes += node->is_up ? node_crash(node) : 0;
     node_lose_power(node);
     return was_alive;
+}
+
+bool effect_crash(struct cluster *cluster, const struct active_fault *active, node_id id) {
+    return cut_power(cluster, active, id, OUTSIDE_POWER);
 }
 
 void effect_end_crash(struct cluster *cluster, const struct active_fault *active, node_id id) {
@@ -52,7 +59,7 @@ bool effect_kill(struct cluster *cluster, const struct active_fault *active, nod
 
 /* Also empties the disk of a node that is already down. */
 bool effect_lose_disk(struct cluster *cluster, const struct active_fault *active, node_id id) {
-    bool was_up = effect_crash(cluster, active, id);
+    bool was_up = cut_power(cluster, active, id, OUTSIDE_WIPE);
     uint32_t records = disk_empty(cluster_node(cluster, id));
     occurrence_of(cluster, active)->disk_writes += records;
     cluster_node(cluster, id)->is_newcomer = false;
@@ -71,7 +78,7 @@ bool effect_tear_write(struct cluster *cluster, const struct active_fault *activ
     if (cluster_node(cluster, id)->is_up) {
         disk_tear(cluster_node(cluster, id), hash_add(active->draw_key, cluster->name_hashes[id]));
     }
-    return effect_crash(cluster, active, id);
+    return cut_power(cluster, active, id, OUTSIDE_TORN);
 }
 
 /* Restarts the node, and removes it from every active crash fault, so that none of them boots or counts it later. */
@@ -189,8 +196,12 @@ bool effect_fire_timer(struct cluster *cluster, const struct active_fault *activ
 /* ---- Disks that fail ---- */
 
 bool effect_corrupt_disk(struct cluster *cluster, const struct active_fault *active, node_id id) {
-    uint32_t records = disk_corrupt(cluster_node(cluster, id), hash_add(active->draw_key, cluster->name_hashes[id]),
-                                    active->config->records, active->config->is_detected);
+    struct node *node = cluster_node(cluster, id);
+    uint32_t records = outside_tell_harm(node, active->config->is_detected ? OUTSIDE_UNREADABLE : OUTSIDE_CORRUPT,
+                                         active->draw_key, active->config->records)
+                           ? active->config->records
+                           : disk_corrupt(node, hash_add(active->draw_key, cluster->name_hashes[id]),
+                                          active->config->records, active->config->is_detected);
     occurrence_of(cluster, active)->disk_writes += records;
     return records > 0;
 }

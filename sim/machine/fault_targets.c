@@ -42,9 +42,9 @@ static void select_roles(struct cluster *cluster, const struct selector *selecto
         if (selector->kind == SELECT_LEADER && leader != NODE_NONE) {
             members[leader] = 1;
         }
+        bool has_leader = config->model->has_leader || (config->model == cluster->outside_model && leader != NODE_NONE);
         for (node_id id = config->first_node;
-             selector->kind == SELECT_FOLLOWERS && config->model->has_leader && id < config->first_node + config->nodes;
-             id++) {
+             selector->kind == SELECT_FOLLOWERS && has_leader && id < config->first_node + config->nodes; id++) {
             members[id] |= (uint8_t)(id != leader && cluster->nodes[id].is_up);
         }
     }

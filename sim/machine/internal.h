@@ -6,6 +6,7 @@
 #define SIM_MACHINE_INTERNAL_H
 
 #include "sim/machine/cluster.h"
+#include "sim/machine/outside.h"
 
 enum {
     EVENT_DELIVER = 1,
@@ -380,8 +381,11 @@ struct cluster {
     struct traffic *traffic; /* by system */
     uint64_t *messages_cut;  /* by system: stopped by partitions */
     struct cluster_recorder recorder;
-    void **lasting;      /* by node (node_lasting); NULL: no model has asked for it */
-    struct exits *exits; /* by system; NULL: none so far */
+    void **lasting;                    /* by node (node_lasting); NULL: no model has asked for it */
+    struct exits *exits;               /* by system; NULL: none so far */
+    const struct model *outside_model; /* the model that has attached `outside`; NULL: none */
+    const struct outside_hooks *outside;
+    uint64_t outside_terms;
 };
 
 /* Notes that `element` was appended to the list `before`, so that readers of the new list can find its elements
@@ -391,6 +395,12 @@ bool parts_are_lent(int64_t number); /* whether the number is from node_parts_le
 
 static inline struct node *cluster_node(const struct cluster *cluster, node_id id) {
     return &cluster->nodes[id];
+}
+
+/* The index of a message's type in the model's table. Its sender may belong to another system of the same model. */
+static inline uint32_t node_message_type(const struct node *node, const struct packet *packet) {
+    uint32_t type = packet->type - node->first_type;
+    return type < node->type_count ? type : packet->type - node->cluster->nodes[packet->from].first_type;
 }
 
 /* True if the node handles inputs at once: nothing waits, and nothing takes time. */
@@ -408,6 +418,10 @@ static inline sim_time time_add(sim_time a, sim_time b) {
 static inline sim_time time_of(double ns) {
     return ns < 0x1p62 ? (sim_time)(ns + 0.5) : (sim_time)1 << 62;
 }
+
+/* outside.c: these call the hooks, if the node's model has them. */
+bool outside_tell_harm(struct node *node, enum outside_harm harm, uint64_t key, uint32_t count);
+void outside_tell_refusal(struct node *node, const struct packet *packet);
 
 /* node.c */
 void *node_take(struct node *node, size_t bytes); /* like node_alloc, but not zeroed */

@@ -112,8 +112,9 @@ static __attribute__((noinline)) void run_call(struct node *node, const struct p
 
 static void run_message(struct node *node, const struct packet *packet) {
     const struct model *model = node->system->model;
+    uint32_t type = node_message_type(node, packet);
     struct message message = {.from = packet->from,
-                              .type = packet->type - node->first_type,
+                              .type = type,
                               .encoded_bytes = packet->encoded_bytes,
                               .body_bytes = packet->body_bytes,
                               .body = packet->body};

@@ -155,11 +155,15 @@ static void refuse(struct node *node, const struct packet *packet, bool is_disco
 }
 
 void process_refuse(struct node *node, const struct packet *packet) {
-    if (node->is_up || node->is_dark || packet->type != TYPE_REQUEST ||
-        cluster_is_cut(node->cluster, packet->from, node->id)) {
+    bool is_answered = packet->type == TYPE_REQUEST || node->cluster->outside != NULL;
+    if (node->is_up || node->is_dark || !is_answered || cluster_is_cut(node->cluster, packet->from, node->id)) {
         return;
     }
-    refuse(node, packet, true);
+    if (packet->type == TYPE_REQUEST) {
+        refuse(node, packet, true);
+    } else {
+        outside_tell_refusal(node, packet);
+    }
 }
 
 bool process_is_refusing(struct node *node, const struct packet *request) {
@@ -280,6 +284,7 @@ uint32_t node_crash(struct node *node) {
 void node_kill(struct node *node) {
     stop_booting(node);
     if (node->is_up) {
+        outside_tell_harm(node, OUTSIDE_KILL, 0, 0);
         disk_make_durable(node, node_disk_last(node));
         forget_calls(node, true);
         end_process(node);

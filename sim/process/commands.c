@@ -55,8 +55,11 @@ static char *next_word(const char **line) {
 }
 
 /* If the name of a program has no slash, the program is looked up on the path. */
-static char *absolute(char *word, bool is_program) {
-    char *found = is_program && strchr(word, '/') == NULL ? NULL : realpath(word, NULL);
+static char *absolute(char *word, const char *folder, bool is_program) {
+    struct text path = {0};
+    text_add(&path, "%s/%s", word[0] == '/' ? "" : folder, word);
+    char *found = word[0] == '\0' || (is_program && strchr(word, '/') == NULL) ? NULL : realpath(path.bytes, NULL);
+    text_free(&path);
     if (found != NULL) {
         free(word);
     }
@@ -79,12 +82,13 @@ static bool is_on_path(const char *program) {
     return false;
 }
 
-bool commands_set(const char *system, const char *line, char *error, size_t size) {
+bool commands_set(const char *system, const char *line, const char *folder, const char *leader, char *error,
+                  size_t size) {
     const char **words = calloc(MOST_WORDS + 1, sizeof *words);
     size_t count = 0;
     char *word;
     while (count < MOST_WORDS && (word = next_word(&line)) != NULL) {
-        words[count] = absolute(word, count == 0);
+        words[count] = absolute(word, folder, count == 0);
         count++;
     }
     if (*line != '\0') {
@@ -116,7 +120,8 @@ bool commands_set(const char *system, const char *line, char *error, size_t size
         return false;
     }
     known.systems[at] = strdup(system);
-    known.commands[at] = (struct command_line){.words = words};
+    known.commands[at] =
+        (struct command_line){.words = words, .given = words, .leader = leader != NULL ? strdup(leader) : NULL};
     wrapper_skip(&known.commands[at]);
     known.count += at == known.count;
     return true;

@@ -10,9 +10,10 @@
 #include <stdint.h>
 
 /* Sets the program of a system. The name "" sets the default for all systems. `line` is split into arguments as a shell
- * would split it. Names of existing files become absolute, because the program starts in another folder. On failure,
- * returns false with a sentence in `error`. */
-bool commands_set(const char *system, const char *line, char *error, size_t size);
+ * would split it. Names of existing files become absolute, because the program starts in another folder. They are
+ * relative to `folder`. `leader` is as in struct command_line. On failure, returns false with a sentence in `error`. */
+bool commands_set(const char *system, const char *line, const char *folder, const char *leader, char *error,
+                  size_t size);
 const struct command_line *commands_of(const char *system); /* NULL: none was given */
 
 /* Call it before reading scenarios that will be run. A scenario that needs a program but has no command is then

@@ -27,6 +27,10 @@ void twins_watch(bool is_on) {
     twins.is_on = is_on;
 }
 
+bool twins_are_watched(void) {
+    return twins.is_on && !twins.has_differed;
+}
+
 static struct twin *twin_of(const char *node) {
     for (size_t i = 0; i < twins.count; i++) {
         if (strcmp(twins.nodes[i].node, node) == 0) {
@@ -61,17 +65,26 @@ static const char *cause_of(unsigned doubts) {
 static void note(const char *node, const char *first, const char *second, size_t length, unsigned doubts) {
     enum { SHOWN = 300 };
     struct text text = {0};
+    size_t same = 0;
+    while (same < length && first[same] == second[same]) {
+        same++;
+    }
+    size_t skipped = same > SHOWN * 2 / 3 ? same - SHOWN / 3 : 0; /* so that the difference is shown */
+    int head = skipped > 0 ? SHOWN / 3 : 0;
+    const char *gap = skipped > 0 ? " ... " : "";
+    length -= skipped;
     text_add(&text,
-             "the program on %s is not deterministic: in two runs of the same seed, it wrote\n  first:  %.*s\n  "
-             "second: %.*s\n%s",
-             node, SHOWN, first, length < SHOWN ? (int)length : SHOWN, second, cause_of(doubts));
+             "the program on %s is not deterministic: in two runs of the same seed, it wrote\n  first:  %.*s%s%.*s\n  "
+             "second: %.*s%s%.*s\n%s",
+             node, head, first, gap, SHOWN, first + skipped, head, second, gap, length < SHOWN ? (int)length : SHOWN,
+             second + skipped, cause_of(doubts));
     program_note(text.bytes);
     text_free(&text);
 }
 
 void twins_compare(const char *node, const void *owner, const char *line, size_t length,
                    const struct process *process) {
-    struct twin *twin = twins.is_on && !twins.has_differed ? twin_of(node) : NULL;
+    struct twin *twin = twins_are_watched() ? twin_of(node) : NULL;
     if (twin == NULL) {
         return;
     }

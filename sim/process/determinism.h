@@ -6,6 +6,7 @@
 #include "sim/process/process.h"
 
 void twins_watch(bool is_on);
+bool twins_are_watched(void); /* false after the first difference */
 /* `node` is a name such as "mine/3". `owner` distinguishes the two runs. */
 void twins_compare(const char *node, const void *owner, const char *line, size_t length, const struct process *process);
 

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE
 #include "sim/process/input_log.h"
 
 #include "sim/base/hash.h"
@@ -8,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum moment_kind { MOMENT_START, MOMENT_TIME, MOMENT_LINE };
+enum moment_kind { MOMENT_START, MOMENT_TIME, MOMENT_LINE, MOMENT_PACKET, MOMENT_MACHINE };
 
 struct moment {
     const struct moment *before;
@@ -16,12 +17,14 @@ struct moment {
     uint32_t starts; /* so far */
     sim_time monotonic, wall;
     size_t length;
-    char line[];
+    _Alignas(uint64_t) char line[]; /* or a packet, or a struct machine_event */
 };
 
 struct life {
     struct process_plan plan;
     struct process *process;
+    struct host host;
+    struct volume *volume;
     const struct moment *at; /* the last input that the process has received */
     pid_t owner;             /* a forked simulator has no processes of its own at first */
     struct moment **moments; /* all moments, so that they can be freed */
@@ -33,6 +36,10 @@ struct life {
 struct life *life_new(const struct process_plan *plan, const char *name) {
     struct life *life = calloc(1, sizeof *life);
     life->plan = *plan;
+    if (plan->host != NULL) {
+        life->host = *plan->host;
+        life->plan.host = &life->host;
+    }
     life->plan.seed = hash_add(plan->seed, hash_text(name));
     life->name = strdup(name);
     return life;
@@ -90,26 +97,56 @@ static void start_process(struct life *life, const struct moment *moment) {
     plan.wall = moment->wall;
     plan.seed += moment->starts; /* each start of the program gets different random numbers */
     process_end(life->process);
+    if (life->host.is_server) {
+        plan.volume = life->volume = life->volume != NULL ? life->volume : volume_new(life->folder);
+        volume_start(life->volume);
+    }
     life->process = process_start(&plan, life->error, sizeof life->error);
+}
+
+static void undergo(struct life *life, const struct moment *moment) {
+    const struct machine_event *event = (const void *)moment->line;
+    life->at = moment;
+    if (event->kind == MACHINE_KILL) {
+        if (life->process != NULL) {
+            process_kill(life->process);
+        }
+        return;
+    }
+    volume_set_disk(life->volume, event->disk);
+    if (event->kind == MACHINE_HARM && event->harm != VOLUME_CORRUPT) {
+        process_end(life->process);
+        life->process = NULL;
+    }
+    if (event->kind == MACHINE_HARM) {
+        volume_harm(life->volume, event->harm, event->seed, event->count, moment->monotonic);
+    }
 }
 
 /* Feeds the next moment's input to the process. */
 static void apply(struct life *life, const struct moment *moment) {
+    life->at = moment;
     if (moment->kind == MOMENT_START) {
         start_process(life, moment);
     }
-    if (life->process != NULL) {
+    if (life->process != NULL && moment->kind == MOMENT_PACKET) {
+        process_deliver(life->process, (const void *)moment->line, moment->monotonic, moment->wall);
+    } else if (life->process != NULL) {
         if (moment->kind == MOMENT_LINE) {
             process_write(life->process, moment->line, moment->length);
         }
         process_run(life->process, moment->monotonic, moment->wall);
     }
-    life->at = moment;
 }
 
 static void skip_output(const struct life *life) {
+    struct process *process = life->process;
     size_t length;
-    while (life->process != NULL && process_read(life->process, &length) != NULL) {
+    uint64_t bytes;
+    while (process != NULL && (process_read(process, &length) != NULL || process_next_packet(process) != NULL ||
+                               process_read_log(process, &length) != NULL)) {
+    }
+    while (life->volume != NULL && volume_next_sync(life->volume, &bytes)) {
     }
 }
 
@@ -117,6 +154,7 @@ static void skip_output(const struct life *life) {
 static void return_to(struct life *life, const struct moment *moment) {
     if (life->owner != getpid()) {
         life->process = NULL; /* the process belongs to the simulator from which this one was forked */
+        life->volume = NULL;
         life->at = NULL;
         life->owner = getpid();
         make_folder(life);
@@ -133,9 +171,13 @@ static void return_to(struct life *life, const struct moment *moment) {
     for (const struct moment *it = moment; it != NULL; it = it->before) {
         past[--at] = it;
     }
+    process_end(life->process);
+    volume_free(life->volume);
+    life->process = NULL;
+    life->volume = NULL;
     empty_folder(life);
     for (size_t i = 0; i < count; i++) {
-        apply(life, past[i]);
+        (past[i]->kind == MOMENT_MACHINE ? undergo : apply)(life, past[i]);
         skip_output(life);
     }
     free(past);
@@ -153,6 +195,37 @@ const struct moment *life_go_on(struct life *life, const struct moment *before, 
     enum moment_kind kind = line != NULL ? MOMENT_LINE : MOMENT_TIME;
     apply(life, add_moment(life, kind, before, line, length, monotonic, wall));
     return life->at;
+}
+
+const struct moment *life_deliver(struct life *life, const struct moment *before, const struct wire *wire,
+                                  sim_time monotonic, sim_time wall) {
+    return_to(life, before);
+    apply(life,
+          add_moment(life, MOMENT_PACKET, before, (const char *)wire, sizeof *wire + wire->length, monotonic, wall));
+    return life->at;
+}
+
+const struct moment *life_undergo(struct life *life, const struct moment *before, const struct machine_event *event,
+                                  sim_time monotonic, sim_time wall) {
+    return_to(life, before);
+    undergo(life, add_moment(life, MOMENT_MACHINE, before, (const char *)event, sizeof *event, monotonic, wall));
+    return life->at;
+}
+
+struct volume *life_volume(const struct life *life) {
+    return life->volume;
+}
+
+void life_hide_folder(const struct life *life, const char *bytes, size_t length, struct text *out) {
+    size_t hidden = strlen(life->folder);
+    const char *end = bytes + length, *found;
+    out->length = 0;
+    while ((found = memmem(bytes, (size_t)(end - bytes), life->folder, hidden)) != NULL) {
+        text_add_bytes(out, bytes, (size_t)(found - bytes));
+        text_add(out, ".");
+        bytes = found + hidden;
+    }
+    text_add_bytes(out, bytes, (size_t)(end - bytes));
 }
 
 uint32_t life_starts(const struct moment *moment) {
@@ -198,6 +271,7 @@ void life_explain_end(const struct life *life, struct text *out) {
 void life_free(struct life *life) {
     if (life->owner == getpid()) {
         process_end(life->process);
+        volume_free(life->volume);
         folder_remove(life->folder);
         unlink(life->errors);
         char *end = strrchr(life->folder, '/');
@@ -207,6 +281,7 @@ void life_free(struct life *life) {
     for (size_t i = 0; i < life->count; i++) {
         free(life->moments[i]);
     }
+    host_free(&life->host);
     free(life->moments);
     free(life->name);
     free(life->folder);

@@ -7,13 +7,15 @@
 #define SIM_PROCESS_INPUT_LOG_H
 
 #include "sim/base/text.h"
+#include "sim/process/host.h"
 #include "sim/process/process.h"
 
 struct life;
 /* One input to a program, linked to all earlier ones. It never changes. */
 struct moment;
 
-/* `name` names the program's folder, and gives each program different random numbers. */
+/* `name` names the program's folder, and gives each program different random numbers. The life takes over the texts of
+ * the plan's host. */
 struct life *life_new(const struct process_plan *plan, const char *name);
 void life_free(struct life *life);
 
@@ -23,6 +25,22 @@ const struct moment *life_start(struct life *life, const struct moment *before, 
 /* Gives the program a line (NULL: only advances the time), and lets it run until it blocks. */
 const struct moment *life_go_on(struct life *life, const struct moment *before, const char *line, size_t length,
                                 sim_time monotonic, sim_time wall);
+
+/* For servers and their clients. */
+struct machine_event {
+    enum { MACHINE_KILL, MACHINE_DISK, MACHINE_HARM } kind; /* only a kill concerns clients */
+    struct disk_state disk;
+    enum volume_harm harm; /* this and the rest: as for volume_harm */
+    uint64_t seed;
+    uint32_t count;
+};
+const struct moment *life_deliver(struct life *life, const struct moment *before, const struct wire *wire,
+                                  sim_time monotonic, sim_time wall);
+const struct moment *life_undergo(struct life *life, const struct moment *before, const struct machine_event *event,
+                                  sim_time monotonic, sim_time wall); /* the program does not run */
+struct volume *life_volume(const struct life *life);                  /* NULL: it is not a server */
+/* Sets `out` to the bytes, with "." for the path of the program's folder, which differs between runs. */
+void life_hide_folder(const struct life *life, const char *bytes, size_t length, struct text *out);
 
 uint32_t life_starts(const struct moment *moment); /* number of starts up to that moment */
 

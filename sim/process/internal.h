@@ -7,6 +7,7 @@
 
 #include "sim/base/draw.h"
 #include "sim/base/text.h"
+#include "sim/process/host.h"
 #include "sim/process/process.h"
 
 #include <sys/types.h>
@@ -31,6 +32,10 @@ struct thread {
     bool is_woken;     /* another thread has made this waiting thread's condition true */
     bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
     bool is_signalled; /* a signal has arrived during the call */
+    short awaited;     /* events of poll for which it waits at a socket or pipe (host_await); 0: none */
+    size_t moved;      /* bytes that this call has already read or written */
+    uint64_t sync;     /* the sync for which it waits; 0: none */
+    long result;       /* of the call, once that sync is done */
     struct user_regs_struct registers; /* the registers at the beginning of the call */
 };
 
@@ -39,6 +44,7 @@ struct address_space {
     pid_t group;
     pid_t parent;       /* the process that started this process; 0: the parent is not one of the program's processes */
     int memory;         /* /proc/PID/mem */
+    int handle;         /* from pidfd_open */
     uint64_t arguments; /* address of ARGUMENT_BYTES of scratch memory, for system call arguments that we supply */
     uint64_t clock_place; /* address of its struct clock_page; 0: its clock needs system calls */
 };
@@ -84,7 +90,6 @@ struct process {
     char *folder;
     uint64_t memory_bytes;
     uint32_t seconds;
-    uint32_t exits;      /* child processes that have ended but have not been waited for */
     uint32_t idle_calls; /* calls that found nothing to do since the last input or output */
     sim_time idle_slept; /* length of the last sleep after such calls; 0: there was input or output since */
     uint64_t idle_turn;  /* `turns` when that sleep began */
@@ -93,6 +98,16 @@ struct process {
     bool has_blocked_signals;
     bool loads_library; /* the last file that the process opened is the C++ library */
     uint32_t runs;
+    const struct host *host; /* as in the plan */
+    struct volume *volume;
+    struct socket *sockets, *retired; /* oldest first; and newest first */
+    uint32_t ports_used;
+    struct text packets; /* sent, from `packets_at` on */
+    size_t packets_at;
+    int log;            /* for reading its standard error; -1: it has no host */
+    bool has_logged;    /* the log may have grown */
+    struct text logged; /* read from the log, from `logged_at` on */
+    size_t logged_at;
     unsigned doubts;
     char reason[160]; /* why the process ended; "": it is still running */
 };
@@ -100,6 +115,7 @@ struct process {
 enum { PROCESS_NUMBER = 1000 }; /* what getpid returns, so that it is the same in every run */
 enum { CLOCK_MOST = 1000000 };  /* how far clock reads can advance a clock beyond the simulated time, ns */
 enum { ARGUMENT_BYTES = 4096 };
+enum { MOST_FILES = 1024 }; /* that one process may have open */
 
 /* The wall clock at the start of a run, in nanoseconds since 1970: the first day of 2024. */
 #define WALL_START (INT64_C(1704067200) * SIM_SECOND)
@@ -138,11 +154,38 @@ bool syscall_is_ready(struct process *process, const struct thread *thread);
 /* Ends the call of a waiting thread that is ready, was signalled, or has waited until its timeout. Returns false if it
  * has to wait again. */
 bool syscall_end(struct process *process, struct thread *thread);
+enum call_result syscall_read(struct process *process, struct thread *thread); /* read and readv */
+/* Handles a non-blocking call that found nothing to do. */
+enum call_result syscall_find_nothing(struct process *process, struct thread *thread);
+/* Ends a call after a signal, so that the kernel restarts it if the program's handler requests that. */
+void syscall_restart(const struct thread *thread);
 /* Wakes threads that may wait for the thread `id`, which has ended. */
 void syscalls_notice_exit(struct process *process, pid_t id, pid_t group);
 
 /* Our own handle for a file that the process has open; -1 if the process has no file with this number. */
-int file_borrow(pid_t group, int file);
+int file_borrow(const struct process *process, pid_t group, int file);
+
+/* server/calls.c */
+void host_start(struct process *process, const struct process_plan *plan);
+void host_tick(const struct process *process);                          /* call it when the time has changed */
+const char *host_file(const struct process *process, const char *name); /* its replacement's text; NULL: none */
+/* Like syscall_begin, syscall_is_ready and syscall_end, for the calls that concern a host. */
+enum call_result host_call(struct process *process, struct thread *thread);
+bool host_is_ready(struct process *process, const struct thread *thread);
+bool host_end(struct process *process, struct thread *thread);
+void files_allow_many(void); /* we keep a handle for each file and socket of a server */
+
+/* server/sockets.c */
+bool sockets_collect(struct process *process); /* call it when all threads wait; true: one may now continue */
+sim_time sockets_next(const struct process *process);
+void sockets_free(struct process *process);
+
+/* server/file_calls.c */
+/* The path by which we reach a name of the program. `folder` is one of its files, or AT_FDCWD. */
+void file_path(const struct thread *thread, int folder, const char *name, char *path, size_t size);
+/* Tells the volume about a call that opens this name. True: the call has been made, with these registers. */
+bool file_open(const struct process *process, const struct thread *thread, const char *name, int flags,
+               const struct user_regs_struct *registers);
 
 /* signals.c */
 enum call_result signal_send(struct process *process, const struct thread *thread); /* kill, tkill, tgkill */
@@ -178,6 +221,7 @@ bool counter_read(struct process *process, const struct thread *thread, int sign
 
 /* memory.c */
 struct address_space *space_of(const struct process *process, pid_t group);
+void space_close(struct address_space *space); /* when its process has ended, or runs another program */
 bool memory_get(const struct process *process, pid_t group, uint64_t address, void *bytes, size_t size);
 /* Returns false if the text does not fit into the buffer. */
 bool memory_get_text(const struct process *process, pid_t group, uint64_t address, char *text, size_t size);

@@ -14,6 +14,17 @@ struct address_space *space_of(const struct process *process, pid_t group) {
     return NULL;
 }
 
+void space_close(struct address_space *space) {
+    if (space->memory >= 0) {
+        close(space->memory);
+    }
+    if (space->handle >= 0) {
+        close(space->handle);
+    }
+    space->memory = space->handle = -1;
+    space->clock_place = 0;
+}
+
 static int memory_of(const struct process *process, pid_t group) {
     for (uint32_t i = 0; i < process->space_count; i++) {
         if (process->spaces[i].group == group) {
@@ -32,6 +43,10 @@ bool memory_put(const struct process *process, pid_t group, uint64_t address, co
 }
 
 bool memory_get_text(const struct process *process, pid_t group, uint64_t address, char *text, size_t size) {
-    ssize_t length = pread(memory_of(process, group), text, size, (off_t)address);
+    enum { SHORT = 256 }; /* most texts are, and a short read costs less */
+    ssize_t length = pread(memory_of(process, group), text, size < SHORT ? size : SHORT, (off_t)address);
+    if (length == SHORT && memchr(text, '\0', SHORT) == NULL) {
+        length = pread(memory_of(process, group), text, size, (off_t)address);
+    }
     return length > 0 && memchr(text, '\0', (size_t)length) != NULL;
 }

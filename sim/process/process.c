@@ -33,17 +33,21 @@ static bool is_passed_on(const char *variable) {
 
 extern char **environ;
 
-static char **environment_of(const char *folder) {
+static char **environment_of(const struct process_plan *plan) {
+    char *own = strdup(plan->host != NULL ? plan->host->variables.bytes : "");
     size_t count = 0;
     while (environ[count] != NULL) {
         count++;
     }
-    char **variables = calloc(count + 3, sizeof *variables);
+    char **variables = calloc(count + strlen(own) + 3, sizeof *variables);
     struct text temporary = {0};
-    text_add(&temporary, "TMPDIR=%s", folder);
+    text_add(&temporary, "TMPDIR=%s", plan->folder);
     size_t kept = 0;
     variables[kept++] = temporary.bytes;
     variables[kept++] = strdup("LANG=C.UTF-8");
+    for (char *line = strtok(own, "\n"); line != NULL; line = strtok(NULL, "\n")) {
+        variables[kept++] = line;
+    }
     for (size_t i = 0; i < count; i++) {
         if (is_passed_on(environ[i])) {
             variables[kept++] = environ[i];
@@ -70,7 +74,7 @@ static void become_program(const struct process_plan *plan, const int files[3], 
     setpgid(0, 0);
     bool is_ready =
         dup2(files[0], 0) == 0 && dup2(files[1], 1) == 1 && dup2(files[2], 2) == 2 && chdir(plan->folder) == 0;
-    char **variables = plan->environment != NULL ? (char **)(uintptr_t)plan->environment : environment_of(plan->folder);
+    char **variables = plan->environment != NULL ? (char **)(uintptr_t)plan->environment : environment_of(plan);
     struct failure failure = {0};
     if (is_ready) {
         bool is_traced = ptrace(PTRACE_TRACEME, 0, NULL, NULL) == 0 && raise(SIGSTOP) == 0;
@@ -154,6 +158,7 @@ static struct process *start(const struct process_plan *plan, struct failure *fa
     process->seconds = plan->seconds;
     process->folder = strdup(plan->folder);
     files[ERRORS] = open(plan->errors, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+    host_start(process, plan);
     if (files[ERRORS] >= 0 && pipe2(files + INPUT, O_CLOEXEC) == 0 && pipe2(files + OUTPUT, O_CLOEXEC) == 0 &&
         pipe2(files + FAILURE, O_CLOEXEC) == 0) {
         fcntl(files[INPUT], F_SETPIPE_SZ, 1 << 20);
@@ -165,7 +170,8 @@ static struct process *start(const struct process_plan *plan, struct failure *fa
         process->output = files[OUTPUT];
         pid_t id = fork();
         if (id == 0) {
-            become_program(plan, (const int[]){files[INPUT], files[OUTPUT_END], files[ERRORS]}, files[FAILURE_END]);
+            int output = plan->host != NULL && plan->host->is_server ? files[ERRORS] : files[OUTPUT_END];
+            become_program(plan, (const int[]){files[INPUT], output, files[ERRORS]}, files[FAILURE_END]);
         }
         *failure = id > 0 ? begin(process, id, files[FAILURE]) : (struct failure){errno, "fork"};
     } else {
@@ -218,9 +224,12 @@ void process_end(struct process *process) {
     threads_kill(process);
     leave_processor();
     for (uint32_t i = 0; i < process->space_count; i++) {
-        close(process->spaces[i].memory);
+        space_close(&process->spaces[i]);
     }
-    close_all((const int[]){process->input, process->input_end, process->output}, 3);
+    close_all((const int[]){process->input, process->input_end, process->output, process->log}, 4);
+    sockets_free(process);
+    text_free(&process->packets);
+    text_free(&process->logged);
     for (uint32_t i = 0; i < process->timer_count; i++) {
         if (process->timers[i].file >= 0) {
             close(process->timers[i].file);
@@ -285,7 +294,7 @@ static void check_memory(struct process *process) {
         char path[48];
         unsigned long all = 0, resident = 0;
         snprintf(path, sizeof path, "/proc/%d/statm", (int)process->spaces[i].group);
-        FILE *file = fopen(path, "rbe");
+        FILE *file = process->spaces[i].memory >= 0 ? fopen(path, "rbe") : NULL;
         bool is_read = file != NULL && fscanf(file, "%lu %lu", &all, &resident) == 2;
         if (file != NULL) {
             fclose(file);
@@ -315,12 +324,15 @@ void process_run(struct process *process, sim_time monotonic, sim_time wall) {
         }
     }
     clocks_set(process);
+    host_tick(process);
     bool goes_on = process->reason[0] == '\0';
     collect_output(process); /* of its start */
     while (goes_on) {
         threads_run(process);
+        size_t packets = process->packets.length;
         bool has_written = collect_output(process), has_read = pass_line(process);
-        if (has_written || has_read) {
+        has_read = sockets_collect(process) || has_read;
+        if (has_written || has_read || process->packets.length > packets) {
             process->idle_calls = 0;
             process->idle_slept = 0;
         }
@@ -349,6 +361,8 @@ const char *process_read(struct process *process, size_t *length) {
 
 sim_time process_wakes_at(const struct process *process) {
     sim_time next = process->reason[0] == '\0' ? timers_next(process) : SIM_NEVER;
+    sim_time packet = process->reason[0] == '\0' ? sockets_next(process) : SIM_NEVER;
+    next = packet < next ? packet : next;
     for (uint32_t i = 0; process->reason[0] == '\0' && i < process->thread_count; i++) {
         sim_time time = wake_time(&process->threads[i]);
         next = time < next ? time : next;

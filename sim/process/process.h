@@ -13,6 +13,8 @@
 #include "sim/spacelike.h"
 
 struct process;
+struct host;
+struct volume;
 
 struct process_plan {
     const char *const *command; /* the program and its arguments; ends with NULL */
@@ -20,6 +22,8 @@ struct process_plan {
     const char *const *environment;
     const char *folder;       /* the process starts in this folder, and may write only there */
     const char *errors;       /* file to which the process's standard error is appended */
+    const struct host *host;  /* for servers and their clients (host.h); NULL: the program has no network */
+    struct volume *volume;    /* for servers; NULL: all that is written to the folder is durable */
     uint64_t seed;            /* seed of its random numbers */
     sim_time monotonic, wall; /* its clocks at the start */
     uint64_t memory_bytes;    /* memory limit; the process is killed if it uses more */

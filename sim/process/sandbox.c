@@ -1,5 +1,6 @@
 /* What a program may do. It sees all files that the user may read, and writes only in its own folder. It has no
- * network: no sockets, except pairs between its own processes. It cannot address other processes.
+ * real network: no sockets, except between its own processes, and the simulated ones of servers and their clients. It
+ * cannot address other processes.
  *
  * This keeps programs apart from each other and from the network. It does not protect against a malicious program,
  * which can read the user's files and exploit kernel bugs. */
@@ -14,6 +15,8 @@
 #include <linux/seccomp.h>
 #include <sched.h>
 #include <stddef.h>
+#include <stdio.h>
+#include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -32,6 +35,8 @@ static const struct sock_filter filter[] = {
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0),
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
     LOAD(nr),
+    BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, 0x40000000, 0, 1), /* the same calls under the numbers of the x32 interface */
+    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
     /* calls.c handles these calls. */
     ASKS(futex),
     ASKS(read),
@@ -75,8 +80,7 @@ static const struct sock_filter filter[] = {
     ASKS(timer_delete),
     ASKS(exit),
     ASKS(exit_group),
-    /* The network, and ways around this filter. */
-    FAILS(socket, EACCES),
+    /* Ways around this filter. */
     FAILS(io_uring_setup, ENOSYS),
     FAILS(ptrace, EPERM),
     FAILS(process_vm_readv, EPERM),
@@ -88,6 +92,134 @@ static const struct sock_filter filter[] = {
     FAILS(personality, EPERM),
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
 };
+
+/* A program also gets one of the next two filters, and a server the third. The strictest answer counts. */
+static const struct sock_filter node_filter[] = {LOAD(nr), FAILS(socket, EACCES),
+                                                 BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
+
+static const struct sock_filter host_filter[] = {
+    LOAD(nr),
+    ASKS(write),
+    ASKS(writev),
+    ASKS(sendto),
+    ASKS(sendmsg),
+    ASKS(sendfile),
+    ASKS(recvfrom),
+    ASKS(recvmsg),
+    ASKS(socket),
+    ASKS(bind),
+    ASKS(listen),
+    ASKS(connect),
+    ASKS(accept),
+    ASKS(accept4),
+    ASKS(getsockname),
+    ASKS(getpeername),
+    ASKS(getsockopt),
+    ASKS(setsockopt),
+    ASKS(uname),
+    ASKS(getrusage),
+    ASKS(statfs),
+    ASKS(fstatfs),
+    /* Libraries use other calls if these are missing. */
+    FAILS(sendmmsg, ENOSYS),
+    FAILS(recvmmsg, ENOSYS),
+    FAILS(splice, ENOSYS),
+    FAILS(copy_file_range, ENOSYS),
+    FAILS(io_setup, ENOSYS),
+    FAILS(openat2, ENOSYS),
+    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+};
+
+static const struct sock_filter volume_filter[] = {
+    LOAD(nr),
+    ASKS(pwrite64),
+    ASKS(pwritev),
+    ASKS(pwritev2),
+    ASKS(fsync),
+    ASKS(fdatasync),
+    ASKS(sync),
+    ASKS(syncfs),
+    ASKS(sync_file_range),
+    ASKS(msync),
+    ASKS(truncate),
+    ASKS(ftruncate),
+    ASKS(fallocate),
+    ASKS(creat),
+    ASKS(rename),
+    ASKS(renameat),
+    ASKS(renameat2),
+    ASKS(link),
+    ASKS(linkat),
+    ASKS(symlink),
+    ASKS(symlinkat),
+    ASKS(mkdir),
+    ASKS(mkdirat),
+    ASKS(unlink),
+    ASKS(unlinkat),
+    ASKS(rmdir),
+    ASKS(mknod),
+    ASKS(mknodat),
+    /* Only a shared mapping that is writable changes a file. */
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_mmap, 0, 6),
+    LOAD(args[3]),
+    BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, MAP_ANONYMOUS, 4, 0),
+    BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, MAP_SHARED, 0, 3),
+    LOAD(args[2]),
+    BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, PROT_WRITE, 0, 1),
+    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_TRACE),
+    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+};
+
+static bool add_filter(const struct sock_filter *rules, size_t bytes) {
+    const struct sock_fprog program = {.len = (unsigned short)(bytes / sizeof *rules),
+                                       .filter = (struct sock_filter *)(uintptr_t)rules};
+    return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
+}
+
+static bool add_filters(const struct process_plan *plan) {
+    return add_filter(filter, sizeof filter) &&
+           (plan->host != NULL ? add_filter(host_filter, sizeof host_filter)
+                               : add_filter(node_filter, sizeof node_filter)) &&
+           (plan->volume == NULL || add_filter(volume_filter, sizeof volume_filter));
+}
+
+/* ---- Namespaces ---- */
+
+static void write_own(const char *path, const char *text) {
+    int file = open(path, O_WRONLY | O_CLOEXEC);
+    if (file >= 0) {
+        dprintf(file, "%s", text);
+        close(file);
+    }
+}
+
+/* Servers such as PostgreSQL refuse to run as root, so root appears as nobody. */
+static void map_own(const char *path, unsigned id) {
+    enum { NOBODY = 65534 };
+    char line[48];
+    snprintf(line, sizeof line, "%u %u 1", id == 0 ? NOBODY : id, id);
+    write_own(path, line);
+}
+
+/* Where the kernel allows it, the program gets an empty network, as a second guard behind the filter. It also gets its
+ * own System V memory, which would otherwise outlive it. */
+static void leave_network(void) {
+    uid_t user = geteuid();
+    gid_t group = getegid();
+    if (unshare(CLONE_NEWUSER) == 0) {
+        write_own("/proc/self/setgroups", "deny");
+        map_own("/proc/self/uid_map", user);
+        map_own("/proc/self/gid_map", group);
+    }
+    unshare(CLONE_NEWNET);
+    unshare(CLONE_NEWIPC);
+}
+
+/* Simulated sockets need this call, which some containers refuse. */
+static bool can_borrow(void) {
+    int own = (int)syscall(SYS_pidfd_open, getpid(), 0);
+    return own >= 0 && syscall(SYS_pidfd_getfd, own, 0, 0) >= 0; /* exec closes both */
+}
 
 /* ---- Files ---- */
 
@@ -126,19 +258,23 @@ static bool guard_files(const struct process_plan *plan) {
 /* ---- The whole sandbox ---- */
 
 const char *sandbox_enter(const struct process_plan *plan) {
-    const struct sock_fprog program = {.len = sizeof filter / sizeof filter[0],
-                                       .filter = (struct sock_filter *)(uintptr_t)filter};
-    struct rlimit no_dump = {0, 0}, most_files = {1024, 1024};
+    struct rlimit no_dump = {0, 0}, most_files = {MOST_FILES, MOST_FILES};
     cpu_set_t one;
     CPU_ZERO(&one);
     CPU_SET((size_t)sched_getcpu(), &one);
+    if (plan->host != NULL && !can_borrow()) {
+        return "pidfd_getfd";
+    }
+    if (plan->host != NULL) {
+        leave_network();
+    }
     /* Only one thread runs at a time, so a second processor would only cost time. Addresses are the same in each run.
      */
     return sched_setaffinity(0, sizeof one, &one) != 0                                           ? "sched_setaffinity"
            : personality(ADDR_NO_RANDOMIZE) == -1                                                ? "personality"
            : setrlimit(RLIMIT_CORE, &no_dump) != 0 || setrlimit(RLIMIT_NOFILE, &most_files) != 0 ? "setrlimit"
            : prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0                                         ? "prctl"
-           : !guard_files(plan)                                        ? "landlock_restrict_self"
-           : prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0 ? "seccomp"
-                                                                       : NULL;
+           : !guard_files(plan) ? "landlock_restrict_self"
+           : !add_filters(plan) ? "seccomp"
+                                : NULL;
 }

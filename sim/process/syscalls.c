@@ -132,8 +132,7 @@ static enum call_result wait_until(struct thread *thread, sim_time until) {
     return CALL_WAITS;
 }
 
-/* Handles a non-blocking call that found nothing to do. */
-static enum call_result go_on_idle(struct process *process, struct thread *thread) {
+enum call_result syscall_find_nothing(struct process *process, struct thread *thread) {
     if (++process->idle_calls < (process->is_polling ? IDLE_CALLS_POLLING : IDLE_CALLS)) {
         return CALL_GOES_ON;
     }
@@ -181,13 +180,9 @@ static sim_time patience_of(const struct process *process, const struct thread *
 
 /* ---- Files ---- */
 
-int file_borrow(pid_t group, int file) {
-    int process = (int)syscall(SYS_pidfd_open, group, 0);
-    int borrowed = process >= 0 ? (int)syscall(SYS_pidfd_getfd, process, file, 0) : -1;
-    if (process >= 0) {
-        close(process);
-    }
-    return borrowed;
+int file_borrow(const struct process *process, pid_t group, int file) {
+    const struct address_space *space = space_of(process, group);
+    return space != NULL ? (int)syscall(SYS_pidfd_getfd, space->handle, file, 0) : -1;
 }
 
 /* Polls from within the thread, because the readiness of a signalfd depends on which thread polls. */
@@ -209,14 +204,14 @@ static bool is_ready_for(const struct process *process, const struct thread *thr
 
 static bool is_file_ready(const struct process *process, const struct thread *thread, int file, short events) {
     int left;
-    if (file == 0 && thread->group == process->first && events == POLLIN &&
+    if (file == 0 && thread->group == process->first && events == POLLIN && process->volume == NULL &&
         ioctl(process->input_end, FIONREAD, &left) == 0) {
         return left > 0; /* the most frequent case */
     }
     if (process->has_blocked_signals) {
         return is_ready_for(process, thread, file, events);
     }
-    struct pollfd asked = {.fd = file_borrow(thread->group, file), .events = events};
+    struct pollfd asked = {.fd = file_borrow(process, thread->group, file), .events = events};
     bool is_ready = asked.fd < 0 || poll(&asked, 1, 0) > 0;
     if (asked.fd >= 0) {
         close(asked.fd);
@@ -225,8 +220,8 @@ static bool is_file_ready(const struct process *process, const struct thread *th
 }
 
 static bool is_one_ready(const struct process *process, const struct thread *thread) {
-    struct pollfd asked[64];
-    uint64_t count = thread->words[1] < 64 ? thread->words[1] : 64;
+    struct pollfd asked[MOST_FILES];
+    uint64_t count = thread->words[1] < MOST_FILES ? thread->words[1] : MOST_FILES;
     if (!memory_get(process, thread->group, thread->words[0], asked, count * sizeof asked[0])) {
         return true; /* the real call reports the error */
     }
@@ -276,7 +271,7 @@ static enum call_result wait_for_files(struct process *process, struct thread *t
         return CALL_GOES_ON;
     }
     if (patience == 0) {
-        return go_on_idle(process, thread);
+        return syscall_find_nothing(process, thread);
     }
     bool is_new = !thread->is_repeated;
     wait_until(thread, clocks_after(process, patience));
@@ -285,16 +280,16 @@ static enum call_result wait_for_files(struct process *process, struct thread *t
 }
 
 /* A read blocks if there is nothing to read, unless the file is non-blocking. */
-static enum call_result read_file(struct process *process, struct thread *thread) {
+enum call_result syscall_read(struct process *process, struct thread *thread) {
     if (is_any_file_ready(process, thread)) {
         return CALL_GOES_ON;
     }
-    int file = file_borrow(thread->group, (int)thread->words[0]);
+    int file = file_borrow(process, thread->group, (int)thread->words[0]);
     bool is_waiting = file >= 0 && (fcntl(file, F_GETFL) & O_NONBLOCK) == 0;
     if (file >= 0) {
         close(file);
     }
-    return is_waiting ? wait_until(thread, SIM_NEVER) : go_on_idle(process, thread);
+    return is_waiting ? wait_until(thread, SIM_NEVER) : syscall_find_nothing(process, thread);
 }
 
 /* ---- Waiting for other threads: futexes ---- */
@@ -424,7 +419,6 @@ static bool waits_for_process(const struct thread *thread) {
 }
 
 void syscalls_notice_exit(struct process *process, pid_t id, pid_t group) {
-    process->exits += id == group;
     for (uint32_t i = 0; i < process->thread_count; i++) {
         struct thread *thread = &process->threads[i];
         uint32_t value;
@@ -468,6 +462,12 @@ static bool make_random_file(struct process *process, char *path, size_t size) {
     return file != NULL && fclose(file) == 0;
 }
 
+static bool make_text_file(const struct process *process, const char *text, char *path, size_t size) {
+    snprintf(path, size, "%s/.replaced", process->folder);
+    FILE *file = text != NULL ? fopen(path, "wbe") : NULL;
+    return file != NULL && (fputs(text, file) >= 0) + (fclose(file) == 0) == 2;
+}
+
 /* Many programs write a log to /tmp, which the sandbox forbids. Such a file is redirected to the program's own folder.
  * Returns false if the file is not redirected. */
 static bool find_own_file(const struct process *process, const char *name, int flags, char *path, size_t size) {
@@ -485,7 +485,7 @@ static bool find_own_file(const struct process *process, const char *name, int f
 
 static enum call_result open_file(struct process *process, const struct thread *thread) {
     int word = thread->call == SYS_openat ? 1 : 0;
-    char name[512], path[512];
+    char name[ARGUMENT_BYTES - 64], path[ARGUMENT_BYTES];
     if (!memory_get_text(process, thread->group, thread->words[word], name, sizeof name)) {
         return CALL_GOES_ON;
     }
@@ -494,16 +494,22 @@ static enum call_result open_file(struct process *process, const struct thread *
         make_changed(thread, word + 1, (thread->words[word + 1] & ~(uint64_t)O_TRUNC) | O_APPEND);
         return CALL_GOES_ON;
     }
-    bool is_random = (strcmp(name, "/dev/urandom") == 0 || strcmp(name, "/dev/random") == 0) &&
-                     make_random_file(process, path, sizeof path);
-    if (!is_random && !find_own_file(process, name, (int)thread->words[word + 1], path, sizeof path)) {
+    int flags = (int)thread->words[word + 1];
+    bool is_replaced = strcmp(name, "/dev/urandom") == 0 || strcmp(name, "/dev/random") == 0
+                           ? make_random_file(process, path, sizeof path)
+                           : make_text_file(process, host_file(process, name), path, sizeof path);
+    if (!is_replaced && !find_own_file(process, name, flags, path, sizeof path)) {
+        file_open(process, thread, name, flags, &thread->registers);
         return CALL_GOES_ON;
     }
+    struct user_regs_struct changed = thread->registers;
     uint64_t place = place_for_argument(process, thread);
-    if (memory_put(process, thread->group, place, path, strlen(path) + 1)) {
-        make_changed(thread, word, place);
+    *(word == 0 ? &changed.rdi : &changed.rsi) = place;
+    if (memory_put(process, thread->group, place, path, strlen(path) + 1) &&
+        !file_open(process, thread, path, flags, &changed)) {
+        syscall_make(thread, &changed);
     }
-    if (is_random) {
+    if (is_replaced) {
         unlink(path);
     }
     return CALL_GOES_ON;
@@ -531,13 +537,26 @@ static enum call_result tell_processors(const struct process *process, const str
                                       : -EFAULT);
 }
 
-static enum call_result wait_for_process(struct process *process, struct thread *thread) {
-    bool is_waiting = (thread->words[thread->call == SYS_wait4 ? 2 : 3] & WNOHANG) == 0;
-    if (is_waiting && process->exits == 0 && process->thread_count > 1) {
-        return wait_until(thread, SIM_NEVER);
+/* Whether the call would block: one of the children that it asks for is running, and none has ended. */
+static bool lacks_ended_child(const struct process *process, const struct thread *thread) {
+    const uint64_t *words = thread->words;
+    pid_t wanted = thread->call == SYS_wait4 ? (pid_t)words[0] : words[0] == P_PID ? (pid_t)words[1] : -1;
+    bool has_running = false;
+    for (uint32_t i = 0; i < process->space_count; i++) {
+        const struct address_space *child = &process->spaces[i];
+        if (child->parent == thread->group && (wanted <= 0 || wanted == child->group)) {
+            if (child->memory < 0 && kill(child->group, 0) == 0) { /* it exists until it has been waited for */
+                return false;
+            }
+            has_running = has_running || child->memory >= 0;
+        }
     }
-    process->exits -= process->exits > 0;
-    return CALL_GOES_ON;
+    return has_running;
+}
+
+static enum call_result wait_for_process(const struct process *process, struct thread *thread) {
+    bool is_waiting = (thread->words[thread->call == SYS_wait4 ? 2 : 3] & WNOHANG) == 0;
+    return is_waiting && lacks_ended_child(process, thread) ? wait_until(thread, SIM_NEVER) : CALL_GOES_ON;
 }
 
 /* A blocked signal may already be pending. */
@@ -571,6 +590,7 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
         return CALL_GOES_ON;
     }
     thread->call = (long)registers->orig_rax;
+    thread->moved = 0;
     const uint64_t words[] = {registers->rdi, registers->rsi, registers->rdx,
                               registers->r10, registers->r8,  registers->r9};
     memcpy(thread->words, words, sizeof words);
@@ -593,12 +613,12 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
         return wait_for_files(process, thread);
     case SYS_read:
     case SYS_readv:
-        return read_file(process, thread);
+        return process->host != NULL ? host_call(process, thread) : syscall_read(process, thread);
     case SYS_futex:
         return use_futex(process, thread);
     case SYS_sched_yield:
         syscall_answer(thread, 0);
-        return go_on_idle(process, thread) == CALL_WAITS ? CALL_WAITS : CALL_YIELDS;
+        return syscall_find_nothing(process, thread) == CALL_WAITS ? CALL_WAITS : CALL_YIELDS;
     case SYS_getrandom:
         return give_random(process, thread);
     case SYS_open:
@@ -636,8 +656,8 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
     case SYS_exit:
     case SYS_exit_group:
         return leave(process, thread);
-    default:
-        return CALL_GOES_ON;
+    default: /* the first process reports a failed start before it has an address space */
+        return process->host != NULL && process->space_count > 0 ? host_call(process, thread) : CALL_GOES_ON;
     }
 }
 
@@ -656,13 +676,27 @@ static bool waits_for_files(const struct thread *thread) {
     case SYS_epoll_pwait2:
     case SYS_read:
     case SYS_readv:
+    case SYS_recvfrom:
+    case SYS_recvmsg:
         return true;
     default:
         return false;
     }
 }
 
+static bool is_read(const struct thread *thread) {
+    return thread->call == SYS_read || thread->call == SYS_readv || thread->call == SYS_recvfrom ||
+           thread->call == SYS_recvmsg;
+}
+
+static bool waits_for_host(const struct thread *thread) {
+    return thread->awaited != 0 || thread->sync != 0;
+}
+
 bool syscall_is_ready(struct process *process, const struct thread *thread) {
+    if (waits_for_host(thread)) {
+        return host_is_ready(process, thread);
+    }
     return thread->is_woken || thread->is_signalled ||
            (is_look_at_clock(thread) ? process->now >= thread->until : clocks_now(process) >= thread->until) ||
            (waits_for_files(thread) && is_any_file_ready(process, thread));
@@ -710,14 +744,18 @@ static void interrupt(struct process *process, const struct thread *thread) {
     if (thread->call == SYS_rt_sigsuspend) {
         return; /* the real call receives the signal and returns */
     }
-    enum { RESTART = 512 }; /* the kernel's own ERESTARTSYS */
-    bool may_go_on = thread->call == SYS_read || thread->call == SYS_readv || waits_for_process(thread) ||
-                     (thread->call == SYS_futex && thread->words[3] == 0);
+    bool may_go_on =
+        is_read(thread) || waits_for_process(thread) || (thread->call == SYS_futex && thread->words[3] == 0);
     if (!may_go_on) {
         tell_time_left(process, thread);
         syscall_answer(thread, -EINTR);
         return;
     }
+    syscall_restart(thread);
+}
+
+void syscall_restart(const struct thread *thread) {
+    enum { RESTART = 512 }; /* the kernel's own ERESTARTSYS */
     struct user_regs_struct registers = thread->registers;
     registers.orig_rax = UINT64_MAX; /* marks this as a return from a call, not a new call */
     syscall_make(thread, &registers);
@@ -727,6 +765,9 @@ static void interrupt(struct process *process, const struct thread *thread) {
 }
 
 bool syscall_end(struct process *process, struct thread *thread) {
+    if (waits_for_host(thread)) {
+        return host_end(process, thread);
+    }
     if (thread->is_signalled) {
         interrupt(process, thread);
         return true;
@@ -748,15 +789,19 @@ bool syscall_end(struct process *process, struct thread *thread) {
         return true; /* the call already has its result */
     }
     if (waits_for_process(thread)) {
-        process->exits -= process->exits > 0;
-        return true;
+        thread->is_woken = false;
+        return !lacks_ended_child(process, thread);
     }
     if (thread->is_woken) {
         syscall_answer(thread, 0);
         return true;
     }
+    if (process->host != NULL && is_read(thread)) { /* a socket's data or error may be ours to give */
+        make_again(thread);
+        return true;
+    }
     if (!waits_for_files(thread) || !is_any_file_ready(process, thread)) {
-        return thread->call == SYS_read || thread->call == SYS_readv ? true : time_out(process, thread);
+        return is_read(thread) ? true : time_out(process, thread);
     }
     if (thread->call == SYS_epoll_wait || thread->call == SYS_epoll_pwait) {
         thread->is_repeated = !collect_events(thread);

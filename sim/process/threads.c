@@ -195,11 +195,10 @@ static void add_space(struct process *process, struct thread *thread) {
             process->spaces = realloc(process->spaces, process->space_capacity * sizeof *process->spaces);
         }
         space = &process->spaces[process->space_count++];
-        *space = (struct address_space){.group = thread->group, .memory = -1};
+        *space = (struct address_space){.group = thread->group, .memory = -1, .handle = -1};
     }
-    if (space->memory >= 0) {
-        close(space->memory);
-    }
+    space_close(space);
+    space->handle = (int)syscall(SYS_pidfd_open, thread->group, 0);
     snprintf(path, sizeof path, "/proc/%d/mem", (int)thread->group);
     space->memory = open(path, O_RDWR | O_CLOEXEC);
 }
@@ -259,6 +258,7 @@ static bool handle_stop(struct process *process, pid_t id, int status) {
         struct address_space *space = space_of(process, group); /* NULL: it ended before it became the program */
         if (id == group && space != NULL) {
             timers_forget(process, group);
+            space_close(space);
             signal_notice(process, space->parent, 0, SIGCHLD);
         }
         if (id == process->first) {
@@ -367,11 +367,10 @@ static bool wake_one(struct process *process) {
             next = thread;
         }
     }
-    if (next == NULL || !syscall_end(process, next)) {
-        return false;
+    if (next != NULL && syscall_end(process, next)) {
+        next->state = THREAD_READY;
     }
-    next->state = THREAD_READY;
-    return true;
+    return next != NULL;
 }
 
 bool threads_are_outside(const struct process *process) {

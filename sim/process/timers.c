@@ -156,7 +156,7 @@ static void create_file(struct process *process, const struct thread *thread) {
     changed.rdi = 0;
     changed.rsi = thread->words[1]; /* its flags are the same */
     long number = syscall_make(thread, &changed);
-    int file = number >= 0 ? file_borrow(thread->group, (int)number) : -1;
+    int file = number >= 0 ? file_borrow(process, thread->group, (int)number) : -1;
     if (file >= 0) {
         add(process, (struct timer){.kind = TIMER_FILE,
                                     .group = thread->group,

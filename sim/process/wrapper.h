@@ -8,6 +8,8 @@
 struct command_line {
     const char *const *words;     /* the program and its arguments; ends with NULL */
     const char *const *variables; /* its environment; NULL: the usual variables */
+    const char *const *given;     /* `words` before wrapper_skip */
+    const char *leader;           /* a server that logs this text has become the leader; NULL: none */
 };
 
 /* If the command is a shell script, starts it, checks which program is running when it waits for its first message, and

@@ -26,7 +26,8 @@ const struct option_row plugin_rows[] = {
      .type = OPTION_TEXT,
      .value = "COMMAND",
      .repeats = true,
-     .help = "run your own program on nodes whose model is \"program\"; use SYSTEM=COMMAND for one system only (see "
+     .help = "run your own program on nodes whose model is \"program\"; use SYSTEM=COMMAND for one system only, or "
+             "FILE.json for a list of programs (see "
              "spacelike explain program)"},
     {0}};
 

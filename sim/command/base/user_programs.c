@@ -1,6 +1,7 @@
 #include "sim/command/base/user_programs.h"
 
 #include "sim/base/hash.h"
+#include "sim/command/base/programs_file.h"
 #include "sim/process/commands.h"
 #include "sim/run/summary.h"
 
@@ -37,14 +38,35 @@ static size_t name_length(const char *value) {
     return value[length] == '=' ? length : 0;
 }
 
+static void describe(const char *system) {
+    const struct command_line *line = commands_of(system);
+    uint64_t hash = hash_files(line->words);
+    text_add(&description, ", program %s%s%016" PRIx64, system, system[0] != '\0' ? " " : "",
+             line->leader != NULL ? hash_add(hash, hash_text(line->leader)) : hash);
+}
+
+static enum exit_status take_file(const char *path) {
+    struct text errors = {0};
+    bool is_read = programs_file_read(path, describe, &errors);
+    if (is_read) {
+        summary_add_program(path);
+    } else {
+        fputs(errors.bytes, stderr);
+    }
+    text_free(&errors);
+    return is_read ? EXIT_HELD : EXIT_INPUT;
+}
+
 static enum exit_status take(const char *command, const char *value) {
+    if (programs_file_is_named(value)) {
+        return take_file(value);
+    }
     size_t length = name_length(value);
     char error[512];
     char *system = strndup(value, length);
-    bool is_set = commands_set(system, value + length + (length > 0), error, sizeof error);
+    bool is_set = commands_set(system, value + length + (length > 0), ".", NULL, error, sizeof error);
     if (is_set) {
-        text_add(&description, ", program %s%s%016" PRIx64, system, length > 0 ? " " : "",
-                 hash_files(commands_of(system)->words));
+        describe(system);
         summary_add_program(value);
     }
     free(system);

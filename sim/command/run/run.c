@@ -13,11 +13,13 @@
 #include "sim/command/report/traces.h"
 #include "sim/command/run/branch.h"
 #include "sim/command/run/operators.h"
+#include "sim/command/run/program_logs.h"
 #include "sim/export/faults/staging.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
 #include "sim/process/commands.h"
 #include "sim/process/determinism.h"
+#include "sim/process/program_log.h"
 #include "sim/run/crash.h"
 #include "sim/run/summary.h"
 #include "sim/run/summary_design.h"
@@ -32,7 +34,7 @@
 enum { LONGEST_COMPARISON_S = 10 };
 
 struct arguments {
-    const char *faults_as, *out, *report;
+    const char *faults_as, *out, *report, *program_log;
     const char *const *sets;
     uint32_t set_count;
     bool json, check_determinism, where, verbose, player;
@@ -208,6 +210,7 @@ static enum exit_status show(struct run *run, const struct run *unchanged, const
     if (arguments->report != NULL) {
         status = exit_worse(status, write_page(run, arguments, replay.bytes, wall_s, say_to));
     }
+    status = exit_worse(status, program_logs_show(run, arguments->program_log, say_to == stdout ? stdout : NULL));
     fprintf(stderr, "%s", program_take_notes());
     text_free(&replay);
     text_free(&summary);
@@ -270,12 +273,14 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
         text_free(&report);
     }
     double start = wall_seconds();
+    program_log_keep(true);
     struct run *run = run_prepare(scenario, options);
     stop_watch();
     struct staging *staging = arguments->faults_as != NULL ? staging_watch(run) : NULL;
     operators_watch(&arguments->operators, run);
     int stopped = stop_end();
     run_conclude(run);
+    program_log_keep(false);
     progress_clear();
     double wall_s = wall_seconds() - start;
     struct scenario *without = NULL;
@@ -301,6 +306,7 @@ static struct arguments arguments_of(const struct invocation *line) {
     return (struct arguments){.faults_as = option_text(line, "--faults-as"),
                               .out = option_text(line, "--out"),
                               .report = option_text(line, "--report"),
+                              .program_log = option_text(line, "--program-log"),
                               .sets = sets.items,
                               .set_count = sets.count,
                               .json = option_given(line, "--json"),
@@ -373,6 +379,8 @@ static const struct option_row rows[] = {
      .help = "time between two scrapes"},
     {ROW_FILE("--log", PATH_RESULT),
      .help = "write the logs of nodes, clients and checkers as JSON lines, with each host's own time"},
+    {ROW_FILE("--program-log", PATH_RESULT), .needs = "--program",
+     .help = "write the logs of real servers and their clients, merged in simulated time"},
     {.name = "--critical-path",
      .alias = "--where",
      .heading = "Where time goes",

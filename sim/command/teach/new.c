@@ -167,6 +167,8 @@ const struct command command_new = {
              "\n"
              "\"program\" writes a program of your own, which runs as a node of a cluster, and a\n"
              "scenario for it. LANGUAGE is python, javascript, go, rust or c.\n"
+             "With etcd, redis, postgres, nats or zookeeper in its place, it writes a folder\n"
+             "that runs this real server in simulated time.\n"
              "\n"
              "--ci writes a job that runs the scenarios of a folder at each push: for\n"
              "\"github\" or \"gitlab\".\n"

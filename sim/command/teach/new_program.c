@@ -22,8 +22,16 @@ static const struct program_template *find_language(const char *language) {
     return found->language != NULL ? found : NULL;
 }
 
+static const struct server_starter *find_server(const char *name) {
+    const struct server_starter *found = server_starters;
+    while (found->name != NULL && strcmp(found->name, name) != 0) {
+        found++;
+    }
+    return found->name != NULL ? found : NULL;
+}
+
 bool new_program_speaks(const char *language) {
-    return find_language(language) != NULL;
+    return find_language(language) != NULL || find_server(language) != NULL;
 }
 
 /* ---- What to do next ---- */
@@ -96,13 +104,57 @@ static enum exit_status write_program(const char *command, const struct program_
     return is_written ? EXIT_HELD : EXIT_INPUT;
 }
 
+static void print_server_steps(const struct server_starter *starter, const char *folder) {
+    struct text words = {0};
+    add_command(&words, " @scenario.json --program @programs.json", folder);
+    printf(
+        "Wrote a start script for %s, a client, a scenario, and the list of these programs. On Debian, they need:\n\n"
+        "  sudo apt install %s\n\n"
+        "Try it:\n\n"
+        "  %sspacelike run%s\n\n"
+        "Then look for faults that the server does not survive:\n\n"
+        "  %sspacelike hunt%s\n",
+        starter->name, starter->packages, program_folder(), words.bytes, program_folder(), words.bytes);
+    text_free(&words);
+}
+
+static enum exit_status write_server(const char *command, const struct server_starter *starter, const char *folder) {
+    struct text error = {0};
+    struct output_file files[STARTER_MOST_FILES] = {{0}};
+    size_t count = 0;
+    bool is_written = true;
+    for (; count < STARTER_MOST_FILES && starter->files[count].name != NULL; count++) {
+        files[count].name = starter->files[count].name;
+        text_add(&files[count].content, "%s", starter->files[count].text);
+        is_written = is_written && is_free(folder, &files[count], &error);
+    }
+    is_written = is_written && output_write(folder, files, count, &error);
+    if (is_written) {
+        print_server_steps(starter, folder);
+    } else {
+        fprintf(stderr, "spacelike %s: %s", command, error.bytes);
+    }
+    while (count > 0) {
+        text_free(&files[--count].content);
+    }
+    text_free(&error);
+    return is_written ? EXIT_HELD : EXIT_INPUT;
+}
+
 enum exit_status new_program(const char *command, const char *language, const char *folder) {
+    const struct server_starter *starter = language != NULL ? find_server(language) : NULL;
+    if (starter != NULL) {
+        return write_server(command, starter, folder != NULL ? folder : starter->name);
+    }
     const struct program_template *sample = language != NULL ? find_language(language) : NULL;
     if (sample != NULL) {
         return write_program(command, sample, folder != NULL ? folder : ".");
     }
     struct text languages = {0};
     new_program_languages(&languages);
+    for (starter = server_starters; starter->name != NULL; starter++) {
+        text_add(&languages, "%s%s", starter == server_starters ? "; or a server: " : ", ", starter->name);
+    }
     enum exit_status status = language != NULL
                                   ? usage_error(command, "there is no program in \"%s\" to start from; expected %s",
                                                 language, languages.bytes)

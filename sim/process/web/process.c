@@ -18,6 +18,10 @@ struct process {
 };
 
 struct process *process_start(const struct process_plan *plan, char *error, size_t size) {
+    if (plan->host != NULL) {
+        snprintf(error, size, "cannot be started: servers and their clients do not run in a page");
+        return NULL;
+    }
     uint32_t number = page_program_start(plan->folder, strlen(plan->folder), plan->errors, strlen(plan->errors),
                                          (uint32_t)(plan->seed ^ plan->seed >> 32));
     if (number == 0) {

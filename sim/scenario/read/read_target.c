@@ -97,7 +97,8 @@ static bool check_leader(struct reader *reader, const cJSON *at, uint32_t system
         const struct model *model = reader->systems[i].model;
         if (system == UINT32_MAX || system == i) {
             has_model = has_model || model != NULL;
-            if (model == NULL || model->has_leader) { /* an unknown model is reported elsewhere */
+            /* An unknown model is reported elsewhere. A real server may name its leader in its log. */
+            if (model == NULL || model->has_leader || model->check_system != NULL) {
                 return true;
             }
         }

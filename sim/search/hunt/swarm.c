@@ -213,6 +213,10 @@ static struct scenario *read_drawn(const struct swarm *swarm, struct text *error
 /* Draws the faults, and stops clients early enough if replicas are to be compared. A check is not judged if this run
  * leaves no time for it. */
 static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draft) {
+    if (swarm_has_servers(swarm)) {
+        swarm_draw_server_faults(swarm, draft);
+        return;
+    }
     if (swarm->stops_clients_early || swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_SILENCE) ||
         swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_CATCHING_UP) || claimed_is_unknown(draft)) {
         swarm_stop_clients(swarm);
@@ -237,6 +241,8 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
     cJSON *given = cJSON_DetachItemFromObjectCaseSensitive(swarm->root, "expect");
     if (options->model != NULL) {
         make_from_model(swarm);
+    } else if (swarm_has_servers(swarm)) {
+        cJSON_DeleteItemFromObjectCaseSensitive(swarm->root, "vary");
     } else {
         swarm_take_scenario(swarm, given);
     }

@@ -120,6 +120,8 @@ bool swarm_lingers(const struct model *model);
 /* Takes the systems from the hunted scenario, and sets the times of faults and quiet period. `expected`: the author's
  * expectations. */
 void swarm_take_scenario(struct swarm *swarm, const cJSON *expected);
+bool swarm_has_servers(const struct swarm *swarm); /* whether some systems of the hunted scenario are real servers */
+void swarm_draw_server_faults(struct swarm *swarm, const struct scenario *draft); /* replaces the scenario's own */
 void swarm_stop_clients(struct swarm *swarm); /* stops them for the quiet period at the end */
 
 /* Call these in this order: the load depends on how long an operation takes. */

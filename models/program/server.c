@@ -1,0 +1,223 @@
+/* Servers and their clients: carries their packets over the simulated network, and their syncs to the simulated disk.
+ * The node with id N has the address 10.0.0.1 + N. */
+#define _GNU_SOURCE
+#include "models/program/program.h"
+
+#include "sim/base/hash.h"
+#include "sim/machine/outside.h"
+#include "sim/process/commands.h"
+#include "sim/process/determinism.h"
+#include "sim/process/input_log.h"
+#include "sim/process/program_log.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <string.h>
+
+enum { HEADER_BYTES = 52 }; /* of IPv4, and of TCP with timestamps */
+
+enum program_role program_role(const struct node *node) {
+    return (enum program_role)((const struct program_params *)node_params(node))->role;
+}
+
+static bool has_network(const struct node *node) {
+    return node != NULL && program_role(node) != PROGRAM_NODE;
+}
+
+static struct life *life_of(struct node *node) {
+    return node_lasting(node)[LIFE];
+}
+
+static void tell_life(struct node *node, struct machine_event event) {
+    void **lasting = node_lasting(node);
+    const struct moment *next =
+        life_undergo(lasting[LIFE], lasting[MOMENT], &event, node_monotonic(node), node_wall(node));
+    lasting[MOMENT] = (void *)(uintptr_t)next; // NOLINT(performance-no-int-to-ptr)
+}
+
+/* ---- Packets ---- */
+
+/* A packet to an address that no server or client has is lost. */
+static void send_packet(struct node *node, const struct wire *wire) {
+    node_id to = wire_is_local(wire->to) ? node_self(node) : wire->to - WIRE_FIRST_ADDRESS;
+    if (has_network(outside_peer(node, to))) {
+        node_send(node, to,
+                  (struct outgoing){PROGRAM_PACKET, wire->length + HEADER_BYTES, wire, sizeof *wire + wire->length});
+    }
+}
+
+static void refuse(struct node *node, const struct message *message) {
+    struct wire reply;
+    if (message->type == PROGRAM_PACKET && wire_refuse(message->body, &reply)) {
+        send_packet(node, &reply);
+    }
+}
+
+static void compare_packet(const struct program_state *state, const struct wire *wire, const struct text *bytes) {
+    static const char *const kinds[] = {"connect", "accept", "data", "acknowledgement", "reset", "datagram"};
+    const struct node *to = outside_peer(state->node, wire->to - WIRE_FIRST_ADDRESS);
+    struct text line = {0};
+    text_add(&line, "at %" PRId64 " ns, %s from port %u to port %u", outside_now(state->node), kinds[wire->kind],
+             wire->from_port, wire->to_port);
+    if (to != NULL) {
+        text_add(&line, " of %s/%zu", node_system_name(to), node_index(to) + 1);
+    }
+    text_add(&line, ": ");
+    for (size_t i = 0; i < bytes->length; i++) {
+        unsigned char byte = (unsigned char)bytes->bytes[i];
+        text_add(&line, byte >= ' ' && byte < 127 && byte != '\\' ? "%c" : "\\x%02x", byte);
+    }
+    twins_compare(state->name, life_of(state->node), line.bytes, line.length, life_process(life_of(state->node)));
+    text_free(&line);
+}
+
+/* `state`: NULL if the process is being killed. */
+static void forward_packets(struct node *node, const struct program_state *state) {
+    struct process *process = life_process(life_of(node));
+    const struct wire *wire;
+    struct text bytes = {0};
+    while (process != NULL && (wire = process_next_packet(process)) != NULL) {
+        life_hide_folder(life_of(node), (const char *)(wire + 1), wire->length, &bytes);
+        node_fold(node, hash_add(hash_bytes(wire, sizeof *wire), hash_bytes(bytes.bytes, bytes.length)));
+        if (state != NULL && twins_are_watched()) {
+            compare_packet(state, wire, &bytes);
+        }
+        send_packet(node, wire);
+    }
+    text_free(&bytes);
+}
+
+static void kill_process(struct node *node) {
+    tell_life(node, (struct machine_event){.kind = MACHINE_KILL});
+    forward_packets(node, NULL);
+}
+
+/* ---- The disk ---- */
+
+static struct disk_state disk_of(const struct node *node, disk_ticket done) {
+    return (struct disk_state){done, outside_durable(node), outside_is_disk_full(node)};
+}
+
+/* Each sync is one write of the simulated disk, so the sync's number is the write's ticket. */
+static void forward_syncs(struct node *node) {
+    struct volume *volume = life_volume(life_of(node));
+    uint64_t bytes;
+    while (volume != NULL && volume_next_sync(volume, &bytes)) {
+        node_disk_extra(node, (size_t)bytes);
+        node_record_put(node, 0, "", 0);
+    }
+}
+
+void server_notice_disk(struct program_state *state) {
+    struct node *node = state->node;
+    if (program_role(node) == PROGRAM_SERVER && outside_is_disk_full(node) != state->is_disk_full) {
+        state->is_disk_full = !state->is_disk_full;
+        tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, state->synced)});
+    }
+}
+
+/* A full disk fails the program's writes, not the syncs of what it has already accepted. */
+void server_disk_done(struct node *node, void *memory, disk_ticket ticket, bool has_failed) {
+    struct program_state *state = memory;
+    (void)has_failed;
+    state->node = node;
+    state->synced = ticket;
+    state->is_disk_full = outside_is_disk_full(node);
+    tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, ticket)});
+    program_give(state, NULL, 0);
+}
+
+static bool harm(struct node *node, enum outside_harm kind, uint64_t key, uint32_t count) {
+    static const enum volume_harm harms[] = {[OUTSIDE_POWER] = VOLUME_POWER,
+                                             [OUTSIDE_TORN] = VOLUME_TORN,
+                                             [OUTSIDE_WIPE] = VOLUME_WIPE,
+                                             [OUTSIDE_CORRUPT] = VOLUME_CORRUPT,
+                                             [OUTSIDE_UNREADABLE] = VOLUME_CORRUPT};
+    if (!has_network(node) || life_of(node) == NULL) {
+        return false;
+    }
+    if (kind == OUTSIDE_UNREADABLE && program_role(node) == PROGRAM_SERVER) {
+        program_note(
+            "corrupt-disk: a server's disk never reports an error, so bytes change silently despite \"detected\"");
+    }
+    if (kind == OUTSIDE_KILL) {
+        kill_process(node);
+    } else if (program_role(node) == PROGRAM_SERVER) {
+        tell_life(node, (struct machine_event){.kind = MACHINE_HARM,
+                                               .disk = disk_of(node, outside_durable(node)),
+                                               .harm = harms[kind],
+                                               .seed = key,
+                                               .count = count});
+    }
+    return program_role(node) == PROGRAM_SERVER;
+}
+
+/* ---- The log ---- */
+
+/* The node that wrote such a line last counts as the leader. */
+static void forward_log(const struct program_state *state) {
+    struct node *node = state->node;
+    struct process *process = life_process(life_of(node));
+    const struct command_line *command = commands_of(node_system_name(node));
+    const char *line, *sign = command != NULL ? command->leader : NULL;
+    struct text shown = {0};
+    size_t length;
+    while (process != NULL && (line = process_read_log(process, &length)) != NULL) {
+        life_hide_folder(life_of(node), line, length, &shown);
+        program_log_add(outside_now(node), state->name, shown.bytes, shown.length);
+        if (sign != NULL && memmem(line, length, sign, strlen(sign)) != NULL) {
+            outside_lead(node);
+        }
+    }
+    text_free(&shown);
+}
+
+/* ---- Events ---- */
+
+void server_describe(struct node *node, struct host *host) {
+    static const struct outside_hooks hooks = {harm, refuse};
+    outside_attach(node, &hooks);
+    host_begin(host, node_system_name(node), node_index(node), WIRE_FIRST_ADDRESS + node_self(node));
+    host->is_server = program_role(node) == PROGRAM_SERVER;
+    for (node_id id = 0; id < outside_node_count(node); id++) {
+        const struct node *peer = outside_peer(node, id);
+        if (has_network(peer)) {
+            host_add_peer(host, node_system_name(peer), node_index(peer), WIRE_FIRST_ADDRESS + id);
+        }
+    }
+}
+
+void server_boot(struct program_state *state) {
+    struct node *node = state->node;
+    if (program_role(node) == PROGRAM_SERVER && node_lasting(node)[MOMENT] != NULL) {
+        state->synced = node_disk_last(node);
+        state->is_disk_full = outside_is_disk_full(node);
+        tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, state->synced)});
+    }
+}
+
+void server_follow(struct program_state *state) {
+    if (!has_network(state->node)) {
+        return;
+    }
+    forward_log(state);
+    forward_packets(state->node, state);
+    forward_syncs(state->node);
+    if (state->has_ended) {
+        kill_process(state->node);
+    }
+}
+
+void server_receive(struct program_state *state, const struct message *message) {
+    assert(message->body_bytes >= sizeof(struct wire));
+    if (state->has_ended) {
+        refuse(state->node, message);
+        return;
+    }
+    void **lasting = node_lasting(state->node);
+    server_notice_disk(state);
+    const struct moment *next = life_deliver(lasting[LIFE], lasting[MOMENT], message->body, node_monotonic(state->node),
+                                             node_wall(state->node));
+    lasting[MOMENT] = (void *)(uintptr_t)next; // NOLINT(performance-no-int-to-ptr)
+    program_follow(state);
+}

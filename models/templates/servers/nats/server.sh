@@ -1,0 +1,7 @@
+# Starts NATS with JetStream on one node. Spacelike sets HOST, ADDRESS and HOSTS_db. Arguments are settings of JetStream.
+for peer in $HOSTS_db; do
+    routes=${routes:+$routes,}nats://$peer:6222
+done
+printf '%s\n' 'jetstream {' 'store_dir: data' "$@" '}' >nats.conf
+exec nats-server --config nats.conf --name "$HOST" --addr "$ADDRESS" --cluster_name main \
+    --cluster "nats://$ADDRESS:6222" --routes "$routes"

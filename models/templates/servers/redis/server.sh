@@ -1,0 +1,8 @@
+# Starts Redis on one node; db-1 begins as the primary. Spacelike sets NODE and ADDRESS. Arguments are added to the
+# server's. Sentinel changes the roles in the configuration file, so that file is written only once.
+if [ ! -s redis.conf ]; then
+    printf '%s\n' "bind $ADDRESS" 'protected-mode no' 'repl-diskless-sync-delay 0' 'appendonly yes' >redis.conf
+    [ "$NODE" = 1 ] || echo 'replicaof db-1 6379' >>redis.conf
+    sync
+fi
+exec redis-server redis.conf "$@"

@@ -1,0 +1,11 @@
+/* What `run` shows of the logs of servers and their clients. */
+#ifndef SIM_COMMAND_RUN_PROGRAM_LOGS_H
+#define SIM_COMMAND_RUN_PROGRAM_LOGS_H
+
+#include "sim/command/base/command.h"
+#include "sim/run/run.h"
+
+/* Prints the last lines before the first violation to `out`, and writes all lines to `path`. Either may be NULL. */
+enum exit_status program_logs_show(const struct run *run, const char *path, FILE *out);
+
+#endif

@@ -1,0 +1,46 @@
+/* Stubs for platforms on which process_start refuses servers and their clients. */
+#include "sim/process/host.h"
+
+void process_deliver(struct process *process, const struct wire *wire, sim_time monotonic, sim_time wall) {
+    (void)process, (void)wire, (void)monotonic, (void)wall;
+}
+
+const struct wire *process_next_packet(struct process *process) {
+    (void)process;
+    return NULL;
+}
+
+const char *process_read_log(struct process *process, size_t *length) {
+    (void)process, (void)length;
+    return NULL;
+}
+
+void process_kill(struct process *process) {
+    (void)process;
+}
+
+struct volume *volume_new(const char *folder) {
+    (void)folder;
+    return NULL;
+}
+
+void volume_free(struct volume *volume) {
+    (void)volume;
+}
+
+void volume_set_disk(struct volume *volume, struct disk_state disk) {
+    (void)volume, (void)disk;
+}
+
+bool volume_next_sync(struct volume *volume, uint64_t *bytes) {
+    (void)volume, (void)bytes;
+    return false;
+}
+
+void volume_harm(struct volume *volume, enum volume_harm harm, uint64_t seed, uint32_t count, sim_time now) {
+    (void)volume, (void)harm, (void)seed, (void)count, (void)now;
+}
+
+void volume_start(struct volume *volume) {
+    (void)volume;
+}

@@ -1,0 +1,87 @@
+/* Addresses of sockets, in a program's memory. A node has one IPv4 address. An IPv6 socket reaches ::1, and IPv4
+ * addresses in their mapped form, such as ::ffff:10.0.0.1. */
+#define _GNU_SOURCE
+#include "sim/process/server/socket.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <netinet/in.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/un.h>
+
+union any_address {
+    struct sockaddr_in four;
+    struct sockaddr_in6 six;
+    struct sockaddr_un local;
+    char bytes[sizeof(struct sockaddr_un) + 1]; /* so a path always ends */
+};
+
+static bool get(const struct process *process, const struct thread *thread, uint64_t place, uint64_t size,
+                union any_address *given) {
+    size_t known = (uint32_t)size < sizeof given->local ? (uint32_t)size : sizeof given->local;
+    memset(given, 0, sizeof *given);
+    return memory_get(process, thread->group, place, given, known);
+}
+
+long address_get(const struct process *process, const struct thread *thread, uint64_t place, uint64_t size,
+                 struct endpoint *found) {
+    union any_address given;
+    const struct in6_addr *six = &given.six.sin6_addr;
+    if (!get(process, thread, place, size, &given)) {
+        return -EFAULT;
+    }
+    if (given.four.sin_family == AF_INET) {
+        *found = (struct endpoint){ntohl(given.four.sin_addr.s_addr), ntohs(given.four.sin_port)};
+        return 0;
+    }
+    if (given.six.sin6_family != AF_INET6) {
+        return -EAFNOSUPPORT;
+    }
+    *found = (struct endpoint){IN6_IS_ADDR_LOOPBACK(six) ? ADDRESS_LOOPBACK6 : ntohl(six->s6_addr32[3]),
+                               ntohs(given.six.sin6_port)};
+    return IN6_IS_ADDR_LOOPBACK(six) || IN6_IS_ADDR_UNSPECIFIED(six) || IN6_IS_ADDR_V4MAPPED(six) ? 0 : -ENETUNREACH;
+}
+
+long address_put(const struct process *process, const struct thread *thread, const struct socket *socket,
+                 struct endpoint told, uint64_t place, uint64_t size_place) {
+    union any_address address;
+    uint32_t room, size = socket->is_six ? sizeof address.six : sizeof address.four;
+    memset(&address, 0, sizeof address);
+    address.four.sin_family = socket->is_six ? AF_INET6 : AF_INET; /* both families have these two at the same place */
+    address.four.sin_port = htons((uint16_t)told.port);
+    if (!socket->is_six) {
+        address.four.sin_addr.s_addr = htonl(told.address);
+    } else if (told.address == ADDRESS_LOOPBACK6) {
+        address.six.sin6_addr = in6addr_loopback;
+    } else if (told.address != ADDRESS_ANY) {
+        address.six.sin6_addr.s6_addr32[2] = htonl(0xffff);
+        address.six.sin6_addr.s6_addr32[3] = htonl(told.address);
+    }
+    bool is_done = place == 0 || (memory_get(process, thread->group, size_place, &room, sizeof room) &&
+                                  memory_put(process, thread->group, place, &address, room < size ? room : size) &&
+                                  memory_put(process, thread->group, size_place, &size, sizeof size));
+    return is_done ? 0 : -EFAULT;
+}
+
+/* Other names would reach the services of the real machine, or other nodes. So would abstract names. */
+long address_check_local(const struct process *process, const struct thread *thread, uint64_t place, uint64_t size) {
+    union any_address given;
+    char path[PATH_MAX], real[PATH_MAX], folder[PATH_MAX];
+    if (!get(process, thread, place, size, &given) || realpath(process->folder, folder) == NULL) {
+        return -EFAULT;
+    }
+    if (given.local.sun_family != AF_UNIX || given.local.sun_path[0] == '\0') {
+        return -EACCES;
+    }
+    file_path(thread, AT_FDCWD, given.bytes + offsetof(struct sockaddr_un, sun_path), path, sizeof path);
+    if (realpath(path, real) == NULL) { /* a new name: its folder counts */
+        *strrchr(path, '/') = '\0';
+        if (realpath(path, real) == NULL) {
+            return -ENOENT;
+        }
+    }
+    size_t length = strlen(folder);
+    return strncmp(real, folder, length) == 0 && (real[length] == '/' || real[length] == '\0') ? 0 : -EACCES;
+}

@@ -1,0 +1,239 @@
+/* The additional system calls at which servers and their clients stop: who handles each, and how a thread waits for a
+ * socket or the disk. Facts about the real machine are replaced, because servers send them to each other. */
+#define _GNU_SOURCE
+#include "sim/process/server/socket.h"
+#include "sim/process/server/volume.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <sys/utsname.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+/* ---- Facts ---- */
+
+const char *host_file(const struct process *process, const char *name) {
+    return process->host == NULL                     ? NULL
+           : strcmp(name, "/etc/hosts") == 0         ? process->host->names.bytes
+           : strcmp(name, "/etc/nsswitch.conf") == 0 ? "passwd: files\ngroup: files\nhosts: files\n"
+           : strcmp(name, "/etc/resolv.conf") == 0   ? ""
+           : strcmp(name, "/proc/self/stat") == 0    ? "" /* it has the size of the process's memory */
+                                                     : NULL;
+}
+
+static enum call_result tell(const struct process *process, const struct thread *thread, uint64_t place,
+                             const void *bytes, size_t size) {
+    return syscall_answer(thread, memory_put(process, thread->group, place, bytes, size) ? 0 : -EFAULT);
+}
+
+static enum call_result tell_name(const struct process *process, const struct thread *thread) {
+    struct utsname names;
+    uname(&names);
+    memset(names.nodename, 0, sizeof names.nodename);
+    snprintf(names.nodename, sizeof names.nodename, "%s", process->host->name.bytes);
+    return tell(process, thread, thread->words[0], &names, sizeof names);
+}
+
+/* Half of 2^24 blocks are free. */
+static enum call_result tell_space(const struct process *process, const struct thread *thread) {
+    uint64_t unused = process->volume != NULL && process->volume->disk.is_full ? 0 : 1 << 23;
+    const uint64_t counts[] = {1 << 24, unused, unused, 1 << 20, 1 << 19}; /* f_blocks to f_ffree */
+    if (syscall_make(thread, &thread->registers) == 0) {
+        memory_put(process, thread->group, thread->words[1] + offsetof(struct statfs, f_blocks), counts, sizeof counts);
+    }
+    return CALL_GOES_ON;
+}
+
+/* ---- Calls whose first argument is a file ---- */
+
+bool file_is_blocking(int file) {
+    return (fcntl(file, F_GETFL) & O_NONBLOCK) == 0;
+}
+
+static enum call_result use_file(struct process *process, struct thread *thread, int theirs) {
+    struct stat status;
+    if (fstat(theirs, &status) != 0) {
+        return CALL_GOES_ON;
+    }
+    struct socket *socket = socket_find(process, &status);
+    switch (thread->call) {
+    case SYS_read:
+    case SYS_readv:
+    case SYS_recvfrom:
+    case SYS_recvmsg:
+        return S_ISSOCK(status.st_mode)  ? transfer_read(process, thread, socket, theirs)
+               : S_ISREG(status.st_mode) ? CALL_GOES_ON
+                                         : syscall_read(process, thread);
+    case SYS_write:
+    case SYS_writev:
+    case SYS_sendto:
+    case SYS_sendmsg:
+    case SYS_sendfile:
+    case SYS_pwrite64:
+    case SYS_pwritev:
+    case SYS_pwritev2:
+        return S_ISREG(status.st_mode) ? file_write(process, thread, theirs, &status)
+               : S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode)
+                   ? transfer_write(process, thread, socket, theirs, &status)
+                   : CALL_GOES_ON;
+    default:
+        return S_ISSOCK(status.st_mode) ? socket_call(process, thread, socket, theirs) : CALL_GOES_ON;
+    }
+}
+
+static enum call_result borrow_and_use(struct process *process, struct thread *thread) {
+    int theirs = file_borrow(process, thread->group, (int)thread->words[0]);
+    if (theirs < 0) {
+        return syscall_answer(thread, -EBADF);
+    }
+    enum call_result result = use_file(process, thread, theirs);
+    close(theirs);
+    return result;
+}
+
+enum call_result host_call(struct process *process, struct thread *thread) {
+    switch (thread->call) {
+    case SYS_socket:
+        return socket_create(process, thread);
+    case SYS_read:
+    case SYS_readv:
+    case SYS_recvfrom:
+    case SYS_recvmsg:
+    case SYS_write:
+    case SYS_writev:
+    case SYS_sendto:
+    case SYS_sendmsg:
+    case SYS_sendfile:
+    case SYS_pwrite64:
+    case SYS_pwritev:
+    case SYS_pwritev2:
+    case SYS_bind:
+    case SYS_listen:
+    case SYS_connect:
+    case SYS_accept:
+    case SYS_accept4:
+    case SYS_getsockname:
+    case SYS_getpeername:
+    case SYS_getsockopt:
+    case SYS_setsockopt:
+        return borrow_and_use(process, thread);
+    case SYS_uname:
+        return tell_name(process, thread);
+    case SYS_getrusage:
+        return tell(process, thread, thread->words[1], &(struct rusage){0}, sizeof(struct rusage));
+    case SYS_statfs:
+    case SYS_fstatfs:
+        return tell_space(process, thread);
+    default:
+        return file_call(process, thread);
+    }
+}
+
+/* ---- Waiting ---- */
+
+enum call_result host_await(struct process *process, struct thread *thread, short events, sim_time patience) {
+    if (thread->awaited == 0) { /* a repeated call keeps its timeout */
+        thread->until = patience == SIM_NEVER ? SIM_NEVER : clocks_after(process, patience);
+        thread->lead = 0;
+        thread->is_woken = thread->is_signalled = false;
+    }
+    thread->awaited = events;
+    return CALL_WAITS;
+}
+
+static bool has_awaited(const struct process *process, const struct thread *thread) {
+    struct pollfd asked = {.fd = file_borrow(process, thread->group, (int)thread->words[0]), .events = thread->awaited};
+    bool is_ready = asked.fd < 0 || poll(&asked, 1, 0) > 0;
+    if (asked.fd >= 0) {
+        close(asked.fd);
+    }
+    return is_ready;
+}
+
+/* No signal interrupts a sync. */
+bool host_is_ready(struct process *process, const struct thread *thread) {
+    return thread->sync != 0
+               ? process->volume->disk.done >= thread->sync
+               : thread->is_signalled || clocks_now(process) >= thread->until || has_awaited(process, thread);
+}
+
+bool host_end(struct process *process, struct thread *thread) {
+    if (thread->sync != 0) {
+        syscall_answer(thread, thread->result);
+    } else if (has_awaited(process, thread)) {
+        if (host_call(process, thread) == CALL_WAITS) {
+            return false;
+        }
+    } else if (thread->moved > 0) {
+        syscall_answer(thread, (long)thread->moved);
+    } else if (!thread->is_signalled) {
+        syscall_answer(thread, thread->call == SYS_connect ? -EINPROGRESS : -EAGAIN);
+    } else if (thread->until != SIM_NEVER) { /* a call with a timeout is never restarted: signal(7) */
+        syscall_answer(thread, -EINTR);
+    } else {
+        syscall_restart(thread);
+    }
+    thread->sync = 0;
+    thread->awaited = 0;
+    thread->is_signalled = false;
+    return true;
+}
+
+/* ---- Start, time and log ---- */
+
+void files_allow_many(void) {
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+        limit.rlim_cur = limit.rlim_max;
+        setrlimit(RLIMIT_NOFILE, &limit);
+    }
+}
+
+void host_start(struct process *process, const struct process_plan *plan) {
+    process->host = plan->host;
+    process->volume = plan->volume;
+    process->log = plan->host != NULL ? open(plan->errors, O_RDONLY | O_CLOEXEC) : -1;
+    if (plan->host != NULL) {
+        lseek(process->log, 0, SEEK_END);
+        files_allow_many();
+        host_tick(process);
+    }
+}
+
+void host_tick(const struct process *process) {
+    if (process->volume != NULL) {
+        volume_tick(process->volume, process->now);
+    }
+}
+
+const char *process_read_log(struct process *process, size_t *length) {
+    enum { LONGEST_LINE = 1 << 16 };
+    struct text *logged = &process->logged;
+    for (;;) {
+        size_t left = logged->length - process->logged_at;
+        const char *line = left > 0 ? logged->bytes + process->logged_at : "", *end = memchr(line, '\n', left);
+        if (end != NULL || left >= LONGEST_LINE) {
+            *length = end != NULL ? (size_t)(end - line) : left;
+            process->logged_at += *length + (end != NULL);
+            return line;
+        }
+        char bytes[8192];
+        ssize_t count = process->has_logged ? read(process->log, bytes, sizeof bytes) : 0;
+        if (count <= 0) {
+            process->has_logged = false;
+            return NULL;
+        }
+        if (left > 0) {
+            memmove(logged->bytes, line, left);
+        }
+        logged->length = left;
+        process->logged_at = 0;
+        text_add_bytes(logged, bytes, (size_t)count);
+    }
+}

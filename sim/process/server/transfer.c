@@ -1,0 +1,228 @@
+/* Reading and writing sockets and pipes. The kernel executes such a call if it cannot block. A write that may block is
+ * done here, piece by piece, so that the thread waits in simulated time. */
+#define _GNU_SOURCE
+#include "sim/process/server/socket.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <stddef.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+enum { PIECE = 65536 };
+
+/* ---- Arguments ---- */
+
+static bool get_pieces(const struct process *process, const struct thread *thread, uint64_t place, size_t count,
+                       struct transfer *transfer) {
+    transfer->count = count;
+    return count <= MOST_PIECES &&
+           memory_get(process, thread->group, place, transfer->pieces, count * sizeof transfer->pieces[0]);
+}
+
+static bool get_message(const struct process *process, const struct thread *thread, struct transfer *transfer) {
+    struct msghdr header;
+    if (!memory_get(process, thread->group, thread->words[1], &header, sizeof header)) {
+        return false;
+    }
+    transfer->address = (uintptr_t)header.msg_name;
+    transfer->address_size = header.msg_namelen;
+    transfer->size_place = thread->words[1] + offsetof(struct msghdr, msg_namelen);
+    transfer->has_control = header.msg_controllen > 0;
+    return get_pieces(process, thread, (uintptr_t)header.msg_iov, header.msg_iovlen, transfer);
+}
+
+static int flags_of(const struct thread *thread) {
+    return thread->call == SYS_sendto || thread->call == SYS_recvfrom   ? (int)thread->words[3]
+           : thread->call == SYS_sendmsg || thread->call == SYS_recvmsg ? (int)thread->words[2]
+                                                                        : 0;
+}
+
+bool transfer_get(const struct process *process, const struct thread *thread, struct transfer *transfer) {
+    const uint64_t *words = thread->words;
+    bool is_read = true, has_address = thread->call == SYS_sendto || thread->call == SYS_recvfrom;
+    transfer->flags = flags_of(thread);
+    transfer->address = has_address ? words[4] : 0;
+    transfer->address_size = transfer->size_place = words[5];
+    transfer->has_control = false;
+    transfer->bytes = 0;
+    switch (thread->call) {
+    case SYS_readv:
+    case SYS_writev:
+    case SYS_pwritev:
+    case SYS_pwritev2:
+        is_read = get_pieces(process, thread, words[1], words[2], transfer);
+        break;
+    case SYS_sendmsg:
+    case SYS_recvmsg:
+        is_read = get_message(process, thread, transfer);
+        break;
+    default:
+        transfer->pieces[0] =
+            (struct iovec){(void *)(uintptr_t)words[1], words[2]}; // NOLINT(performance-no-int-to-ptr)
+        transfer->count = 1;
+        break;
+    }
+    for (size_t i = 0; is_read && i < transfer->count; i++) {
+        transfer->bytes += transfer->pieces[i].iov_len;
+    }
+    return is_read;
+}
+
+size_t transfer_copy(const struct process *process, const struct thread *thread, const struct transfer *transfer,
+                     size_t from, char *bytes, size_t size, bool is_to_program) {
+    size_t done = 0;
+    for (size_t i = 0; i < transfer->count && done < size; i++) {
+        size_t length = transfer->pieces[i].iov_len, skipped = from < length ? from : length;
+        size_t count = length - skipped < size - done ? length - skipped : size - done;
+        uint64_t place = (uintptr_t)transfer->pieces[i].iov_base + skipped;
+        if (is_to_program ? !memory_put(process, thread->group, place, bytes + done, count)
+                          : !memory_get(process, thread->group, place, bytes + done, count)) {
+            break;
+        }
+        from -= skipped;
+        done += count;
+    }
+    return done;
+}
+
+static short events_of(int file, short wanted) {
+    struct pollfd asked = {.fd = file, .events = wanted};
+    return poll(&asked, 1, 0) > 0 ? asked.revents : 0;
+}
+
+static bool may_block(const struct thread *thread, int theirs) {
+    return (flags_of(thread) & MSG_DONTWAIT) == 0 && file_is_blocking(theirs);
+}
+
+static enum call_result report_error(const struct thread *thread, struct socket *socket) {
+    int error = socket->error;
+    socket->error = 0;
+    return syscall_answer(thread, -error);
+}
+
+/* ---- Reading ---- */
+
+/* For MSG_WAITALL: takes what has arrived, and waits for the rest. */
+static enum call_result read_all(struct process *process, struct thread *thread, const struct socket *socket,
+                                 int theirs) {
+    struct transfer transfer;
+    char bytes[PIECE];
+    ssize_t count = 1;
+    if (!transfer_get(process, thread, &transfer)) {
+        return CALL_GOES_ON;
+    }
+    while (thread->moved < transfer.bytes && count > 0) {
+        size_t left = transfer.bytes - thread->moved;
+        count = recv(theirs, bytes, left < sizeof bytes ? left : sizeof bytes, MSG_DONTWAIT);
+        thread->moved +=
+            transfer_copy(process, thread, &transfer, thread->moved, bytes, count > 0 ? (size_t)count : 0, true);
+    }
+    return count < 0 && errno == EAGAIN ? host_await(process, thread, POLLIN, socket_patience(socket, SO_RCVTIMEO))
+                                        : syscall_answer(thread, (long)thread->moved);
+}
+
+enum call_result transfer_read(struct process *process, struct thread *thread, struct socket *socket, int theirs) {
+    int unread = 0;
+    if (socket != NULL && !socket->is_datagram && socket->state <= SOCKET_LISTENING) {
+        return syscall_answer(thread, -ENOTCONN);
+    }
+    if (events_of(theirs, POLLIN) == 0) {
+        return may_block(thread, theirs) ? host_await(process, thread, POLLIN, socket_patience(socket, SO_RCVTIMEO))
+                                         : syscall_find_nothing(process, thread);
+    }
+    if (socket != NULL && socket->is_datagram) {
+        return syscall_answer(thread, udp_receive(process, thread, socket, theirs));
+    }
+    if (socket != NULL && socket->error != 0 && socket->error != EPIPE && thread->moved == 0 &&
+        ioctl(theirs, FIONREAD, &unread) == 0 && unread == 0) {
+        return report_error(thread, socket);
+    }
+    return socket != NULL && (flags_of(thread) & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL && may_block(thread, theirs)
+               ? read_all(process, thread, socket, theirs)
+               : CALL_GOES_ON;
+}
+
+/* ---- Writing ---- */
+
+/* No other thread runs meanwhile, so none notices that a pipe does not block for a moment. */
+static ssize_t write_now(int file, bool is_pipe, const char *bytes, size_t size) {
+    if (!is_pipe) {
+        return send(file, bytes, size, MSG_DONTWAIT | MSG_NOSIGNAL);
+    }
+    int flags = fcntl(file, F_GETFL);
+    fcntl(file, F_SETFL, flags | O_NONBLOCK);
+    ssize_t count = write(file, bytes, size);
+    fcntl(file, F_SETFL, flags);
+    return count;
+}
+
+static bool is_stream(const struct process *process, int theirs, const struct stat *status) {
+    struct stat output;
+    int type = 0;
+    if (S_ISFIFO(status->st_mode)) { /* process_run makes room in the standard output */
+        return fstat(process->output, &output) == 0 && output.st_ino != status->st_ino;
+    }
+    return getsockopt(theirs, SOL_SOCKET, SO_TYPE, &type, &(socklen_t){sizeof type}) == 0 && type == SOCK_STREAM;
+}
+
+static enum call_result write_blocking(struct process *process, struct thread *thread, const struct socket *socket,
+                                       int theirs, const struct stat *status, const struct transfer *transfer) {
+    char bytes[PIECE];
+    short events = events_of(theirs, POLLOUT);
+    if ((events & (POLLERR | POLLHUP)) != 0) { /* the kernel reports the error, and sends SIGPIPE */
+        return thread->moved > 0 ? syscall_answer(thread, (long)thread->moved) : CALL_GOES_ON;
+    }
+    if ((events != 0 && transfer->bytes <= PIPE_BUF) || !is_stream(process, theirs, status)) {
+        return CALL_GOES_ON;
+    }
+    if (events != 0 && (transfer->has_control || thread->call == SYS_sendfile)) {
+        return CALL_GOES_ON;
+    }
+    while (events == POLLOUT && thread->moved < transfer->bytes) {
+        size_t size = transfer_copy(process, thread, transfer, thread->moved, bytes, sizeof bytes, false);
+        ssize_t count = write_now(theirs, S_ISFIFO(status->st_mode), bytes, size);
+        if (count <= 0) {
+            return thread->moved > 0 ? syscall_answer(thread, (long)thread->moved) : CALL_GOES_ON;
+        }
+        thread->moved += (size_t)count;
+        events = events_of(theirs, POLLOUT);
+    }
+    return thread->moved == transfer->bytes
+               ? syscall_answer(thread, (long)thread->moved)
+               : host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO));
+}
+
+enum call_result transfer_write(struct process *process, struct thread *thread, struct socket *socket, int theirs,
+                                const struct stat *status) {
+    struct transfer transfer;
+    if (socket != NULL && socket->is_datagram) {
+        return syscall_answer(thread, udp_send(process, thread, socket));
+    }
+    if (socket != NULL && socket->state <= SOCKET_LISTENING) {
+        return syscall_answer(thread, -EPIPE);
+    }
+    if (socket != NULL && socket->error != 0 && thread->moved == 0) {
+        return report_error(thread, socket);
+    }
+    if (!transfer_get(process, thread, &transfer)) {
+        return syscall_answer(thread, -EFAULT);
+    }
+    if (socket != NULL) {
+        socket->writes++;
+    } else if (transfer.address != 0) {
+        long error = address_check_local(process, thread, transfer.address, transfer.address_size);
+        if (error != 0) {
+            return syscall_answer(thread, error);
+        }
+    }
+    if (thread->call == SYS_sendfile) {
+        transfer.bytes = thread->words[3];
+    }
+    return may_block(thread, theirs) ? write_blocking(process, thread, socket, theirs, status, &transfer)
+                                     : CALL_GOES_ON;
+}

@@ -1,0 +1,88 @@
+/* A server's folder as a disk. The real folder is the page cache: it has all that the program wrote. We keep an image
+ * of what was synced, and a journal of the changes to names.
+ *
+ * volume.c keeps both up to date, and file_calls.c tells it what the program does. volume_harm.c replaces the folder
+ * with what a power failure leaves. */
+#ifndef SIM_PROCESS_SERVER_VOLUME_H
+#define SIM_PROCESS_SERVER_VOLUME_H
+
+#include "sim/process/internal.h"
+
+#include <sys/stat.h>
+
+enum { VOLUME_PAGE = 4096 };
+#define VOLUME_END (INT64_C(1) << 62) /* beyond the end of any file */
+
+/* A file, folder or symbolic link. */
+struct inode {
+    ino_t number;
+    mode_t kind;    /* S_IFREG, ... */
+    int file;       /* while it is open, no other file gets this number */
+    uint32_t links; /* durable names */
+    char **pages;   /* the synced contents; NULL: zeros */
+    size_t page_count;
+    off_t size; /* synced */
+    off_t cut;  /* the least size since the last sync; VOLUME_END: it was not truncated */
+    struct range {
+        off_t from, to;
+    } * dirty; /* what may have changed since then */
+    uint32_t dirty_count, dirty_capacity;
+    sim_time dirty_since;
+    bool is_mapped;  /* the program can change it without a system call */
+    char *made_path; /* where volume_harm has made it again; NULL: not yet */
+};
+
+struct name {
+    struct inode *folder;
+    char *text;
+    struct inode *inode; /* in the journal, NULL removes the name */
+    uint64_t sync;       /* in the journal: the sync that covers it; 0: none yet */
+    bool is_joined;      /* in the journal: it is atomic with the change before it */
+};
+
+/* How to take back a part of a sync that never became durable. */
+struct undo {
+    uint64_t sync;
+    struct inode *inode;
+    size_t index; /* of the page; SIZE_MAX: `size` and `cut` count instead */
+    char *page;
+    off_t size, cut;
+};
+
+struct volume {
+    char *folder;
+    dev_t device;
+    struct inode **inodes; /* the first is the folder itself */
+    struct name *names;    /* durable */
+    struct name *journal;  /* not durable, oldest first */
+    struct undo *undos;    /* oldest first */
+    uint32_t inode_count, inode_capacity, name_count, name_capacity, journal_count, journal_capacity;
+    uint32_t undo_count, undo_capacity;
+    uint64_t syncs, syncs_taken; /* begun; and passed to the simulated disk */
+    uint64_t bytes;              /* written by syncs that were not passed on yet */
+    struct disk_state disk;
+    sim_time now, flush_at;
+    struct draw corruption;
+    uint32_t corruptions; /* bytes to change at the next start */
+};
+
+/* volume.c */
+struct inode *volume_find(const struct volume *volume, const struct stat *status); /* NULL: it is elsewhere */
+struct inode *volume_adopt(struct volume *volume, const char *path, const struct stat *status);
+void volume_write(const struct volume *volume, struct inode *inode, off_t from, off_t to);
+void volume_truncate(const struct volume *volume, struct inode *inode, off_t size);
+/* Notes what the name at this path refers to now. */
+void volume_note_name(struct volume *volume, const char *path, bool is_joined);
+/* Begins a sync of a file or folder (NULL: of everything), and returns its number. */
+uint64_t volume_sync(struct volume *volume, struct inode *inode);
+/* Sets the time, and begins the operating system's own flush if it is due. True: it has begun a sync. */
+bool volume_tick(struct volume *volume, sim_time now);
+void volume_commit_names(struct volume *volume, uint32_t count); /* the oldest changes of the journal */
+char **volume_page(struct inode *inode, size_t index);
+void volume_read_again(struct volume *volume); /* forgets everything, and takes the folder as durable */
+
+/* file_calls.c */
+enum call_result file_write(struct process *process, struct thread *thread, int theirs, const struct stat *status);
+enum call_result file_call(struct process *process, struct thread *thread); /* any other call about files */
+
+#endif
