@@ -27,7 +27,7 @@ void program_log_add(sim_time at, const char *node, const char *line, size_t len
         return;
     }
     size_t from = merged.text.length;
-    text_add(&merged.text, "%3" PRId64 ".%06" PRId64 " s  %-8s ", at / SIM_SECOND, at % SIM_SECOND / SIM_MICROSECOND,
+    text_add(&merged.text, "%3" PRId64 ".%06" PRId64 " s  %-10s ", at / SIM_SECOND, at % SIM_SECOND / SIM_MICROSECOND,
              node);
     if (from > (size_t)PROGRAM_LOG_MOST_MIB << 20) {
         text_add(&merged.text, "(the log has reached %d MiB, and ends here)", PROGRAM_LOG_MOST_MIB);
@@ -45,10 +45,15 @@ const struct text *program_log_text(void) {
     return &merged.text;
 }
 
-void program_log_write_before(FILE *out, sim_time time, size_t most, int width) {
+void program_log_write_before(FILE *out, const char *heading, sim_time time) {
+    const size_t most = 12;
+    const int width = 160;
     size_t end = merged.count;
     while (end > 0 && merged.lines[end - 1].at > time) {
         end--;
+    }
+    if (end > 0) {
+        fprintf(out, "\n%s\n", heading);
     }
     for (size_t i = end > most ? end - most : 0; i < end; i++) {
         const char *line = merged.text.bytes + merged.lines[i].from;

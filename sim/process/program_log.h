@@ -12,7 +12,7 @@ enum { PROGRAM_LOG_MOST_MIB = 256 }; /* later lines are left out, and the log sa
 void program_log_keep(bool is_kept); /* lines are kept only while this is on; turning it on empties the log */
 void program_log_add(sim_time at, const char *node, const char *line, size_t length);
 const struct text *program_log_text(void);
-/* Writes the last `most` lines up to a time, indented, and cut to `width` bytes. */
-void program_log_write_before(FILE *out, sim_time time, size_t most, int width);
+/* Writes the last few lines up to a time, shortened, below a heading. Writes nothing if there are none. */
+void program_log_write_before(FILE *out, const char *heading, sim_time time);
 
 #endif

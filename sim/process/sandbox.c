@@ -270,11 +270,11 @@ const char *sandbox_enter(const struct process_plan *plan) {
     }
     /* Only one thread runs at a time, so a second processor would only cost time. Addresses are the same in each run.
      */
-    return sched_setaffinity(0, sizeof one, &one) != 0                                           ? "sched_setaffinity"
-           : personality(ADDR_NO_RANDOMIZE) == -1                                                ? "personality"
+    return sched_setaffinity(0, sizeof one, &one) != 0   ? "sched_setaffinity"
+           : personality(ADDR_NO_RANDOMIZE) == -1        ? "personality"
+           : prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 ? "prctl"
+           : !guard_files(plan) ? "landlock_restrict_self" /* before the limit: we may have more files open */
            : setrlimit(RLIMIT_CORE, &no_dump) != 0 || setrlimit(RLIMIT_NOFILE, &most_files) != 0 ? "setrlimit"
-           : prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0                                         ? "prctl"
-           : !guard_files(plan) ? "landlock_restrict_self"
-           : !add_filters(plan) ? "seccomp"
-                                : NULL;
+           : !add_filters(plan)                                                                  ? "seccomp"
+                                                                                                 : NULL;
 }

@@ -3,8 +3,6 @@
 #include "sim/format/output.h"
 #include "sim/process/program_log.h"
 
-enum { SHOWN_LINES = 12, SHOWN_BYTES = 160 };
-
 static sim_time first_violation(const struct run *run) {
     sim_time first = SIM_NEVER;
     for (uint32_t i = 0; i < run->check_count; i++) {
@@ -17,9 +15,9 @@ static sim_time first_violation(const struct run *run) {
 enum exit_status program_logs_show(const struct run *run, const char *path, FILE *out) {
     sim_time violation = first_violation(run);
     struct text error = {0};
-    if (out != NULL && violation != SIM_NEVER && program_log_text()->length > 0) {
-        fprintf(out, "the programs' logs before the violation (--program-log FILE writes all):\n");
-        program_log_write_before(out, violation, SHOWN_LINES, SHOWN_BYTES);
+    if (out != NULL && violation != SIM_NEVER) {
+        program_log_write_before(out, "The programs' logs before the violation (--program-log FILE writes all)",
+                                 violation);
     }
     bool is_written = path == NULL || output_write_file(path, program_log_text(), &error);
     if (!is_written) {
