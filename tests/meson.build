@@ -516,6 +516,7 @@ endforeach
 # Programs that run as nodes.
 test('models-program_mistakes', find_program('models/program_mistakes'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_limits', find_program('models/program_limits'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+test('models-program_verdicts', find_program('models/program_verdicts'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 foreach name : ['network', 'disk']
   test('models-server_' + name, find_program('models/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 endforeach

@@ -1,8 +1,8 @@
 /* Storage services with the guarantees of those that Maelstrom offers to the programs that it tests.
  *
  * lin-kv and lin-tso: the first node has the data. seq-kv: the first node takes all writes, and the others follow it. A
- * client's `token` says how many changes it has seen, and a node that has fewer redirects it to the first node. lww-kv:
- * lww.c. */
+ * client's `token` says how many changes it has seen, and a node that has fewer redirects it to the first node. Replies
+ * may come from past states: sequential.c. lww-kv: lww.c. */
 #include "models/maelstrom/maelstrom.h"
 
 #include <string.h>
@@ -24,12 +24,34 @@ static struct request request_of(const struct change *change) {
                             .value_bytes = change->value_bytes};
 }
 
+static bool is_sequential(const struct node *node) {
+    return params_of(node)->kind == MAELSTROM_SEQ_KV;
+}
+
+/* For all kinds but lww-kv. A change with a `stamp` had no effect on a past state. It is in the journal only so that a
+ * retry gets the same result, which is its `value`. */
+static struct reply apply(struct node *node, struct service *service, const struct change *change) {
+    struct request operation = request_of(change);
+    if (is_sequential(node)) {
+        maelstrom_seq_keep(node, service, change);
+    }
+    if (change->stamp == 0) {
+        return stored_state_apply(node, &service->state, &operation);
+    }
+    if (change->sequence != 0) {
+        struct client_session *session =
+            node_table_add(node, &service->state.sessions, change->session, sizeof *session);
+        session_keep(node, session, change->sequence, change->value);
+        session_settle(session, change->settled);
+    }
+    return (struct reply){.status = REPLY_OK, .value = change->value};
+}
+
 static void learn(struct node *node, struct service *service, const struct change *change) {
     if (params_of(node)->kind == MAELSTROM_LWW_KV) {
         maelstrom_lww_learn(node, service, change);
     } else {
-        struct request operation = request_of(change);
-        stored_state_apply(node, &service->state, &operation);
+        apply(node, service, change);
     }
 }
 
@@ -37,6 +59,7 @@ static void build_again(struct node *node, struct service *service) {
     node_table_clear(node, &service->state.values);
     sessions_clear(node, &service->state.sessions);
     node_table_clear(node, &service->newest);
+    node_table_clear(node, &service->replaced);
     for (uint32_t i = 0; i < service->journal.count; i++) {
         learn(node, service, &service->journal.changes[i]);
     }
@@ -62,6 +85,15 @@ static uint64_t position_of(const struct service *service) {
     return service->journal.count;
 }
 
+static void answer(struct node *node, struct service *service, const struct request *request, disk_ticket after,
+                   struct reply reply) {
+    if (is_sequential(node)) {
+        maelstrom_seq_note(node, service, request, reply.token);
+    }
+    reply.hint = NODE_NONE;
+    node_reply_after(node, after, request, reply);
+}
+
 static void read_copy(struct node *node, struct service *service, const struct request *request) {
     if (request->token > position_of(service) && params_of(node)->bug != MAELSTROM_BUG_S02) {
         if (node_index(node) != 0) {
@@ -69,10 +101,23 @@ static void read_copy(struct node *node, struct service *service, const struct r
         } /* else: the first node lost what a client has seen, which only a lying disk can cause */
         return;
     }
-    struct reply reply = stored_get(&service->state.values, request->key);
-    reply.hint = NODE_NONE;
-    reply.token = position_of(service);
-    node_reply_after(node, journal_ticket(&service->journal), request, reply);
+    uint64_t position = is_sequential(node) ? maelstrom_seq_draw(node, service, request) : position_of(service);
+    struct reply reply = maelstrom_seq_get(service, request->key, position);
+    reply.token = position;
+    answer(node, service, request, journal_ticket(&service->journal), reply);
+}
+
+/* If the change has no effect on the state at `position`, marks it for `apply`. */
+static bool stays_in_past(const struct service *service, struct change *change, uint64_t position) {
+    struct reply then = maelstrom_seq_get(service, change->key, position);
+    struct operation_effect effect =
+        operation_apply((enum operation_kind)change->kind, then.value, change->value, change->expected);
+    if (position == position_of(service) || effect.after != then.value) {
+        return false;
+    }
+    change->stamp = 1;
+    change->value = effect.result;
+    return true;
 }
 
 static void change_data(struct node *node, struct service *service, const struct request *request) {
@@ -91,18 +136,20 @@ static void change_data(struct node *node, struct service *service, const struct
     }
     struct request operation = request_of(&change);
     struct reply reply;
+    uint64_t position = is_sequential(node) ? maelstrom_seq_draw(node, service, request) : position_of(service);
+    bool is_past = false;
     if (!stored_state_recall(&service->state, &operation, &reply)) {
-        reply = stored_state_apply(node, &service->state, &operation);
+        is_past = stays_in_past(service, &change, position);
+        reply = apply(node, service, &change);
         journal_add(node, &service->journal, &change);
     }
     if (request->kind == OP_ID && reply.status == REPLY_OK) {
         struct operation_part id = {.kind = OP_ID, .value = reply.value};
         reply.value = node_parts_add(node, &id, 1);
     }
-    reply.hint = NODE_NONE;
-    reply.token = position_of(service);
+    reply.token = is_past ? position : position_of(service);
     bool waits = params_of(node)->bug != MAELSTROM_BUG_S01;
-    node_reply_after(node, waits ? journal_ticket(&service->journal) : 0, request, reply);
+    answer(node, service, request, waits ? journal_ticket(&service->journal) : 0, reply);
 }
 
 /* A copy takes the changes in the order of the first node, without gaps. */
@@ -216,7 +263,7 @@ static const struct claim claims[] = {
 };
 
 static const struct boundary boundaries[] = {
-    {"linearizable", NULL, "kind=seq-kv", "A copy answers reads before it has the latest writes."},
+    {"linearizable", NULL, "kind=seq-kv", "A read returns a value that has since been replaced."},
     {"sequential", NULL, "kind=lww-kv", "Two copies accept writes at the same time, and one of them is lost."},
     {NULL, NULL, NULL, NULL},
 };
@@ -233,7 +280,7 @@ static bool claim_stands(const struct claim *claim, const void *given, size_t no
 
 static const char *advise(const void *given, size_t nodes) {
     const struct maelstrom_params *params = given;
-    return nodes == 1 && (params->kind == MAELSTROM_SEQ_KV || params->kind == MAELSTROM_LWW_KV)
+    return nodes == 1 && params->kind == MAELSTROM_LWW_KV
                ? "with one node, this service is linearizable; give it several to see stale reads"
                : NULL;
 }

@@ -16,8 +16,10 @@ struct maelstrom_params {
 struct service {
     bool has_copy; /* this node has a copy of the data; for lin-kv and lin-tso, only the first node does */
     struct journal journal;
-    struct stored_state state; /* for all kinds but lww-kv: the journal's changes, applied in order */
-    struct node_table newest;  /* for lww-kv: struct maelstrom_value */
+    struct stored_state state;   /* for all kinds but lww-kv: the journal's changes, applied in order */
+    struct node_table newest;    /* for lww-kv: struct maelstrom_value */
+    struct node_table replaced;  /* for seq-kv: what each change of the journal found at its key */
+    struct node_table sightings; /* for seq-kv: the last position that each client has seen on this node */
 };
 
 struct maelstrom_value {
@@ -27,6 +29,15 @@ struct maelstrom_value {
 };
 
 extern const struct model maelstrom_model;
+
+/* sequential.c: past states. A position is a number of changes. */
+/* Draws the position of the state that this request meets. */
+uint64_t maelstrom_seq_draw(struct node *node, const struct service *service, const struct request *request);
+/* Notes the position on which the reply to this request depends. */
+void maelstrom_seq_note(struct node *node, struct service *service, const struct request *request, uint64_t position);
+struct reply maelstrom_seq_get(const struct service *service, uint64_t key, uint64_t position);
+void maelstrom_seq_keep(struct node *node, struct service *service,
+                        const struct change *change); /* before it applies */
 
 /* lww.c: last write wins. Every node takes reads and writes. */
 void maelstrom_lww_request(struct node *node, struct service *service, const struct request *request);

@@ -9,14 +9,12 @@
 #include "sim/base/sort.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 /* How long a consumer waits before it asks for messages again. */
 static const sim_time poll_interval = 50 * SIM_MILLISECOND;
-
-/* Errors of the protocol. All other codes below 1000, except 0 and 13, mean that the operation had no effect. */
-enum { ERROR_TIMEOUT = 0, ERROR_CRASH = 13, ERROR_NO_KEY = 20, ERROR_PRECONDITION = 22, ERROR_FIRST_OWN = 1000 };
 
 bool client_number(const char *name, uint32_t *number) {
     char *end;
@@ -42,18 +40,12 @@ static void add_transaction(struct text *line, const struct program_state *state
     text_add(line, "]");
 }
 
-static struct consumer_place *place_of(struct program_state *state, const struct request *request) {
-    return node_table_find(&state->places, request->session);
-}
-
-/* A consumer that this node does not know begins after the last message that was committed. */
-static void add_receive(struct text *line, const struct program_state *state, struct open_request *open) {
-    const struct consumer_place *place = node_table_find(&state->places, open->request.session);
-    open->step = place == NULL;
-    if (place == NULL) {
+/* A new consumer first asks for the committed offset. */
+static void add_receive(struct text *line, const struct open_request *open) {
+    if (open->ask == ASK_COMMITTED) {
         text_add(line, "\"type\":\"list_committed_offsets\",\"keys\":[\"%" PRIu64 "\"]", open->request.key);
     } else {
-        text_add(line, "\"type\":\"poll\",\"offsets\":{\"%" PRIu64 "\":%" PRId64 "}", open->request.key, place->next);
+        text_add(line, "\"type\":\"poll\",\"offsets\":{\"%" PRIu64 "\":%" PRId64 "}", open->request.key, open->offset);
     }
 }
 
@@ -68,10 +60,9 @@ static void add_acknowledge(struct text *line, const struct program_state *state
     text_add(line, "\"type\":\"commit_offsets\",\"offsets\":{\"%" PRIu64 "\":%" PRId64 "}", request->key, last - 1);
 }
 
-static void add_body(struct text *line, const struct program_state *state, struct open_request *open) {
-    const struct program_params *params = node_params(state->node);
+static void add_body(struct text *line, const struct program_state *state, const struct open_request *open) {
     const struct request *request = &open->request;
-    bool is_broadcast = params->sets == SETS_BROADCAST;
+    bool is_broadcast = open->ask == ASK_BROADCAST;
     switch (request->kind) {
     case OP_ECHO:
         text_add(line, "\"type\":\"echo\",\"echo\":\"message %" PRId64 "\"", request->value);
@@ -107,7 +98,7 @@ static void add_body(struct text *line, const struct program_state *state, struc
         text_add(line, "\"type\":\"send\",\"key\":\"%" PRIu64 "\",\"msg\":%" PRId64, request->key, request->value);
         break;
     case OP_RECEIVE:
-        add_receive(line, state, open);
+        add_receive(line, open);
         break;
     default:
         add_acknowledge(line, state, request);
@@ -115,11 +106,46 @@ static void add_body(struct text *line, const struct program_state *state, struc
     }
 }
 
-/* Sends the request to the program, with a new number each time. */
-static void ask(struct program_state *state, const struct request *request) {
+static enum program_ask ask_of(const struct program_state *state, enum operation_kind kind, int64_t offset) {
+    const struct program_params *params = node_params(state->node);
+    switch (kind) {
+    case OP_ECHO:
+        return ASK_ECHO;
+    case OP_ID:
+        return ASK_GENERATE;
+    case OP_ADD:
+        return ASK_ADD;
+    case OP_PUT:
+        return params->sets == SETS_BROADCAST ? ASK_BROADCAST : ASK_ADD;
+    case OP_SUM:
+        return ASK_SUM;
+    case OP_ELEMENTS:
+        return params->sets == SETS_BROADCAST ? ASK_MESSAGES : ASK_ELEMENTS;
+    case OP_READ:
+        return ASK_READ;
+    case OP_WRITE:
+        return ASK_WRITE;
+    case OP_CAS:
+        return ASK_CAS;
+    case OP_TRANSACTION:
+        return ASK_TXN;
+    case OP_SEND:
+        return ASK_SEND;
+    case OP_RECEIVE:
+        return offset < 0 ? ASK_COMMITTED : ASK_POLL;
+    default:
+        return ASK_COMMIT;
+    }
+}
+
+/* Sends the request to the program, with a new number each time. `offset` is for consumers. */
+static void ask(struct program_state *state, const struct request *request, int64_t offset) {
     uint64_t id = ++state->last_id * node_count(state->node) + node_index(state->node);
     struct open_request *open = node_table_add(state->node, &state->requests, id, sizeof *open);
     open->request = *request;
+    open->ask = ask_of(state, request->kind, offset);
+    open->offset = offset;
+    state->has_been_asked = true;
     struct text line = {0};
     text_add(&line, "{\"src\":\"c%u\",\"dest\":\"n%zu\",\"body\":{", request->from, node_index(state->node));
     add_body(&line, state, open);
@@ -138,7 +164,7 @@ void clients_request(struct program_state *state, const struct request *request)
     if (is_inexpressible(request)) {
         node_reply(state->node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
     } else {
-        ask(state, request);
+        ask(state, request, (int64_t)request->token - 1);
     }
 }
 
@@ -197,8 +223,9 @@ static int64_t echo_of(const cJSON *body) {
     return end != NULL && *end == '\0' ? number : 0; /* every letter counts */
 }
 
-static int64_t result_of(const struct program_state *state, const struct request *request, const cJSON *body) {
-    const cJSON *value = cJSON_GetObjectItemCaseSensitive(body, "value");
+static int64_t result_of(const struct program_state *state, const struct open_request *open, const cJSON *body) {
+    const struct request *request = &open->request;
+    const cJSON *value = cJSON_GetObjectItemCaseSensitive(body, open->ask == ASK_MESSAGES ? "messages" : "value");
     int64_t number = 0;
     switch (request->kind) {
     case OP_ECHO:
@@ -208,10 +235,8 @@ static int64_t result_of(const struct program_state *state, const struct request
     case OP_SUM:
         json_integer(value, &number);
         return number;
-    case OP_ELEMENTS: {
-        const cJSON *messages = cJSON_GetObjectItemCaseSensitive(body, "messages");
-        return list_of(state, messages != NULL ? messages : value, true);
-    }
+    case OP_ELEMENTS:
+        return list_of(state, value, true);
     case OP_READ:
         return value_of_json(value);
     case OP_CAS:
@@ -228,50 +253,65 @@ static int64_t result_of(const struct program_state *state, const struct request
 
 /* ---- Consumers ---- */
 
-/* Sets the consumer's position: after the last committed message, or at the beginning. Many programs reply 0 if nothing
- * was committed, so the first message is read again rather than skipped. */
-static void learn_place(struct program_state *state, const struct request *request, const cJSON *body) {
-    const cJSON *offsets = cJSON_GetObjectItemCaseSensitive(body, "offsets");
-    const cJSON *committed = offsets != NULL ? offsets->child : NULL;
-    int64_t offset;
-    struct consumer_place *place = node_table_add(state->node, &state->places, request->session, sizeof *place);
-    place->next = json_integer(committed, &offset) && offset > 0 ? offset + 1 : 0;
+/* A consumer carries its position in its token, which is the next offset plus 1. So a reply that the network loses
+ * does not advance the position, and any node can continue from it. */
+
+static const cJSON *of_topic(const cJSON *body, const char *field, const struct request *request) {
+    char topic[24];
+    snprintf(topic, sizeof topic, "%" PRIu64, request->key);
+    return cJSON_GetObjectItemCaseSensitive(cJSON_GetObjectItemCaseSensitive(body, field), topic);
 }
 
-/* Returns the messages in a reply as parts, or 0 if there are none. */
-static int64_t take_messages(struct program_state *state, const struct request *request, const cJSON *body) {
-    const cJSON *by_key = cJSON_GetObjectItemCaseSensitive(body, "msgs"), *pair;
-    const cJSON *found = by_key != NULL ? by_key->child : NULL;
+/* Puts the polled messages, if any, into the reply. Returns false if their offsets go back. */
+static bool take_messages(const struct program_state *state, const struct open_request *open, const cJSON *body,
+                          struct reply *reply) {
+    const struct request *request = &open->request;
+    const cJSON *found = of_topic(body, "msgs", request), *pair;
     struct operation_part parts[PARTS_MOST];
     uint32_t count = 0, most = request->value > 0 && request->value < PARTS_MOST ? (uint32_t)request->value : 1;
-    struct consumer_place *place = place_of(state, request);
+    int64_t least = request->token != 0 ? open->offset : 0; /* Maelstrom lets a new consumer begin anywhere */
     cJSON_ArrayForEach(pair, found) {
         int64_t offset;
-        if (count < most && json_integer(cJSON_GetArrayItem(pair, 0), &offset)) {
+        json_integer(pair->child, &offset);
+        if (offset < least) {
+            return false;
+        }
+        least = offset + 1;
+        if (count < most) {
             parts[count++] = (struct operation_part){.kind = OP_SEND,
                                                      .key = request->key,
-                                                     .value = value_of_json(cJSON_GetArrayItem(pair, 1)),
+                                                     .value = value_of_json(pair->child->next),
                                                      .expected = offset + 1};
-            place->next = offset + 1;
+            reply->token = (uint64_t)offset + 2;
         }
     }
-    return count > 0 ? node_parts_add(state->node, parts, count) : 0;
+    reply->value = count > 0 ? node_parts_add(state->node, parts, count) : 0;
+    return true;
 }
 
 /* Returns false if the consumer has to keep waiting. */
-static bool receive(struct program_state *state, const struct open_request *open, const cJSON *body, int64_t *result) {
+static bool receive(struct program_state *state, const struct open_request *open, const cJSON *body,
+                    struct reply *reply) {
     struct request request = open->request;
-    if (open->step == 1) {
-        learn_place(state, &request, body);
-        ask(state, &request);
+    if (open->ask == ASK_COMMITTED) {
+        /* Like Maelstrom's, the consumer polls from this very offset: programs may name the last processed message, or
+         * the next one. */
+        int64_t offset;
+        json_integer(of_topic(body, "offsets", &request), &offset);
+        ask(state, &request, offset > 0 ? offset : 0);
         return false;
     }
-    *result = take_messages(state, &request, body);
-    if (*result != 0 || (request.deadline != 0 && node_monotonic(state->node) + poll_interval >= request.deadline)) {
+    if (!take_messages(state, open, body, reply)) {
+        protocol_reject(state, "offsets in \"poll_ok\" that increase, from the requested one on");
+        return false;
+    }
+    if (reply->value != 0 ||
+        (request.deadline != 0 && node_monotonic(state->node) + poll_interval >= request.deadline)) {
         return true;
     }
     struct waiting_consumer *waiting = node_table_add(state->node, &state->waiting, ++state->last_tag, sizeof *waiting);
     waiting->request = request;
+    waiting->offset = open->offset;
     if (!node_is_armed(state->node, PROGRAM_POLL)) {
         node_arm(state->node, PROGRAM_POLL, poll_interval);
     }
@@ -280,10 +320,9 @@ static bool receive(struct program_state *state, const struct open_request *open
 
 void clients_poll(struct program_state *state) {
     for (uint32_t left = state->waiting.count; left > 0; left--) {
-        struct waiting_consumer *waiting = state->waiting.entries;
-        struct request request = waiting->request;
-        node_table_remove(state->node, &state->waiting, waiting);
-        ask(state, &request);
+        struct waiting_consumer waiting = *(struct waiting_consumer *)state->waiting.entries;
+        node_table_remove(state->node, &state->waiting, state->waiting.entries);
+        ask(state, &waiting.request, waiting.offset);
     }
 }
 
@@ -298,11 +337,23 @@ static struct reply reply_to_error(const struct request *request, const cJSON *b
     if (request->kind == OP_READ && code == ERROR_NO_KEY) {
         return (struct reply){.status = REPLY_OK, .value = 0, .is_unwritten = true};
     }
-    bool is_unknown = code == ERROR_TIMEOUT || code == ERROR_CRASH || code >= ERROR_FIRST_OWN;
-    return (struct reply){.status = is_unknown ? REPLY_UNKNOWN : REPLY_FAIL, .hint = NODE_NONE};
+    return (struct reply){.status = protocol_is_definite(code) ? REPLY_FAIL : REPLY_UNKNOWN, .hint = NODE_NONE};
 }
 
-void clients_reply(struct program_state *state, const cJSON *body) {
+static bool is_well_formed(struct program_state *state, const struct open_request *open, const cJSON *body) {
+    uint32_t steps = 0;
+    if (!protocol_accepts(state, (enum program_ask)open->ask, body)) {
+        return false;
+    }
+    if (open->ask == ASK_TXN && node_parts(state->node, open->request.value, &steps) != NULL &&
+        (uint32_t)cJSON_GetArraySize(cJSON_GetObjectItemCaseSensitive(body, "txn")) != steps) {
+        protocol_reject(state, "as many operations in \"txn_ok\" as in the request");
+        return false;
+    }
+    return true;
+}
+
+void clients_reply(struct program_state *state, uint32_t client, const cJSON *body) {
     int64_t id;
     const char *type = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(body, "type"));
     if (!json_integer(cJSON_GetObjectItemCaseSensitive(body, "in_reply_to"), &id)) {
@@ -311,19 +362,31 @@ void clients_reply(struct program_state *state, const cJSON *body) {
             "sends a client a message without a number in \"in_reply_to\"; expected the request's \"msg_id\" there");
         return;
     }
+    if (client == 0 && state->stage != STAGE_READY) {
+        startup_reply(state, id, body);
+        return;
+    }
     struct open_request *found = node_table_find(&state->requests, (uint64_t)id);
     if (found == NULL) {
-        return; /* the reply to "init", or a duplicate reply */
+        return; /* a duplicate reply */
+    }
+    if (found->request.from != client) {
+        program_warn(
+            state,
+            "sends a reply to another client than the one that asked; expected the request's \"src\" in \"dest\"");
+        return;
     }
     struct open_request open = *found;
     struct reply reply = {.status = REPLY_OK, .hint = NODE_NONE};
     node_table_remove(state->node, &state->requests, found);
     if (type != NULL && strcmp(type, "error") == 0) {
         reply = reply_to_error(&open.request, body);
+    } else if (!is_well_formed(state, &open, body)) {
+        return;
     } else if (open.request.kind != OP_RECEIVE) {
-        reply.value = result_of(state, &open.request, body);
+        reply.value = result_of(state, &open, body);
         reply.is_unwritten = open.request.kind == OP_READ && reply.value == 0;
-    } else if (!receive(state, &open, body, &reply.value)) {
+    } else if (!receive(state, &open, body, &reply)) {
         return;
     }
     node_reply(state->node, &open.request, reply);

@@ -16,6 +16,7 @@
 struct program_message {
     struct open_request about; /* id 0: none */
     uint32_t length;
+    bool is_after_init; /* the sender's has_been_asked */
     char line[];
 };
 
@@ -85,6 +86,8 @@ static void send_to_node(struct program_state *state, size_t index, const cJSON 
     struct program_message *sent = node_alloc(state->node, sizeof *sent + length);
     sent->about = about != NULL ? *about : (struct open_request){0};
     sent->length = (uint32_t)length;
+    sent->is_after_init = state->has_been_asked;
+    state->has_called_node = true;
     memcpy(sent->line, line, length);
     node_send(state->node, node_peer(state->node, index),
               (struct outgoing){PROGRAM_MESSAGE, (uint32_t)length + 1, sent, sizeof *sent + length});
@@ -107,8 +110,7 @@ void program_warn(const struct program_state *state, const char *mistake) {
     text_free(&note);
 }
 
-/* `reason` is a sentence without its subject, and may have more lines. */
-static void end_program(struct program_state *state, const char *reason) {
+void program_end(struct program_state *state, const char *reason) {
     struct text report = {0};
     text_add(&report, "the program on %s %s", state->name, reason);
     state->has_ended = true;
@@ -137,9 +139,17 @@ static void count_message(struct program_state *state) {
                  "waiting; if it "
                  "needs that many, raise the parameter \"messages\"",
                  params->messages, state->last_said);
-        end_program(state, reason.bytes);
+        program_end(state, reason.bytes);
         text_free(&reason);
     }
+}
+
+/* A node may forward a message unchanged, so any known name will do. */
+static bool has_source(const struct program_state *state, const cJSON *message) {
+    const char *from = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(message, "src"));
+    uint32_t client;
+    return from != NULL && (program_node(state, from) < node_count(state->node) || client_number(from, &client) ||
+                            service_named(from) < SERVICE_COUNT);
 }
 
 static void handle_line(struct program_state *state, const char *line, size_t length) {
@@ -155,13 +165,16 @@ static void handle_line(struct program_state *state, const char *line, size_t le
         node_probe(state->node, PROBE_MEASURE, PROGRAM_UNREADABLE, 1, 0);
         program_warn(state, "writes a line that is not a message; expected a JSON object with \"dest\" and \"body\" "
                             "(write other text to standard error)");
+    } else if (!has_source(state, message)) {
+        protocol_reject(state, "the node's name in \"src\"");
     } else if (program_node(state, to) < node_count(state->node)) {
         send_to_node(state, program_node(state, to), message, line, length);
         count_message(state);
     } else if (client_number(to, &client)) {
-        clients_reply(state, body);
+        clients_reply(state, client, body);
     } else if (service_named(to) < SERVICE_COUNT) {
         count_message(state); /* count first, because an error gets an immediate reply */
+        state->has_called_service = true;
         services_request(state, service_named(to), body);
     } else {
         program_warn(state,
@@ -195,7 +208,7 @@ void program_follow(struct program_state *state) {
     if ((process == NULL || process_end_reason(process) != NULL) && !state->has_ended) {
         struct text reason = {0};
         life_explain_end(life_of(state), &reason);
-        end_program(state, reason.bytes);
+        program_end(state, reason.bytes);
         text_free(&reason);
     }
     server_follow(state);
@@ -222,68 +235,6 @@ void program_give(struct program_state *state, const char *line, size_t length) 
 /* Requests get different numbers after a restart, so that late replies to earlier ones are recognised. */
 enum { REQUESTS_IN_A_LIFE = 1000000 };
 
-/* The width of a grid of `count` nodes that is as close to a square as possible. */
-static size_t grid_width(size_t count) {
-    size_t width = 1;
-    while (width * width < count) {
-        width++;
-    }
-    return width;
-}
-
-static bool are_neighbours(enum program_topology topology, size_t count, size_t a, size_t b) {
-    size_t low = a < b ? a : b, high = a < b ? b : a, width = grid_width(count);
-    switch (topology) {
-    case TOPOLOGY_GRID:
-        return high == low + width || (high == low + 1 && high % width != 0);
-    case TOPOLOGY_LINE:
-        return high == low + 1;
-    case TOPOLOGY_TREE:
-        return high > low && (high - 1) / 4 == low;
-    default:
-        return high != low;
-    }
-}
-
-static void add_names(struct text *line, const struct program_state *state, size_t of) {
-    const struct program_params *params = node_params(state->node);
-    size_t count = node_count(state->node);
-    const char *comma = "";
-    text_add(line, "[");
-    for (size_t i = 0; i < count; i++) {
-        if (of == count || are_neighbours((enum program_topology)params->topology, count, of, i)) {
-            text_add(line, "%s\"n%zu\"", comma, i);
-            comma = ",";
-        }
-    }
-    text_add(line, "]");
-}
-
-static void introduce(struct program_state *state) {
-    const struct program_params *params = node_params(state->node);
-    size_t self = node_index(state->node), count = node_count(state->node);
-    struct text line = {0};
-    text_add(
-        &line,
-        "{\"src\":\"c0\",\"dest\":\"n%zu\",\"body\":{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"n%zu\",\"node_ids\":",
-        self, self);
-    add_names(&line, state, count);
-    text_add(&line, "}}");
-    program_give(state, line.bytes, line.length);
-    if (params->sets == SETS_BROADCAST) {
-        line.length = 0;
-        text_add(&line, "{\"src\":\"c0\",\"dest\":\"n%zu\",\"body\":{\"type\":\"topology\",\"msg_id\":2,\"topology\":{",
-                 self);
-        for (size_t i = 0; i < count; i++) {
-            text_add(&line, "%s\"n%zu\":", i > 0 ? "," : "", i);
-            add_names(&line, state, i);
-        }
-        text_add(&line, "}}}");
-        program_give(state, line.bytes, line.length);
-    }
-    text_free(&line);
-}
-
 static void on_start(struct node *node, void *memory) {
     struct program_state *state = memory;
     state->node = node;
@@ -293,18 +244,22 @@ static void on_start(struct node *node, void *memory) {
     }
     server_boot(state);
     set_moment(state, life_start(life_of(state), moment_of(state), node_monotonic(node), node_wall(node)));
-    state->started = state->count_began = node_monotonic(node);
+    state->count_began = node_monotonic(node);
     state->last_id = (uint64_t)(life_starts(moment_of(state)) - 1) * REQUESTS_IN_A_LIFE;
     program_follow(state);
     if (program_role(node) != PROGRAM_SERVER) {
-        introduce(state);
+        startup_begin(state);
     }
 }
 
 /* ---- Events ---- */
 
-/* The user is warned if a new program is silent for this long. */
-static const sim_time longest_silence = 2 * SIM_SECOND;
+/* In Maelstrom, no node hears of requests or topologies before all have finished "init". A program that talks to other
+ * nodes while it starts may need their messages to finish, and so may one that restarts. */
+static bool is_early(const struct program_state *state, const struct program_message *message) {
+    return state->stage != STAGE_READY && message->is_after_init && !state->has_called_node &&
+           life_starts(moment_of(state)) == 1;
+}
 
 static void on_message(struct node *node, void *memory, const struct message *message) {
     struct program_state *state = memory;
@@ -319,7 +274,12 @@ static void on_message(struct node *node, void *memory, const struct message *me
             node_table_add(node, &state->requests, received->about.id, sizeof(struct open_request));
         *about = received->about;
     }
-    program_give(state, received->line, received->length);
+    if (is_early(state, received)) {
+        startup_hold(state, NULL, received->line, received->length);
+    } else {
+        state->has_been_asked = state->has_been_asked || received->is_after_init;
+        program_give(state, received->line, received->length);
+    }
 }
 
 static void on_timer(struct node *node, void *memory, uint32_t timer) {
@@ -327,6 +287,8 @@ static void on_timer(struct node *node, void *memory, uint32_t timer) {
     state->node = node;
     if (timer == PROGRAM_POLL) {
         clients_poll(state);
+    } else if (timer == PROGRAM_PATIENCE) {
+        startup_remind(state);
     } else {
         program_give(state, NULL, 0);
     }
@@ -341,10 +303,10 @@ static void on_request(struct node *node, void *memory, const struct request *re
         node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
         return;
     }
-    clients_request(state, request);
-    if (!state->has_written && !state->has_ended && node_monotonic(node) - state->started >= longest_silence) {
-        program_warn(state, "has not written a line, not even a reply to \"init\"; end each message with a newline, "
-                            "and flush standard output");
+    if (state->stage == STAGE_READY) {
+        clients_request(state, request);
+    } else if (!state->has_ended) {
+        startup_hold(state, request, NULL, 0);
     }
 }
 
@@ -403,7 +365,7 @@ static const struct message_type messages[] = {{"program.message", "a line that 
                                                {"program.packet", "a TCP or UDP packet of a server or its client"},
                                                {0}};
 static const char *const records[] = {"sync", NULL};
-static const char *const timers[] = {"wake", "poll", NULL};
+static const char *const timers[] = {"wake", "poll", "patience", NULL};
 
 static const struct model_metric metrics[] = {{"exits", "Programs that exited by themselves, or had to be stopped."},
                                               {"unreadable", "Lines on standard output that are not messages."},

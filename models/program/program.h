@@ -1,9 +1,10 @@
 /* Nodes that are real programs, which speak the JSON protocol of Maelstrom: each message is one line with an object
  * that has "src", "dest" and "body", on standard input and output.
  *
- * program.c carries lines between the process and the simulated network. clients.c translates operations of clients
- * into messages, and replies into results. services.c passes messages to the systems that represent Maelstrom's
- * services. server.c is for servers and their clients, which speak TCP or UDP. */
+ * program.c carries lines between the process and the simulated network. startup.c introduces the program to its
+ * cluster. clients.c translates operations of clients into messages, and replies into results; protocol.c checks the
+ * form of those replies. services.c passes messages to the systems that represent Maelstrom's services.
+ * server.c is for servers and their clients, which speak TCP or UDP. */
 #ifndef MODELS_PROGRAM_PROGRAM_H
 #define MODELS_PROGRAM_PROGRAM_H
 
@@ -30,15 +31,41 @@ struct program_params {
 
 enum { LIFE, MOMENT }; /* in node_lasting */
 enum { PROGRAM_MESSAGE, PROGRAM_PACKET };
-enum { PROGRAM_WAKE, PROGRAM_POLL };
+enum { PROGRAM_WAKE, PROGRAM_POLL, PROGRAM_PATIENCE };
 enum { PROGRAM_EXIT, PROGRAM_UNREADABLE };
 enum { SERVICE_LIN_KV, SERVICE_SEQ_KV, SERVICE_LWW_KV, SERVICE_LIN_TSO, SERVICE_COUNT };
+
+enum { ERROR_NOT_SUPPORTED = 10, ERROR_UNAVAILABLE = 11, ERROR_NO_KEY = 20, ERROR_PRECONDITION = 22 };
+
+enum program_stage { STAGE_INIT, STAGE_TOPOLOGY, STAGE_READY }; /* the reply that the node waits for, if any */
+
+/* The requests of the protocol. */
+enum program_ask {
+    ASK_INIT,
+    ASK_TOPOLOGY,
+    ASK_ECHO,
+    ASK_GENERATE,
+    ASK_ADD,
+    ASK_BROADCAST,
+    ASK_SUM,
+    ASK_ELEMENTS,
+    ASK_MESSAGES,
+    ASK_READ,
+    ASK_WRITE,
+    ASK_CAS,
+    ASK_TXN,
+    ASK_SEND,
+    ASK_POLL,
+    ASK_COMMIT,
+    ASK_COMMITTED
+};
 
 /* A client's request that the program has not answered. */
 struct open_request {
     uint64_t id; /* "msg_id", unique across all nodes */
     struct request request;
-    uint32_t step; /* for a consumer: 1 while it queries the program for the committed offset */
+    uint32_t ask;   /* enum program_ask */
+    int64_t offset; /* for a consumer: where it polls; -1: unknown so far */
 };
 
 /* The program's request to a service. */
@@ -46,21 +73,27 @@ struct service_call {
     uint64_t tag;
     uint32_t use;
     int64_t id; /* the request's "msg_id", encoded as a value */
-    struct request request;
+    enum operation_kind kind;
+    uint64_t key;
+    int64_t from, to;
     bool may_create; /* a cas that creates the key if it is missing */
     uint32_t step;   /* enum cas_step */
+    uint32_t rounds; /* how often a cas has begun again */
 };
 
-/* The position from which a consumer continues to read a topic. */
-struct consumer_place {
-    uint64_t session;
-    int64_t next;
+/* A request, or a line from another node, that arrived before the program was ready. */
+struct early_input {
+    struct early_input *next;
+    struct request request;
+    size_t length; /* 0: it is a request */
+    char line[];
 };
 
 /* A consumer that found no messages, and polls again soon. */
 struct waiting_consumer {
     uint64_t tag;
     struct request request;
+    int64_t offset;
 };
 
 struct program_state {
@@ -68,14 +101,16 @@ struct program_state {
     uint64_t last_id, last_tag;
     struct node_table requests; /* struct open_request */
     struct node_table calls;    /* struct service_call */
-    struct node_table places;   /* struct consumer_place */
     struct node_table waiting;  /* struct waiting_consumer */
-    sim_time started;           /* start time, on the node's monotonic clock */
-    sim_time count_began;       /* start of the second for which `sent` counts messages */
-    int64_t sent;               /* messages sent to nodes and services */
-    disk_ticket synced;         /* a server's last sync that the disk has acknowledged */
-    bool is_disk_full;          /* as the server's volume was last told */
-    bool has_written, has_ended;
+    struct early_input *early, *last_early;
+    enum program_stage stage;
+    uint32_t periods;     /* periods that the node has waited in this stage */
+    sim_time count_began; /* start of the second for which `sent` counts messages */
+    int64_t sent;         /* messages sent to nodes and services */
+    disk_ticket synced;   /* a server's last sync that the disk has acknowledged */
+    bool is_disk_full;    /* as the server's volume was last told */
+    bool has_written, has_ended, has_called_node, has_called_service;
+    bool has_been_asked; /* a topology or a request has reached the program, perhaps through other nodes */
     char name[80];       /* the node's name, such as "mine/3" */
     char last_said[120]; /* the beginning of the program's last output line */
 };
@@ -97,13 +132,29 @@ void program_give(struct program_state *state, const char *line, size_t length);
 /* Warns the user about an error in the line that the program wrote last; `mistake` is a sentence without its
  * subject. */
 void program_warn(const struct program_state *state, const char *mistake);
+/* Ends the program, which violates the check "no-exits". `reason` is a sentence without its subject, and may have more
+ * lines. */
+void program_end(struct program_state *state, const char *reason);
 /* The index of a node named "n3"; node_count if there is none. */
 size_t program_node(const struct program_state *state, const char *name);
+
+/* startup.c */
+void startup_begin(struct program_state *state);
+void startup_reply(struct program_state *state, int64_t id, const cJSON *body);
+void startup_remind(struct program_state *state); /* for the timer PROGRAM_PATIENCE */
+/* Keeps a request, or a line if `request` is NULL, until the program is ready. */
+void startup_hold(struct program_state *state, const struct request *request, const char *line, size_t length);
+
+/* protocol.c */
+/* Whether `body` is a successful reply to such a request. If not, the program is ended. */
+bool protocol_accepts(struct program_state *state, enum program_ask ask, const cJSON *body);
+void protocol_reject(struct program_state *state, const char *expected); /* ends it because of its last line */
+bool protocol_is_definite(int64_t code); /* whether this error means that the operation had no effect */
 
 /* clients.c */
 void clients_request(struct program_state *state, const struct request *request);
 /* Called when the program has written a message to a client. */
-void clients_reply(struct program_state *state, const cJSON *body);
+void clients_reply(struct program_state *state, uint32_t client, const cJSON *body);
 void clients_poll(struct program_state *state);         /* polls for all waiting consumers */
 bool client_number(const char *name, uint32_t *number); /* "c5" */
 

@@ -8,23 +8,31 @@
 
 const char *const service_names[SERVICE_COUNT] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 
-/* A cas of a key that may be missing takes up to three requests. */
+/* Maelstrom's cas is one step, which also tells a missing key from another value, or creates it (service.clj). Any
+ * store may stand for a service, and its cas only succeeds or fails. So a cas takes several requests here. Only the
+ * last one has an effect and decides the reply, which makes the cas as atomic as the store is. */
 enum cas_step {
     CAS_COMPARE, /* writes if the key has the expected value */
     CAS_CREATE,  /* creates the key if it is missing */
-    CAS_EXPLAIN  /* the cas failed: checks whether the key is missing */
+    CAS_EXPLAIN  /* reads the key; if the cas would succeed now, it begins again */
 };
 
-enum { ERROR_NOT_SUPPORTED = 10, ERROR_UNAVAILABLE = 11, ERROR_NO_KEY = 20, ERROR_PRECONDITION = 22 };
+/* A store with stale reads could contradict its own cas forever. */
+enum { CAS_MOST_ROUNDS = 16 };
 
 /* ---- Requests ---- */
 
-static uint64_t key_of(const cJSON *body) {
-    return (uint64_t)value_of_json(cJSON_GetObjectItemCaseSensitive(body, "key"));
+/* In a store, 0 is a missing key, so null needs a number of its own. */
+static int64_t value_of(const cJSON *body, const char *field) {
+    int64_t value = value_of_json(cJSON_GetObjectItemCaseSensitive(body, field));
+    return value != 0 ? value : word_number("null", strlen("null"));
 }
 
-static void call_service(struct program_state *state, struct service_call *call) {
-    node_rpc(state->node, call->use, &call->request, call->tag);
+static void call_service(struct program_state *state, const struct service_call *call) {
+    struct request request = {.kind = call->step == CAS_EXPLAIN ? OP_READ : call->kind, .key = call->key};
+    request.value = request.kind != OP_READ ? call->to : 0;
+    request.expected = call->step == CAS_COMPARE ? call->from : 0;
+    node_rpc(state->node, call->use, &request, call->tag);
 }
 
 static void answer(struct program_state *state, const struct service_call *call, const struct text *body) {
@@ -35,37 +43,40 @@ static void answer(struct program_state *state, const struct service_call *call,
     text_free(&line);
 }
 
+static void add_error(struct text *body, int code, const char *text) {
+    text_add(body, "\"type\":\"error\",\"code\":%d,\"text\":\"%s\"", code, text);
+}
+
 static void answer_error(struct program_state *state, const struct service_call *call, int code, const char *text) {
     struct text body = {0};
-    text_add(&body, "\"type\":\"error\",\"code\":%d,\"text\":\"%s\"", code, text);
+    add_error(&body, code, text);
     answer(state, call, &body);
     text_free(&body);
 }
 
 static bool read_request(const cJSON *body, uint32_t service, struct service_call *call) {
     const char *type = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(body, "type"));
-    struct request *request = &call->request;
-    request->key = service == SERVICE_LIN_TSO ? 1 : key_of(body);
+    call->key = service == SERVICE_LIN_TSO ? 1 : (uint64_t)value_of(body, "key");
     if (type == NULL) {
         return false;
     }
     if (service == SERVICE_LIN_TSO) {
-        request->kind = OP_INCREMENT;
-        request->value = 1;
+        call->kind = OP_INCREMENT;
+        call->to = 1;
         return strcmp(type, "ts") == 0;
     }
     if (strcmp(type, "read") == 0) {
-        request->kind = OP_READ;
+        call->kind = OP_READ;
         return true;
     }
     if (strcmp(type, "write") == 0) {
-        request->kind = OP_WRITE;
-        request->value = value_of_json(cJSON_GetObjectItemCaseSensitive(body, "value"));
+        call->kind = OP_WRITE;
+        call->to = value_of(body, "value");
         return true;
     }
-    request->kind = OP_CAS;
-    request->expected = value_of_json(cJSON_GetObjectItemCaseSensitive(body, "from"));
-    request->value = value_of_json(cJSON_GetObjectItemCaseSensitive(body, "to"));
+    call->kind = OP_CAS;
+    call->from = value_of(body, "from");
+    call->to = value_of(body, "to");
     call->may_create = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(body, "create_if_not_exists"));
     return strcmp(type, "cas") == 0;
 }
@@ -92,37 +103,36 @@ void services_request(struct program_state *state, uint32_t service, const cJSON
 /* Adds the body of the reply. Returns false if another request is needed first. */
 static bool end_cas(struct program_state *state, struct service_call *call, const struct reply *reply,
                     struct text *body) {
-    if (call->step == CAS_EXPLAIN) {
-        bool is_missing = !reply_has_value(reply);
-        text_add(body, "\"type\":\"error\",\"code\":%d,\"text\":\"%s\"", is_missing ? ERROR_NO_KEY : ERROR_PRECONDITION,
-                 is_missing ? "the key does not exist" : "the key has another value");
-        return true;
-    }
-    if (reply->value != 0) {
+    bool is_missing = !reply_has_value(reply);
+    if (call->step != CAS_EXPLAIN && reply->value != 0) {
         text_add(body, "\"type\":\"cas_ok\"");
-        return true;
-    }
-    if (call->step == CAS_COMPARE && call->may_create) {
-        call->step = CAS_CREATE;
-        call->request.expected = 0;
+    } else if (call->step != CAS_EXPLAIN) {
+        call->step = call->step == CAS_COMPARE && call->may_create ? CAS_CREATE : CAS_EXPLAIN;
+    } else if (is_missing && !call->may_create) {
+        add_error(body, ERROR_NO_KEY, "the key does not exist");
+    } else if (!is_missing && reply->value != call->from) {
+        add_error(body, ERROR_PRECONDITION, "the key has another value");
+    } else if (++call->rounds == CAS_MOST_ROUNDS) {
+        add_error(body, ERROR_UNAVAILABLE, "the key changes too often");
     } else {
-        call->step = CAS_EXPLAIN;
-        call->request = (struct request){.kind = OP_READ, .key = call->request.key};
+        call->step = CAS_COMPARE;
     }
-    call_service(state, call);
-    return false;
+    if (body->length == 0) {
+        call_service(state, call);
+    }
+    return body->length > 0;
 }
 
 static bool add_result(struct program_state *state, struct service_call *call, const struct reply *reply,
                        struct text *body) {
     if (call->use == SERVICE_LIN_TSO) {
-        text_add(body, "\"type\":\"ts_ok\",\"ts\":%" PRId64, reply->value);
-    } else if (call->request.kind == OP_CAS || call->step == CAS_EXPLAIN) {
+        text_add(body, "\"type\":\"ts_ok\",\"ts\":%" PRId64, reply->value - 1); /* the first one is 0 */
+    } else if (call->kind == OP_CAS) {
         return end_cas(state, call, reply, body);
-    } else if (call->request.kind == OP_WRITE) {
+    } else if (call->kind == OP_WRITE) {
         text_add(body, "\"type\":\"write_ok\"");
     } else if (!reply_has_value(reply)) {
-        text_add(body, "\"type\":\"error\",\"code\":%d,\"text\":\"the key does not exist\"", ERROR_NO_KEY);
+        add_error(body, ERROR_NO_KEY, "the key does not exist");
     } else {
         text_add(body, "\"type\":\"read_ok\",\"value\":");
         add_json_of_value(body, reply->value);

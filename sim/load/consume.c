@@ -121,6 +121,7 @@ void load_consumer_on_crash(void *context, const struct event *event) {
     consumer->is_away = true;
     cluster_set_client_crashed(load->cluster, load->first_client + client, true);
     consumer->lives++;
+    load->clients[client].caller.token = 0; /* it belongs to the session that ends here */
     sim_time now = world_now(load->world), absence = config_of(load, client)->absence;
     load->absences = arena_array_reserve(load->arena, load->absences, load->absence_count, &load->absence_capacity,
                                          sizeof *load->absences);

@@ -37,7 +37,8 @@ struct operation {
     uint16_t attempts; /* requests sent, redirects included; 65535: that many or more */
     uint16_t workload; /* index of the workload in the scenario */
     /* For a read of a staleness workload: its position in `after`, from 1; for a page load, or a read of a counter or
-     * set: enum page_fate; for a request to an endpoint: `endpoint` of the request. */
+     * set: enum page_fate; for a request to an endpoint: `endpoint` of the request; for a receive: how often the
+     * consumer has crashed before. */
     uint16_t offset;
     /* Number of page loads that this one represents, if the history holds only a random sample; 0: only itself. */
     uint16_t stands_for;

@@ -46,9 +46,10 @@ static struct operation new_operation(struct load *load, uint32_t index, const s
         .kind = (uint8_t)plan->kind,
         .outcome = OUTCOME_INFO,
         .workload = (uint16_t)client->workload,
-        .offset = plan->kind == OP_READ ? plan->offset
-                  : plan->is_audit      ? PAGE_AUDITED
-                                        : plan->endpoint,
+        .offset = plan->kind == OP_READ      ? plan->offset
+                  : plan->kind == OP_RECEIVE ? (uint16_t)(load_session_of(load, index) >> 32)
+                  : plan->is_audit           ? PAGE_AUDITED
+                                             : plan->endpoint,
         .is_by_version = plan->version != 0,
     };
 }

@@ -47,11 +47,14 @@ struct life *life_new(const struct process_plan *plan, const char *name) {
 
 /* ---- Folders ---- */
 
-/* One folder for all programs of this process. Its path always has the same length, because programs see it. */
+/* Several runs may exist at once, so each life has a folder of its own. Its path always has the same length, because
+ * programs see it. */
 static void make_folder(struct life *life) {
+    static unsigned made;
     const char *temporary = getenv("TMPDIR");
     struct text path = {0}, errors = {0};
-    text_add(&path, "%s/spacelike-%010d", temporary != NULL && temporary[0] == '/' ? temporary : "/tmp", (int)getpid());
+    text_add(&path, "%s/spacelike-%010d-%08x", temporary != NULL && temporary[0] == '/' ? temporary : "/tmp",
+             (int)getpid(), made++);
     folder_make(path.bytes);
     text_add(&errors, "%s/%s.log", path.bytes, life->name);
     text_add(&path, "/%s", life->name);
@@ -276,7 +279,7 @@ void life_free(struct life *life) {
         unlink(life->errors);
         char *end = strrchr(life->folder, '/');
         *end = '\0';
-        folder_release(life->folder); /* removes the folder if no other program is left in it */
+        folder_release(life->folder);
     }
     for (size_t i = 0; i < life->count; i++) {
         free(life->moments[i]);

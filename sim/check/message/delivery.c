@@ -52,8 +52,8 @@ static void accuse_stranger(const struct cluster *cluster, const struct history 
              verdict_client(cluster, work), work->value, verdict_time(at, work->invoked));
 }
 
-static void find_replaced(const struct cluster *cluster, const struct history *history, const struct messages *messages,
-                          uint32_t system, struct check_result *result);
+static void find_lost(const struct cluster *cluster, const struct history *history, const struct messages *messages,
+                      uint32_t system, struct check_result *result);
 
 struct check_result delivery_check(const struct cluster *cluster, const struct history *history,
                                    const struct measures *measures, uint32_t system, enum delivery_promise promise) {
@@ -96,7 +96,7 @@ struct check_result delivery_check(const struct cluster *cluster, const struct h
                  is_opaque ? "the system does not show whether it still has them"
                            : "a node that may have them is unreachable");
         if (is_opaque) {
-            find_replaced(cluster, history, messages, system, &result);
+            find_lost(cluster, history, messages, system, &result);
         }
     }
     return result;
@@ -156,35 +156,108 @@ static const struct place *replacement_of(const struct operation *sent, const st
     return found;
 }
 
-/* For a system whose state cannot be inspected, such as a real program: a message is lost if consumers found another
- * one in its place. */
-static void find_replaced(const struct cluster *cluster, const struct history *history, const struct messages *messages,
-                          uint32_t system, struct check_result *result) {
+/* Positions that a consumer jumped over: those between `after` and `place`. */
+struct jump {
+    int64_t after;
+    const struct place *place;
+};
+
+/* What the consumers of one workload received. */
+struct receipts {
+    struct place *places; /* in the order of the history */
+    struct jump *jumps;
+    uint32_t count, jump_count;
+};
+
+/* A consumer that restarts begins where others have committed, so only jumps within one session count. */
+static void collect_jumps(const struct history *history, struct receipts *receipts) {
+    uint32_t clients = 0;
+    for (uint32_t i = 0; i < receipts->count; i++) {
+        uint32_t client = history->operations[receipts->places[i].receipt].process;
+        clients = client >= clients ? client + 1 : clients;
+    }
+    const struct place **lasts = memory_new(clients, sizeof *lasts);
+    receipts->jumps = memory_new(receipts->count, sizeof *receipts->jumps);
+    for (const struct place *place = receipts->places; place < receipts->places + receipts->count; place++) {
+        const struct operation *receipt = &history->operations[place->receipt];
+        const struct place *last = lasts[receipt->process];
+        if (last != NULL && history->operations[last->receipt].offset == receipt->offset && last->log == place->log &&
+            place->number - 1 > last->number) {
+            receipts->jumps[receipts->jump_count++] = (struct jump){last->number, place};
+        }
+        lasts[receipt->process] = place;
+    }
+    free(lasts);
+}
+
+/* Returns the receipt of a later position than that of `sent`, by a consumer that jumped over it, or by any consumer if
+ * nobody received `sent`. Returns NULL if there is none. Maelstrom calls these a skip and a lost write (kafka.clj). */
+static const struct place *overtaker_of(const struct operation *sent, const struct receipts *receipts) {
+    for (const struct jump *jump = receipts->jumps; jump < receipts->jumps + receipts->jump_count; jump++) {
+        if (jump->place->log == sent->key && jump->after < sent->result && sent->result < jump->place->number) {
+            return jump->place;
+        }
+    }
+    const struct place *found = NULL;
+    for (const struct place *place = receipts->places; place < receipts->places + receipts->count; place++) {
+        if (place->log == sent->key && place->message == sent->value) {
+            return NULL;
+        }
+        found = found == NULL && place->log == sent->key && place->number > sent->result ? place : found;
+    }
+    return found;
+}
+
+static void judge_unclear(const struct cluster *cluster, const struct history *history, const struct operation *sent,
+                          const struct receipts *receipts, struct check_result *result) {
+    const struct place *replacement = replacement_of(sent, receipts->places, receipts->count), *other = replacement;
+    if (other == NULL && receipts->jumps != NULL) {
+        other = overtaker_of(sent, receipts);
+    }
+    if (other == NULL) {
+        return;
+    }
+    const struct operation *receipt = &history->operations[other->receipt];
+    char at[VERDICT_TIME_BYTES];
+    result->verdict = VERDICT_VIOLATED;
+    result->at = receipt->completed > sent->completed ? receipt->completed : sent->completed;
+    snprintf(result->detail, sizeof result->detail,
+             "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, was acknowledged", sent->value,
+             verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked));
+    if (replacement != NULL) {
+        verdict_add(result, ", but no consumer received it: %s found message %" PRId64 " at its offset",
+                    verdict_client(cluster, receipt), other->message);
+    } else { /* a program's position is its offset plus 1 */
+        verdict_add(result, " with offset %" PRId64 ", but polls skipped it: %s received offset %" PRId64 " without it",
+                    sent->result - 1, verdict_client(cluster, receipt), other->number - 1);
+    }
+}
+
+/* For a system whose state cannot be inspected: a message is lost if consumers found another one in its place. Only the
+ * protocol of programs also promises that each consumer gets all messages of a topic in order. */
+static void find_lost(const struct cluster *cluster, const struct history *history, const struct messages *messages,
+                      uint32_t system, struct check_result *result) {
     for (uint32_t g = 0; g < messages->group_count && result->verdict != VERDICT_VIOLATED; g++) {
         const struct message_group *group = &messages->groups[g];
-        uint32_t count = 0;
-        struct place *places =
-            group->system == system ? collect_places(cluster, history, (uint16_t)group->workload, &count) : NULL;
-        for (uint32_t i = 0; places != NULL && i < group->count && result->verdict != VERDICT_VIOLATED; i++) {
+        struct receipts receipts = {0};
+        if (group->system == system) {
+            receipts.places = collect_places(cluster, history, (uint16_t)group->workload, &receipts.count);
+        }
+        if (receipts.places == NULL) {
+            continue;
+        }
+        if (strcmp(cluster_system(cluster, system)->model->name, "program") == 0) {
+            collect_jumps(history, &receipts);
+        }
+        for (uint32_t i = 0; i < group->count && result->verdict != VERDICT_VIOLATED; i++) {
             const struct message_fate *fate = &messages->fates[group->first + i];
             const struct operation *sent = &history->operations[fate->sent];
-            const struct place *other = fate->state == MESSAGE_UNCLEAR && sent->outcome == OUTCOME_OK
-                                            ? replacement_of(sent, places, count)
-                                            : NULL;
-            if (other != NULL) {
-                const struct operation *receipt = &history->operations[other->receipt];
-                char at[VERDICT_TIME_BYTES];
-                result->verdict = VERDICT_VIOLATED;
-                result->at = receipt->completed > sent->completed ? receipt->completed : sent->completed;
-                snprintf(result->detail, sizeof result->detail,
-                         "message %" PRId64 ", which %s sent to topic %" PRIu64
-                         " at %s, was acknowledged, but no consumer received it: %s found message %" PRId64
-                         " at its offset",
-                         sent->value, verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked),
-                         verdict_client(cluster, receipt), other->message);
+            if (fate->state == MESSAGE_UNCLEAR && sent->outcome == OUTCOME_OK) {
+                judge_unclear(cluster, history, sent, &receipts, result);
             }
         }
-        free(places);
+        free(receipts.places);
+        free(receipts.jumps);
     }
 }
 
