@@ -56,13 +56,17 @@ END_TEST
 START_TEST(traits_agree_with_what_operations_do) {
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
         const struct operation_description *row = &operation_kinds[kind];
-        struct operation_effect five = operation_apply((enum operation_kind)kind, 5, 7, 5),
-                                six = operation_apply((enum operation_kind)kind, 6, 7, 6);
+        int64_t compares = kind != OP_INCREMENT; /* for an increment, `expected` is a bound */
+        struct operation_effect five = operation_apply((enum operation_kind)kind, 5, 7, 5 * compares),
+                                six = operation_apply((enum operation_kind)kind, 6, 7, 6 * compares);
         ck_assert_msg(five.writes == row->writes, "%s", row->name);
         ck_assert_msg((five.after != six.after && five.writes) == row->accumulates, "%s", row->name);
         ck_assert_msg(!row->accumulates || five.result == five.after, "%s", row->name);
         ck_assert_msg((five.result == 5) == (row->family == FAMILY_REGISTERS && row->reads), "%s", row->name);
     }
+    ck_assert_int_eq(operation_apply(OP_INCREMENT, 5, 7, 13).after, 12);
+    struct operation_effect full = operation_apply(OP_INCREMENT, 5, 7, 12);
+    ck_assert(!full.writes && full.after == 5 && full.result == OPERATION_FULL);
 }
 END_TEST
 
