@@ -49,7 +49,8 @@ static void print_section(struct sheet sheet, const struct report_style *style, 
 bool report_is_of_endpoints(const struct run *run, enum operation_kind kind) {
     const struct service_design *design = run->scenario->design;
     const char *name = operation_name(kind);
-    return design != NULL && (kind == OP_REQUEST || design_find_endpoint(design, name, strlen(name)) != 0);
+    return design != NULL && name != NULL &&
+           (kind == OP_REQUEST || design_find_endpoint(design, name, strlen(name)) != 0);
 }
 
 void report_endpoints(const struct run *run, FILE *to) {
