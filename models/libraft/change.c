@@ -60,6 +60,15 @@ static bool leaves_one_voter(const struct libraft *lr, const struct raft_server 
     return voters < 2 && !lr_has_bug(lr->node, LR_BUG_LONE_VOTER);
 }
 
+/* After a restart the library takes its last configuration for committed, and would begin another change on top of it
+ * (canonical/raft, pull request 354). An entry of the leader's own term commits all earlier ones. */
+static bool may_have_open_change(const struct libraft *lr) {
+    const struct raft_entry *committed = lr_entry_at(&lr->raft, lr->raft.commit_index);
+    bool is_term_young = committed == NULL || committed->term != lr->raft.current_term;
+    return lr->raft.configuration_uncommitted_index != 0 ||
+           (is_term_young && !lr_has_bug(lr->node, LR_BUG_AS_RELEASED));
+}
+
 /* Takes the next step for one server, if there is one. */
 static bool take_step(struct libraft *lr, enum admin_kind kind, node_id target, int *error) {
     const struct raft_server *server = server_of(lr, target);
@@ -91,7 +100,7 @@ enum admin_answer lr_on_admin(struct libraft *lr, const struct admin_request *re
     if (request->kind == ADMIN_TRANSFER_LEADER) {
         return transfer(lr, request);
     }
-    if (lr->raft.configuration_uncommitted_index != 0) {
+    if (may_have_open_change(lr)) {
         return ADMIN_REFUSED;
     }
     for (size_t i = 0; i < request->target_count; i++) {
