@@ -90,7 +90,8 @@ static void take_edn(struct text *out) {
 /* ---- Systems that are usually right ---- */
 
 /* Amounts are 1 or -1. With others, only the recorded check knows which sums the unknown additions can make. The nodes
- * agree in the end, because only the simulated check requires that. */
+ * agree in the end, because only the simulated check requires that: the recorded one, like Maelstrom's, judges each
+ * final read alone. */
 static void make_counter(void) {
     int64_t sum = 0;
     for (int i = 0; i < STEPS; i++) {
