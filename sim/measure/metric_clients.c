@@ -24,7 +24,7 @@ bool value_nines(const struct query *query, double *value) {
 }
 
 double measures_nines(double failed_share) {
-    return -maths_log(failed_share) / maths_log(10);
+    return 0 - maths_log(failed_share) / maths_log(10); /* a plain minus would give -0 if all fail */
 }
 
 bool value_throughput(const struct query *query, double *value) {
