@@ -57,6 +57,7 @@ command_sources = [
   'base/option_values.c',
   'base/options.c',
   'base/outputs.c',
+  'base/written_scenario.c',
   'base/page.c',
   'base/paths.c',
   'base/playable.c',

@@ -249,6 +249,9 @@ bool output_write(const char *folder, const struct output_file *files, size_t co
 
 bool output_loses_nothing(const char *path, const struct text *content) {
     char block[4096];
+    if (is_special(path)) { /* it keeps nothing, and reading it might never end */
+        return true;
+    }
     FILE *file = fopen(path, "rb");
     if (file == NULL) {
         return errno == ENOENT || errno == ENOTDIR;

@@ -39,6 +39,18 @@ char *source_read_file(struct source *source, const char *path, size_t *length, 
     return kept;
 }
 
+static void (*named_file_watcher)(const char *path);
+
+void source_watch_named_files(void (*watcher)(const char *path)) {
+    named_file_watcher = watcher;
+}
+
+void source_announce_named_file(const char *path) {
+    if (named_file_watcher != NULL) {
+        named_file_watcher(path);
+    }
+}
+
 const char *source_path(struct source *source, const char *file, const char *path) {
     const char *slash = strrchr(file, '/');
     return path[0] == '/' || slash == NULL ? arena_text(&source->arena, path)
@@ -107,6 +119,7 @@ static cJSON *load_base(struct source *source, const cJSON *extends, const struc
     if (is_cycle(source, extends, chain, identity)) {
         return NULL;
     }
+    source_announce_named_file(path);
     size_t length = 0;
     const char *error = "too many files that extend each other";
     char *text = chain->depth < SOURCE_MOST_FILES ? source_read_file(source, path, &length, &error) : NULL;

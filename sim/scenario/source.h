@@ -24,6 +24,11 @@ void source_free(struct source *source);
  * UTF-8. On failure, returns NULL with the reason in `error`. */
 char *source_read_file(struct source *source, const char *path, size_t *length, const char **error);
 
+/* From now on, `watcher` hears of each file that a scenario names, before it is read: bases, latencies, traces, graphs.
+ */
+void source_watch_named_files(void (*watcher)(const char *path));
+void source_announce_named_file(const char *path);
+
 /* `path`, relative to the folder of `file`. */
 const char *source_path(struct source *source, const char *file, const char *path);
 

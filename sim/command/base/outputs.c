@@ -1,10 +1,14 @@
 #include "sim/command/base/outputs.h"
 
 #include "sim/command/base/paths.h"
+#include "sim/command/base/written_scenario.h"
 #include "sim/format/file.h"
 #include "sim/format/output.h"
+#include "sim/scenario/source.h"
 
 #include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -40,6 +44,38 @@ static bool is_same_file(const char *a, const char *b) {
 static bool has_content(const char *path) {
     struct stat status;
     return stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
+}
+
+/* ---- Files that a scenario names ---- */
+
+/* The existing files that this command line will replace. */
+enum { MOST_REPLACED = 16 };
+static struct {
+    const char *command, *option;
+    struct stat status;
+} replaced[MOST_REPLACED];
+static size_t replaced_count;
+
+/* Ends the process, because some commands go on after a scenario that they cannot read, and then write their report. */
+static void refuse_if_replaced(const char *path) {
+    struct stat status;
+    for (size_t i = 0; i < replaced_count && stat(path, &status) == 0; i++) {
+        if (status.st_dev == replaced[i].status.st_dev && status.st_ino == replaced[i].status.st_ino) {
+            exit((int)usage_error(replaced[i].command,
+                                  "%s %s: this file is also an input, because a scenario names it; expected another "
+                                  "name for the output",
+                                  replaced[i].option, path));
+        }
+    }
+}
+
+static void note_replaced(const char *command, const char *option, const char *path) {
+    assert(replaced_count < MOST_REPLACED);
+    if (has_content(path) && stat(path, &replaced[replaced_count].status) == 0) {
+        replaced[replaced_count].command = command;
+        replaced[replaced_count++].option = option;
+        source_watch_named_files(refuse_if_replaced);
+    }
 }
 
 /* ---- Before the work ---- */
@@ -103,6 +139,7 @@ bool outputs_check_as(const struct invocation *line, const char *name, enum opti
             usage_error(line->command, "%s %s: %s; expected another name for the output", name, path, problem.bytes);
         }
     }
+    note_replaced(line->command, name, path);
     bool is_good = problem.length == 0;
     text_free(&problem);
     return is_good;
@@ -110,6 +147,7 @@ bool outputs_check_as(const struct invocation *line, const char *name, enum opti
 
 bool outputs_check(const struct invocation *line) {
     bool is_good = true;
+    replaced_count = 0;
     for (size_t i = 0; i < line->option_count && is_good; i++) {
         const struct option_row *row = line->options[i].row;
         if (row->path == PATH_RESULT || row->path == PATH_FOLDER || row->path == PATH_SCENARIO) {
@@ -126,24 +164,61 @@ void outputs_name_after(const char *original, const char *kind, struct text *pat
     text_add(path, "%.*s.%s.json", (int)file_stem_length(original), original, kind);
 }
 
+/* Copies a file to a free name beside it. The name does not end with .json, so `test` will not run the copy. */
+static bool keep_copy(const char *command, const char *path, struct text *error) {
+    struct text old = {0}, usual = {0}, copy = {0};
+    bool is_kept = file_read_bytes(path, SIZE_MAX, &old);
+    if (is_kept) {
+        text_add(&usual, "%s.old", path);
+        output_unused_path(usual.bytes, &old, &copy);
+        is_kept = output_write_file(copy.bytes, &old, error);
+    } else {
+        text_add(error, "%s: cannot read it: %s\n", path, strerror(errno));
+    }
+    if (is_kept) {
+        fprintf(stderr, "spacelike %s: warning: %s may have been edited, so its old content is kept in %s\n", command,
+                path, copy.bytes);
+    }
+    text_free(&old);
+    text_free(&usual);
+    text_free(&copy);
+    return is_kept;
+}
+
+static bool write_as_asked(const struct invocation *line, const char *asked, const struct text *content,
+                           struct text *path, struct text *error) {
+    struct text marked = {0};
+    written_scenario_mark(content, &marked);
+    bool is_free = option_given(line, "--replace") || !has_content(asked) || output_loses_nothing(asked, content);
+    enum written_origin origin = is_free ? WRITTEN_UNCHANGED : written_scenario_origin(asked);
+    if (origin == WRITTEN_BY_HAND) {
+        output_unused_path(asked, &marked, path);
+    } else {
+        text_add(path, "%s", asked);
+    }
+    bool is_written = (origin != WRITTEN_UNMARKED || keep_copy(line->command, asked, error)) &&
+                      output_write_file(path->bytes, &marked, error);
+    text_free(&marked);
+    return is_written;
+}
+
 bool outputs_write_scenario(const struct invocation *line, const char *usual, const struct text *content,
                             struct text *path) {
     const char *asked = option_text(line, "--out");
     struct text error = {0};
     assert(asked != NULL || usual != NULL);
-    if (option_given(line, "--replace") || (asked != NULL && !has_content(asked))) {
-        text_add(path, "%s", asked);
-    } else {
-        output_unused_path(asked != NULL ? asked : usual, content, path);
+    if (asked == NULL) {
+        output_unused_path(usual, content, path);
     }
-    bool is_written = output_write_file(path->bytes, content, &error);
+    bool is_written = asked != NULL ? write_as_asked(line, asked, content, path, &error)
+                                    : output_write_file(path->bytes, content, &error);
     bool is_elsewhere = asked != NULL && strcmp(asked, path->bytes) != 0;
     if (!is_written) {
         fprintf(stderr, "spacelike %s: %s", line->command, error.bytes);
         text_free(path);
     } else if (is_elsewhere) {
         fprintf(stderr,
-                "spacelike %s: %s exists with different content, so the scenario is in %s; --replace replaces it\n",
+                "spacelike %s: %s was written or edited by hand, so the scenario is in %s; --replace replaces it\n",
                 line->command, asked, path->bytes);
     }
     text_free(&error);

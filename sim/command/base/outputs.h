@@ -9,7 +9,7 @@
 #include "sim/command/base/command.h"
 
 /* Checks every output before the work starts. Prints a message and returns false if one cannot or must not be written.
- */
+ * If a scenario turns out to name one of them as its input, reading that scenario ends the process with EXIT_INPUT. */
 bool outputs_check(const struct invocation *line);
 /* The same for an option with PATH_VARIES, once the command knows what it will write there. */
 bool outputs_check_as(const struct invocation *line, const char *name, enum option_path use);
@@ -22,8 +22,9 @@ void outputs_name_after(const char *original, const char *kind, struct text *pat
 
 /*
  * Writes a scenario to the path of --out, or else to `usual`, and sets `path` to where it is now (empty: nowhere). If a
- * file with other content is there, the scenario gets the next free name, unless --replace was given. Returns false,
- * after a message, if it could not be written or is not where --out asked for it.
+ * file with other content is there, the scenario gets the next free name. But --out replaces an earlier result that
+ * nobody has edited, and with --replace anything. Returns false, after a message, if it could not be written or is not
+ * where --out asked for it.
  */
 bool outputs_write_scenario(const struct invocation *line, const char *usual, const struct text *content,
                             struct text *path);

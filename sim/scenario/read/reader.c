@@ -334,6 +334,7 @@ char *reader_file(struct reader *reader, const cJSON *item, const char *expected
     const char *of = source->problems.files[json_place_of(&source->places, item).file].name;
     const char *path = source_path(source, of, item->valuestring), *error = "";
     size_t length = 0;
+    source_announce_named_file(path);
     char *text = file_read(path, READER_MOST_DATA_BYTES, &length, &error);
     if (text == NULL) {
         reader_fail(reader, item, "cannot read %s: %s; expected %s", path, error, expected);
