@@ -28,7 +28,7 @@ struct thread {
     long call;         /* the system call for which the thread waits */
     uint64_t words[6]; /* its arguments */
     sim_time until;    /* when the wait times out, on the process's clock; SIM_NEVER: no timeout */
-    sim_time lead;     /* how far clock reads had moved the clock ahead of simulated time when the wait began */
+    sim_time lead;     /* how far clock reads had moved the clock ahead when the wait began; below 0: it may end late */
     bool is_woken;     /* another thread has made this waiting thread's condition true */
     bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
     bool is_signalled; /* a signal has arrived during the call */

@@ -270,11 +270,12 @@ static bool pass_line(struct process *process) {
 
 enum { MOST_OUTPUT_MIB = 64 };
 
+/* A server's standard output is its log. */
 static bool collect_output(struct process *process) {
     char bytes[65536];
     ssize_t count;
     bool has_some = false;
-    while ((count = read(process->output, bytes, sizeof bytes)) > 0) {
+    while (process->volume == NULL && (count = read(process->output, bytes, sizeof bytes)) > 0) {
         text_add_bytes(&process->said, bytes, (size_t)count);
         has_some = true;
         if (process->said.length - process->said_at > (size_t)MOST_OUTPUT_MIB << 20) {

@@ -11,6 +11,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/epoll.h>
 #include <sys/ioctl.h>
 #include <sys/ptrace.h>
 #include <sys/select.h>
@@ -152,6 +153,18 @@ static sim_time sleep_end(struct process *process, const struct thread *thread) 
     }
     sim_time time = read_duration(process, thread, words[2]);
     return (words[1] & TIMER_ABSTIME) == 0 ? clocks_after(process, time) : clocks_from(process, words[0], time);
+}
+
+/* A thread that polls with short sleeps would wake its server thousands of times a second, as Go's monitor thread does
+ * during each sync. So a short sleep after another may end late, unless something else wakes the server first. */
+static enum call_result begin_sleep(struct process *process, struct thread *thread, bool is_again) {
+    const sim_time short_sleep = 100 * SIM_MICROSECOND, slack = 2 * SIM_MILLISECOND;
+    sim_time until = sleep_end(process, thread);
+    wait_until(thread, until);
+    if (process->host != NULL && is_again && until - clocks_now(process) < short_sleep) {
+        thread->lead = -slack;
+    }
+    return CALL_WAITS;
 }
 
 /* The longest time that the call waits for one of its files; SIM_NEVER: no limit. */
@@ -589,6 +602,7 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
     if (ptrace(PTRACE_GETREGS, thread->id, NULL, registers) != 0) {
         return CALL_GOES_ON;
     }
+    long previous = thread->call;
     thread->call = (long)registers->orig_rax;
     thread->moved = 0;
     const uint64_t words[] = {registers->rdi, registers->rsi, registers->rdx,
@@ -602,7 +616,7 @@ enum call_result syscall_begin(struct process *process, struct thread *thread) {
         return process->moved < CLOCK_MOST ? tell_time(process, thread) : wait_until(thread, clocks_now(process));
     case SYS_nanosleep:
     case SYS_clock_nanosleep:
-        return wait_until(thread, sleep_end(process, thread));
+        return begin_sleep(process, thread, previous == thread->call);
     case SYS_poll:
     case SYS_ppoll:
     case SYS_select:
@@ -719,7 +733,22 @@ static bool time_out(const struct process *process, const struct thread *thread)
 
 /* An epoll set may seem ready and have nothing to report. Then the call must neither block nor return without an event,
  * so the thread repeats it. */
-static bool collect_events(const struct thread *thread) {
+static bool collect_events(const struct process *process, const struct thread *thread) {
+    struct epoll_event events[MOST_FILES];
+    int room = (int)thread->words[2] < MOST_FILES ? (int)thread->words[2] : MOST_FILES;
+    /* Collecting them here saves a stop. That is impossible if the set may hold a signalfd. */
+    int set = process->host != NULL && !process->has_blocked_signals
+                  ? file_borrow(process, thread->group, (int)thread->words[0])
+                  : -1;
+    int count = set >= 0 ? epoll_wait(set, events, room, 0) : 0;
+    if (set >= 0) {
+        close(set);
+    }
+    if (count > 0) {
+        bool is_put = memory_put(process, thread->group, thread->words[1], events, (size_t)count * sizeof events[0]);
+        syscall_answer(thread, is_put ? count : -EFAULT);
+        return true;
+    }
     if (make_changed(thread, 3, 0) != 0) {
         return true;
     }
@@ -804,7 +833,7 @@ bool syscall_end(struct process *process, struct thread *thread) {
         return is_read(thread) ? true : time_out(process, thread);
     }
     if (thread->call == SYS_epoll_wait || thread->call == SYS_epoll_pwait) {
-        thread->is_repeated = !collect_events(thread);
+        thread->is_repeated = !collect_events(process, thread);
     }
     return true;
 }

@@ -1,6 +1,6 @@
-"""Registers and sets in Redis, through redis-py, which asks the Sentinels for the primary."""
+"""Registers, sets and queues in Redis, through redis-py, which asks the Sentinels for the primary."""
 
-from typing import Optional
+from typing import Dict, List, Optional
 
 import redis
 from adapter import DIFFERENT, MISSING, Reply, hosts, serve
@@ -31,4 +31,23 @@ def add(element: int) -> Reply:
     return {}
 
 
-serve(read, write, cas, add)
+def send(key: str, msg: int) -> Reply:
+    return {"offset": store.rpush(f"queue-{key}", msg) - 1}
+
+
+def poll(offsets: Dict[str, int]) -> Reply:
+    found = {key: store.lrange(f"queue-{key}", first, first + 63) for key, first in offsets.items()}
+    return {"msgs": {key: list(enumerate(map(int, found[key]), offsets[key])) for key in found}}
+
+
+def commit_offsets(offsets: Dict[str, int]) -> Reply:
+    store.zadd("committed", offsets, gt=True)
+    return {}
+
+
+def list_committed_offsets(keys: List[str]) -> Reply:
+    found = zip(keys, store.zmscore("committed", keys))
+    return {"offsets": {key: int(offset) for key, offset in found if offset is not None}}
+
+
+serve(read, write, cas, add, send, poll, commit_offsets, list_committed_offsets)
