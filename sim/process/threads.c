@@ -248,29 +248,57 @@ static void take_signal(struct process *process, struct thread *thread, int sign
     thread->signal = signal;
 }
 
+static void notice_end(struct process *process, pid_t id, int status) {
+    pid_t group = thread_find(process, id)->group;
+    thread_remove(process, id);
+    syscalls_notice_exit(process, id, group);
+    struct address_space *space = space_of(process, group); /* NULL: it ended before it became the program */
+    if (id == group && space != NULL) {
+        timers_forget(process, group);
+        space_close(space);
+        signal_notice(process, space->parent, 0, SIGCHLD);
+    }
+    if (id == process->first) {
+        process_stop(process, WIFSIGNALED(status) ? "was killed by signal %d" : "exited with status %d",
+                     WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
+    }
+}
+
+/* The kernel reports the end of a process only after we have collected the ends of all its other threads. */
+static void end_group(struct process *process, const struct thread *last) {
+    pid_t group = last->group;
+    int status = 0;
+    ptrace(PTRACE_CONT, last->id, NULL, NULL);
+    for (uint32_t i = process->thread_count; i-- > 0;) {
+        pid_t id = process->threads[i].id;
+        if (process->threads[i].group == group && id != group) {
+            while (thread_await_stop(id, &status)) {
+                ptrace(PTRACE_CONT, id, NULL, NULL);
+            }
+            thread_remove(process, id);
+        }
+    }
+    while (thread_await_stop(group, &status)) {
+        ptrace(PTRACE_CONT, group, NULL, NULL);
+    }
+    notice_end(process, group, status);
+}
+
 /* Handles a stop of the running thread. True: it may continue at once. `thread` may have moved in memory. */
 static bool handle_stop(struct process *process, pid_t id, int status) {
     struct thread *thread = thread_find(process, id);
     if (!WIFSTOPPED(status)) {
-        pid_t group = thread->group;
-        thread_remove(process, id);
-        syscalls_notice_exit(process, id, group);
-        struct address_space *space = space_of(process, group); /* NULL: it ended before it became the program */
-        if (id == group && space != NULL) {
-            timers_forget(process, group);
-            space_close(space);
-            signal_notice(process, space->parent, 0, SIGCHLD);
-        }
-        if (id == process->first) {
-            process_stop(process, WIFSIGNALED(status) ? "was killed by signal %d" : "exited with status %d",
-                         WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
-        }
+        notice_end(process, id, status);
         return false;
     }
     switch (status >> 16) {
     case PTRACE_EVENT_SECCOMP:
         switch (syscall_begin(process, thread)) {
         case CALL_GOES_ON:
+            if (thread->call == SYS_exit_group) {
+                end_group(process, thread);
+                return false;
+            }
             return true;
         case CALL_WAITS:
             thread->state = THREAD_WAITING;

@@ -3,6 +3,7 @@
  * "store/leader", "store/minority" and "of": "store" name a system. If no system is named, leaders, followers and
  * random nodes come from all systems, and a minority or majority comes from the first. */
 #include "sim/scenario/read/reader.h"
+#include "sim/scenario/real_server.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -98,7 +99,8 @@ static bool check_leader(struct reader *reader, const cJSON *at, uint32_t system
         if (system == UINT32_MAX || system == i) {
             has_model = has_model || model != NULL;
             /* An unknown model is reported elsewhere. A real server may name its leader in its log. */
-            if (model == NULL || model->has_leader || model->check_system != NULL) {
+            if (model == NULL || model->has_leader ||
+                real_server_is(json_get(json_get(reader->source->tree, "systems"), reader->systems[i].name))) {
                 return true;
             }
         }

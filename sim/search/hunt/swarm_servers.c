@@ -1,22 +1,15 @@
 /* The faults for a scenario with real servers. They take seconds to start and to fail over, and a run is expensive. So
  * a seed has a few long faults, and the scenario keeps its duration. */
-#include "sim/format/json.h"
+#include "sim/scenario/real_server.h"
 #include "sim/search/hunt/swarm_internal.h"
 
 #include <stdio.h>
-#include <string.h>
-
-static bool is_server(const cJSON *system) {
-    const char *model = cJSON_GetStringValue(json_get(system, "model"));
-    const char *role = cJSON_GetStringValue(json_get(json_get(system, "params"), "role"));
-    return model != NULL && role != NULL && strcmp(model, "program") == 0 && strcmp(role, "server") == 0;
-}
 
 static uint64_t count_servers(const struct swarm *swarm) {
     const cJSON *system;
     uint64_t count = 0;
     cJSON_ArrayForEach(system, json_get(swarm->root, "systems")) {
-        count += is_server(system);
+        count += real_server_is(system);
     }
     return count;
 }
@@ -31,7 +24,7 @@ static const struct system_config *draw_system(const struct swarm *swarm, const 
                                                struct draw *draw) {
     uint64_t left = draw_below(draw, count_servers(swarm));
     const struct system_config *system = draft->systems;
-    while (!is_server(json_get(json_get(swarm->root, "systems"), system->name)) || left-- > 0) {
+    while (!real_server_is(json_get(json_get(swarm->root, "systems"), system->name)) || left-- > 0) {
         system++;
     }
     return system;

@@ -1,5 +1,6 @@
+#!/bin/sh
 # Starts NATS with JetStream on one node. Spacelike sets HOST, ADDRESS and HOSTS_db. Arguments are settings of JetStream.
-for peer in $HOSTS_db; do
+for peer in ${HOSTS_db:?}; do
     routes=${routes:+$routes,}nats://$peer:6222
 done
 printf '%s\n' 'jetstream {' 'store_dir: data' "$@" '}' >nats.conf

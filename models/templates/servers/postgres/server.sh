@@ -1,3 +1,4 @@
+#!/bin/sh
 # Starts PostgreSQL. Spacelike sets ADDRESS. Arguments are added to the server's.
 set -e
 for folder in /usr/lib/postgresql/*/bin; do # where Debian keeps it

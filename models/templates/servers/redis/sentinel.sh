@@ -1,3 +1,4 @@
+#!/bin/sh
 # Starts Sentinel on one node. It keeps its state in its configuration file, so that file is written only once.
 if [ ! -s sentinel.conf ]; then
     printf '%s\n' "bind $ADDRESS" 'sentinel resolve-hostnames yes' 'sentinel monitor main db-1 6379 2' \

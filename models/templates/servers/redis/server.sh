@@ -1,3 +1,4 @@
+#!/bin/sh
 # Starts Redis on one node; db-1 begins as the primary. Spacelike sets NODE and ADDRESS. Arguments are added to the
 # server's. Sentinel changes the roles in the configuration file, so that file is written only once.
 if [ ! -s redis.conf ]; then

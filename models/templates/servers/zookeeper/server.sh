@@ -1,8 +1,9 @@
+#!/bin/sh
 # Starts ZooKeeper on one node. Spacelike sets NODE and HOSTS_db. Arguments are added to Java's.
 mkdir -p data
 echo "$NODE" >data/myid
 printf '%s\n' tickTime=500 initLimit=10 syncLimit=4 dataDir=data clientPort=2181 admin.enableServer=false preAllocSize=256 >zoo.cfg
-for peer in $HOSTS_db; do
+for peer in ${HOSTS_db:?}; do
     echo "server.${peer##*-}=$peer:2888:3888" >>zoo.cfg
 done
 for jar in zookeeper zookeeper-jute slf4j-api slf4j-simple metrics-core snappy-java commons-io netty-handler netty-common; do
