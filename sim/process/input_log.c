@@ -219,16 +219,30 @@ struct volume *life_volume(const struct life *life) {
     return life->volume;
 }
 
+/* A packet may begin or end within the path. Such a piece is hidden if it has one of the digits that differ. */
 void life_hide_folder(const struct life *life, const char *bytes, size_t length, struct text *out) {
-    size_t hidden = strlen(life->folder);
-    const char *end = bytes + length, *found;
+    const char *folder = life->folder, *end = bytes + length, *found;
+    size_t whole = strlen(folder), digits_end = (size_t)(strrchr(folder, '/') - folder), digits = digits_end;
+    while (digits > 0 && strchr("0123456789abcdef-", folder[digits - 1]) != NULL) {
+        digits--;
+    }
     out->length = 0;
-    while ((found = memmem(bytes, (size_t)(end - bytes), life->folder, hidden)) != NULL) {
+    for (size_t from = 1; from < digits_end && out->length == 0; from++) {
+        if (whole - from <= length && memcmp(bytes, folder + from, whole - from) == 0) {
+            text_add(out, ".");
+            bytes += whole - from;
+        }
+    }
+    while ((found = memmem(bytes, (size_t)(end - bytes), folder, whole)) != NULL) {
         text_add_bytes(out, bytes, (size_t)(found - bytes));
         text_add(out, ".");
-        bytes = found + hidden;
+        bytes = found + whole;
     }
-    text_add_bytes(out, bytes, (size_t)(end - bytes));
+    size_t left = (size_t)(end - bytes), piece = whole - 1 < left ? whole - 1 : left;
+    while (piece > digits && memcmp(end - piece, folder, piece) != 0) {
+        piece--;
+    }
+    text_add_bytes(out, bytes, piece > digits ? left - piece : left);
 }
 
 uint32_t life_starts(const struct moment *moment) {
