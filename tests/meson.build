@@ -474,6 +474,7 @@ foreach name : [
   'models/salted_total',
   'models/service/checks',
   'models/service/mistakes',
+  'models/service/report',
   'models/service/steps',
   'models/service/stores',
   'scenario/common_names',

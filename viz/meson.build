@@ -49,6 +49,7 @@ viz_sources = [
   'pictures/pictures.c',
   'report/html.c',
   'report/html_cases.c',
+  'report/html_design.c',
   'report/html_figures.c',
   'report/html_page.c',
   'report/html_parameters.c',

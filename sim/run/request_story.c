@@ -7,6 +7,7 @@
 #include "sim/run/request_words.h"
 #include "sim/run/story.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -66,60 +67,79 @@ static uint64_t find_copier(const struct teller *teller, const struct operation 
     return source != NULL && source->id != (uint64_t)reader->result ? source->id : 0;
 }
 
-static bool is_named(const struct check_result *result, int64_t id) {
-    bool is_there = false;
-    for (uint32_t i = 0; i < VERDICT_REQUESTS; i++) {
-        is_there = is_there || result->requests[i] == (uint64_t)id;
+/* The checkers of reads and writes name an operation by its times: "from 2.8 s to 2.9 s". */
+static bool is_named(const struct check_result *result, const struct operation *operation) {
+    char time[VERDICT_TIME_BYTES], words[VERDICT_TIME_BYTES + 8];
+    if (result->requests[0] != 0) {
+        bool is_there = false;
+        for (uint32_t i = 0; i < VERDICT_REQUESTS; i++) {
+            is_there = is_there || result->requests[i] == (uint64_t)operation->value;
+        }
+        return is_there;
     }
-    return is_there;
+    snprintf(words, sizeof words, "from %s", verdict_time(time, operation->invoked));
+    const char *found = strstr(result->detail, words);
+    return found != NULL &&
+           (operation->outcome != OUTCOME_OK || strstr(found, verdict_time(time, operation->completed)) != NULL);
 }
 
-/* The last successful operation on the reader's key that began before the reader ended, and whose value it missed. One
- * of the same client comes first if `is_of_session`. 0: none. */
-static uint64_t find_missed_write(const struct history *writes, const struct operation *reader, bool is_of_session) {
-    const struct operation *last = NULL;
-    int best = -1;
-    for (uint32_t i = 0; i < writes->count && writes->operations[i].invoked < reader->completed; i++) {
+/* The read that made the violation certain, or else the last one that the checker names. NULL: none. */
+static const struct operation *find_reader(const struct check_result *result, const struct history *reads) {
+    const struct operation *reader = NULL;
+    int best = 1;
+    for (uint32_t i = 0; i < reads->count && reads->operations[i].invoked <= result->at; i++) {
+        const struct operation *it = &reads->operations[i];
+        int rank = 2 * (it->completed == result->at) + is_named(result, it);
+        reader = rank >= best ? it : reader;
+        best = rank >= best ? rank : best;
+    }
+    return reader;
+}
+
+/* The last successful write of the reader's key that ended before the reader began; 0: none. */
+static uint64_t find_missed_write(const struct history *writes, const struct operation *reader) {
+    uint64_t last = 0;
+    for (uint32_t i = 0; i < writes->count; i++) {
         const struct operation *it = &writes->operations[i];
-        if (it->key == reader->key && it->value != reader->result && it->outcome == OUTCOME_OK && it->expected == 0) {
-            bool is_before = it->completed < reader->invoked;
-            int rank = is_before + (is_before && is_of_session && it->process == reader->process);
-            last = rank >= best ? it : last;
-            best = rank >= best ? rank : best;
+        if (it->key == reader->key && it->outcome == OUTCOME_OK && it->expected == 0 &&
+            it->completed < reader->invoked) {
+            last = (uint64_t)it->value;
         }
     }
-    return last != NULL ? (uint64_t)last->value : 0;
+    return last;
+}
+
+/* Chooses the named operations, apart from the one with the id `skipped`. */
+static void choose_named(struct teller *teller, const struct history *history, int64_t skipped) {
+    const struct check_result *result = &teller->check->result;
+    for (uint32_t i = 0; i < history->count && history->operations[i].invoked <= result->at; i++) {
+        if (history->operations[i].value != skipped && is_named(result, &history->operations[i])) {
+            choose(&teller->story, (uint64_t)history->operations[i].value);
+        }
+    }
 }
 
 /* A checker of reads and writes sees only answers. The cause may be a third request, which copied an old value. Then
  * the request that first wrote this value adds nothing to the story. */
 static void choose_for_registers(struct teller *teller) {
-    const struct check_result *result = &teller->check->result;
     struct history reads = requests_history(teller->run->measures, teller->check->about->of);
-    const struct operation *reader = NULL;
-    for (uint32_t i = 0; i < reads.count; i++) {
-        const struct operation *it = &reads.operations[i];
-        if (it->completed == result->at && (reader == NULL || is_named(result, it->value))) {
-            reader = it;
-        }
-    }
-    uint64_t copier = reader != NULL ? find_copier(teller, reader) : 0;
+    struct history writes = requests_history(teller->run->measures, teller->check->about->writes);
+    const struct operation *reader = find_reader(&teller->check->result, &reads);
+    int64_t skipped = 0;
     if (reader != NULL) {
+        uint64_t copier = find_copier(teller, reader);
         choose(&teller->story, (uint64_t)reader->value);
         choose(&teller->story, copier);
+        skipped = copier != 0 ? reader->result : 0;
     }
-    for (uint32_t i = 0; i < VERDICT_REQUESTS; i++) {
-        if (copier == 0 || result->requests[i] != (uint64_t)reader->result) {
-            choose(&teller->story, result->requests[i]);
-        }
+    uint32_t before = teller->story.count;
+    choose_named(teller, &writes, skipped);
+    if (reader != NULL && teller->story.count == before) {
+        choose(&teller->story, find_missed_write(&writes, reader));
     }
-    if (reader != NULL && result->requests[0] == 0) {
-        struct history writes = requests_history(teller->run->measures, teller->check->about->writes);
-        choose(&teller->story,
-               find_missed_write(&writes, reader, strcmp(teller->check->name, "read-your-writes") == 0));
-        free(writes.operations);
-    }
+    choose_named(teller, &reads, 0);
     free(reads.operations);
+    free(writes.operations);
 }
 
 static void choose_requests(struct teller *teller) {

@@ -75,7 +75,7 @@ static void add_phases(const struct run *run, struct draft *draft) {
     }
 }
 
-/* How its stores and queues start during a warm-up without faults says nothing about a design. */
+/* That its stores elect their first leaders during a warm-up without faults says nothing about a design. */
 static bool is_start_of_design(const struct run *run, sim_time at) {
     bool is_calm = cluster_occurrence_count(run->cluster) == 0 || cluster_occurrence(run->cluster, 0)->start > at;
     return run->scenario->design != NULL && is_calm && at < run->scenario->warmup;
@@ -139,9 +139,7 @@ static void add_model_stories(const struct run *run, struct draft *draft) {
     uint32_t count;
     struct story_line *lines = model_story(run, &count);
     for (uint32_t i = 0; i < count; i++) {
-        if (!is_start_of_design(run, lines[i].at)) {
-            *add_line(draft, 0) = lines[i];
-        }
+        *add_line(draft, 0) = lines[i];
     }
     free(lines);
 }

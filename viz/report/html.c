@@ -3,6 +3,7 @@
 
 #include "sim/run/expectation.h"
 #include "viz/canvas/axis.h"
+#include "viz/report/html_design.h"
 #include "viz/report/html_figures.h"
 #include "viz/report/html_page.h"
 #include "viz/report/html_parameters.h"
@@ -40,10 +41,10 @@ static const struct run_check *next_violation(const struct run *run, const struc
 }
 
 static void add_head(const struct report *report) {
-    static const struct page_link sections[] = {{"story", "What happened"},   {"timeline", "Over time"},
-                                                {"plots", "Clients"},         {"machines", "Machines"},
-                                                {"checks", "Checks"},         {"metrics", "Measures"},
-                                                {"parameters", "Parameters"}, {"origin", "Run it again"}};
+    static const struct page_link sections[] = {
+        {"design", "The design"}, {"story", "What happened"},   {"timeline", "Over time"},
+        {"plots", "Clients"},     {"machines", "Machines"},     {"checks", "Checks"},
+        {"metrics", "Measures"},  {"parameters", "Parameters"}, {"origin", "Run it again"}};
     const struct run *run = report->run;
     const struct scenario *scenario = run->scenario;
     char events[AXIS_LABEL_BYTES], simulated[AXIS_LABEL_BYTES];
@@ -61,7 +62,8 @@ static void add_head(const struct report *report) {
         text_add(report->out, " <a href=\"#first-error\">jump to the first error</a>");
     }
     text_add(report->out, "</p>\n");
-    page_contents(report->out, sections, sizeof sections / sizeof sections[0]);
+    uint32_t skipped = scenario->design == NULL;
+    page_contents(report->out, sections + skipped, (uint32_t)(sizeof sections / sizeof sections[0]) - skipped);
     text_add(report->out, "</header>\n");
 }
 
@@ -115,8 +117,10 @@ static void add_plots(const struct report *report) {
     figure_of_run(report->out, report->facts, tail_draw, PAGE_HALF, 360, "tail of latency");
     text_add(report->out, "</div>\n");
     figure_of_run(report->out, report->facts, availability_draw, PAGE_WIDTH, 260, "availability");
-    figure_of_run(report->out, report->facts, staleness_draw, PAGE_WIDTH,
-                  report->facts->stale_share > 0 || report->facts->consistency_count > 0 ? 300 : 90, "staleness");
+    bool has_staleness = report->facts->stale_share > 0 || report->facts->consistency_count > 0;
+    if (has_staleness || report->run->scenario->design == NULL) {
+        figure_of_run(report->out, report->facts, staleness_draw, PAGE_WIDTH, has_staleness ? 300 : 90, "staleness");
+    }
     if (messages_are_there(report->facts)) {
         figure_of_run(report->out, report->facts, messages_draw, PAGE_WIDTH, 520,
                       "message backlog, and how long messages took");
@@ -190,7 +194,7 @@ static void add_violation(const struct report *report, const struct run_check *c
     }
     page_pre(report->out, check->result.detail, VERDICT_DETAIL_BYTES);
     add_witness(report, check);
-    if (has_moment) {
+    if (!html_request_story(report->run, check, report->out) && has_moment) {
         bool is_of_history = check->system == UINT32_MAX;
         struct scene_wish wish = {.at = check->result.at,
                                   .chosen = is_of_history ? scene_culprit(report->facts, check->result.at) : NODE_NONE,
@@ -210,7 +214,7 @@ static void add_violations(const struct report *report) {
     const struct run *run = report->run;
     const struct run_check *first = next_violation(run, NULL);
     uint32_t shown = 1;
-    if (first == NULL || first->result.at >= report->facts->duration) {
+    if (run->scenario->design == NULL && (first == NULL || first->result.at >= report->facts->duration)) {
         add_moment(report);
         add_usual_slice(report);
     }
@@ -363,6 +367,9 @@ void html_report(const struct html_source *source, struct text *out) {
     struct report report = {.source = source, .run = source->run, .facts = facts, .out = out};
     page_begin(out, source->run->scenario->title);
     add_head(&report);
+    if (source->run->scenario->design != NULL) {
+        html_design(source->run, source->fullness, out);
+    }
     add_story(&report, "story");
     add_timeline(&report, "timeline");
     add_violations(&report);

@@ -3,11 +3,12 @@
 #ifndef VIZ_REPORT_HTML_H
 #define VIZ_REPORT_HTML_H
 
-#include "sim/run/run.h"
+#include "sim/run/fullness.h"
 #include "viz/report/html_page.h"
 
 struct html_source {
     struct run *run;
+    const struct fullness *fullness; /* NULL: not measured */
     struct page_origin origin;
 };
 

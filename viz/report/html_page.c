@@ -45,6 +45,8 @@ static const char styles[] =
     "table{border-collapse:collapse;width:100%;font-size:13px}"
     "th,td{padding:5px 12px 5px 0;text-align:left;vertical-align:top;border-bottom:1px solid var(--line)}"
     "th{font-weight:600;white-space:nowrap}td.n,th.n{text-align:right}"
+    "table.sheet{width:auto;margin-bottom:24px}.sheet :is(td,th){padding-right:24px}.sheet td.part{padding-left:20px}"
+    ".sheet td.n{white-space:nowrap}"
     "th button{all:unset;cursor:pointer}th button:focus-visible{outline:2px solid var(--blue)}"
     "th[aria-sort=ascending] button::after{content:\" \\25B4\"}th[aria-sort=descending] button::after{content:\" "
     "\\25BE\"}"

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/caller/node_calls.h"
+#include "sim/design/journal.h"
 #include "sim/measure/evidence.h"
 #include "viz/canvas/format_value.h"
 
@@ -86,6 +87,43 @@ static struct architecture_call *call_between(struct architecture *architecture,
     return call;
 }
 
+/* The consumer that has this dependency for its polls; NULL: none. */
+static const struct handler *consumer_of(const struct service_design *design, uint32_t system, uint32_t use) {
+    const struct service *service = design != NULL ? design->services[system] : NULL;
+    for (uint32_t i = 0; service != NULL && i < service->handler_count; i++) {
+        const struct handler *handler = &design->handlers[service->first_handler + i];
+        if (handler->endpoint == 0 && handler->use == use) {
+            return handler;
+        }
+    }
+    return NULL;
+}
+
+/* Whether it is a dependency of a service that none of its steps needs. */
+static bool is_unused(const struct service_design *design, uint32_t system, uint32_t use) {
+    bool is_needed = design == NULL || design->services[system] == NULL;
+    for (uint32_t i = 0; !is_needed && i < design->step_count; i++) {
+        is_needed = design->steps[i].use == use && design->handlers[design->steps[i].handler].system == system;
+    }
+    return !is_needed;
+}
+
+/* Counts the times that a handler ended in this part of the run. */
+static struct architecture_call runs_of(const struct architecture *architecture, const struct run *run,
+                                        const struct handler *handler) {
+    const struct journal *journal = journal_of(run->cluster);
+    struct architecture_call runs = {0};
+    for (uint32_t i = 0; i < journal->task_count && journal->tasks[i].arrived <= architecture->until; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        if (&journal->design->handlers[task->handler] == handler && task->origin <= TASK_MESSAGE &&
+            task->ended > architecture->from && task->ended <= architecture->until) {
+            runs.rate++;
+            runs.failed += task->result != RESULT_OK && task->result != RESULT_REJECTED;
+        }
+    }
+    return runs;
+}
+
 /* `failed` holds a number of calls until it is converted to a share. */
 static void add_calls(struct architecture *architecture, uint32_t first_system, const struct run *run,
                       const struct architecture_reading *before, const struct architecture_reading *after) {
@@ -94,7 +132,14 @@ static void add_calls(struct architecture *architecture, uint32_t first_system, 
         const struct system_config *system = &run->scenario->systems[s];
         for (uint32_t i = 0; i < system->use_count; i++, next++) {
             const struct node_call_counts *from = &before->calls[next], *to = &after->calls[next];
-            if (system->uses[i].system != UINT32_MAX) {
+            const struct handler *consumer = consumer_of(run->scenario->design, s, i);
+            if (consumer != NULL) { /* the line follows the messages, not the polls */
+                const struct architecture_call runs = runs_of(architecture, run, consumer);
+                struct architecture_call *call =
+                    call_between(architecture, first_system + system->uses[i].system, first_system + s);
+                call->rate += runs.rate;
+                call->failed += runs.failed;
+            } else if (system->uses[i].system != UINT32_MAX && !is_unused(run->scenario->design, s, i)) {
                 struct architecture_call *call =
                     call_between(architecture, first_system + s, first_system + system->uses[i].system);
                 call->rate += (double)(to->calls - from->calls);
@@ -167,6 +212,22 @@ static void make_rates(struct architecture *architecture) {
         struct architecture_call *call = &architecture->calls[i];
         call->failed = call->rate > 0 ? call->failed / call->rate : 0;
         call->rate /= seconds_of(architecture);
+    }
+}
+
+/* What a queue has served includes polls and acknowledgements, which have no lines. */
+static void leave_out_polls(struct architecture *architecture, uint32_t first_system,
+                            const struct service_design *design) {
+    for (uint32_t t = 0; design != NULL && t < design->table_count; t++) {
+        uint32_t part = first_system + design->tables[t].system;
+        double served = 0;
+        for (uint32_t i = 0; i < architecture->call_count; i++) {
+            const struct architecture_call *call = &architecture->calls[i];
+            served += call->to == part ? call->rate * (1 - call->failed) : 0;
+        }
+        if (design->tables[t].consumer_count > 0) {
+            architecture->parts[part].served = served;
+        }
     }
 }
 
@@ -263,6 +324,42 @@ static void add_busy(struct architecture_part *part, const struct architecture *
     }
 }
 
+/* Names the handlers of a service. Its consumers count as served, like its endpoints. */
+static void add_handlers(struct architecture_part *part, const struct architecture *architecture, const struct run *run,
+                         const struct service *service) {
+    for (uint32_t i = 0; i < service->handler_count; i++) {
+        const struct handler *handler = &run->scenario->design->handlers[service->first_handler + i];
+        const struct architecture_call runs = runs_of(architecture, run, handler);
+        char rate[AXIS_LABEL_BYTES], words[AXIS_LABEL_BYTES + 2];
+        if (handler->endpoint == 0) {
+            part->served += (runs.rate - runs.failed) / seconds_of(architecture);
+            add_note(part, false, "consumes ", strrchr(handler->name, '.') + 1);
+        } else {
+            snprintf(words, sizeof words, " %s",
+                     format_value(rate, sizeof rate, UNIT_RATE, runs.rate / seconds_of(architecture)));
+            add_note(part, false, handler->name, words);
+        }
+    }
+}
+
+/* Names the steps on a system's tables and topics: "read links". */
+static void add_steps(struct architecture_part *part, const struct service_design *design, uint32_t system) {
+    for (uint32_t t = 0; t < design->table_count; t++) {
+        const struct design_table *table = &design->tables[t];
+        uint32_t kinds = 0;
+        for (uint32_t i = 0; i < design->step_count && table->system == system && table->kind != TABLE_PROVIDER; i++) {
+            kinds |= (uint32_t)(design->steps[i].table == t) << design->steps[i].kind;
+        }
+        for (uint32_t kind = 0; kind < STEP_KIND_COUNT; kind++) {
+            char verb[16];
+            if ((kinds >> kind & 1) != 0) {
+                snprintf(verb, sizeof verb, "%s ", step_kind_name((enum step_kind)kind));
+                add_note(part, false, verb, strrchr(table->name, '.') + 1);
+            }
+        }
+    }
+}
+
 static bool has_leader(const struct architecture_part *part) {
     bool is_led = false;
     for (uint32_t i = 0; i < part->count; i++) {
@@ -291,6 +388,12 @@ static void add_systems(struct architecture *architecture, const struct run *run
         }
         add_model_note(part, architecture, run, s);
         add_busy(part, architecture, run, before, after);
+        const struct service_design *design = run->scenario->design;
+        if (design != NULL && design->services[s] != NULL) {
+            add_handlers(part, architecture, run, design->services[s]);
+        } else if (design != NULL) {
+            add_steps(part, design, s);
+        }
     }
 }
 
@@ -312,6 +415,7 @@ struct architecture *architecture_between(const struct run *run, const struct ar
     add_systems(architecture, run, before, after);
     add_calls(architecture, first_system, run, before, after);
     make_rates(architecture);
+    leave_out_polls(architecture, first_system, scenario->design);
     return architecture;
 }
 

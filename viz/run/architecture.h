@@ -6,7 +6,7 @@
 #include "viz/run/facts.h"
 #include "viz/run/tracer.h"
 
-enum { ARCHITECTURE_MOST_NOTES = 3 };
+enum { ARCHITECTURE_MOST_NOTES = 6 };
 
 struct architecture_note { /* "82% busy" */
     char text[48];
@@ -25,7 +25,7 @@ struct architecture_part { /* the clients of a workload, or a system */
     uint32_t note_count;
 };
 
-struct architecture_call { /* all calls from one part to another */
+struct architecture_call { /* all calls from one part to another, or the messages that a consumer gets */
     uint32_t from, to;     /* indices of parts */
     double rate;           /* calls that ended, per second */
     double failed;         /* share of them that failed, or whose outcome is unknown */

@@ -117,7 +117,8 @@ static enum exit_status write_results(const struct run *run, const char *folder,
 static enum exit_status write_page(struct run *run, const struct arguments *arguments, const char *replay,
                                    double wall_s, FILE *say_to) {
     struct text page = {0};
-    struct html_source source = {.run = run, .origin = page_origin_of(replay, wall_s)};
+    struct html_source source = {
+        .run = run, .fullness = &arguments->operators.fullness, .origin = page_origin_of(replay, wall_s)};
     html_report(&source, &page);
     if (arguments->player) {
         struct playable playable = {0};

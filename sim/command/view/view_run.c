@@ -54,7 +54,9 @@ static uint32_t needs_of(const struct viewed *viewed) {
 }
 
 static void execute(struct viewed *viewed) {
-    struct run_options options = {.progress = is_terminal(stderr) ? progress_show : NULL, .tie_salt = viewed->tie_salt};
+    struct run_options options = {.progress = is_terminal(stderr) ? progress_show : NULL,
+                                  .tie_salt = viewed->tie_salt,
+                                  .keep_probes = viewed->scenario->design != NULL /* for its steps */};
     single_expect_crash(viewed->scenario, viewed->sets, viewed->set_count, &options);
     viewed->run = run_execute(viewed->scenario, &options);
     viewed->facts = facts_of_run(viewed->run);

@@ -15,7 +15,7 @@ void clocks_count(const struct spans *spans, struct impossible *impossible) {
         const struct span *parent = span->parent != UINT32_MAX ? &spans->items[span->parent] : span;
         if (span->until < span->from) {
             impossible->backwards++;
-        } else if (span->from < parent->from || span->until > parent->until) {
+        } else if (!span->is_detached && (span->from < parent->from || span->until > parent->until)) {
             impossible->outside++;
         }
     }

@@ -28,8 +28,9 @@ const char *const part_meanings[PART_COUNT] = {
 /* A step on the critical path, in the order of the search. */
 struct hop {
     step_name name;
-    node_id node; /* the node that acts; NODE_NONE: a message in flight, or unknown */
-    bool waited;  /* the operation waited at the node between the preceding hop in time and this one */
+    node_id node;                  /* the node that acts; NODE_NONE: a message in flight, or unknown */
+    bool waited;                   /* the operation waited at the node between the preceding hop in time and this one */
+    const struct known_wait *wait; /* that wait, if it is known */
 };
 
 struct walk {
@@ -37,6 +38,7 @@ struct walk {
     const struct steps *steps;
     step_name root, end;
     node_id client;
+    struct known_waits waits;
     bool *is_touched; /* by step, from `root` on: whether the operation caused it; NULL: not computed yet */
     struct coming {
         step_name name;
@@ -55,6 +57,26 @@ struct walk {
 
 static bool is_within(const struct walk *walk, step_name name) {
     return name >= walk->root && name <= walk->end;
+}
+
+/* The known wait that ends in this step; NULL: none. */
+static const struct known_wait *wait_ending_in(const struct walk *walk, const struct step *step) {
+    const struct known_wait *waits = walk->waits.items;
+    uint32_t low = 0;
+    for (uint32_t high = walk->waits.count; low < high;) {
+        uint32_t middle = low + (high - low) / 2;
+        if (waits[middle].until < step->at) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    for (; low < walk->waits.count && waits[low].until == step->at; low++) {
+        if (waits[low].node == step->account.node) {
+            return &waits[low];
+        }
+    }
+    return NULL;
 }
 
 /* ---- Steps that the operation caused ---- */
@@ -107,7 +129,7 @@ static void find_touched(struct walk *walk) {
         step_name cause = cause_of(walk, name);
         bool is_caused =
             step->account.kind != EVENT_SUMMARY_TIMER && is_within(walk, cause) && walk->is_touched[cause - walk->root];
-        if (is_caused || is_answer(walk, step)) {
+        if (is_caused || is_answer(walk, step) || wait_ending_in(walk, step) != NULL) {
             touch(walk, name, step, cause);
         }
     }
@@ -242,9 +264,56 @@ static void turn_to_operation(struct walk *walk) {
     add_hop(walk, next != 0 ? next : walk->root, walk->hops[at].node);
 }
 
+/* If a known wait ends in the last hop, continues with the step in which it began. Of several steps at that time, one
+ * that the operation caused is the right one. */
+static bool skip_wait(struct walk *walk) {
+    struct hop *hop = &walk->hops[walk->count - 1];
+    const struct known_wait *wait = wait_ending_in(walk, steps_at(walk->steps, hop->name));
+    step_name begun = 0;
+    for (step_name name = hop->name; wait != NULL && wait->node == hop->node && name > walk->root; name--) {
+        const struct step *step = steps_at(walk->steps, name);
+        if (step->at < wait->from || is_touched(walk, begun)) {
+            break;
+        }
+        if (step->at == wait->from && step->account.node == wait->node && (begun == 0 || is_touched(walk, name))) {
+            begun = name;
+        }
+    }
+    if (begun != 0) {
+        hop->waited = true;
+        hop->wait = wait;
+        walk->base = walk->count;
+        add_hop(walk, begun, wait->node);
+    }
+    return begun != 0;
+}
+
+/* If the last hop is a timer that sent a reply, continues with the step in which the node got the request. */
+static bool skip_to_request(struct walk *walk) {
+    if (!walk->waits.has_replies || walk->count < 2) {
+        return false;
+    }
+    struct hop *hop = &walk->hops[walk->count - 1];
+    const struct event_summary reply = steps_at(walk->steps, hop[-1].name)->account;
+    bool is_timed = steps_at(walk->steps, hop->name)->account.kind == EVENT_SUMMARY_TIMER && reply.status >= 0;
+    for (step_name name = hop->name; is_timed && name > walk->root; name--) {
+        const struct event_summary *it = &steps_at(walk->steps, name)->account;
+        if (it->call == reply.call && it->status < 0 && it->node == hop->node && it->from == reply.node) {
+            hop->waited = true;
+            walk->base = walk->count;
+            add_hop(walk, name, it->node);
+            return true;
+        }
+    }
+    return false;
+}
+
 static void find_hops(struct walk *walk) {
     add_hop(walk, walk->end, walk->client);
     while (walk->hops[walk->count - 1].name != walk->root) {
+        if (skip_wait(walk) || skip_to_request(walk)) {
+            continue;
+        }
         step_name name = walk->hops[walk->count - 1].name, cause = cause_of(walk, name);
         if (is_within(walk, cause) && steps_has(walk->steps, cause)) {
             const struct step *step = steps_at(walk->steps, name);
@@ -349,7 +418,7 @@ static struct path_segments find_segments(const struct walk *walk) {
                                        .name = cause->account.name,
                                        .status = -1};
         if (hop->waited) {
-            segment.part = waited_for(walk, i);
+            segment.part = hop->wait != NULL ? hop->wait->part : waited_for(walk, i);
             segment.name = step->account.kind == EVENT_SUMMARY_TIMER ? step->account.name : NULL;
             add_segment(&segments, segment);
         } else if (step->held == WAIT_INPUT || step->held == WAIT_READ) {
@@ -362,8 +431,8 @@ static struct path_segments find_segments(const struct walk *walk) {
 }
 
 struct path_segments critical_path_find(const struct steps *steps, const struct cluster *cluster, node_id client,
-                                        step_name root, step_name end, bool *is_on_path) {
-    struct walk walk = {.cluster = cluster, .steps = steps, .root = root, .end = end, .client = client};
+                                        step_name root, step_name end, struct known_waits waits, bool *is_on_path) {
+    struct walk walk = {.cluster = cluster, .steps = steps, .root = root, .end = end, .client = client, .waits = waits};
     find_hops(&walk);
     struct path_segments segments = find_segments(&walk);
     for (uint32_t i = 0; i < walk.count && is_on_path != NULL; i++) {

@@ -43,9 +43,23 @@ struct path_segments {
     uint32_t count;
 };
 
+/* A time in which the operation is known to have waited at a node. Whatever ended it, such as a shared timer or another
+ * request that freed a thread, is not on the operation's path. */
+struct known_wait {
+    sim_time from, until;
+    node_id node;
+    enum part part;
+};
+
+struct known_waits {
+    struct known_wait *items; /* ascending by `until` */
+    uint32_t count;
+    bool has_replies; /* a reply that a timer sends has also waited, since its request arrived */
+};
+
 /* Finds the path from the step in which `client` invoked the operation to the step in which it ended. free() the items.
  * `is_on_path` is NULL, or has a flag for each step from `root` on; the flags of the path's steps are set. */
 struct path_segments critical_path_find(const struct steps *steps, const struct cluster *cluster, node_id client,
-                                        step_name root, step_name end, bool *is_on_path);
+                                        step_name root, step_name end, struct known_waits waits, bool *is_on_path);
 
 #endif

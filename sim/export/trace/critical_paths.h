@@ -5,12 +5,14 @@
 #define SIM_EXPORT_TRACE_CRITICAL_PATHS_H
 
 #include "sim/export/trace/side_calls.h"
+#include "sim/run/request_work.h"
 #include "sim/run/run.h"
 
 struct critical_path {
     uint32_t index; /* in the history */
     struct path_segments segments;
     struct side_calls side_calls; /* only if `with_side_calls` asks for them */
+    struct request_work work;     /* only for a request to a design, in a run that has kept its steps */
 };
 
 struct critical_paths {

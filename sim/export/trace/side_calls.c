@@ -67,10 +67,10 @@ struct side_calls side_calls_find(const struct steps *steps, const struct cluste
         }
         node_id caller = step->account.from;
         calls.items = memory_grow(calls.items, calls.count, sizeof *calls.items);
-        calls.items[calls.count++] =
-            (struct side_call){.caller = caller,
-                               .segments = critical_path_find(steps, cluster, caller, origin,
-                                                              find_handling(&search, reply), &is_own[origin - root])};
+        calls.items[calls.count++] = (struct side_call){
+            .caller = caller,
+            .segments = critical_path_find(steps, cluster, caller, origin, find_handling(&search, reply),
+                                           (struct known_waits){0}, &is_own[origin - root])};
     }
     return calls;
 }

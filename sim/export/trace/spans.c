@@ -1,6 +1,7 @@
 #include "sim/export/trace/spans.h"
 
 #include "sim/base/memory.h"
+#include "sim/export/trace/design_spans.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,7 +10,16 @@ const char *const span_status_names[] = {
     [SPAN_OPEN] = "open",       [SPAN_OK] = "ok",
     [SPAN_FAILED] = "failed",   [SPAN_REDIRECTED] = "redirected",
     [SPAN_UNKNOWN] = "unknown", [SPAN_UNANSWERED] = "unanswered",
+    [SPAN_CRASHED] = "crashed",
 };
+
+const char *span_category(const struct span *span) {
+    static const char *const roles[] = {[SPAN_OF_PATH] = "call",
+                                        [SPAN_OF_ENDPOINT] = "endpoint",
+                                        [SPAN_OF_CONSUMER] = "consumer",
+                                        [SPAN_OF_STEP] = "step"};
+    return span->part == PART_COUNT ? roles[span->role] : part_names[span->part];
+}
 
 struct growing {
     const struct cluster *cluster;
@@ -22,7 +32,7 @@ struct growing {
 static struct span *add(struct growing *growing, struct span span) {
     struct spans *spans = &growing->spans;
     span.place = cluster_name(growing->cluster, span.node);
-    span.side_call = growing->side_call;
+    span.side_call = span.lane = growing->side_call;
     span.parent = spans->count == 0 ? UINT32_MAX : growing->top;
     span.depth = spans->count == 0 ? 0 : spans->items[growing->top].depth + 1;
     spans->items = memory_grow(spans->items, spans->count, sizeof *spans->items);
@@ -193,6 +203,7 @@ struct spans spans_of(const struct run *run, const struct critical_path *path) {
     static const enum span_status outcomes[] = {
         [OUTCOME_OK] = SPAN_OK, [OUTCOME_FAIL] = SPAN_FAILED, [OUTCOME_INFO] = SPAN_UNKNOWN};
     const struct operation *operation = &load_history(run->load)->operations[path->index];
+    bool is_to_endpoint = run->scenario->workloads[operation->workload].kind == WORKLOAD_API;
     struct growing growing = {.cluster = run->cluster, .spans.index = path->index};
     struct span *whole = add(&growing, (struct span){.part = PART_COUNT,
                                                      .status = outcomes[operation->outcome],
@@ -200,10 +211,15 @@ struct spans spans_of(const struct run *run, const struct critical_path *path) {
                                                      .until = operation->completed,
                                                      .node = run->scenario->node_count + operation->process,
                                                      .peer = NODE_NONE});
-    snprintf(whole->name, sizeof whole->name, "%s", operation_name((enum operation_kind)operation->kind));
+    snprintf(whole->name, sizeof whole->name, "%s",
+             is_to_endpoint ? run->scenario->design->endpoints[operation->offset - 1]
+                            : operation_name((enum operation_kind)operation->kind));
     add_path(&growing, &path->segments, 0, operation->completed);
     for (uint32_t i = 0; i < path->side_calls.count; i++) {
         add_side_call(&growing, &path->side_calls.items[i]);
+    }
+    if (path->work.task_count > 0) {
+        design_spans_add(run, &path->work, &growing.spans);
     }
     return growing.spans;
 }

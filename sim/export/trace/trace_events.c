@@ -27,15 +27,15 @@ static void add_time(struct json_writer *json, const char *key, sim_time ns) {
     json_put_raw(json, key, number);
 }
 
-/* Spans on a thread have to nest, so each side call has its own threads. */
+/* Spans on a thread have to nest, so each lane has its own threads. */
 static uint64_t thread_of(const struct run *run, const struct span *span) {
-    return (uint64_t)span->side_call * run->scenario->endpoint_count + span->node + 1;
+    return (uint64_t)span->lane * run->scenario->endpoint_count + span->node + 1;
 }
 
 static bool is_first_of_thread(const struct spans *spans, uint32_t index) {
     const struct span *span = &spans->items[index];
-    for (uint32_t i = index; i-- > 0 && spans->items[i].side_call == span->side_call;) {
-        if (spans->items[i].node == span->node) {
+    for (uint32_t i = index; i-- > 0 && spans->items[i].lane >= span->lane;) {
+        if (spans->items[i].node == span->node && spans->items[i].lane == span->lane) {
             return false;
         }
     }
@@ -45,9 +45,13 @@ static bool is_first_of_thread(const struct spans *spans, uint32_t index) {
 static void add_operation(const struct run *run, const struct critical_path *path, uint32_t process,
                           struct json_writer *json) {
     struct spans spans = spans_of(run, path);
-    char name[160], latency[32];
+    char name[200], latency[32];
     units_print_duration(latency, sizeof latency, (double)(spans.items[0].until - spans.items[0].from) / 1e9);
     snprintf(name, sizeof name, "%s %u, %s", spans.items[0].name, path->index, latency);
+    if (path->work.task_count > 0) {
+        char id[ID_WORDS_BYTES];
+        snprintf(name, sizeof name, "%.64s, %s, %s", spans.items[0].name, id_words(id, path->work.id), latency);
+    }
     add_name(json, "process_name", process, 0, name);
     for (uint32_t i = 0; i < spans.count; i++) {
         const struct span *span = &spans.items[i];
@@ -57,7 +61,7 @@ static void add_operation(const struct run *run, const struct critical_path *pat
         json_begin_object(json, NULL);
         json_put_string(json, "ph", "X");
         json_put_string(json, "name", span->name);
-        json_put_string(json, "cat", span->part == PART_COUNT ? "call" : part_names[span->part]);
+        json_put_string(json, "cat", span_category(span));
         json_put_count(json, "pid", process);
         json_put_count(json, "tid", thread_of(run, span));
         add_time(json, "ts", span->from);
@@ -65,6 +69,9 @@ static void add_operation(const struct run *run, const struct critical_path *pat
         json_begin_object(json, "args");
         if (span->part == PART_COUNT) {
             json_put_string(json, "status", span_status_names[span->status]);
+        }
+        if (span->path != NULL) {
+            json_put_string(json, "path", span->path);
         }
         json_end(json);
         json_end(json);

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { KIND_INTERNAL = 1, KIND_SERVER = 2, KIND_CLIENT = 3 };
+enum { KIND_INTERNAL = 1, KIND_SERVER = 2, KIND_CLIENT = 3, KIND_CONSUMER = 5 };
 enum { STATUS_UNSET = 0, STATUS_OK = 1, STATUS_ERROR = 2 };
 
 static const uint64_t epoch_ns = EPOCH_S * UINT64_C(1000000000);
@@ -37,6 +37,9 @@ static void add_number(struct text *out, const char *separator, const char *key,
 static void add_operation(const struct run *run, const struct critical_path *path, struct text *out) {
     const struct operation *operation = &load_history(run->load)->operations[path->index];
     add_number(out, "", "spacelike.index", path->index);
+    if (path->work.task_count > 0) {
+        add_number(out, ", ", "spacelike.request", id_number(path->work.id));
+    }
     add_number(out, ", ", "spacelike.sequence", operation->sequence);
     add_number(out, ", ", "spacelike.key", operation->key);
     add_number(out, ", ", "spacelike.attempts", operation->attempts);
@@ -60,7 +63,11 @@ static uint64_t id_of(const struct trace *trace, uint32_t span) {
 }
 
 static int kind_of(const struct span *span) {
-    return span->part == PART_SERVICE ? KIND_SERVER : span->part == PART_COUNT ? KIND_CLIENT : KIND_INTERNAL;
+    static const int kinds[] = {[SPAN_OF_PATH] = KIND_CLIENT,
+                                [SPAN_OF_ENDPOINT] = KIND_SERVER,
+                                [SPAN_OF_CONSUMER] = KIND_CONSUMER,
+                                [SPAN_OF_STEP] = KIND_INTERNAL};
+    return span->part == PART_SERVICE ? KIND_SERVER : span->part == PART_COUNT ? kinds[span->role] : KIND_INTERNAL;
 }
 
 static void add_span(const struct run *run, const struct trace *trace, uint32_t index, struct text *out) {
@@ -79,7 +86,10 @@ static void add_span(const struct run *run, const struct trace *trace, uint32_t 
     if (index == 0) {
         add_operation(run, trace->path, out);
     } else {
-        add_text(out, "", "spacelike.part", span->part == PART_COUNT ? "call" : part_names[span->part]);
+        add_text(out, "", "spacelike.part", span_category(span));
+        if (span->path != NULL) {
+            add_text(out, ", ", "spacelike.path", span->path);
+        }
         if (span->peer != NODE_NONE) {
             add_text(out, ", ", "spacelike.peer", cluster_name(run->cluster, span->peer));
         }
