@@ -2,6 +2,7 @@
 
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 enum { SIGNAL_COUNT = 3 };
@@ -11,8 +12,16 @@ static struct sigaction before[SIGNAL_COUNT];
 static volatile sig_atomic_t came;
 static int watchers; /* calls of stop_watch that have not ended */
 
+static const char *volatile last_words; /* NULL: the process goes on after a signal */
+
 static void keep(int number) {
     came = number;
+    if (last_words != NULL) {
+        ssize_t written = write(STDERR_FILENO, last_words, strlen(last_words));
+        (void)written;
+        signal(number, SIG_DFL);
+        raise(number); /* takes effect when this handler returns */
+    }
 }
 
 void stop_watch(void) {
@@ -31,6 +40,11 @@ void stop_watch(void) {
     }
 }
 
+void stop_watch_abruptly(const char *words) {
+    last_words = words;
+    stop_watch();
+}
+
 int stop_signal(void) {
     return came;
 }
@@ -43,6 +57,7 @@ void stop_in_worker(void) {
 
 int stop_end(void) {
     int number = came;
+    last_words = NULL;
     if (watchers == 0 || --watchers > 0) {
         return number;
     }

@@ -9,6 +9,8 @@
  * ignore them: a scheduler signals all processes of a task, but this process must end the others. Calls may be nested;
  * only the last stop_end takes effect. */
 void stop_watch(void);
+/* The same for work that cannot look at stop_signal: until stop_end, a signal prints `words` and ends the process. */
+void stop_watch_abruptly(const char *words);
 int stop_signal(void); /* 0: no signal has arrived */
 void stop_in_worker(void);
 

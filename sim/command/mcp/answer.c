@@ -44,15 +44,16 @@ static enum exit_status print_example(const struct tool *tool, const char *name)
     return EXIT_HELD;
 }
 
-/* By itself, a hunt judges only what the models guarantee. An assistant also wants the checks of its scenario. If the
- * scenario cannot be read, the hunt says why. */
+/* By itself, a hunt judges only what the models guarantee. An assistant also wants the checks of its scenario. Those
+ * with "of" cannot be put into these words. If the scenario cannot be read, the hunt says why. */
 static void add_expected_checks(const struct invocation *line, struct word_list *words) {
     const struct scenario_options reading = options_reading(line);
     struct text errors = {0};
     struct scenario *scenario = scenario_read(line->operands[0], &reading, &errors);
     for (uint32_t i = 0; scenario != NULL && i < scenario->expectation_count; i++) {
         const struct expectation *expected = &scenario->expectations[i];
-        if (expected->kind == EXPECT_CHECK && !expected->is_violated && expected->seed_last == 0) {
+        if (expected->kind == EXPECT_CHECK && !expected->is_violated && expected->seed_last == 0 &&
+            expected->about == NULL) {
             char *goal = memory_format("%s holds", expected->subject);
             word_list_add(words, "--expect");
             word_list_add(words, goal);

@@ -318,7 +318,9 @@ static enum exit_status study_scenario(const struct invocation *line, struct stu
     study->first = option_seeds(line, "--seeds").first;
     study->count = option_seeds(line, "--seeds").last - study->first + 1;
     study->results = calloc(study->count, sizeof *study->results);
+    stop_watch_abruptly("stopped while planning, before the first seed; no file was changed\n");
     study->plan = plan_for(study->scenario, line);
+    stop_unwatch();
     study->seconds = computing_seconds() - started;
     stop_watch();
     workers_run(study->count, options_jobs(line), run_seed, record_result, study);
@@ -336,6 +338,9 @@ static enum exit_status study_scenario(const struct invocation *line, struct stu
     if (study->crashed > 0) {
         fprintf(stderr, "spacelike rare: %u of %" PRIu64 " runs crashed\n", study->crashed, study->count);
         return EXIT_OWN_FAULT;
+    }
+    if (all == 0 && study->stopped != 0) {
+        return EXIT_INCONCLUSIVE;
     }
     if (all == 0) {
         return usage_error("rare", "%s: no operation finished; expected a workload", study->scenario->path);

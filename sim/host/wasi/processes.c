@@ -14,6 +14,10 @@ uint32_t cores_given(void) {
 
 static int watchers; /* calls of stop_watch that have not ended */
 
+void stop_watch_abruptly(const char *words) {
+    (void)words;
+}
+
 void stop_watch(void) {
     if (watchers++ == 0) {
         host_watch_signals(1);

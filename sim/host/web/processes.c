@@ -10,6 +10,10 @@ uint32_t cores_given(void) {
 
 /* ---- Requests to stop ---- */
 
+void stop_watch_abruptly(const char *words) {
+    (void)words;
+}
+
 void stop_watch(void) {}
 
 int stop_signal(void) {
