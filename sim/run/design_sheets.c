@@ -146,9 +146,9 @@ struct sheet sheet_of_fullness(const struct fullness *fullness, bool is_whole) {
             resource_words(resource, &name);
             cells[0] = take_text(&name);
             cells[1] = percentage(resource->share);
-            cells[2] = is_full                            ? memory_text(i == 0 ? "full: the bottleneck" : "full")
-                       : resource->kind == RESOURCE_SYNCS ? memory_text("more writes would share a sync")
-                                                          : NULL;
+            cells[2] = is_full                         ? memory_text(i == 0 ? "full: the bottleneck" : "full")
+                       : resource->share >= full_share ? memory_text("not a limit: more writes would share each sync")
+                                                       : NULL;
         }
         sheet.title = is_full ? "What is full (mean while clients are active)" : sheet.title;
     }

@@ -221,7 +221,7 @@ static void add_request(struct teller *teller, const struct request_work *work) 
     for (uint32_t i = 0; i < work->task_count; i++) {
         const struct task_record *task = &teller->journal->tasks[work->tasks[i]];
         teller->is_involved[cluster_system_of(teller->run->cluster, task->node)] = true;
-        if (i < REQUEST_STORY_EVENTS && task->id == work->id) {
+        if (i < REQUEST_STORY_EVENTS && request_work_owns(work, task)) {
             request_arrival_words(work, i, &words);
             add_event(teller, (struct request_event){.at = task->arrived, .id = work->id, .node = task->node}, &words);
         }

@@ -130,7 +130,7 @@ void request_arrival_words(const struct request_work *work, uint32_t place, stru
         text_add(out, "went on in the background");
     } else if (task->origin == TASK_BATCH) {
         text_add(out, "ran it in a batch");
-    } else if (task->id != work->id) {
+    } else if (!request_work_owns(work, task)) {
         text_add(out, "took it from a list%s", again);
     } else if (task->began == SIM_NEVER) {
         text_add(out, "had no thread for %s", name);

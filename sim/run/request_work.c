@@ -109,6 +109,10 @@ struct request_work request_work_of(const struct work_index *index, uint64_t id)
     return work;
 }
 
+bool request_work_owns(const struct request_work *work, const struct task_record *task) {
+    return task->id == work->id || id_kind_of(task->id) == ID_BATCH;
+}
+
 void request_work_free(struct request_work *work) {
     free(work->tasks);
     free(work->steps);

@@ -28,6 +28,9 @@ struct request_work {
 struct request_work request_work_of(const struct work_index *index, uint64_t id);
 void request_work_free(struct request_work *work);
 
+/* False: the task is of another request, and took this one from a list. */
+bool request_work_owns(const struct request_work *work, const struct task_record *task);
+
 /* What a step did itself, apart from the steps inside it. */
 struct own_part {
     enum step_result result;

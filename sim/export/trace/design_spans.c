@@ -112,7 +112,7 @@ static void add_task(struct tree *tree, uint32_t place) {
     const struct journal *journal = tree->work->journal;
     const struct task_record *task = &journal->tasks[tree->work->tasks[place]];
     const struct handler *handler = &journal->design->handlers[task->handler];
-    if (task->id != tree->work->id && task->origin != TASK_BATCH) {
+    if (!request_work_owns(tree->work, task)) {
         return;
     }
     struct span span = {.role = task->origin == TASK_MESSAGE  ? SPAN_OF_CONSUMER
