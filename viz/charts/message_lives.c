@@ -86,7 +86,9 @@ void message_lives_draw(struct canvas *canvas, struct rect area, const struct fa
     struct life lives[MOST_LIVES];
     uint32_t count = messages.count > 0 ? choose(facts, &messages, lives) : 0;
     if (count == 0) {
-        chart_empty(canvas, area, title, "no messages were sent to consumers");
+        chart_empty(canvas, area, title,
+                    facts->has_services ? "not drawn for services: see the metric backlog.max of a topic"
+                                        : "no messages were sent to consumers");
     } else {
         struct chart_frame frame = {
             .title = title,

@@ -180,7 +180,9 @@ void messages_draw(struct canvas *canvas, struct rect area, const struct facts *
     struct messages messages = messages_of_facts(facts);
     double height = (area.height - 16) / 2;
     if (messages.count == 0) {
-        chart_empty(canvas, area, "Messages", "no messages were sent to consumers");
+        chart_empty(canvas, area, "Messages",
+                    facts->has_services ? "not drawn for services: see the metric backlog.max of a topic"
+                                        : "no messages were sent to consumers");
     } else {
         draw_waiting(canvas, (struct rect){area.x, area.y, area.width, height}, facts, &messages);
         draw_deliveries(canvas, (struct rect){area.x, area.y + height + 16, area.width, height}, facts, &messages);

@@ -134,7 +134,9 @@ void staleness_draw(struct canvas *canvas, struct rect area, const struct facts 
     if (facts->consistency_count > 0) {
         draw_consistency_curve(canvas, area, facts);
     } else if (!facts->has_stale_share) {
-        chart_empty(canvas, area, "Stale reads", "no read can be checked: the workload never reads what it wrote");
+        chart_empty(canvas, area, "Stale reads",
+                    facts->has_services ? "not drawn for services: see the metric age.p99 of an endpoint"
+                                        : "no read can be checked: the workload never reads what it wrote");
     } else if (facts->stale_share <= 0) {
         chart_empty(canvas, area, "Stale reads", "no read was stale");
     } else {

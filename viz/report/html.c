@@ -174,8 +174,7 @@ static void add_usual_slice(const struct report *report) {
 /* The operations for which a linearizability check found no valid order. */
 static void add_witness(const struct report *report, const struct run_check *check) {
     struct witness witness = {0};
-    if (strcmp(check->name, "linearizable") == 0 && check->workload != UINT16_MAX &&
-        witness_of_workload(report->run, check->workload, &witness)) {
+    if (witness_of_check(report->run, check, &witness)) {
         figure_witness(report->out, &witness);
     }
     witness_free(&witness);

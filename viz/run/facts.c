@@ -170,6 +170,7 @@ struct facts *facts_of_prepared(const struct run *run) {
     struct facts *facts = memory_new(1, sizeof *facts);
     const struct scenario *scenario = run->scenario;
     facts->title = scenario->title;
+    facts->has_services = scenario->design != NULL;
     facts->question = scenario->question;
     facts->seed = run->seed;
     facts->duration = scenario->duration;

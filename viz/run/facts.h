@@ -85,6 +85,7 @@ struct facts {
     sim_time duration, warmup;
     sim_time begins; /* an excerpt's start within the run, from which its times count; otherwise 0 */
     enum verdict verdict;
+    bool has_services; /* their reads and messages are not among the operations */
     const char *const *regions;
     uint32_t region_count;
     const char **systems;

@@ -12,7 +12,10 @@
  */
 bool witness_of_workload(const struct run *run, uint16_t workload, struct witness *witness);
 
-/* Like witness_of_workload, for the first workload that is not linearizable. */
+/* Like witness_of_workload, for any check: it has a witness only if it is a violated "linearizable". */
+bool witness_of_check(const struct run *run, const struct run_check *check, struct witness *witness);
+
+/* Like witness_of_workload, for the first workload or pair of endpoints that is not linearizable. */
 bool witness_of_run(const struct run *run, struct witness *witness);
 
 #endif

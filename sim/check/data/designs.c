@@ -358,20 +358,28 @@ static struct operation as_register(struct operation operation, bool is_read) {
     return operation;
 }
 
-static void check_registers(const struct check *check, const struct check_question *question,
-                            struct check_result *result) {
-    struct history reads = requests_history(question->measures, question->subject->of);
-    struct history writes = requests_history(question->measures, question->subject->writes);
+struct history designs_registers(const struct measures *measures, const struct check_subject *subject, uint64_t **ids) {
+    struct history reads = requests_history(measures, subject->of);
+    struct history writes = requests_history(measures, subject->writes);
     struct history both = {.count = reads.count + writes.count};
-    uint64_t *ids = memory_new(both.count, sizeof *ids);
+    *ids = memory_new(both.count, sizeof **ids);
     both.operations = memory_new(both.count, sizeof *both.operations);
     for (uint32_t r = 0, w = 0; r + w < both.count;) {
         bool is_read =
             w == writes.count || (r < reads.count && reads.operations[r].invoked < writes.operations[w].invoked);
         const struct operation *next = is_read ? &reads.operations[r++] : &writes.operations[w++];
-        ids[r + w - 1] = (uint64_t)next->value;
+        (*ids)[r + w - 1] = (uint64_t)next->value;
         both.operations[r + w - 1] = as_register(*next, is_read);
     }
+    free(reads.operations);
+    free(writes.operations);
+    return both;
+}
+
+static void check_registers(const struct check *check, const struct check_question *question,
+                            struct check_result *result) {
+    uint64_t *ids;
+    struct history both = designs_registers(question->measures, question->subject, &ids);
     if (strcmp(check->name, "linearizable") == 0) {
         struct linear_witness witness = {0};
         *result = linear_check(&both, 0, &(struct linear_options){.max_steps = question->max_steps}, &witness);
@@ -387,8 +395,6 @@ static void check_registers(const struct check *check, const struct check_questi
     }
     free(ids);
     free(both.operations);
-    free(reads.operations);
-    free(writes.operations);
 }
 
 struct check_result designs_check(const struct check *check, const struct check_question *question) {

@@ -6,4 +6,8 @@
 
 struct check_result designs_check(const struct check *check, const struct check_question *question);
 
+/* The requests to the subject's two endpoints, as reads and writes of workload 0. `*ids` gets their ids. free() both
+ * `*ids` and the operations. */
+struct history designs_registers(const struct measures *measures, const struct check_subject *subject, uint64_t **ids);
+
 #endif
