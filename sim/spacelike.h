@@ -231,6 +231,8 @@ struct request {
     uint16_t endpoint;
     uint32_t effect; /* used internally: the number under which node_applied records this operation; 0: none */
     uint64_t id;     /* identifies the client's request in all services that work on it, and in its retries */
+    /* With `is_ping`: the check only opens a connection. The machine accepts it even if the process is paused. */
+    bool only_connects;
 };
 
 enum reply_status {
@@ -267,6 +269,8 @@ struct reply {
     const struct request *request;
     uint32_t version; /* the key's version after the operation; 0: unknown */
     bool is_rejected; /* in a successful reply of a service: the answer is a correct no */
+    /* In a reply to node_rpc: the call's time ran out while `failed` still had time for its attempt. */
+    bool is_overdue;
 };
 
 /* Replies to `request` (or a saved copy of it). Call it at most once per attempt. */
@@ -942,13 +946,13 @@ struct run_plan {
  *
  * The others may be left out (0, NULL). In groups:
  *
- *   handlers       timer, reply, recover, join, admin, release, work_done
+ *   handlers       timer, reply, recover, join, admin, release, work_done, closed, stop
  *   disk           disk_done, disk_read, records
  *   parameters     params_bytes, parameters, check_params, check_system, advise, advise_run, acts_at_client
  *   names          messages, timers, metrics, stories, source
  *   claims         claims, claim_stands, boundaries, promises
  *   abilities      has_leader, has_versions, has_lifetimes, has_groups, has_fences, is_spread, is_single,
- *                  has_small_values, has_bounds, has_offsets, starts_empty
+ *                  has_small_values, has_bounds, has_offsets, starts_empty, notices_closed
  *   other systems  uses, check_use, check_used, companions, home
  *   views          inspect, peek, siblings, holds, member, writes, id_text, usage
  *   exploration    digest, ignores, has_equal_nodes
@@ -1089,6 +1093,15 @@ struct model {
     /* For topics: a consumer acknowledges all messages of a reply together, and with them all earlier ones. */
     bool has_offsets;
     bool starts_empty; /* for stores: it never has the scenario's initial data */
+    /* The process of `peer` has ended, and its machine has closed the connection. `peer` is a node or a client that has
+     * sent something to this node. The notice travels like a message, so it may be late, repeated or lost. A machine
+     * that crashes or pauses sends none. */
+    void (*closed)(struct node *node, void *state, node_id peer);
+    bool (*notices_closed)(const void *params); /* whether `closed` is called with these parameters; NULL: it is */
+    /* The process is asked to stop (the fault stop-process). It is called again and again, until it returns true; then
+     * the process exits. Requests still arrive meanwhile. NULL: a node of a model with a leader exits at once; any
+     * other node refuses new requests, and exits when it has replied to the earlier ones. */
+    bool (*stop)(struct node *node, void *state);
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

@@ -471,6 +471,7 @@ foreach name : [
   'fuzz/fuzz_commands',
   'models/mended',
   'models/parameters',
+  'models/products',
   'models/salted_total',
   'models/service/checks',
   'models/service/mistakes',

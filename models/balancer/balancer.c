@@ -12,10 +12,19 @@ struct fork {
     bool is_answered; /* the client already has its reply, because a server failed */
 };
 
+/* With next_server: a request that may go to further servers. */
+struct search {
+    uint64_t number;
+    sim_time deadline; /* the client's; 0: unknown */
+    uint32_t first;    /* the first server that got the request */
+};
+
 /* ---- Calling servers ---- */
 
-/* Builds the tag that node_rpc returns with the reply: 24 bits for the server, 8 for the dependency, and the rest for
- * the number of the fork, if any. */
+static const uint64_t has_own_timeout = UINT64_C(1) << 31; /* in a tag: `timeout` ends before the client's deadline */
+
+/* Builds the tag that node_rpc returns with the reply: 24 bits for the server, 7 for the dependency, has_own_timeout,
+ * and the rest for the number of the fork or search, if any. */
 static uint64_t tag_of(const struct pool *pool, uint32_t server, uint64_t fork) {
     return fork << 32 | (uint64_t)pool->use << 24 | server;
 }
@@ -25,12 +34,16 @@ static void send_to_server(struct node *node, struct pool *pool, uint32_t server
     const struct balancer_params *params = node_params(node);
     struct request passed = *request;
     sim_time latest = node_monotonic(node) + params->timeout;
-    passed.deadline = passed.deadline == 0 || passed.deadline > latest ? latest : passed.deadline;
+    uint64_t tag = tag_of(pool, server, fork);
+    if (passed.deadline == 0 || passed.deadline > latest) {
+        passed.deadline = latest;
+        tag |= has_own_timeout;
+    }
     pool_open(node, pool, server);
     if (server == NO_SERVER) {
-        node_rpc(node, pool->use, &passed, tag_of(pool, server, fork));
+        node_rpc(node, pool->use, &passed, tag);
     } else {
-        node_rpc_at(node, pool->use, server, &passed, tag_of(pool, server, fork));
+        node_rpc_at(node, pool->use, server, &passed, tag);
     }
 }
 
@@ -70,7 +83,33 @@ static void forward(struct node *node, struct balancer *balancer, const struct r
         return_reply(node, request, (struct reply){.status = REPLY_FAIL});
         return;
     }
-    send_to_server(node, pool, server, request, 0);
+    if (!params->next_server || params->layer != BALANCER_L7) {
+        send_to_server(node, pool, server, request, 0);
+        return;
+    }
+    struct search *search = node_table_add(node, &balancer->searches, ++balancer->forks_begun, sizeof *search);
+    search->deadline = request->deadline;
+    search->first = server;
+    send_to_server(node, pool, server, request, search->number);
+}
+
+/* Sends a request that has failed at `server` to the next one, if that is safe. False: the client gets this reply. */
+static bool try_next(struct node *node, struct pool *pool, const struct search *search, uint32_t server,
+                     const struct reply *reply, bool has_timed_out) {
+    struct request request = *reply->request;
+    bool is_harmless = request.kind == OP_READ || (request.kind == OP_REQUEST && request.endpoint == 0);
+    if (!(reply->is_disconnected || has_timed_out) || (reply->status != REPLY_FAIL && !is_harmless) ||
+        (search->deadline != 0 && search->deadline <= node_monotonic(node))) {
+        return false;
+    }
+    request.deadline = search->deadline;
+    for (uint32_t next = (server + 1) % pool->count; next != search->first; next = (next + 1) % pool->count) {
+        if (pool->servers[next].is_chosen) {
+            send_to_server(node, pool, next, &request, search->number);
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ---- Handlers ---- */
@@ -135,12 +174,20 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
     }
     uint32_t server = reply->call & NO_SERVER;
     uint64_t fork = reply->call >> 32;
-    struct pool *pool = &balancer->pools[reply->call >> 24 & 0xff];
+    struct pool *pool = &balancer->pools[reply->call >> 24 & 0x7f];
+    bool has_timed_out =
+        reply->is_overdue && (reply->call & has_own_timeout) != 0 && node_monotonic(node) >= reply->request->deadline;
     pool_close(node, pool, server);
-    health_note(node, balancer, pool, reply);
+    health_note(node, balancer, pool, reply, has_timed_out);
     upgrade_note(node, balancer, pool, reply);
     connection_answered(node, pool, server, reply);
-    if (fork == 0 || join(node, balancer, fork, reply)) {
+    struct search *search = node_table_find(&balancer->searches, fork);
+    if (search != NULL) {
+        if (!try_next(node, pool, search, server, reply, has_timed_out)) {
+            node_table_remove(node, &balancer->searches, search);
+            return_reply(node, reply->request, *reply);
+        }
+    } else if (fork == 0 || join(node, balancer, fork, reply)) {
         return_reply(node, reply->request, *reply);
     }
 }

@@ -19,7 +19,7 @@ enum balancer_layer { BALANCER_L7, BALANCER_L4, BALANCER_DNS };
 
 enum balancer_tls { BALANCER_PLAIN, BALANCER_TLS13, BALANCER_TLS12 };
 
-enum balancer_check { BALANCER_DEEP, BALANCER_SHALLOW };
+enum balancer_check { BALANCER_DEEP, BALANCER_SHALLOW, BALANCER_CONNECT };
 
 enum balancer_upgrade { BALANCER_ROLLING, BALANCER_CANARY, BALANCER_BLUE_GREEN };
 
@@ -29,6 +29,7 @@ struct balancer_params {
     int32_t policy;
     int64_t choices; /* d, as in the power of d choices */
     sim_time timeout;
+    bool next_server;
 
     int32_t layer;
     bool sticky;
@@ -50,6 +51,7 @@ struct balancer_params {
     double panic;
     int32_t check;          /* enum balancer_check */
     sim_time check_timeout; /* 0: check_every */
+    bool check_waits;
 
     sim_time liveness_every; /* 0: never */
     sim_time liveness_timeout, liveness_start_up;
@@ -58,6 +60,7 @@ struct balancer_params {
     int64_t eject_after; /* 0: never */
     sim_time eject_for;
     double eject_most;
+    bool eject_errors;
 
     int64_t table;
     double bound; /* 0: none */

@@ -36,6 +36,7 @@ void health_return(struct node *node, struct server *server) {
 static bool judge(struct node *node, struct server *server) {
     const struct balancer_params *params = node_params(node);
     bool agrees = server->has_answered != server->is_down;
+    server->was_asked = false;
     note_outcome(node, server, !server->has_answered);
     server->checks = agrees ? 0 : server->checks + 1;
     if (server->is_down && params->bug == BALANCER_BUG_L01) {
@@ -55,12 +56,18 @@ static bool judge(struct node *node, struct server *server) {
     return true;
 }
 
+/* Fails the checks that have no reply. */
 static void judge_all(struct node *node, struct balancer *balancer) {
+    const struct balancer_params *params = node_params(node);
     for (uint32_t use = 0; use < USE_COUNT; use++) {
         struct pool *pool = &balancer->pools[use];
         bool has_changed = false;
         for (uint32_t i = 0; i < pool->count; i++) {
-            has_changed = (pool->servers[i].was_asked && judge(node, &pool->servers[i])) || has_changed;
+            struct server *server = &pool->servers[i];
+            if (server->was_asked) {
+                server->rests_until = params->check_waits ? node_monotonic(node) + params->check_every : 0;
+                has_changed = judge(node, server) || has_changed;
+            }
         }
         if (has_changed) {
             pool_refresh(node, pool);
@@ -73,13 +80,14 @@ static void check_all(struct node *node, struct balancer *balancer, sim_time tim
     struct request check = {.kind = OP_READ,
                             .call = ++balancer->round,
                             .deadline = node_monotonic(node) + timeout,
-                            .is_ping = params->check == BALANCER_SHALLOW};
+                            .is_ping = params->check != BALANCER_DEEP,
+                            .only_connects = params->check == BALANCER_CONNECT};
     for (uint32_t use = 0; use < USE_COUNT; use++) {
         struct pool *pool = &balancer->pools[use];
         for (uint32_t i = 0; i < pool->count; i++) {
             struct server *server = &pool->servers[i];
             server->has_answered = false;
-            server->was_asked = server->stage == STAGE_SERVING;
+            server->was_asked = server->stage == STAGE_SERVING && node_monotonic(node) >= server->rests_until;
             if (server->was_asked) {
                 node_send_request(node, pool->first + i, check);
             }
@@ -87,7 +95,7 @@ static void check_all(struct node *node, struct balancer *balancer, sim_time tim
     }
 }
 
-/* Sends checks to all servers at once, and evaluates all results after the check timeout. */
+/* Sends checks to all servers at once, and fails those without a reply after the check timeout. */
 void health_check(struct node *node, struct balancer *balancer) {
     const struct balancer_params *params = node_params(node);
     sim_time timeout = params->check_timeout > 0 ? params->check_timeout : params->check_every;
@@ -105,15 +113,24 @@ void health_check(struct node *node, struct balancer *balancer) {
     node_arm(node, TIMER_CHECK, timeout);
 }
 
-/* A server that redirects is healthy. A layer 4 check only opens a connection, which any running process accepts. */
-void health_on_check(const struct node *node, struct balancer *balancer, const struct reply *reply) {
+static struct server *server_at(const struct pool *pool, node_id node) {
+    return node >= pool->first && node < pool->first + pool->count ? &pool->servers[node - pool->first] : NULL;
+}
+
+/* A reply counts at once. A server that redirects is healthy. A layer 4 check does not read the reply. */
+void health_on_check(struct node *node, struct balancer *balancer, const struct reply *reply) {
     const struct balancer_params *params = node_params(node);
     bool is_well = reply->status == REPLY_OK || reply->status == REPLY_REDIRECT ||
                    (params->layer == BALANCER_L4 && !reply->is_disconnected);
     for (uint32_t use = 0; reply->call == balancer->round && use < USE_COUNT; use++) {
         struct pool *pool = &balancer->pools[use];
-        if (reply->from >= pool->first && reply->from < pool->first + pool->count) {
-            pool->servers[reply->from - pool->first].has_answered = is_well;
+        struct server *server = server_at(pool, reply->from);
+        if (server == NULL || !server->was_asked) {
+            continue;
+        }
+        server->has_answered = is_well;
+        if (judge(node, server)) {
+            pool_refresh(node, pool);
         }
     }
 }
@@ -153,17 +170,18 @@ static void note_failure(struct node *node, struct balancer *balancer, struct po
     }
 }
 
-static struct server *server_at(const struct pool *pool, node_id node) {
-    return node >= pool->first && node < pool->first + pool->count ? &pool->servers[node - pool->first] : NULL;
-}
-
-/* Layer 4 does not read replies: an error counts as success as long as the connection stays open. */
-void health_note(struct node *node, struct balancer *balancer, struct pool *pool, const struct reply *reply) {
+/* Layer 4 does not read replies: an error counts as success as long as the connection stays open. A client that gives
+ * up says nothing about the server. */
+void health_note(struct node *node, struct balancer *balancer, struct pool *pool, const struct reply *reply,
+                 bool has_timed_out) {
     const struct balancer_params *params = node_params(node);
     struct server *served = reply->status == REPLY_OK ? server_at(pool, reply->from) : NULL;
     struct server *failed = reply->failed != 0 ? server_at(pool, reply->failed - 1) : NULL;
     if (params->layer == BALANCER_L4 && reply->status == REPLY_FAIL && !reply->is_disconnected) {
         served = failed;
+        failed = NULL;
+    }
+    if (!has_timed_out && (reply->is_overdue || (!params->eject_errors && !reply->is_disconnected))) {
         failed = NULL;
     }
     if (served != NULL) {

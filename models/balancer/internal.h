@@ -46,6 +46,7 @@ struct server {
     bool is_failing;                       /* the last request or check failed */
     /* When the current series of failures began; when the server was taken out of service. */
     sim_time failing_since, out_since;
+    sim_time rests_until; /* with check_waits: no check begins before this time */
     uint32_t credit;
     uint32_t missed_probes; /* liveness probes in a row without a reply */
     bool is_probed;         /* this round's liveness probe has no reply yet */
@@ -85,12 +86,12 @@ struct upgrade {
 struct balancer {
     struct upgrade upgrade;
     struct pool pools[USE_COUNT];
-    struct node_table forks;
-    uint64_t forks_begun, round; /* round: number of the current round of health checks */
-    bool awaits_checks;          /* the results of this round's checks are not evaluated yet */
-    uint64_t probes;             /* rounds of liveness probes */
-    bool awaits_probes;          /* the results of this round's probes are not evaluated yet */
-    struct node_table clients;   /* client connections, if the balancer terminates TLS */
+    struct node_table forks, searches; /* forks_begun numbers both */
+    uint64_t forks_begun, round;       /* round: number of the current round of health checks */
+    bool awaits_checks;                /* the results of this round's checks are not evaluated yet */
+    uint64_t probes;                   /* rounds of liveness probes */
+    bool awaits_probes;                /* the results of this round's probes are not evaluated yet */
+    struct node_table clients;         /* client connections, if the balancer terminates TLS */
     struct node_table handshakes;
     uint64_t handshakes_begun, handshakes_done;
     bool awaits_handshake; /* the handshake timer is armed, or has expired and waits for a core */
@@ -159,9 +160,10 @@ const struct sealed *tls_on_message(struct node *node, const struct message *mes
 /* ---- health.c ---- */
 
 void health_check(struct node *node, struct balancer *balancer);
-void health_on_check(const struct node *node, struct balancer *balancer, const struct reply *reply);
-/* Records the outcome of a request. */
-void health_note(struct node *node, struct balancer *balancer, struct pool *pool, const struct reply *reply);
+void health_on_check(struct node *node, struct balancer *balancer, const struct reply *reply);
+/* Records the outcome of a request. `has_timed_out`: the balancer's own `timeout` ended it. */
+void health_note(struct node *node, struct balancer *balancer, struct pool *pool, const struct reply *reply,
+                 bool has_timed_out);
 /* Called when a server passes its health checks again, or its ejection ends. The server returns to service once it is
  * neither down nor ejected. */
 void health_return(struct node *node, struct server *server);

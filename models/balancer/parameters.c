@@ -27,10 +27,11 @@ static const char *const upgrade_meanings[] = {
     "like rolling, but only after the first new server has served the share `canary` for `upgrade_watch`",
     "switches at once when all new servers are running; the old ones stand by for `upgrade_watch`", NULL};
 
-static const char *const checks[] = {"deep", "shallow", NULL};
+static const char *const checks[] = {"deep", "shallow", "connect", NULL};
 static const char *const check_meanings[] = {
     "a read, which fails if a system that the server needs is down",
-    "whether the server's process replies, even if a system that it needs is down", NULL};
+    "whether the server's process replies, even if a system that it needs is down",
+    "whether the server's machine accepts a connection, as it does even for a process that hangs", NULL};
 
 static const char *const bugs[] = {"none", "L01", NULL};
 static const char *const bug_meanings[] = {
@@ -153,6 +154,15 @@ const struct parameter balancer_parameters[] = {
         "Largest share of failed requests between two checks; above it, the upgrade is rolled back. 0: no checks."),
     SPACELIKE_PARAM_CHOICE(struct balancer_params, bug, "none", bugs, bug_meanings,
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),
+    SPACELIKE_PARAM_FLAG(struct balancer_params, next_server, "false",
+                         "With l7: whether a request that a server refuses goes to the next one in service, until each "
+                         "has had it. So does a read or a plain request after a reset or after `timeout`."),
+    SPACELIKE_PARAM_FLAG(
+        struct balancer_params, check_waits, "false",
+        "With check_every: whether at least `check_every` passes between a check that timed out and the next one."),
+    SPACELIKE_PARAM_FLAG(struct balancer_params, eject_errors, "true",
+                         "With eject_after: whether a reply with an error counts as a failure. A refused or reset "
+                         "connection always counts, and so does `timeout`."),
     {.name = NULL},
 };
 

@@ -83,6 +83,9 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
     case LEADER_TIMER_COPIES:
         leader_copies_timeout(node, ld);
         break;
+    case LEADER_TIMER_UNLOCK:
+        leader_resume_blocked(node, ld);
+        break;
     case LEADER_TIMER_EXPIRY:
         leader_expire(node, ld);
         break;
@@ -176,7 +179,7 @@ static const struct metric_story stories[] = {
     {0, NULL},
 };
 
-static const char *const timers[] = {"failover", "heartbeat", "copies", "switch", "expiry", NULL};
+static const char *const timers[] = {"failover", "heartbeat", "copies", "switch", "expiry", "unlock", NULL};
 static const char *const records[] = {"epoch", NULL};
 
 const struct model leader_model = {

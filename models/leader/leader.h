@@ -37,9 +37,18 @@ struct leader_params {
     int32_t planned_switch;   /* enum leader_switch */
     double failover_failure;  /* probability that a failover fails */
     sim_time failover_repair; /* time until a failed failover is repaired */
+    sim_time fence_after;     /* 0: the shortest failover_timeout */
+    bool row_locks;
 };
 
-enum { LEADER_TIMER_FAILOVER, LEADER_TIMER_HEARTBEAT, LEADER_TIMER_COPIES, LEADER_TIMER_SWITCH, LEADER_TIMER_EXPIRY };
+enum {
+    LEADER_TIMER_FAILOVER,
+    LEADER_TIMER_HEARTBEAT,
+    LEADER_TIMER_COPIES,
+    LEADER_TIMER_SWITCH,
+    LEADER_TIMER_EXPIRY,
+    LEADER_TIMER_UNLOCK
+};
 enum { LEADER_RECORD_EPOCH };
 enum { LEADER_STREAM_FAILOVER };
 enum { LEADER_METRIC_FAILED_FAILOVER };
@@ -194,6 +203,9 @@ struct leader_node {
     uint64_t epoch_start;          /* index of the entry that begins this leader's epoch */
     struct leader_waiter *waiters; /* a ring: unanswered operations in the log, by index */
     uint32_t waiter_head, waiter_count, waiter_capacity;
+    struct node_table locked; /* with row_locks: the keys of the waiters */
+    struct request *blocked;  /* writes that wait for a locked key, oldest first */
+    uint32_t blocked_count, blocked_capacity;
 };
 
 const struct leader_params *leader_params(const struct node *node);
@@ -212,6 +224,12 @@ extern const struct parameter leader_parameters[];
 extern const struct claim leader_claims[];
 extern const struct boundary leader_boundaries[];
 extern const char *const leader_promises[];
+
+/* ---- row_lock.c ---- */
+/* Locks the key of a write. False: the key is locked, and the write waits. */
+bool leader_lock_row(struct node *node, struct leader_node *ld, const struct request *request);
+void leader_unlock_row(struct node *node, struct leader_node *ld, const struct request *request);
+void leader_resume_blocked(struct node *node, struct leader_node *ld);
 
 /* ---- role.c ---- */
 void leader_publish_role(struct node *node, struct leader_node *ld);

@@ -67,11 +67,17 @@ const struct parameter leader_parameters[] = {
         "Probability that a failover fails, so that no follower takes over before `failover_repair`."),
     SPACELIKE_PARAM_DURATION(struct leader_params, failover_repair, "10m", 0.001, 604800,
                              "With failover_failure: time until an operator has repaired a failover that failed."),
+    SPACELIKE_PARAM_DURATION(struct leader_params, fence_after, "0s", 0, 3600,
+                             "With fencing: time without replies from a majority after which a leader stops serving, "
+                             "if that is sooner than failover_timeout; 0s: not sooner."),
+    SPACELIKE_PARAM_FLAG(struct leader_params, row_locks, "false",
+                         "Whether a write locks its key until it is acknowledged, so that other writes to that key "
+                         "wait, as in SQL databases."),
     {.name = NULL},
 };
 
-const char *const leader_promises[] = {"replication", "copies", "semi_sync_timeout", "reads", "failover",
-                                       "fencing",     NULL};
+const char *const leader_promises[] = {"replication", "copies",  "semi_sync_timeout", "reads",
+                                       "failover",    "fencing", "fence_after",       NULL};
 
 /* Returns the largest number of nodes that can be outside a majority. */
 static size_t missing_of_majority(size_t nodes) {
@@ -129,9 +135,9 @@ const struct claim leader_claims[] = {
     {"log-matching", HONEST_FAULTS, NO_BUG},
     {"convergence", HONEST_FAULTS, NO_BUG "; or failover_failure is not 0"},
     {"progress", HONEST_FAULTS,
-     NO_BUG "; or failover_failure is not 0; or messages and syncs take as long as failover_timeout"},
+     NO_BUG "; or failover_failure or fence_after is not 0; or messages and syncs take as long as failover_timeout"},
     {"expiry", HONEST_FAULTS,
-     NO_BUG "; or failover_failure is not 0; or messages and syncs take as long as failover_timeout"},
+     NO_BUG "; or failover_failure or fence_after is not 0; or messages and syncs take as long as failover_timeout"},
     {"leader-completeness", HONEST_FAULTS, UNSAFE},
     {"state-machine-safety", HONEST_FAULTS, UNSAFE},
     {"no-lost-writes", HONEST_FAULTS, UNSAFE},
@@ -195,7 +201,7 @@ bool leader_claim_stands(const struct claim *claim, const void *given, size_t no
     bool is_one = params->reads == LEADER_READS_LEADER && is_fenced;
     /* After a failed failover, there is no leader to replicate or remove anything. */
     if (is_one_of(claim->check, led)) {
-        return params->failover_failure <= 0;
+        return params->failover_failure <= 0 && (params->fence_after == 0 || strcmp(claim->check, "convergence") == 0);
     }
     if (is_one_of(claim->check, always)) {
         return true;
@@ -229,6 +235,9 @@ const char *leader_check_params(const void *given, size_t nodes) {
     }
     if (params->replication == LEADER_SEMI_SYNC && (size_t)params->copies >= nodes) {
         return "copies must be fewer than the nodes: the leader's own copy is not counted";
+    }
+    if (params->fencing && params->fence_after > 0 && params->heartbeat >= params->fence_after) {
+        return "heartbeat must be shorter than fence_after, or a healthy leader stops serving";
     }
     if (params->heartbeat >= params->failover_timeout[0]) {
         return "heartbeat must be shorter than failover_timeout, or followers suspect a live leader";

@@ -100,6 +100,7 @@ void leader_answer(struct node *node, struct leader_node *ld, uint64_t index, st
     }
     reply.token = leader_params(node)->reads == LEADER_READS_SESSION && reply.status == REPLY_OK ? index : 0;
     node_reply(node, &waiter_at(ld, 0)->request, reply);
+    leader_unlock_row(node, ld, &waiter_at(ld, 0)->request);
     ld->waiter_head = (ld->waiter_head + 1) % ld->waiter_capacity;
     ld->waiter_count--;
 }
@@ -107,6 +108,7 @@ void leader_answer(struct node *node, struct leader_node *ld, uint64_t index, st
 void leader_drop_waiters(struct node *node, struct leader_node *ld) {
     for (uint32_t i = 0; i < ld->waiter_count; i++) {
         node_reply(node, &waiter_at(ld, i)->request, (struct reply){.status = REPLY_UNKNOWN, .hint = NODE_NONE});
+        leader_unlock_row(node, ld, &waiter_at(ld, i)->request);
     }
     ld->waiter_count = 0;
 }
@@ -134,7 +136,7 @@ static bool answer_retry(struct node *node, struct leader_node *ld, const struct
 }
 
 static void write_at_leader(struct node *node, struct leader_node *ld, const struct request *request) {
-    if (ld->waiter_count >= LEADER_MOST_WAITING) {
+    if (ld->waiter_count + ld->blocked_count >= LEADER_MOST_WAITING) {
         node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
         return;
     }
@@ -143,6 +145,9 @@ static void write_at_leader(struct node *node, struct leader_node *ld, const str
     }
     if (ld->is_switching) { /* the log must stop growing, so that the next leader can have all of it */
         node_reply(node, request, (struct reply){.status = REPLY_REDIRECT, .hint = node_peer(node, ld->successor)});
+        return;
+    }
+    if (!leader_lock_row(node, ld, request)) {
         return;
     }
     struct leader_entry entry = {.epoch = ld->epoch,

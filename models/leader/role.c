@@ -131,6 +131,9 @@ sim_time leader_is_alone_until(const struct node *node, const struct leader_node
         }
     }
     sim_time sent_at = newest[needed - 2], lease = params->failover_timeout[0];
+    if (params->fencing && params->fence_after > 0 && params->fence_after < lease) {
+        lease = params->fence_after;
+    }
     sim_time until = sent_at + lease - (lease / 1000000 * 2 * params->max_clock_drift_ppm + 1);
     return sent_at < 0 ? -1 : until < ld->handed_over_at ? until : ld->handed_over_at;
 }

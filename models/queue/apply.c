@@ -70,6 +70,9 @@ static void apply(struct node *node, struct mq_node *mq, uint64_t index, const s
     case MQ_TICK:
         mq_tick(node, mq);
         break;
+    case MQ_CLOSED:
+        mq_dismiss(node, mq, entry->session);
+        break;
     case MQ_BEGIN:
         begin(node, mq);
         break;

@@ -1,5 +1,6 @@
 model_libs += static_library('model_queue',
   ['queue.c', 'pubsub.c', 'parameters.c', 'request.c', 'backpressure.c', 'apply.c', 'publish.c', 'deliver.c',
+   'connection.c',
    'timeouts.c', 'topic.c', 'message.c', 'dead_letters.c', 'list.c', 'image.c', 'log.c', 'snapshot.c', 'elect.c',
    'replicate.c', 'follow.c'],
   include_directories: root_includes)

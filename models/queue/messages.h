@@ -14,8 +14,9 @@ enum mq_kind {
     MQ_SEND,
     MQ_RECEIVE,
     MQ_ACKNOWLEDGE,
-    MQ_TICK, /* advances the log's clock, because a timeout is due */
-    MQ_BEGIN /* the first entry of a leader */
+    MQ_TICK,  /* advances the log's clock, because a timeout is due */
+    MQ_BEGIN, /* the first entry of a leader */
+    MQ_CLOSED /* the connection of the consumer `session` is closed */
 };
 
 /* An entry of the log. Each carries the time on the log's own clock, which stops while there is no leader: so all

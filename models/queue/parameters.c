@@ -92,6 +92,9 @@ const struct parameter mq_queue_parameters[] = {
                              "Time from sending a message until it can be delivered."),
     SPACELIKE_PARAM_SHARE(struct mq_params, urgent, "0", 0, 1,
                           "Share of messages that are delivered before all others."),
+    SPACELIKE_PARAM_FLAG(struct mq_params, notices_closed, "false",
+                         "Whether nodes react to a closed connection, as in RabbitMQ: the messages of a consumer whose "
+                         "process has ended return at once, and a leader whose process has ended is replaced at once."),
     {.name = NULL},
 };
 

@@ -34,6 +34,8 @@ struct mq_params {
     sim_time election_timeout[2];
     sim_time heartbeat;
     int64_t snapshot_every;
+    /* Only for queues: */
+    bool notices_closed;
     /* Only for topics: */
     int32_t subscribers; /* enum mq_subscribers */
     sim_time absence;

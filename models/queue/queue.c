@@ -219,4 +219,6 @@ const struct model mq_queue_model = {
     .disk_done = mq_on_disk_done,
     .inspect = mq_inspect,
     .holds = mq_holds,
+    .closed = mq_on_closed,
+    .notices_closed = mq_notices_closed,
 };

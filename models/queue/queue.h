@@ -81,7 +81,8 @@ struct mq_node {
     void *outbox;              /* buffer for one message with a full batch */
     struct request *senders;   /* senders that wait for room */
     uint32_t sender_count, sender_capacity;
-    struct node_table entering; /* struct mq_count, by key */
+    struct node_table consumers; /* connection.c: the sessions that have polled this node */
+    struct node_table entering;  /* struct mq_count, by key */
 };
 
 /* ---- log.c: entries in memory and on disk ---- */
@@ -154,7 +155,14 @@ void mq_remember(struct node *node, struct mq_node *mq, uint64_t session, uint64
 sim_time mq_time(const struct node *node, const struct mq_node *mq);
 void mq_note_due(struct node *node, struct mq_node *mq, sim_time due);
 void mq_due_timeout(struct node *node, struct mq_node *mq);
+void mq_let_return(struct node *node, struct mq_node *mq, uint64_t id); /* takes a message back from its consumer */
 void mq_tick(struct node *node, struct mq_node *mq);
+
+/* ---- connection.c: closed connections ---- */
+bool mq_notices_closed(const void *params);
+void mq_note_consumer(struct node *node, struct mq_node *mq, const struct request *poll);
+void mq_on_closed(struct node *node, void *state, node_id peer);
+void mq_dismiss(struct node *node, struct mq_node *mq, uint64_t session); /* applies an MQ_CLOSED */
 
 /* ---- publish.c: adds messages to queues ---- */
 void mq_publish(struct node *node, struct mq_node *mq, uint64_t index, const struct mq_entry *entry);

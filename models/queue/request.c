@@ -56,6 +56,9 @@ void mq_take_in(struct node *node, struct mq_node *mq, const struct request *req
     if (request->kind == OP_SEND) {
         mq_note_entering(node, mq, request->key);
     }
+    if (request->kind == OP_RECEIVE) {
+        mq_note_consumer(node, mq, request);
+    }
     mq_propose(node, mq, &entry);
 }
 

@@ -57,7 +57,7 @@ void mq_due_timeout(struct node *node, struct mq_node *mq) {
 
 /* ---- Expired timeouts ---- */
 
-static void let_return(struct node *node, struct mq_node *mq, uint64_t id) {
+void mq_let_return(struct node *node, struct mq_node *mq, uint64_t id) {
     const struct mq_params *params = mq_params(node);
     struct mq_message *message = mq_message(mq, id);
     bool is_poison = params->max_deliveries > 0 && message->deliveries >= params->max_deliveries;
@@ -82,7 +82,7 @@ static void let_return(struct node *node, struct mq_node *mq, uint64_t id) {
 static void look_at(struct node *node, struct mq_node *mq, uint64_t id) {
     sim_time now = mq->broker.time;
     for (uint64_t at; due_of(mq, at = mq_queue(mq, id)->under_way.first) <= now;) {
-        let_return(node, mq, at);
+        mq_let_return(node, mq, at);
     }
     for (uint64_t at; due_of(mq, at = mq_queue(mq, id)->delayed.first) <= now;) {
         mq_take_out(mq, mq_message(mq, at));

@@ -211,6 +211,7 @@ const struct model rf_model = {
     .timer = on_timer,
     .request = on_request,
     .admin = on_admin,
+    .stop = rf_stop,
     .disk_done = on_disk_done,
     .inspect = inspect,
     .digest = rf_digest,

@@ -51,6 +51,21 @@ void rf_go_on_with_transfer(struct node *node, struct raft *raft) {
                 .type = RF_TIMEOUT_NOW, .encoded_bytes = RF_HEADER_BYTES, .body = &now, .body_bytes = sizeof now});
 }
 
+/* A leader that is asked to stop makes one attempt to hand over, as etcd does. */
+bool rf_stop(struct node *node, void *state) {
+    struct raft *raft = state;
+    if (!raft->is_stopping && raft->peer_count > 1) {
+        node_id *all = node_alloc(node, raft->peer_count * sizeof *all);
+        for (uint32_t i = 0; i < raft->peer_count; i++) {
+            all[i] = node_peer(node, i);
+        }
+        rf_transfer_leadership(node, raft, &(struct admin_request){ADMIN_TRANSFER_LEADER, all, raft->peer_count});
+        node_free(node, all);
+    }
+    raft->is_stopping = true;
+    return raft->role != RF_LEADER || !raft->is_transferring;
+}
+
 void rf_transfer_timeout(struct raft *raft) {
     raft->is_transferring = false;
 }

@@ -66,6 +66,22 @@ static bool is_in_circle(const struct tx_params *params, const struct tx_databas
     return false;
 }
 
+/* Each wait for another transaction searches once, after `deadlock_timeout`. The last wait of a cycle finds it. */
+static bool is_search_due(const struct node *node, struct tx *tx, const struct tx *holder) {
+    sim_time timeout = tx_params(node)->deadlock_timeout, now = node_monotonic(node);
+    if (timeout == 0) {
+        return true;
+    }
+    if (tx->place == 0 || tx->waits_for != holder->began) {
+        tx->searches_at = now + timeout;
+    }
+    if (now < tx->searches_at) {
+        return false;
+    }
+    tx->searches_at = SIM_NEVER;
+    return true;
+}
+
 static bool is_older(const struct tx *a, const struct tx *b) {
     return a->request.clock != b->request.clock ? a->request.clock < b->request.clock : a->began < b->began;
 }
@@ -92,7 +108,7 @@ enum tx_answer tx_lock(struct node *node, struct tx_database *db, struct tx *tx)
         if (!is_in_the_way(params, db->all[i], tx)) {
             continue;
         }
-        if (params->deadlocks == TX_DETECT && is_in_circle(params, db, tx)) {
+        if (params->deadlocks == TX_DETECT && is_search_due(node, tx, db->all[i]) && is_in_circle(params, db, tx)) {
             node_probe(node, PROBE_MEASURE, TX_METRIC_DEADLOCKS, 1, 0);
             return TX_ABORT;
         }

@@ -51,6 +51,9 @@ const struct parameter tx_parameters[] = {
                            "Breaks one rule on purpose, so that you can watch a checker find the bug."),
     SPACELIKE_PARAM_FLAG(struct tx_params, commit_with_last, "false",
                          "Whether the commit is sent with the last statement, and so saves the last `step`."),
+    SPACELIKE_PARAM_DURATION(struct tx_params, deadlock_timeout, "0s", 0, 3600,
+                             "With detect: time for which a transaction waits for another before it looks for a "
+                             "deadlock, once. PostgreSQL: 1 s."),
     {.name = NULL},
 };
 

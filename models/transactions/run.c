@@ -156,6 +156,7 @@ static void wait(struct tx_database *db, struct tx *tx, sim_time now) {
     }
     tx->state = TX_WAITING;
     tx->due = tx->request.deadline != 0 ? tx->request.deadline : SIM_NEVER;
+    tx->due = tx->searches_at > now && tx->searches_at < tx->due ? tx->searches_at : tx->due;
 }
 
 static void act(struct node *node, struct tx_database *db, struct tx *tx) {

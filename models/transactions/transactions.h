@@ -16,6 +16,7 @@ struct tx_params {
     int32_t bug;             /* enum tx_bug */
     const struct dist *step; /* time from one statement to the next */
     int64_t connections;
+    sim_time deadlock_timeout;
     bool commit_with_last; /* the commit is sent with the last statement */
 };
 
@@ -60,6 +61,7 @@ struct tx {
     uint64_t place;          /* position among the waiting transactions; 0: it does not wait */
     uint64_t waits_for;      /* the transaction that has to end before it tries again */
     sim_time waits_since;
+    sim_time searches_at; /* with deadlock_timeout: when this wait looks for a deadlock; SIM_NEVER: it has; 0: unused */
     bool may_try;
     enum tx_search search; /* state of the deadlock search */
 

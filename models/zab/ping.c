@@ -77,3 +77,17 @@ void zb_hear_leader(struct node *node, const struct zab *zab) {
 void zb_leader_timeout(struct node *node, struct zab *zab) {
     zb_become_looking(node, zab);
 }
+
+/* ---- Closed connections ---- */
+
+/* A learner looks for a new leader at once. A leader counts its followers at the next ping, without this one. */
+void zb_on_closed(struct node *node, void *state, node_id closed) {
+    struct zab *zab = state;
+    uint32_t peer = (uint32_t)node_peer_index(node, closed);
+    if (zab->state == ZB_FOLLOWING && peer == zab->leader) {
+        zb_become_looking(node, zab);
+    } else if (zab->state == ZB_LEADING && peer < zab->peer_count) {
+        zb_lose_peer(node, zab, peer);
+        zab->peers[peer].heard = node_monotonic(node) - zb_params(node)->sync_limit;
+    }
+}

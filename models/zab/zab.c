@@ -169,6 +169,7 @@ const struct model zb_model = {
     .message = on_message,
     .timer = on_timer,
     .request = on_request,
+    .closed = zb_on_closed,
     .disk_done = on_disk_done,
     .inspect = inspect,
     .peek = peek,

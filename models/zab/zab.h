@@ -219,6 +219,7 @@ void zb_commit_to(struct node *node, struct zab *zab, uint64_t index);
 void zb_ping(struct node *node, struct zab *zab);
 void zb_on_ping(struct node *node, struct zab *zab, const struct message *message);
 void zb_hear_leader(struct node *node, const struct zab *zab);
+void zb_on_closed(struct node *node, void *state, node_id closed);
 void zb_leader_timeout(struct node *node, struct zab *zab);
 
 /* ---- log.c: transactions, in memory and on disk ---- */

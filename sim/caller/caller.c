@@ -255,13 +255,14 @@ static void finish(struct calls *calls, uint32_t slot, const struct reply *reply
     owner->ended(owner->context, call, reply);
 }
 
-static void finish_without(struct calls *calls, uint32_t slot) {
+static void finish_without(struct calls *calls, uint32_t slot, bool is_overdue) {
     const struct call *call = calls->pool[slot];
     bool is_open = call->may_be_done || (calls->may_duplicate && call->attempts > 0);
     struct reply reply = {.from = NODE_NONE,
                           .status = is_open ? REPLY_UNKNOWN : REPLY_FAIL,
                           .hint = NODE_NONE,
-                          .is_disconnected = call->is_disconnected};
+                          .is_disconnected = call->is_disconnected,
+                          .is_overdue = is_overdue};
     finish(calls, slot, &reply);
 }
 
@@ -318,13 +319,16 @@ void call_forget(struct calls *calls, uint32_t slot) {
 void call_end_soon(struct calls *calls, uint32_t slot) {
     struct call *call = calls->pool[slot];
     call->has_deadline = true;
+    call->has_own_deadline = false;
     timer_arm(calls->world, &call->deadline, world_now(calls->world));
 }
 
 static void give_up(struct calls *calls, uint32_t slot) {
+    struct call *call = calls->pool[slot];
+    bool is_overdue = call->failed == NODE_NONE && !call->has_own_deadline;
     abandon_attempts(calls, slot);
-    end_try(calls, calls->pool[slot], true);
-    finish_without(calls, slot);
+    end_try(calls, call, true);
+    finish_without(calls, slot, is_overdue);
 }
 
 /* ---- Retries ---- */
@@ -346,7 +350,7 @@ static void try_again(struct calls *calls, uint32_t slot) {
     struct caller *caller = call->caller;
     end_try(calls, call, true);
     if (call->tries >= caller->policy->retries.attempts || !limits_take_retry(caller->limits, caller->policy)) {
-        finish_without(calls, slot);
+        finish_without(calls, slot, false);
         return;
     }
     sim_time wait = draw_backoff(calls, caller, call->tries);
@@ -380,7 +384,7 @@ static void attempt_ran_out(struct calls *calls, uint32_t slot) {
     if (call->state == CALL_WAITING) {
         begin_try(calls, slot);
     } else if (call->state == CALL_REFUSED) {
-        finish_without(calls, slot);
+        finish_without(calls, slot, false);
     } else if (policy->hedge > 0 && !call->is_hedged && policy->hedge < policy->retries.timeout) {
         hedge(calls, slot);
     } else {

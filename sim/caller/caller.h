@@ -65,6 +65,7 @@ struct call {
     /* True: the call is identified by its caller's session; false: by the request on whose behalf it was made. */
     bool is_named;
     bool may_be_done, is_probe, is_hedged, has_deadline;
+    bool has_own_deadline;       /* the deadline is the policy's, not the request's */
     bool is_disconnected;        /* the last reply came from a machine whose process is down */
     node_id failed;              /* the first node that refused or did not reply; NODE_NONE: none */
     node_id asked, asked_before; /* asked_before: the first node of a hedged attempt, otherwise NODE_NONE */

@@ -323,6 +323,7 @@ static uint64_t start_call(struct node *node, uint32_t use, node_id first, const
     } else if (left == SIM_NEVER) {
         left = own_patience;
     }
+    call->has_own_deadline = left == user->caller.policy->deadline;
     call_begin(node_calls->calls, slot, now + left, first);
     return call_name(node_calls->calls, slot);
 }

@@ -132,10 +132,12 @@ static void number_types(struct cluster *cluster) {
         cluster->type_count += count_types(config->systems[s].model);
     }
     cluster->cancel_type = cluster->type_count++;
+    cluster->closed_type = cluster->type_count++;
     cluster->type_names = arena_alloc(world_inputs(cluster->world), cluster->type_count * sizeof *cluster->type_names);
     cluster->type_names[TYPE_REQUEST] = "request";
     cluster->type_names[TYPE_REPLY] = "reply";
     cluster->type_names[cluster->cancel_type] = "cancel";
+    cluster->type_names[cluster->closed_type] = "closed";
     uint32_t type = TYPE_FIRST_OF_MODELS;
     for (uint32_t s = 0; s < config->system_count; s++) {
         for (uint32_t i = 0; i < count_types(config->systems[s].model); i++) {
@@ -484,6 +486,9 @@ void cluster_set_route(struct cluster *cluster, node_id client, node_id node) {
 
 void cluster_set_client_crashed(struct cluster *cluster, node_id client, bool has_crashed) {
     cluster->has_client_crashed[client - cluster->node_count] = has_crashed;
+    if (has_crashed) {
+        process_close_connections(cluster, client);
+    }
 }
 
 void cluster_cancel(struct cluster *cluster, node_id from, node_id to, uint64_t call) {

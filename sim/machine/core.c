@@ -156,6 +156,9 @@ struct queue_balance cluster_queue_balance(const struct cluster *cluster, node_i
 
 static const struct dist *service_of(const struct node *node, const struct input *input) {
     const struct system_config *system = node->system;
+    if (input->kind == INPUT_PACKET && input->packet->type == node->cluster->closed_type) {
+        return &system->service;
+    }
     if (input->kind != INPUT_PACKET) {
         return system->has_timer_service ? &system->timer_service : &system->service;
     }
@@ -343,7 +346,7 @@ void node_work(struct node *node, sim_time time, uint64_t tag) {
 
 void core_submit_packet(struct node *node, struct packet *packet) {
     if (packet->type == TYPE_REQUEST) {
-        if (process_is_refusing(node, packet)) {
+        if (process_intercepts(node, packet)) {
             packet_release(node->cluster, packet);
             return;
         }

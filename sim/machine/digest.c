@@ -19,7 +19,7 @@ static struct message message_of(const struct cluster *cluster, const struct pac
 }
 
 static bool is_of_model(const struct cluster *cluster, const struct packet *packet) {
-    return packet->type != TYPE_REQUEST && packet->type != TYPE_REPLY && packet->type != cluster->cancel_type;
+    return packet->type != TYPE_REQUEST && packet->type != TYPE_REPLY && packet->type < cluster->cancel_type;
 }
 
 /* Hashes parts by their content: their numbers are arbitrary. */
@@ -59,7 +59,7 @@ static bool digest_packet(const struct cluster *cluster, const struct packet *pa
         const struct message message = message_of(cluster, packet);
         const struct model *model = node->system->model;
         is_known = model->digest != NULL && model->digest(node, NULL, &message, &body);
-    } else { /* the cancelled call */
+    } else { /* the cancelled call; 0 for a closed connection */
         body = *(const uint64_t *)(const void *)packet->body;
     }
     *hash = hash_words(0, (const uint64_t[]){packet->from, packet->type, body}, 3);

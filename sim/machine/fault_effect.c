@@ -16,7 +16,7 @@ bool fault_holds_down(const struct cluster *cluster, node_id node, const struct 
         const struct active_fault *active = &cluster->active[i];
         enum fault_kind kind = active->config->kind;
         if (active != without && fault_harms(kind, HARM_DOWN) && active->from[node] &&
-            !(is_dark && kind == FAULT_KILL_PROCESS)) {
+            !(is_dark && (kind == FAULT_KILL_PROCESS || kind == FAULT_STOP_PROCESS))) {
             return true;
         }
     }
@@ -55,6 +55,24 @@ bool effect_kill(struct cluster *cluster, const struct active_fault *active, nod
     bool was_alive = node_is_alive(cluster_node(cluster, id));
     node_kill(cluster_node(cluster, id));
     return was_alive;
+}
+
+bool effect_stop(struct cluster *cluster, const struct active_fault *active, node_id id) {
+    struct node *node = cluster_node(cluster, id);
+    if (!node->is_up) {
+        return effect_kill(cluster, active, id);
+    }
+    struct draw draw = draw_at(world_key(cluster->world, hash_add(active->draw_key, cluster->name_hashes[id])), 0);
+    node_terminate(node, dist_draw(&active->config->after, &draw));
+    return true;
+}
+
+/* A process that is still stopping has to make way for the new one. */
+void effect_end_stop(struct cluster *cluster, const struct active_fault *active, node_id id) {
+    if (active->from[id]) {
+        node_kill(cluster_node(cluster, id));
+    }
+    effect_end_crash(cluster, active, id);
 }
 
 /* Also empties the disk of a node that is already down. */

@@ -107,6 +107,15 @@ static const struct fault_argument timer_arguments[] = {
      .meaning = "New delay until the timers fire, on the node's clock"},
     {.name = NULL}};
 
+static const struct fault_argument stop_arguments[] = {
+    OF,
+    {.name = "grace",
+     .type = ARGUMENT_DIST,
+     AT(after),
+     .preset = "\"30s\"",
+     .meaning = "Time after which a process that has not exited is killed"},
+    {.name = NULL}};
+
 /* ---- Kinds ---- */
 
 const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
@@ -332,6 +341,20 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .harm = HARM_SPEED,
          .is_never_hunted = true,
          .begin = effect_fire_timer},
+    [FAULT_STOP_PROCESS] = {.name = "stop-process",
+                            .meaning = "Stops processes gracefully, as SIGTERM does: a server refuses new requests and "
+                                       "finishes the current ones; a leader of raft hands over first. Then the process "
+                                       "exits, as after kill-process. Without \"for\" they stay down until a restart",
+                            .acts_on = FAULT_ON_NODES,
+                            .arguments = stop_arguments,
+                            .expected = "a target, or an object with \"of\" and \"grace\"",
+                            .may_be_bare = true,
+                            .story = "stops the process of {}",
+                            .harm = HARM_DOWN,
+                            .milder_than = "crash",
+                            .is_never_hunted = true,
+                            .begin = effect_stop,
+                            .end = effect_end_stop},
 };
 
 uint32_t fault_hunted_count(void) {

@@ -37,6 +37,7 @@ enum fault_kind { /* in the order in which hunts draw them and the schema lists 
                   FAULT_LEARNER_ADD,
                   FAULT_REPLACE,
                   FAULT_FIRE_TIMER,
+                  FAULT_STOP_PROCESS,
                   FAULT_KIND_COUNT
 };
 

@@ -217,6 +217,7 @@ struct node {
     bool is_dark : 1;     /* the node's machine has no power, so callers get no reply */
     bool is_newcomer : 1; /* a new machine with an empty disk that replaces a member */
     bool is_awaited : 1;  /* the new machine has not arrived yet, so nothing boots the node */
+    bool is_draining : 1; /* the process is stopping, and accepts no new connections */
 
     struct clock *clock;      /* NULL: both clocks show true time */
     struct node_draws *draws; /* NULL: none yet */
@@ -355,7 +356,7 @@ struct cluster {
     /* Descriptions of event kinds that higher layers define; NULL: unknown. */
     const char *kind_names[WORLD_EVENT_KINDS];
     uint32_t type_count;
-    uint32_t cancel_type; /* the last one */
+    uint32_t cancel_type, closed_type; /* the last two */
     struct call_hooks call_hooks;
     struct effect_hooks effect_hooks;
     struct net net;
@@ -446,7 +447,11 @@ bool node_is_alive(const struct node *node); /* true if the node is up or bootin
 uint32_t node_crash(struct node *node);      /* call it only if the node is up; returns how many writes were lost */
 void node_lose_power(struct node *node);     /* part of a crash; a node without power no longer replies */
 void node_kill(struct node *node);           /* the process ends, but its machine stays up */
+/* Tells the nodes that `endpoint` has talked to that its process has ended. */
+void process_close_connections(struct cluster *cluster, node_id endpoint);
+bool process_has_open_calls(const struct node *node);
 void process_restart(struct cluster *cluster, const struct event *event); /* restart.c */
+void node_terminate(struct node *node, sim_time grace);                   /* restart.c; the node must be up */
 void node_pause(struct node *node);
 void node_resume(struct node *node);
 /* Records an open request, which must later get a reply or be reset. */
@@ -455,8 +460,8 @@ void process_accept(struct node *node, const struct packet *request);
 void process_send(struct node *node, node_id to, struct packet *packet);
 /* Handles a packet that arrives at a node that is down. */
 void process_refuse(struct node *node, const struct packet *packet);
-/* Whether a fault makes the process refuse this request, which then gets a reply. */
-bool process_is_refusing(struct node *node, const struct packet *request);
+/* Replies to a request that does not reach the model: it is refused, or it only connects. False: it is neither. */
+bool process_intercepts(struct node *node, const struct packet *request);
 
 /* clock.c */
 void clock_init(struct node *node);
@@ -565,6 +570,7 @@ void net_send(struct cluster *cluster, node_id to, struct packet *packet); /* ta
 void net_leave(struct cluster *cluster, const struct event *event);
 void net_deliver(struct cluster *cluster, const struct event *event);
 struct link *net_link(struct cluster *cluster, node_id from, node_id to);
+bool net_has_link(const struct cluster *cluster, node_id from, node_id to); /* whether `from` has ever sent to `to` */
 uint32_t net_request_bytes(const struct request *request);
 uint32_t net_reply_bytes(const struct reply *reply);
 

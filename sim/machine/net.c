@@ -110,6 +110,11 @@ struct link *net_link(struct cluster *cluster, node_id from, node_id to) {
     return link != NULL && (node_id)link->key == to ? link : link_new(cluster, from, to);
 }
 
+bool net_has_link(const struct cluster *cluster, node_id from, node_id to) {
+    const struct link *link = link_place(&cluster->net.senders[from], to);
+    return link != NULL && (node_id)link->key == to;
+}
+
 /* Messages in flight arrive as planned. Links keep the messages that they are sending, and their draw counters. */
 void net_change(struct cluster *cluster) {
     paths_init(cluster);

@@ -130,6 +130,9 @@ static inline void end_handler(struct node *node) {
 void node_run_packet(struct node *node, struct packet *packet, sim_time waited) {
     if (packet->type == TYPE_REQUEST || packet->type == TYPE_REPLY) {
         run_call(node, packet, waited);
+    } else if (packet->type == node->cluster->closed_type) {
+        node_enter(node, "closed", NULL);
+        node->system->model->closed(node, node->state, packet->from);
     } else {
         run_message(node, packet);
     }

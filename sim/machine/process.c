@@ -2,8 +2,9 @@
  * node's reply, and notifies them if no reply will come.
  *
  * When a process crashes but its machine stays up, the operating system closes its connections. Each request without a
- * reply is reset, which leaves its outcome unknown; each later request is refused, so it was certainly not done. A
- * machine without power sends nothing, so its callers time out. */
+ * reply is reset, which leaves its outcome unknown; each later request is refused, so it was certainly not done. Nodes
+ * that it has talked to get a notice, if their model wants one. A machine without power sends nothing, so its callers
+ * time out. */
 #include "sim/base/hash.h"
 #include "sim/machine/internal.h"
 
@@ -166,13 +167,55 @@ void process_refuse(struct node *node, const struct packet *packet) {
     }
 }
 
-bool process_is_refusing(struct node *node, const struct packet *request) {
+bool process_intercepts(struct node *node, const struct packet *request) {
+    const struct request *asked = (const struct request *)(const void *)request->body;
+    if (node->is_draining) {
+        refuse(node, request, true);
+        return true;
+    }
+    if (asked->only_connects) {
+        reply_for_process(node, request->from,
+                          (struct reply){.status = REPLY_OK, .call = asked->call, .is_asked = asked->is_asked});
+        return true;
+    }
     if (node->refusals == 0 || node->pauses > 0) {
         return false;
     }
     faults_count_refusal(node->cluster, node->id);
     refuse(node, request, false);
     return true;
+}
+
+bool process_has_open_calls(const struct node *node) {
+    const struct open_calls *calls = &node->cluster->calls;
+    for (uint32_t i = 0; i < calls->count; i++) {
+        if (calls->entries[i].at == node->id) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Closed connections ---- */
+
+static bool notices_closed(const struct system_config *system) {
+    const struct model *model = system->model;
+    return model->closed != NULL && (model->notices_closed == NULL || model->notices_closed(system->params));
+}
+
+void process_close_connections(struct cluster *cluster, node_id endpoint) {
+    enum { NOTICE_BYTES = 32 };
+    const uint64_t nothing = 0;
+    for (uint32_t s = 0; s < cluster->config->system_count; s++) {
+        const struct system_config *system = &cluster->config->systems[s];
+        node_id end = notices_closed(system) ? system->first_node + system->nodes : 0;
+        for (node_id to = system->first_node; to < end; to++) {
+            if (to != endpoint && net_has_link(cluster, endpoint, to)) {
+                net_send(cluster, to,
+                         packet_new(cluster, endpoint, cluster->closed_type, NOTICE_BYTES, &nothing, sizeof nothing));
+            }
+        }
+    }
 }
 
 /* ---- Life ---- */
@@ -235,7 +278,7 @@ void node_booted(struct node *node) {
 static uint32_t end_process(struct node *node) {
     struct cluster *cluster = node->cluster;
     assert(node->is_up);
-    node->is_up = false;
+    node->is_up = node->is_draining = false;
     node->role = ROLE_NONE;
     cores_clear(node);
     uint32_t lost_writes = disk_crash(node);
@@ -288,6 +331,7 @@ void node_kill(struct node *node) {
         disk_make_durable(node, node_disk_last(node));
         forget_calls(node, true);
         end_process(node);
+        process_close_connections(node->cluster, node->id);
     }
 }
 

@@ -1,8 +1,10 @@
 /* Restarts that another node requests, as if through an agent on the machine: the process is killed, and
- * starts again after a pause. */
+ * starts again after a pause. And graceful stops: the process finishes its work, or is killed when its time is up. */
 #include "sim/machine/fault_effect.h"
 
-enum { KILL, START }; /* flags of an EVENT_RESTART */
+enum { KILL, START, STOP }; /* flags of an EVENT_RESTART */
+
+static const sim_time stop_look = 10 * SIM_MILLISECOND; /* time between two looks at a process that is stopping */
 
 bool node_restart(struct node *node, node_id server, sim_time pause) {
     struct cluster *cluster = node->cluster;
@@ -16,6 +18,43 @@ bool node_restart(struct node *node, node_id server, sim_time pause) {
     return true;
 }
 
+/* ---- Graceful stops ---- */
+
+static bool is_ready_to_exit(struct node *node) {
+    const struct model *model = node->system->model;
+    if (model->stop == NULL) {
+        node->is_draining = true;
+        return model->has_leader || !process_has_open_calls(node);
+    }
+    node_enter(node, "stop", NULL);
+    bool is_ready = model->stop(node, node->state);
+    node_leave(node);
+    disk_kick(node);
+    return is_ready;
+}
+
+/* A paused process does not handle the signal. */
+static void go_on_stopping(struct node *node, sim_time killed_at) {
+    struct world *world = node->cluster->world;
+    sim_time left = killed_at - world_now(world);
+    if (left <= 0 || (node->pauses == 0 && is_ready_to_exit(node))) {
+        node_kill(node);
+        return;
+    }
+    world_schedule(world, world_now(world) + (left < stop_look ? left : stop_look),
+                   (struct event){.kind = EVENT_RESTART,
+                                  .flags = STOP,
+                                  .small = (uint16_t)node->boots,
+                                  .node = node->id,
+                                  .word = (uint64_t)killed_at});
+}
+
+void node_terminate(struct node *node, sim_time grace) {
+    go_on_stopping(node, time_add(world_now(node->cluster->world), grace));
+}
+
+/* ---- Events ---- */
+
 /* If a fault is keeping the process down at the end of the pause, the process starts when the fault ends. */
 void process_restart(struct cluster *cluster, const struct event *event) {
     struct node *node = &cluster->nodes[event->node];
@@ -24,6 +63,8 @@ void process_restart(struct cluster *cluster, const struct event *event) {
         struct event start = *event;
         start.flags = START;
         world_schedule(cluster->world, time_add(world_now(cluster->world), (sim_time)event->word), start);
+    } else if (event->flags == STOP && node->is_up && event->small == (uint16_t)node->boots) {
+        go_on_stopping(node, (sim_time)event->word);
     } else if (event->flags == START && !node_is_alive(node) && !node->is_awaited &&
                !fault_holds_down(cluster, event->node, NULL, false)) {
         node_boot(node);

@@ -9,7 +9,8 @@
  * Not modelled: the handshake (a connection exists when it is needed), windows (no sender is told to send less),
  * segments (each message is one segment, whatever its length), port time for retransmissions, and unnecessary copies of
  * late messages: a timeout that is shorter than a round trip costs nothing here. A machine that loses its power, or
- * receives data on an unknown connection, ends the connection. */
+ * receives data on an unknown connection, ends the connection. A machine whose process is down
+ * refuses the requests on it. */
 #include "sim/machine/internal.h"
 
 enum { MOST_TIMEOUTS = 15 /* tcp_retries2 of Linux */, ENOUGH_LATER = 3 };
@@ -196,6 +197,13 @@ static void hand_over(struct cluster *cluster, const struct link *link) {
     cluster_wait_ends(cluster, WAIT_NONE, 0);
 }
 
+/* The reset reaches the sender, and with it ends every request on the connection. */
+static void refuse_waiting(struct node *node, const struct connection *connection) {
+    for (const struct segment *segment = connection->first; segment != NULL; segment = segment->next) {
+        process_refuse(node, segment->packet);
+    }
+}
+
 void tcp_arrive(struct cluster *cluster, const struct event *event) {
     struct segment *segment = event->payload;
     if (segment->packet == NULL) {
@@ -208,6 +216,9 @@ void tcp_arrive(struct cluster *cluster, const struct event *event) {
     sim_time sent = segment->sent;
     if (connection->to_epoch != receiver_epoch(cluster, event->node) ||
         (event->node < cluster->node_count && !cluster->nodes[event->node].is_up)) {
+        if (event->node < cluster->node_count) {
+            refuse_waiting(&cluster->nodes[event->node], connection);
+        }
         /* Makes end_connection free the segment; it has arrived, so no later event would free it. */
         segment->is_lost = true;
         end_connection(cluster, link);

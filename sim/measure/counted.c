@@ -30,9 +30,9 @@ static bool is_type(const char *name, const char *type, size_t length) {
 }
 
 static bool has_type(const struct model *model, const char *name, size_t length) {
-    static const char *const of_all[] = {"request", "reply", "cancel"};
+    static const char *const of_all[] = {"request", "reply", "cancel", "closed"};
     bool has = false;
-    for (int i = 0; i < 3; i++) {
+    for (size_t i = 0; i < sizeof of_all / sizeof of_all[0]; i++) {
         has = has || is_type(name, of_all[i], length);
     }
     for (const struct message_type *it = model->messages; it != NULL && it->name != NULL; it++) {

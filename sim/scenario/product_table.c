@@ -34,6 +34,8 @@ static const struct product_setting redis_sentinel[] = {
     {"quorum", "2", "\"failover\": \"quorum\"", "(a majority of the servers stands for the Sentinels)"},
     {"min-replicas-to-write", "0", "\"fencing\": false", NULL},
     {"appendonly", "no", NULL, "a server keeps its data when it restarts, as with \"yes\""},
+    {"min-replicas-max-lag", "10 s", "\"fence_after\": \"10s\"",
+     "(with min-replicas-to-write 1, which is \"fencing\": true)"},
     END,
 };
 
@@ -62,6 +64,10 @@ static const struct product_setting rabbitmq[] = {
     {"delivery-limit", "20", "\"max_deliveries\": 21", "(none before RabbitMQ 4.0)"},
     {"consumer_timeout", "30 min", "\"visibility\": \"1800s\"", NULL},
     {"overflow", "drop-head", "\"full\": \"drop\"", NULL},
+    {"closed connections", "noticed", "\"notices_closed\": true", NULL},
+    {"poll_interval", "5 s", "\"election_timeout\": [\"5s\", \"6s\"]",
+     "(of the failure detector; Ra adds up to 1 s at random)"},
+    {"repeated publish", "a new message", "\"once_only\": false", NULL},
     END,
 };
 
@@ -81,6 +87,7 @@ static const struct product_setting zookeeper[] = {
     {"syncLimit", "5 ticks", "\"sync_limit\": \"10s\"", NULL},
     {"initLimit", "10 ticks", "\"init_limit\": \"20s\"", NULL},
     {"snapCount", "100,000", "\"snapshot_every\": 100000", NULL},
+    {"finalizeWait", "200 ms", "\"vote_wait\": \"200ms\"", "(a constant in its source code)"},
     END,
 };
 
@@ -144,12 +151,15 @@ static const struct product_setting mongodb[] = {
 static const struct product_setting postgresql_copies[] = {
     {"synchronous_standby_names", "none", "\"replication\": \"async\"", NULL},
     {"failover", "none", "\"failover\": \"never\"", "(done by other programs)"},
+    {"row locks", "until commit", "\"row_locks\": true", NULL},
     END,
 };
 
 static const struct product_setting postgresql_isolation[] = {
     {"default_transaction_isolation", "read committed", "\"control\": \"snapshot\", \"level\": \"read_committed\"",
      NULL},
+    {"deadlock_timeout", "1 s", "\"deadlock_timeout\": \"1s\"", NULL},
+    {"max_connections", "100", "\"connections\": 100", NULL},
     END,
 };
 
@@ -157,6 +167,7 @@ static const struct product_setting mysql_copies[] = {
     {"rpl_semi_sync_source_enabled", "off", "\"replication\": \"async\"", "(on: \"semi_sync\")"},
     {"rpl_semi_sync_source_timeout", "10 s", "\"semi_sync_timeout\": \"10s\"", NULL},
     {"failover", "none", "\"failover\": \"never\"", "(done by other programs)"},
+    {"row locks", "until commit", "\"row_locks\": true", NULL},
     END,
 };
 
@@ -171,6 +182,9 @@ static const struct product_setting nginx[] = {
     {"method", "round robin", "\"policy\": \"round_robin\"", NULL},
     {"max_fails", "1", "\"eject_after\": 1, \"eject_most\": 1", NULL},
     {"fail_timeout", "10 s", "\"eject_for\": \"10s\"", "(longer each time in a row)"},
+    {"proxy_next_upstream", "error timeout", "\"next_server\": true, \"eject_errors\": false", NULL},
+    {"proxy_read_timeout", "60 s", "\"timeout\": \"60s\"", NULL},
+    {"most servers are down", "uses the rest", "\"panic\": 0", NULL},
     END,
 };
 
@@ -179,6 +193,9 @@ static const struct product_setting haproxy[] = {
     {"inter", "2 s", "\"check_every\": \"2s\"", "(with \"check\"; otherwise there are no checks)"},
     {"fall", "3", "\"check_fall\": 3", NULL},
     {"rise", "2", "\"check_rise\": 2", NULL},
+    {"option httpchk", "off", "\"check\": \"connect\"", "(on: \"deep\" or \"shallow\")"},
+    {"timeout check", "none", "\"check_waits\": true", "(a check times out after inter; then inter begins)"},
+    {"most servers are down", "uses the rest", "\"panic\": 0", NULL},
     END,
 };
 
@@ -200,6 +217,7 @@ static const struct product_setting elb[] = {
     {"UnhealthyThresholdCount", "2", "\"check_fall\": 2", NULL},
     {"HealthyThresholdCount", "5", "\"check_rise\": 5", NULL},
     {"deregistration delay", "300 s", "\"drain\": \"300s\"", NULL},
+    {"all targets unhealthy", "fails open", "\"panic\": 0.000001", "(so only when no server is healthy)"},
     END,
 };
 
@@ -236,7 +254,8 @@ const struct product product_table[] = {
      .counting = PRODUCT_IS_ONE_SERVER,
      .larger = "\"redis-sentinel\" or \"redis-cluster\"",
      .settings = redis,
-     .source = "redis.conf, https://github.com/redis/redis/blob/unstable/redis.conf"},
+     .source = "redis.conf, https://github.com/redis/redis/blob/unstable/redis.conf",
+     .not_modelled = "snapshots (save), so a restart loses everything; commands other than those on single values."},
     {.names = "redis valkey",
      .model = "cache",
      .how = "in front of a database, which it queries for missing keys",
@@ -247,7 +266,11 @@ const struct product product_table[] = {
      .scenario = "leader/async-failover.json",
      .nodes = 3,
      .settings = redis_sentinel,
-     .source = "sentinel.conf, https://github.com/redis/redis/blob/unstable/sentinel.conf"},
+     .source = "sentinel.conf, https://github.com/redis/redis/blob/unstable/sentinel.conf",
+     .measured = "Redis 7.0.15, with the primary cut off: the lost writes agree, with and without "
+                 "min-replicas-to-write, and so does the outage.",
+     .not_modelled = "Sentinels as processes of their own. After a partition, the real old primary takes writes for "
+                     "about 10 s more, until the Sentinels make it a replica; so the model loses fewer writes."},
     {.names = "redis-cluster",
      .model = "memory",
      .how = "with keys spread over primaries, each of which has a replica",
@@ -255,7 +278,11 @@ const struct product product_table[] = {
      .nodes = 6,
      .counting = PRODUCT_COUNTS_REPLICAS_TOO,
      .settings = redis_cluster,
-     .source = "redis.conf, https://github.com/redis/redis/blob/unstable/redis.conf"},
+     .source = "redis.conf, https://github.com/redis/redis/blob/unstable/redis.conf",
+     .measured = "Redis 7.0.15, with a primary killed: the failed writes agree, and so do the lost writes after a "
+                 "quick restart.",
+     .not_modelled =
+         "the time that nodes need to agree on a failure, so a real shard is down for longer; moving slots."},
     {.names = "memcached",
      .model = "cache",
      .how = "in front of any store",
@@ -289,7 +316,12 @@ const struct product product_table[] = {
      .scenario = "queue/confirmed.json",
      .nodes = 3,
      .settings = rabbitmq,
-     .source = "RabbitMQ 4, Quorum Queues, https://www.rabbitmq.com/docs/quorum-queues"},
+     .source = "RabbitMQ 4, Quorum Queues, https://www.rabbitmq.com/docs/quorum-queues"
+               "; Ra, ra_server_proc.erl, https://github.com/rabbitmq/ra",
+     .measured = "RabbitMQ 3.10.8, one quorum queue: the time until a killed consumer's message is delivered again "
+                 "agrees, and so does the outage when the leader hangs.",
+     .not_modelled = "exchanges; heartbeats of clients, so the messages of a consumer whose machine crashes return "
+                     "only after consumer_timeout."},
     {.names = "sqs",
      .model = "queue",
      .how = "with visibility timeouts and dead-letter queues",
@@ -316,14 +348,21 @@ const struct product product_table[] = {
      .scenario = "zab/healthy.json",
      .nodes = 3,
      .settings = zookeeper,
-     .source = "zoo_sample.cfg, https://github.com/apache/zookeeper/blob/master/conf/zoo_sample.cfg"},
+     .source = "zoo_sample.cfg, https://github.com/apache/zookeeper/blob/master/conf/zoo_sample.cfg"
+               "; FastLeaderElection.java, in the same repository",
+     .measured = "ZooKeeper 3.8.0: when the leader is killed, the model's outage is a third too short.",
+     .not_modelled = "the time that servers and clients need to connect again; the tree of znodes; reconfiguration."},
     {.names = "etcd",
      .model = "raft",
      .how = "with keys, versions and leases",
      .scenario = "pacelc/etcd.json",
      .nodes = 3,
      .settings = etcd,
-     .source = "etcd 3.6, Configuration options, https://etcd.io/docs/v3.6/op-guide/configuration/"},
+     .source = "etcd 3.6, Configuration options, https://etcd.io/docs/v3.6/op-guide/configuration/",
+     .measured =
+         "etcd 3.4.23: the latencies of reads and writes agree, and so do the outages when the leader is killed or "
+         "stopped, and when a follower returns. Two quantities do not: without pre-vote, a returning follower causes a "
+         "longer outage than in the model; and with \"follower_reads\", the model's reads are slower than etcd's."},
     {.names = "consul",
      .model = "raft",
      .how = "with keys, versions and leases",
@@ -394,7 +433,11 @@ const struct product product_table[] = {
      .nodes = 1,
      .settings = postgresql_copies,
      .source = "postgresql.conf.sample, "
-               "https://github.com/postgres/postgres/blob/master/src/backend/utils/misc/postgresql.conf.sample"},
+               "https://github.com/postgres/postgres/blob/master/src/backend/utils/misc/postgresql.conf.sample",
+     .measured = "PostgreSQL 15.18: stale reads at an asynchronous standby agree, and so does the latency of updates "
+                 "to one row with a synchronous standby.",
+     .not_modelled = "transactions of several statements (the model transactions has them), and so locks on more than "
+                     "one row; tools for failover, such as Patroni."},
     {.names = "mysql",
      .model = "leader",
      .how = "with followers that copy its log",
@@ -402,7 +445,8 @@ const struct product product_table[] = {
      .nodes = 1,
      .settings = mysql_copies,
      .source = "MySQL 8.4, Configuring Semisynchronous Replication, "
-               "https://dev.mysql.com/doc/refman/8.4/en/replication-semisync-interface.html"},
+               "https://dev.mysql.com/doc/refman/8.4/en/replication-semisync-interface.html",
+     .not_modelled = "transactions of several statements (the model transactions has them); Group Replication."},
     {.names = "postgresql postgres",
      .model = "transactions",
      .how = "with concurrent transactions, at each isolation level",
@@ -410,7 +454,11 @@ const struct product product_table[] = {
      .nodes = 1,
      .settings = postgresql_isolation,
      .source = "postgresql.conf.sample, "
-               "https://github.com/postgres/postgres/blob/master/src/backend/utils/misc/postgresql.conf.sample"},
+               "https://github.com/postgres/postgres/blob/master/src/backend/utils/misc/postgresql.conf.sample",
+     .measured =
+         "PostgreSQL 15.18: the commits per second with deadlocks agree, and so do the aborts at repeatable read.",
+     .not_modelled = "standbys (the model leader has them); scans of whole tables, which abort far more serializable "
+                     "transactions."},
     {.names = "mysql",
      .model = "transactions",
      .how = "with concurrent transactions, at each isolation level",
@@ -437,14 +485,20 @@ const struct product product_table[] = {
      .scenario = "balancer/sticky-sessions.json",
      .nodes = 1,
      .settings = nginx,
-     .source = "nginx, ngx_http_upstream_module, https://nginx.org/en/docs/http/ngx_http_upstream_module.html"},
+     .source = "nginx, ngx_http_upstream_module, https://nginx.org/en/docs/http/ngx_http_upstream_module.html",
+     .measured = "nginx 1.22.1, with one of three servers killed or hanging: the failed requests agree.",
+     .not_modelled = "nginx never ejects the only server of a group; for that, set \"eject_after\" to 0. A request to "
+                     "an endpoint of a service counts as a POST, which is not repeated after a reset."},
     {.names = "haproxy",
      .model = "balancer",
      .how = "at layer 4 or 7",
      .scenario = "balancer/sticky-sessions.json",
      .nodes = 1,
      .settings = haproxy,
-     .source = "HAProxy, Configuration Manual, https://github.com/haproxy/haproxy/blob/master/doc/configuration.txt"},
+     .source = "HAProxy, Configuration Manual, https://github.com/haproxy/haproxy/blob/master/doc/configuration.txt",
+     .measured = "HAProxy 2.6.12, round robin, with one of three servers killed or hanging: the failed requests agree, "
+                 "with both kinds of check.",
+     .not_modelled = "retries of a refused connection, and option redispatch."},
     {.names = "envoy",
      .model = "balancer",
      .how = "at layer 4 or 7",

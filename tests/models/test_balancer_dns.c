@@ -40,7 +40,7 @@ START_TEST(clients_follow_a_name) {
         "\"check_every\": \"10s\", %s}, \"uses\": {\"servers\": \"app\"}}, \"app\": {\"model\": \"station\", "
         "\"nodes\": 2}}, \"workload\": {\"kind\": \"requests\", \"target\": \"names\", \"clients\": 2000, "
         "\"arrivals\": {\"uniform\": \"200/s\"}, \"until\": \"%s\"}, \"faults\": [{\"at\": \"105s\", "
-        "\"kill-process\": \"app/1\"}]}",
+        "\"crash\": \"app/1\"}]}",
         it->from, it->params, it->until);
     double served = whole_run(scenario, 1, "request.availability");
     ck_assert_msg(served >= it->served - it->off && served <= it->served + it->off, "%s: %g", it->about, served);

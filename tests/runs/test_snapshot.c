@@ -55,6 +55,7 @@ static const char *const faults_of[FAULT_KIND_COUNT] = {
     [FAULT_LEARNER_ADD] = "{'at': '1.1s', 'for': '2s', 'member-remove': 'store/5'},"
                           "{'at': '1.3s', 'for': '2s', 'learner-add': 'store/5'}",
     [FAULT_REPLACE] = "{'at': '1.1s', 'replace': 'store/5'}",
+    [FAULT_STOP_PROCESS] = "{" AROUND_SAVES ", 'stop-process': 'leader'}",
     [FAULT_FIRE_TIMER] = "{'every': '200ms', 'at': '1.1s', 'fire-timer': {'of': 'followers', 'after': '7ms'}}",
 };
 

@@ -31,6 +31,30 @@ static uint32_t find_given(const struct system_config *system) {
     return given;
 }
 
+static bool has_constant_step(const struct system_config *system) {
+    const struct model *model = system->model;
+    for (const struct parameter *it = model->parameters; it != NULL && it->name != NULL; it++) {
+        if (it->type == PARAM_DISTRIBUTION && strcmp(it->name, "step") == 0) {
+            const struct dist *step =
+                *(const struct dist *const *)(const void *)((const char *)system->params + it->offset);
+            return dist_is_constant(step) && step->a > 0;
+        }
+    }
+    return false;
+}
+
+/* Whether nothing random ever separates the clients of a system. */
+static bool is_in_lockstep(const struct scenario *scenario, uint32_t system) {
+    bool has_loop = false;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct workload_config *workload = &scenario->workloads[i];
+        has_loop = has_loop || (workload->target == system && workload->clients > 1 &&
+                                workload->arrivals == ARRIVALS_CLOSED && dist_is_constant(&workload->think));
+    }
+    return has_loop && has_constant_step(&scenario->systems[system]) &&
+           dist_is_constant(&scenario->network.base.latency);
+}
+
 void report_advice(const struct scenario *scenario, FILE *to) {
     for (uint32_t i = 0; i < scenario->system_count; i++) {
         const struct system_config *system = &scenario->systems[i];
@@ -39,6 +63,12 @@ void report_advice(const struct scenario *scenario, FILE *to) {
             .duration = scenario->duration, .uses = count_open_uses(system), .given = find_given(system)};
         report_note(system->name, model->advise != NULL ? model->advise(system->params, system->nodes) : NULL, to);
         report_note(system->name, model->advise_run != NULL ? model->advise_run(system->params, &plan) : NULL, to);
+        if (is_in_lockstep(scenario, i)) {
+            report_note(system->name,
+                        "with constant times, the clients run in lockstep, which hides conflicts. Give \"step\" a "
+                        "range, such as [\"19ms\", \"21ms\"].",
+                        to);
+        }
     }
 }
 
