@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/host/stop.h"
+#include "sim/process/input_log.h"
 #include "sim/run/crash.h"
 
 #include <errno.h>
@@ -134,6 +135,7 @@ struct worker_end worker_process_end(struct worker_process *process) {
     while (waitpid(process->process, &status, 0) < 0 && errno == EINTR) {
     }
     close(process->line.file);
+    life_remove_folders_of(process->process);
     return WIFSIGNALED(status) ? (struct worker_end){.signal = WTERMSIG(status)}
                                : (struct worker_end){.status = WEXITSTATUS(status)};
 }

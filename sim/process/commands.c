@@ -139,6 +139,10 @@ const struct command_line *commands_of(const char *system) {
     return found;
 }
 
+bool commands_exist(void) {
+    return known.count > 0;
+}
+
 #define LACK "its nodes run your own program"
 const char command_lack[] = LACK;
 

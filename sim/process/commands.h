@@ -15,6 +15,7 @@
 bool commands_set(const char *system, const char *line, const char *folder, const char *leader, char *error,
                   size_t size);
 const struct command_line *commands_of(const char *system); /* NULL: none was given */
+bool commands_exist(void);
 
 /* Call it before reading scenarios that will be run. A scenario that needs a program but has no command is then
  * rejected. */

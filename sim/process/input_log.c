@@ -2,8 +2,10 @@
 #include "sim/process/input_log.h"
 
 #include "sim/base/hash.h"
+#include "sim/process/commands.h"
 #include "sim/process/folder.h"
 
+#include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -47,14 +49,19 @@ struct life *life_new(const struct process_plan *plan, const char *name) {
 
 /* ---- Folders ---- */
 
+static const char *temporary_folder(void) {
+    const char *temporary = getenv("TMPDIR");
+    return temporary != NULL && temporary[0] == '/' ? temporary : "/tmp";
+}
+
+#define FOLDER_OF_OWNER "spacelike-%010d-"
+
 /* Several runs may exist at once, so each life has a folder of its own. Its path always has the same length, because
  * programs see it. */
 static void make_folder(struct life *life) {
     static unsigned made;
-    const char *temporary = getenv("TMPDIR");
     struct text path = {0}, errors = {0};
-    text_add(&path, "%s/spacelike-%010d-%08x", temporary != NULL && temporary[0] == '/' ? temporary : "/tmp",
-             (int)getpid(), made++);
+    text_add(&path, "%s/" FOLDER_OF_OWNER "%08x", temporary_folder(), (int)getpid(), made++);
     folder_make(path.bytes);
     text_add(&errors, "%s/%s.log", path.bytes, life->name);
     text_add(&path, "/%s", life->name);
@@ -62,6 +69,24 @@ static void make_folder(struct life *life) {
     free(life->errors);
     life->folder = path.bytes;
     life->errors = errors.bytes;
+}
+
+void life_remove_folders_of(int owner) {
+    struct text beginning = {0}, path = {0};
+    DIR *folder = commands_exist() ? opendir(temporary_folder()) : NULL;
+    text_add(&beginning, FOLDER_OF_OWNER, owner);
+    for (const struct dirent *entry; folder != NULL && (entry = readdir(folder)) != NULL;) {
+        if (strncmp(entry->d_name, beginning.bytes, beginning.length) == 0) {
+            path.length = 0;
+            text_add(&path, "%s/%s", temporary_folder(), entry->d_name);
+            folder_remove(path.bytes);
+        }
+    }
+    if (folder != NULL) {
+        closedir(folder);
+    }
+    text_free(&beginning);
+    text_free(&path);
 }
 
 static void empty_folder(const struct life *life) {

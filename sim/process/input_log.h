@@ -18,6 +18,8 @@ struct moment;
  * the plan's host. */
 struct life *life_new(const struct process_plan *plan, const char *name);
 void life_free(struct life *life);
+/* Removes the folders of lives that a worker process did not free before it ended. `owner` is its process id. */
+void life_remove_folders_of(int owner);
 
 /* Starts the program, or restarts it if it is running, and keeps the contents of its folder. `before` is NULL the first
  * time. */
