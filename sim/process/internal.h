@@ -169,6 +169,7 @@ int file_borrow(const struct process *process, pid_t group, int file);
 void host_start(struct process *process, const struct process_plan *plan);
 void host_tick(const struct process *process);                          /* call it when the time has changed */
 const char *host_file(const struct process *process, const char *name); /* its replacement's text; NULL: none */
+bool host_rename(const struct process *process, const struct thread *thread, char *name, size_t size); /* false: no */
 /* Like syscall_begin, syscall_is_ready and syscall_end, for the calls that concern a host. */
 enum call_result host_call(struct process *process, struct thread *thread);
 bool host_is_ready(struct process *process, const struct thread *thread);

@@ -508,10 +508,13 @@ static enum call_result open_file(struct process *process, const struct thread *
         return CALL_GOES_ON;
     }
     int flags = (int)thread->words[word + 1];
+    bool is_renamed = host_rename(process, thread, name, sizeof name);
     bool is_replaced = strcmp(name, "/dev/urandom") == 0 || strcmp(name, "/dev/random") == 0
                            ? make_random_file(process, path, sizeof path)
                            : make_text_file(process, host_file(process, name), path, sizeof path);
-    if (!is_replaced && !find_own_file(process, name, flags, path, sizeof path)) {
+    if (!is_replaced && is_renamed) {
+        snprintf(path, sizeof path, "%s", name);
+    } else if (!is_replaced && !find_own_file(process, name, flags, path, sizeof path)) {
         file_open(process, thread, name, flags, &thread->registers);
         return CALL_GOES_ON;
     }

@@ -4,11 +4,14 @@
 #include "sim/process/server/socket.h"
 #include "sim/process/server/volume.h"
 
+#include "sim/base/memory.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
@@ -18,12 +21,30 @@
 
 /* ---- Facts ---- */
 
+/* getpid gives a number that may be that of any real process. So a program's own files in /proc are found by "self". */
+bool host_rename(const struct process *process, const struct thread *thread, char *name, size_t size) {
+    char own[32];
+    const struct address_space *space = process->host != NULL ? space_of(process, thread->group) : NULL;
+    int length =
+        space != NULL ? snprintf(own, sizeof own, "/proc/%d/", PROCESS_NUMBER + (int)(space - process->spaces)) : 0;
+    if (length == 0 || strncmp(name, own, (size_t)length) != 0) {
+        return false;
+    }
+    char *rest = memory_text(name + length);
+    snprintf(name, size, "/proc/self/%s", rest);
+    free(rest);
+    return true;
+}
+
 const char *host_file(const struct process *process, const char *name) {
+    /* The real one has processor times and the size of the memory. Its 52 fields are described in proc(5). */
+    static const char status[] = "1000 (server) R 1 1000 1000 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 0 0 0 0 "
+                                 "0 0 0 0 0 0 0 0 0 0 0 0 17 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n";
     return process->host == NULL                     ? NULL
            : strcmp(name, "/etc/hosts") == 0         ? process->host->names.bytes
            : strcmp(name, "/etc/nsswitch.conf") == 0 ? "passwd: files\ngroup: files\nhosts: files\n"
            : strcmp(name, "/etc/resolv.conf") == 0   ? ""
-           : strcmp(name, "/proc/self/stat") == 0    ? "" /* it has the size of the process's memory */
+           : strcmp(name, "/proc/self/stat") == 0    ? status
                                                      : NULL;
 }
 

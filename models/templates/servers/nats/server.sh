@@ -1,5 +1,6 @@
 #!/bin/sh
 # Starts NATS with JetStream on one node. Spacelike sets HOST, ADDRESS and HOSTS_db. Arguments are settings of JetStream.
+PATH=$PATH:/usr/sbin # where Debian keeps it
 for peer in ${HOSTS_db:?}; do
     routes=${routes:+$routes,}nats://$peer:6222
 done
