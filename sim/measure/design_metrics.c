@@ -25,7 +25,10 @@ const struct metric table_metrics[] = {
         DESIGN_READS + DESIGN_RATE),
     ROW("write.throughput", UNIT_RATE, BETTER_NEITHER, "writes",
         "changes, messages or calls that the system answered, per second", DESIGN_WRITES + DESIGN_RATE),
-    TIMES("effect.delay", "delay of the effect", "time from a request's start until its first effect here",
+    ROW("effect.count", UNIT_COUNT, BETTER_NEITHER, "effects", "effects here, without those that were undone",
+        DESIGN_EFFECTS),
+    TIMES("effect.delay", "delay of the effect",
+          "time from a request's start until its first effect here; what still waits counts with its age",
           DESIGN_DELAY),
     ROW("effect.lost", UNIT_COUNT, BETTER_LESS, "effects lost",
         "ticks and `ok` requests that have no effect here, of the endpoints that always should", DESIGN_LOST),
@@ -163,7 +166,7 @@ static void list_table(const struct service_design *design, const struct lister 
     for (uint32_t i = 0; i < design->step_count; i++) {
         bool is_its = design->steps[i].table == index, changes = is_its && step_has_effect(&design->steps[i]);
         quantities |= bit(DESIGN_READS, is_its && !changes) | bit(DESIGN_WRITES, changes) | bit(DESIGN_DELAY, changes) |
-                      bit(DESIGN_LOST, changes) | bit(DESIGN_REPEATED, changes);
+                      bit(DESIGN_LOST, changes) | bit(DESIGN_REPEATED, changes) | bit(DESIGN_EFFECTS, changes);
     }
     list_rows(lister, table_metrics, table->name, "", quantities);
 }

@@ -432,10 +432,13 @@ static const char *without_workload(const char *name) {
     return slash == NULL ? name : slash + 1;
 }
 
+/* "db.items/read.throughput" is the load on a table, and not what the clients achieve. */
 static const struct metric *find_row(const char *name) {
     uint32_t kind;
-    const struct metric *metric = metric_find(without_workload(name), &kind);
-    return metric != NULL ? metric : design_metric_row(without_workload(name));
+    const char *own = without_workload(name);
+    const struct metric *general = metric_find(own, &kind), *of_design = design_metric_row(own);
+    bool is_of_table = of_design != NULL && memchr(name, '.', (size_t)(own - name)) != NULL;
+    return general != NULL && !is_of_table ? general : of_design;
 }
 
 enum unit metric_unit(const char *name) {

@@ -124,11 +124,30 @@ static void add_answers(const struct measures *measures, const struct design_met
     }
 }
 
-static void add_effects(const struct effects *effects, bool are_delays, struct samples *samples) {
+/* One value for each effect, or for each request that has several. */
+static void add_effects(const struct effects *effects, bool are_repeats, struct samples *samples) {
     for (uint32_t i = 0; i < effects->request_count; i++) {
         const struct request_effects *it = &effects->requests[i];
-        if (it->started != SIM_NEVER && (are_delays ? it->first != SIM_NEVER : it->least > 1)) {
-            add_value(samples, it->started, are_delays ? it->first - it->started : 1);
+        int64_t count = are_repeats ? it->least > 1 : it->least;
+        for (int64_t n = 0; n < count && it->started != SIM_NEVER; n++) {
+            add_value(samples, it->started, 1);
+        }
+    }
+}
+
+/* Requests that still wait count with their age. Otherwise a backlog that never drains would not show. */
+static void add_delays(const struct measures *measures, const struct effects *effects, struct samples *samples) {
+    for (uint32_t i = 0; i < effects->request_count; i++) {
+        const struct request_effects *it = &effects->requests[i];
+        if (it->started != SIM_NEVER && it->first != SIM_NEVER) {
+            add_value(samples, it->started, it->first - it->started);
+        }
+    }
+    for (uint32_t i = 0; i < effects->pending_count; i++) {
+        const struct request_effects *it = effects_of(effects, effects->pending[i]);
+        sim_time started = requests_start(measures, effects->pending[i]);
+        if (started != SIM_NEVER && (it == NULL || it->first == SIM_NEVER)) {
+            add_value(samples, started, measures->evidence.ended - started);
         }
     }
 }
@@ -214,8 +233,10 @@ static const struct samples *values_of(const struct measures *measures, const st
     *values = (struct timed_values){.quantity = quantity, .subject = metric->subject, .is_made = true};
     if (is_of_endpoint) {
         add_answers(measures, metric, quantity == DESIGN_AGE, &values->samples);
-    } else if (quantity == DESIGN_DELAY || quantity == DESIGN_REPEATED) {
-        add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_DELAY, &values->samples);
+    } else if (quantity == DESIGN_DELAY) {
+        add_delays(measures, measures_effects(measures, metric->subject), &values->samples);
+    } else if (quantity == DESIGN_EFFECTS || quantity == DESIGN_REPEATED) {
+        add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_REPEATED, &values->samples);
     } else if (quantity == DESIGN_LOST) {
         add_lost(measures, metric->subject, &values->samples);
     } else {
@@ -271,7 +292,7 @@ bool design_metric_value(const struct measures *measures, const struct design_me
     struct chosen chosen = samples_choose(values_of(measures, metric, quantity), &filter);
     sim_time length = window_length(window);
     bool has_value = length > 0;
-    if (quantity == DESIGN_LOST || quantity == DESIGN_REPEATED) {
+    if (quantity == DESIGN_LOST || quantity == DESIGN_REPEATED || quantity == DESIGN_EFFECTS) {
         *value = chosen.count;
     } else if (statistic == DESIGN_RATE) {
         *value = length > 0 ? chosen.count / ((double)length / 1e9) : 0;

@@ -1,7 +1,8 @@
 /* Metrics of messages: how many were lost, duplicated or out of order, and how long they took. For a workload with
  * consumers, they cover the messages that its consumers should get. For a workload without consumers, they cover the
- * messages that it sent. */
+ * messages that it sent. The times of delivery for the whole run also cover the messages that services publish. */
 #include "sim/base/memory.h"
+#include "sim/design/journal.h"
 #include "sim/measure/value.h"
 
 #include <stdlib.h>
@@ -53,27 +54,79 @@ bool value_messages(const struct query *query, double *value) {
     return count > 0;
 }
 
-/* Messages that are still waiting count with their current age. Otherwise a backlog that never drains would not
- * show. */
-bool value_delivery(const struct query *query, double *value) {
+struct ages {
+    int64_t *items;
+    uint32_t count, capacity;
+    double sum;
+};
+
+static void add_age(struct ages *ages, int64_t age) {
+    ages->items = memory_reserve(ages->items, ages->count, &ages->capacity, sizeof *ages->items);
+    ages->items[ages->count++] = age;
+    ages->sum += (double)age;
+}
+
+static void add_of_workloads(const struct query *query, struct ages *ages) {
     const struct messages *messages = measures_messages(query->measures);
     const struct operation *operations = query->filter.evidence->history->operations;
-    int64_t *ages = memory_new(messages->count, sizeof *ages);
     bool is_by_sender = only_sends(&query->filter);
-    uint32_t count = 0;
-    double sum = 0;
     for (uint32_t i = 0; i < messages->count; i++) {
         const struct message_fate *fate = &messages->fates[i];
         if ((fate->handled > 0 || fate->state == MESSAGE_WAITS) && is_chosen(query, messages, fate, is_by_sender)) {
             sim_time until = fate->handled > 0 ? operations[fate->at].completed : query->filter.evidence->ended;
-            ages[count++] = until - operations[fate->sent].invoked;
-            sum += (double)ages[count - 1];
+            add_age(ages, until - operations[fate->sent].invoked);
         }
     }
-    if (count > 0) {
-        bool is_mean = query->argument == LATENCY_MEAN;
-        *value = (is_mean ? sum / count : (double)quantile_of(ages, count, query->argument)) / 1e9;
+}
+
+/* The messages of one topic, for the consumer of this rank, or for all its consumers if they compete. */
+static void add_of_topic(const struct query *query, uint32_t table, uint32_t rank, struct ages *ages) {
+    const struct journal *journal = journal_of(query->measures->cluster);
+    const struct service_design *design = journal->design;
+    sim_time *handled = memory_new(journal->change_count + 1, sizeof *handled); /* by number of the change; 0: never */
+    for (uint32_t i = 0; i < journal->task_count; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        bool is_done = task->result == RESULT_DONE || task->result == RESULT_OK || task->result == RESULT_REJECTED;
+        bool is_its = !design->tables[table].has_groups || design->handlers[task->handler].rank == rank;
+        if (task->origin == TASK_MESSAGE && is_done && is_its &&
+            (handled[task->cause] == 0 || task->ended < handled[task->cause])) {
+            handled[task->cause] = task->ended;
+        }
     }
-    free(ages);
-    return count > 0;
+    for (uint32_t i = 0; i < journal->change_count; i++) {
+        const struct change_record *change = &journal->changes[i];
+        if (design->steps[change->step].table == table && change->applied != SIM_NEVER &&
+            window_has(query->filter.window, change->sent)) {
+            add_age(ages, (handled[i + 1] != 0 ? handled[i + 1] : query->filter.evidence->ended) - change->sent);
+        }
+    }
+    free(handled);
+}
+
+static void add_of_services(const struct query *query, struct ages *ages) {
+    const struct journal *journal = journal_of(query->measures->cluster);
+    for (uint32_t i = 0; journal != NULL && i < journal->design->table_count; i++) {
+        const struct design_table *table = &journal->design->tables[i];
+        bool is_wanted =
+            table->kind == TABLE_TOPIC && (query->filter.system == FILTER_ANY || query->filter.system == table->system);
+        for (uint32_t rank = 0; is_wanted && rank < table->consumer_count && (rank == 0 || table->has_groups); rank++) {
+            add_of_topic(query, i, rank, ages);
+        }
+    }
+}
+
+/* Messages that are still waiting count with their current age. Otherwise a backlog that never drains would not
+ * show. */
+bool value_delivery(const struct query *query, double *value) {
+    struct ages ages = {0};
+    add_of_workloads(query, &ages);
+    if (query->filter.workload == FILTER_ANY) {
+        add_of_services(query, &ages);
+    }
+    if (ages.count > 0) {
+        bool is_mean = query->argument == LATENCY_MEAN;
+        *value = (is_mean ? ages.sum / ages.count : (double)quantile_of(ages.items, ages.count, query->argument)) / 1e9;
+    }
+    free(ages.items);
+    return ages.count > 0;
 }

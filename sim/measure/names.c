@@ -137,7 +137,7 @@ static bool makes_sense(const struct measures *measures, enum metric_group group
     case GROUP_FINAL:
         return any_has(measures, group) && any_written(measures);
     case GROUP_MESSAGES:
-        return measures_messages(measures)->count > 0;
+        return measures_messages(measures)->count > 0 || journal_of(measures->cluster) != NULL;
     case GROUP_IDS:
         return has_family(measures, FAMILY_IDS);
     case GROUP_SETS:

@@ -178,6 +178,16 @@ static double dual_write_losses(const double *a) {
     return 1e6 * a[0] * a[1] / a[2];
 }
 
+/* The first miss starts a query, and so does each reader until its result arrives. The last result sets the expiry. */
+static double ttl_queries(const double *a) {
+    double rate = a[1] / a[0];
+    return a[0] * a[4] * (1 + rate * a[3]) / (a[2] + 2 * a[3] + exp(-rate * a[3]) / rate);
+}
+
+static double ttl_queries_locked(const double *a) {
+    return a[0] * a[4] / (a[0] / a[1] + a[3] + a[2]);
+}
+
 static double all_fast(const double *a) {
     return exp(a[1] * log1p(-a[0]));
 }
@@ -360,6 +370,7 @@ static double quantile_coverage(const double *a) {
     "Karger and others, Consistent Hashing and Random Trees, STOC 1997, 4; DeCandia and others, Dynamo, SOSP 2007, "   \
     "4.2"
 #define TENE "Tene, How Not to Measure Latency (talk, from 2013 on)"
+#define RENEWAL "The renewal-reward theorem, applied to the cycle from one expiry to the next"
 #define SPACINGS "David and Nagaraja, Order Statistics, 3rd edition, 2003, 6.4"
 
 const struct theory theories[] = {
@@ -514,6 +525,17 @@ const struct theory theories[] = {
      "Che, Tung and Wang, Hierarchical Web Caching Systems, IEEE Journal on Selected Areas in Communications 20(7), "
      "2002",
      lru_hits},
+    {"ttl_queries",
+     {"keys", "arrivals", "ttl", "query", "time"},
+     "keys time (1 + r query)/(ttl + 2 query + exp(-r query)/r), r = arrivals/keys: each miss queries, and then writes "
+     "the cache",
+     RENEWAL,
+     ttl_queries},
+    {"ttl_queries_locked",
+     {"keys", "arrivals", "ttl", "query", "time"},
+     "keys time/(ttl + query + keys/arrivals): only the first miss queries",
+     RENEWAL,
+     ttl_queries_locked},
     {"btree_write_amplification",
      {"pages", "buffer", "ratio", "log"},
      "buffer ratio/(pages ln(pages/(pages - buffer))) + log, ratio: size of a page over that of a row, buffer: changed "

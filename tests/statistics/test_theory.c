@@ -49,7 +49,10 @@ static const struct {
     {"executions", {1000, 0, 3}, 1000, 1e-9},
     {"executions_known", {1000, 0.1, 3}, 999, 1e-9},
     {"dual_write_losses", {60, 0.01, 60}, 10000, 1e-9},
-    {"all_fast", {0.01, 100}, 0.366, 5e-4}, /* Dean and Barroso 2013: 63% are too slow */
+    {"ttl_queries", {1000, 500, 4, 0, 3}, 500, 1e-9},      /* two hits follow each miss: a third of 1500 reads */
+    {"ttl_queries", {1, 1000, 8, 1, 100}, 10010, 1e-6},    /* ten cycles of 8 + 1 + 1 s, with 1001 queries each */
+    {"ttl_queries_locked", {2, 4, 3, 0.5, 100}, 50, 1e-9}, /* cycles of 0.5 + 0.5 + 3 s, for two keys */
+    {"all_fast", {0.01, 100}, 0.366, 5e-4},                /* Dean and Barroso 2013: 63% are too slow */
     /* Ongaro 2014, 9.2: 0.06%, 5.2%, 18.1%. */
     {"split_vote", {5, 4, 0.01}, 0.0006, 5e-5},
     {"split_vote", {5, 4, 0.1}, 0.052, 5e-4},
