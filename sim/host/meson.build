@@ -7,5 +7,5 @@ if is_web
 else
   host_lib = static_library('host', ['cores.c', 'stop.c', 'worker_process.c', 'workers.c'], include_directories: root_includes,
     dependencies: cjson)
-  host = declare_dependency(link_with: host_lib, dependencies: runs)
+  host = declare_dependency(link_with: host_lib, dependencies: [runs, processes])
 endif

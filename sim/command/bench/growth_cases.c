@@ -32,6 +32,7 @@ const struct growth_case growth_cases[] = {
     {"ratelimit", GROWTH_LENGTH, "ratelimit/sliding-counter.json", "workload.until=null"},
     {"rpc", GROWTH_LENGTH, "rpc/fibre-grpc.json", NULL},
     {"saga", GROWTH_LENGTH, "saga/orchestrated.json", NULL},
+    {"service", GROWTH_LENGTH, "service/cache-aside.json", NULL},
     {"shards", GROWTH_LENGTH, "shards/hot-key.json", NULL},
     {"station", GROWTH_LENGTH, "station/mm1.json", NULL},
     {"storage", GROWTH_LENGTH, "storage/compaction.json", NULL},
