@@ -487,6 +487,7 @@ foreach name : [
   'command/hunt/hunting',
   'command/hunt/explore',
   'search/explore/explore_counts',
+  'command/hunt/designs',
   'command/hunt/gameday',
   'command/hunt/goals',
   'command/hunt/why',

@@ -191,6 +191,15 @@ static void release(struct server *server, struct frame *frame) {
     }
 }
 
+static void hand_on(struct server *server, struct frame *frame) {
+    if (frame->parent != NULL) {
+        tell_parent(server, frame, frame->result);
+    } else {
+        task_ended(server, frame->task, frame->result, &frame->carried);
+    }
+    release(server, frame);
+}
+
 void frame_end(struct server *server, struct frame *frame, enum step_result result) {
     assert(!frame->is_over && frame->tag == 0);
     pool_disconnect(server, frame);
@@ -200,16 +209,13 @@ void frame_end(struct server *server, struct frame *frame, enum step_result resu
         return;
     }
     frame->is_over = true;
-    if (frame->step != NULL) {
-        frame->record.result = (uint8_t)(frame->is_recovering ? RESULT_FAILED : result);
-        journal_end_step(server->journal, frame->record_index, &frame->record);
-    }
-    if (frame->parent != NULL) {
-        tell_parent(server, frame, result);
+    frame->result = result;
+    frame->record.result = (uint8_t)(frame->is_recovering ? RESULT_FAILED : result);
+    if (frame->step != NULL && journal_end_step(server->journal, frame->record_index, &frame->record)) {
+        frame_sleep(server, frame, SIM_MICROSECOND, hand_on); /* lets the fault strike before anything else is sent */
     } else {
-        task_ended(server, frame->task, result, &frame->carried);
+        hand_on(server, frame);
     }
-    release(server, frame);
 }
 
 void frame_fail(struct server *server, struct frame *frame) {

@@ -65,7 +65,7 @@ uint32_t journal_begin_step(struct journal *journal, struct step_record *step) {
     return journal->step_count - 1;
 }
 
-void journal_end_step(struct journal *journal, uint32_t index, struct step_record *step) {
+bool journal_end_step(struct journal *journal, uint32_t index, struct step_record *step) {
     step->ended = journal_now(journal);
     if (index != DESIGN_NONE) {
         journal->steps[index] = *step;
@@ -73,6 +73,7 @@ void journal_end_step(struct journal *journal, uint32_t index, struct step_recor
     if (journal->observer != NULL) {
         journal->observer(journal->observer_context, step);
     }
+    return step->result != RESULT_FAILED && cluster_step_ended(journal->cluster, step->node, step->step);
 }
 
 static void on_crash(void *context, node_id node) {

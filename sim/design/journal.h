@@ -108,7 +108,8 @@ sim_time journal_now(const struct journal *journal);
 uint32_t journal_add_task(struct journal *journal, struct task_record task); /* sets its times; returns its index */
 /* `step` is the model's own copy. Returns the index for journal_end_step. */
 uint32_t journal_begin_step(struct journal *journal, struct step_record *step);
-void journal_end_step(struct journal *journal, uint32_t index, struct step_record *step);
+/* True: a fault strikes the node after this step, so the task must not go on at this instant. */
+bool journal_end_step(struct journal *journal, uint32_t index, struct step_record *step);
 uint32_t journal_add_change(struct journal *journal, struct change_record change); /* returns its number */
 /* The change that a stored value stands for; NULL: none. Valid until the next change is added. */
 const struct change_record *journal_content(const struct journal *journal, int64_t value);

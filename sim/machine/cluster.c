@@ -642,7 +642,7 @@ void cluster_describe(const struct cluster *cluster, sim_time at, const struct e
         snprintf(text, size, "%.9f s  %s is killed, or starts again", seconds, node);
         break;
     case EVENT_FAULT_START:
-        snprintf(text, size, "%.9f s  fault %s begins", seconds, cluster->config->faults[event->word].name);
+        snprintf(text, size, "%.9f s  fault %s begins", seconds, cluster->config->faults[(uint32_t)event->word].name);
         break;
     case EVENT_FAULT_ASK:
         snprintf(text, size, "%.9f s  fault %s repeats its request", seconds,

@@ -259,8 +259,8 @@ sim_time cluster_boot_began(const struct cluster *cluster, node_id node);
 
 /* One occurrence of a fault: the nodes that it hit, and everything that it affected. */
 struct fault_occurrence {
-    uint32_t fault; /* index in the configuration */
-    sim_time start;
+    uint32_t fault;            /* index in the configuration */
+    sim_time due, start;       /* they differ if it has waited for a step */
     sim_time end;              /* SIM_NEVER while it lasts */
     uint64_t messages_stopped; /* messages that were lost, refused, or never sent because a write failed */
     uint64_t messages_changed; /* messages that were delayed, duplicated, or served more slowly */
@@ -279,6 +279,9 @@ const struct fault_occurrence *cluster_occurrence(const struct cluster *cluster,
 /* For an active occurrence of a partition, degrade or drop-messages: whether it acts on messages from `from` to
  * `to`. */
 bool cluster_occurrence_acts(const struct cluster *cluster, uint32_t index, node_id from, node_id to);
+/* A node has completed a step of the design. True: a fault has waited for this, and strikes at this instant, once the
+ * node's handler has returned. */
+bool cluster_step_ended(struct cluster *cluster, node_id node, uint32_t step);
 /* The sum of the affected messages, nodes and disk writes. The nodes of a partition or degrade fault do not count by
  * themselves: a partition that stopped no message touched nothing. */
 uint64_t fault_touched_total(const struct fault_config *fault, const struct fault_occurrence *occurrence);

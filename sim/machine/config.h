@@ -189,6 +189,10 @@ struct fault_config {
     bool is_each;                   /* each node that the fault hits has its own occurrence, and so its own length */
     sim_time mean_gap, mean_length; /* for FAULT_RANDOM; both are exponential */
     uint32_t most;                  /* FAULT_RANDOM: maximum concurrent occurrences; 0 means 1 */
+    /* A flag for each step of the design; NULL: the fault is not aimed. An occurrence that is due waits until one of
+     * its targets completes such a step, and then strikes that node alone. */
+    const bool *after_steps;
+    const char *after_text; /* as it was written: "order: write db.orders" */
 
     enum partition_form form;
     /* For PARTITION_GROUPS. ISOLATE only uses groups[0], and ONE_WAY cuts messages from groups[0] to groups[1]. */

@@ -17,8 +17,11 @@ static struct active_fault *add_active(struct cluster *cluster, uint32_t fault, 
     const struct fault_config *config = &cluster->config->faults[fault];
     cluster->occurrences = arena_array_reserve(cluster->arena, cluster->occurrences, cluster->occurrence_count,
                                                &cluster->occurrence_capacity, sizeof *cluster->occurrences);
-    cluster->occurrences[cluster->occurrence_count] =
-        (struct fault_occurrence){.fault = fault, .start = world_now(cluster->world), .end = SIM_NEVER};
+    cluster->occurrences[cluster->occurrence_count] = (struct fault_occurrence){
+        .fault = fault,
+        .due = config->after_steps != NULL ? cluster->fault_states[fault].due : world_now(cluster->world),
+        .start = world_now(cluster->world),
+        .end = SIM_NEVER};
     cluster->active = arena_array_reserve(cluster->arena, cluster->active, cluster->active_count,
                                           &cluster->active_capacity, sizeof *cluster->active);
     struct active_fault *active = &cluster->active[cluster->active_count++];
@@ -152,11 +155,66 @@ static void begin(struct cluster *cluster, uint32_t fault, uint64_t number) {
     }
 }
 
-enum { IS_LAST = 1 }; /* event flag: all other events due at this instant have happened */
+/* Flags of events. */
+enum {
+    IS_LAST = 1, /* all other events due at this instant have happened */
+    IS_AIMED = 2 /* the node in the upper half of `word` has completed the step that the fault has waited for */
+};
+
+/* ---- Faults that wait for a step ---- */
+
+static bool is_target(struct cluster *cluster, uint32_t fault, node_id node) {
+    const struct fault_config *config = &cluster->config->faults[fault];
+    uint8_t *members = arena_alloc(cluster->arena, cluster->endpoint_count);
+    fault_targets_resolve(cluster, &config->targets, hash_text(config->name), cluster->fault_states[fault].started - 1,
+                          members);
+    bool is_member = members[node] != 0;
+    arena_free(cluster->arena, members, cluster->endpoint_count);
+    return is_member;
+}
+
+bool cluster_step_ended(struct cluster *cluster, node_id node, uint32_t step) {
+    bool strikes = false;
+    for (uint32_t i = 0; cluster->waiting_faults > 0 && i < cluster->config->fault_count; i++) {
+        struct fault_state *state = &cluster->fault_states[i];
+        if (state->is_waiting && cluster->config->faults[i].after_steps[step] && is_target(cluster, i, node)) {
+            state->is_waiting = false;
+            cluster->waiting_faults--;
+            world_schedule(
+                cluster->world, world_now(cluster->world),
+                (struct event){
+                    .kind = EVENT_FAULT_START, .flags = IS_AIMED, .node = NODE_NONE, .word = (uint64_t)node << 32 | i});
+            strikes = true;
+        }
+    }
+    return strikes;
+}
+
+/* If an earlier occurrence still waits, the two become one. */
+static void wait_for_step(struct cluster *cluster, struct fault_state *state) {
+    if (!state->is_waiting) {
+        state->is_waiting = true;
+        state->due = world_now(cluster->world);
+        cluster->waiting_faults++;
+    }
+}
+
+static void begin_aimed(struct cluster *cluster, uint32_t fault, node_id node) {
+    uint64_t number = cluster->fault_states[fault].started - 1;
+    struct active_fault *active = add_active(cluster, fault, number);
+    active->from[node] = 1;
+    begin_occurrence(cluster, active, number, NODE_NONE);
+}
+
+/* ---- Events ---- */
 
 /* If an event is due at the instant a fault begins, the event happens first. For example, a node that sends a request
  * every second and is paused at exactly 3 s has already sent its request for 3 s. */
 void fault_begin(struct cluster *cluster, const struct event *event) {
+    if (event->flags == IS_AIMED) {
+        begin_aimed(cluster, (uint32_t)event->word, (node_id)(event->word >> 32));
+        return;
+    }
     if (event->flags != IS_LAST) {
         struct event again = *event;
         again.flags = IS_LAST;
@@ -172,7 +230,11 @@ void fault_begin(struct cluster *cluster, const struct event *event) {
     uint64_t number = state->started++;
     uint32_t most = config->most == 0 ? 1 : config->most;
     if (config->schedule != FAULT_RANDOM || state->active < most) {
-        begin(cluster, fault, number);
+        if (config->after_steps != NULL) {
+            wait_for_step(cluster, state);
+        } else {
+            begin(cluster, fault, number);
+        }
     }
     fault_schedule_next(cluster, fault, world_now(cluster->world), number + 1);
 }

@@ -296,6 +296,8 @@ struct fault_state {
     sim_time since;   /* start of the gap before `next`, if `every` is drawn */
     uint32_t active;  /* occurrences in progress */
     uint16_t redraws; /* how often the fault's schedule was redrawn; events from an older schedule are ignored */
+    bool is_waiting;  /* its latest occurrence waits for a step */
+    sim_time due;     /* since when */
 };
 
 /* Requests that a process has received but not replied to (process.c). They are in order of arrival, except that the
@@ -367,6 +369,7 @@ struct cluster {
     struct lent lent;
     sim_time measured_from; /* time of the last reset of the metrics */
     struct fault_state *fault_states;
+    uint32_t waiting_faults; /* faults that wait for a step */
     struct active_fault *active;
     uint32_t active_count, active_capacity;
     bool *acts_at_client;    /* by system */

@@ -40,6 +40,10 @@ void story_fault(const struct run *run, const struct fault_occurrence *occurrenc
     } else {
         snprintf(text, size, "%.*s%s%s", (int)(gap - story), story, hit, gap + strlen("{}"));
     }
+    if (fault->after_text != NULL) {
+        size_t used = strlen(text);
+        snprintf(text + used, size - used, " after \"%s\"", fault->after_text);
+    }
 }
 
 void story_touched(const struct fault_config *fault, const struct fault_occurrence *occurrence, char *text,

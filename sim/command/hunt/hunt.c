@@ -477,7 +477,11 @@ const struct command command_hunt = {
              "faults are generated. Violations that it expects are not failures (unless you\n"
              "--set expect=[]). Progress and similar checks, which need sufficient timeouts\n"
              "and capacity, apply only if the scenario asks for them. The report lists the\n"
-             "scenario's expectations that were not judged, and how to have them judged.\n",
+             "scenario's expectations that were not judged, and how to have them judged.\n"
+             "\n"
+             "For a design of services, the scenario's checks are the goals. The hunt also\n"
+             "crashes and pauses nodes between two steps of a handler, and in half of the\n"
+             "seeds replaces the load with crowds of requests for a few keys.\n",
     .notes = "The report lists states that no run reached (spacelike explain sometimes);\n"
              "--json has the whole table. Inconclusive runs are counted and listed, and do not\n"
              "change the exit status: 0 nothing failed, 1 something did, 3 nothing was tested.\n"

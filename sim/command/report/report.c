@@ -443,6 +443,15 @@ static void report_expectations(const struct run *run, const struct report_style
     }
 }
 
+static bool has_begun(const struct run *run, uint32_t fault) {
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        if (cluster_occurrence(run->cluster, i)->fault == fault) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A fault without any effect proves nothing. */
 static void report_idle_faults(const struct run *run, const struct report_style *style, FILE *to) {
     const uint32_t most = style->is_whole ? UINT32_MAX : 3;
@@ -458,6 +467,13 @@ static void report_idle_faults(const struct run *run, const struct report_style 
     }
     if (idle > most) {
         fprintf(to, "  note: %u more faults affected nothing\n", idle - most);
+    }
+    for (uint32_t i = 0; i < run->scenario->fault_count; i++) {
+        const struct fault_config *fault = &run->scenario->faults[i];
+        if (fault->after_text != NULL && !has_begun(run, i)) {
+            fprintf(to, "  note: the fault %s never struck: no target completed \"%s\" while it waited\n", fault->name,
+                    fault->after_text);
+        }
     }
 }
 

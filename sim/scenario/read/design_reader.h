@@ -49,6 +49,9 @@ bool *names_reached(const struct design_reader *reading, uint32_t target); /* by
 /* ---- validate_design.c: the design as a whole, once its parts have no problems ---- */
 void validate_design(struct design_reader *reading);
 
+/* ---- read_aim.c: "after" of a fault whose kind and targets have been read ---- */
+void read_aim(struct reader *reader, const cJSON *item, struct fault_config *fault);
+
 /* ---- read_use.c ---- */
 /* A dependency on `used` with the default settings. */
 struct use_config read_plain_use(struct reader *reader, const cJSON *at, const struct system_config *system,

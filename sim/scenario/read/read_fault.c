@@ -2,6 +2,7 @@
 #include "sim/scenario/read/reader.h"
 
 #include "sim/base/units.h"
+#include "sim/scenario/read/design_reader.h"
 
 #include <string.h>
 
@@ -86,7 +87,7 @@ static const struct field fault_fields[] = {
     {.name = "at",
      .type = FIELD_DURATION,
      .offset = offsetof(struct fault_config, at),
-     .meaning = "The (first) start. Optional with \"every\" or \"random\", which then start at 0"},
+     .meaning = "The (first) start. Optional with \"every\", \"random\" or \"after\", which then start at 0"},
     {.name = "for",
      .type = FIELD_CUSTOM,
      .read = read_length,
@@ -115,6 +116,12 @@ static const struct field fault_fields[] = {
      .type = FIELD_OBJECT,
      .object = &random_faults_type,
      .meaning = "Random times and durations, both exponential; for other distributions, use \"every\" and \"for\""},
+    {.name = "after",
+     .type = FIELD_TEXT,
+     .offset = offsetof(struct fault_config, after_text),
+     .meaning = "For crash, kill-process and pause of a service: a step such as \"write db.orders\", or \"order: write "
+                "db.orders\" for one handler. Each start waits until a target completes that step, and strikes that "
+                "node alone, before its next step"},
     {.name = "each",
      .type = FIELD_FLAG,
      .offset = offsetof(struct fault_config, is_each),
@@ -142,7 +149,7 @@ static void check_schedule(struct reader *reader, const cJSON *item, struct faul
     if (fault->drawn_every != NULL && only_every[0] != NULL) {
         reader_fail(reader, only_every[0], "found \"jitter\" with a random \"every\"; expected one of them");
     }
-    if (at == NULL && fault->schedule == FAULT_ONCE) {
+    if (at == NULL && fault->schedule == FAULT_ONCE && json_get(item, "after") == NULL) {
         reader_fail(reader, item,
                     "\"at\" is missing; expected when the fault starts (\"at\", \"every\" or \"random\")");
     }
@@ -195,6 +202,9 @@ static void read_fault(struct reader *reader, const struct object_type *type, co
     check_schedule(reader, item, fault);
     if (kind != NULL) {
         check_each(reader, item, fault);
+    }
+    if (kind != NULL && fault->after_text != NULL) {
+        read_aim(reader, json_get(item, "after"), fault);
     }
 }
 

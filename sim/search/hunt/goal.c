@@ -1,5 +1,6 @@
 #include "sim/search/hunt/goal.h"
 
+#include "sim/check/checks.h"
 #include "sim/check/consistency/pacelc.h"
 #include "sim/scenario/read/reader.h"
 
@@ -81,6 +82,32 @@ static bool read_window(cJSON *goal, const char *at, const char *end) {
     return is_good;
 }
 
+/* What a check of a design is about: " of edit", " in search.items", both, or " of db.items and search.items". */
+static bool read_about(cJSON *goal, const struct check *check, const char *at, const char *end) {
+    char *text = strndup(at, (size_t)(end - at));
+    char *in = strstr(text, " in "), *second = strstr(text, " and ");
+    bool has_of = strncmp(text, " of ", 4) == 0 && in != text + 3 && second != text + 3, is_good = has_of || in == text;
+    if (in != NULL) {
+        cJSON_AddStringToObject(goal, "in", in + 4);
+        *in = '\0';
+    }
+    if (has_of && second != NULL) {
+        *second = '\0';
+        const char *const names[] = {text + 4, second + 5};
+        if (check->about == CHECK_ABOUT_TABLES) {
+            cJSON_AddItemToObject(goal, "of", cJSON_CreateStringArray(names, 2));
+        } else {
+            cJSON *of = cJSON_AddObjectToObject(goal, "of");
+            cJSON_AddStringToObject(of, "read", names[0]);
+            cJSON_AddStringToObject(of, "write", names[1]);
+        }
+    } else if (has_of) {
+        cJSON_AddStringToObject(goal, "of", text + 4);
+    }
+    free(text);
+    return is_good;
+}
+
 static cJSON *read_json(const char *words) {
     cJSON *goal = cJSON_Parse(words);
     if (!cJSON_IsObject(goal)) {
@@ -101,7 +128,7 @@ cJSON *goal_read(const char *words, struct text *error) {
     }
     size_t length = strcspn(words, " ");
     char *subject = strndup(words, length);
-    const char *rest = words + length;
+    const char *rest = words + length, *holds = strrchr(rest, ' ');
     cJSON *goal = cJSON_CreateObject();
     int bound;
     const char *bounds = next_bound(rest, &bound);
@@ -112,6 +139,9 @@ cJSON *goal_read(const char *words, struct text *error) {
         cJSON_AddStringToObject(goal, "pacelc", subject);
     } else if (strcmp(rest, " holds") == 0) {
         cJSON_AddStringToObject(goal, "check", subject);
+    } else if (check_find(subject) != NULL && holds != NULL && strcmp(holds, " holds") == 0) {
+        cJSON_AddStringToObject(goal, "check", subject);
+        is_good = read_about(goal, check_find(subject), rest, holds);
     } else {
         cJSON_AddStringToObject(goal, "metric", subject);
         is_good = length > 0 && bound < BOUNDS && read_window(goal, rest, bounds);

@@ -410,22 +410,6 @@ static void add_words(cJSON *root, const struct hunt_options *options, const str
     cJSON_AddStringToObject(root, "answer", text);
 }
 
-/* Expects only the check that failed: others would only judge the consequences. */
-static void expect_failing_check(cJSON *root, const struct hunt_finding *finding) {
-    char check[64];
-    cJSON *expect = cJSON_CreateArray();
-    fingerprint_check_name(&finding->trial.fingerprint, check, sizeof check);
-    if (finding->trial.expectation >= 0) {
-        const cJSON *given = cJSON_GetArrayItem(json_get(root, "expect"), finding->trial.expectation);
-        cJSON_AddItemToArray(expect, cJSON_Duplicate(given, true));
-    } else if (strcmp(check, "crash") != 0) {
-        cJSON *expectation = cJSON_CreateObject();
-        cJSON_AddStringToObject(expectation, "check", check);
-        cJSON_AddItemToArray(expect, expectation);
-    }
-    cJSON_ReplaceItemInObjectCaseSensitive(root, "expect", expect);
-}
-
 /* Titles come first, as in scenarios written by hand. */
 static void order_keys(cJSON *root) {
     static const char *const first[] = {"answer", "title", "version"};
@@ -460,7 +444,7 @@ void hunt_scenario(const struct hunt_options *options, const struct hunt_finding
         return;
     }
     cJSON *root = cJSON_Parse(scenario->resolved);
-    expect_failing_check(root, finding);
+    trial_expect_only(&finding->trial, scenario, root);
     bool is_crash = fingerprint_is_crash(&finding->trial.fingerprint); /* running it would crash this process too */
     if (!is_crash && !try_resolved(scenario, options, finding, &root, false)) {
         try_resolved(scenario, options, finding, &root, true);

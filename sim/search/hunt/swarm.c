@@ -217,12 +217,20 @@ static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draf
         swarm_draw_server_faults(swarm, draft);
         return;
     }
-    if (swarm->stops_clients_early || swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_SILENCE) ||
+    if (draft->design != NULL) {
+        swarm_prepare_design(swarm, draft);
+    }
+    if (swarm->stops_clients_early || draft->design != NULL ||
+        swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_SILENCE) ||
         swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_CATCHING_UP) || claimed_is_unknown(draft)) {
         swarm_stop_clients(swarm);
     }
     swarm_find_limits(swarm, draft);
-    swarm_draw_faults(swarm);
+    if (draft->design != NULL) {
+        swarm_draw_design_faults(swarm, draft->design);
+    } else {
+        swarm_draw_faults(swarm);
+    }
     if (swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_LULL) && swarm->minority_outage > 0) {
         swarm_draw_minority_outage(swarm);
     }

@@ -271,12 +271,35 @@ void swarm_find_limits(struct swarm *swarm, const struct scenario *draft) {
     swarm->allowed = swarm->options->goes_beyond ? kinds_understood(draft) : swarm->allowed | swarm->forced;
 }
 
-/* What the scenario's author expects of a check. */
+static bool is_about_design(const cJSON *expectation) {
+    return json_get(expectation, "check") != NULL &&
+           (json_get(expectation, "of") != NULL || json_get(expectation, "in") != NULL);
+}
+
+static bool expects_violation(const cJSON *expectation) {
+    const cJSON *is = json_get(expectation, "is");
+    return cJSON_IsString(is) && strcmp(is->valuestring, "violated") == 0;
+}
+
+/* No model knows what a design promises, so the checks of its endpoints and tables apply under all faults and seeds. */
+static void add_checks_of_design(const cJSON *given, cJSON *expect) {
+    const cJSON *item;
+    cJSON_ArrayForEach(item, given) {
+        if (is_about_design(item) && !expects_violation(item)) {
+            cJSON *copy = cJSON_Duplicate(item, true);
+            cJSON_DeleteItemFromObjectCaseSensitive(copy, "seeds");
+            cJSON_AddItemToArray(expect, copy);
+        }
+    }
+}
+
+/* What the scenario's author expects of a check that is not about a design. */
 static const cJSON *find_given(const cJSON *given, const char *name) {
     const cJSON *item, *found = NULL;
     cJSON_ArrayForEach(item, given) {
         const cJSON *check = json_get(item, "check");
-        found = found == NULL && cJSON_IsString(check) && strcmp(check->valuestring, name) == 0 ? item : found;
+        bool is_it = cJSON_IsString(check) && strcmp(check->valuestring, name) == 0 && !is_about_design(item);
+        found = found == NULL && is_it ? item : found;
     }
     return found;
 }
@@ -326,8 +349,8 @@ void swarm_add_expectations(const struct swarm *swarm, const struct scenario *dr
     cJSON *expect = cJSON_CreateArray();
     for (const struct check *row = checks; row->name != NULL; row++) {
         const char *name = row->name;
-        const cJSON *own = find_given(given, name), *is = json_get(own, "is");
-        bool is_violated = cJSON_IsString(is) && strcmp(is->valuestring, "violated") == 0;
+        const cJSON *own = find_given(given, name);
+        bool is_violated = expects_violation(own);
         bool is_wanted = boundary != NULL ? strcmp(name, boundary->check) == 0 : claims(swarm, draft, name);
         bool must_ask = row->is_timely && swarm->options->model == NULL;
         is_wanted = is_up_to_author ? own != NULL
@@ -341,6 +364,7 @@ void swarm_add_expectations(const struct swarm *swarm, const struct scenario *dr
             cJSON_AddItemToArray(expect, wanted);
         }
     }
+    add_checks_of_design(given, expect);
     cJSON *goals = swarm->options->goals != NULL ? cJSON_Parse(swarm->options->goals) : NULL;
     while (cJSON_GetArraySize(goals) > 0) {
         cJSON_AddItemToArray(expect, cJSON_DetachItemFromArray(goals, 0));

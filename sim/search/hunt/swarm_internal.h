@@ -137,6 +137,11 @@ void swarm_draw_faults(struct swarm *swarm);
 void swarm_draw_minority_outage(struct swarm *swarm); /* for systems that tolerate a faulty minority */
 void swarm_draw_loss(const struct swarm *swarm);      /* loses a node permanently */
 
+/* For a design of services. The first one draws the load and lengthens the quiet period, before clients are stopped. */
+void swarm_prepare_design(struct swarm *swarm, const struct scenario *draft);
+void swarm_draw_design_faults(struct swarm *swarm,
+                              const struct service_design *design); /* replaces swarm_draw_faults */
+
 /* ---- One fault that is being drawn ---- */
 
 #define SWARM_FAULTS_BEGIN (200 * SIM_MILLISECOND)

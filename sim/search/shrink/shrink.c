@@ -168,21 +168,9 @@ void shrink_array(struct shrink *shrink, cJSON *(*find)(cJSON *root)) {
 
 /* ---- Before the rounds ---- */
 
-static void expect_only(struct shrink *shrink, int32_t expectation) {
-    char check[FINGERPRINT_BYTES];
-    fingerprint_check_name(&shrink->wanted, check, sizeof check);
-    cJSON *candidate = shrink_copy(shrink), *expect = cJSON_CreateArray();
-    bool is_crash = strcmp(check, "crash") == 0;
-    if (expectation >= 0) {
-        const cJSON *given = cJSON_GetArrayItem(json_get(shrink->best, "expect"), expectation);
-        cJSON_AddItemToArray(expect, cJSON_Duplicate(given, true));
-    } else if (!is_crash) {
-        cJSON *wanted = cJSON_CreateObject();
-        cJSON_AddStringToObject(wanted, "check", check);
-        cJSON_AddItemToArray(expect, wanted);
-    }
-    cJSON_DeleteItemFromObjectCaseSensitive(candidate, "expect");
-    cJSON_AddItemToObject(candidate, "expect", expect);
+static void expect_only(struct shrink *shrink, const struct scenario *scenario, const struct trial *trial) {
+    cJSON *candidate = shrink_copy(shrink);
+    trial_expect_only(trial, scenario, candidate);
     static const char *const dropped[] = {"vary", "prices", "warmup", "outage_after", "size"};
     for (size_t i = 0; i < sizeof dropped / sizeof dropped[0]; i++) {
         cJSON_DeleteItemFromObjectCaseSensitive(candidate, dropped[i]);
@@ -236,7 +224,12 @@ static void cut_off(struct shrink *shrink) {
     sim_time duration = 0, needed = (shrink->failed_at / unit + 1) * unit;
     json_read_time(json_get(shrink->best, "duration"), &duration);
     if (shrink->failed_at >= 0 && needed < duration) {
-        end_at(shrink, needed);
+        /* Checks of a design may count an effect only once its request has ended. */
+        sim_time more = 10 * unit;
+        while (!end_at(shrink, needed) && shrink->is_design && needed + more < duration) {
+            needed += more;
+            more *= 4;
+        }
         return;
     }
     for (sim_time less = duration / 2; shrink->failed_at >= 0 && less >= SIM_SECOND; less /= 2) {
@@ -346,7 +339,6 @@ static void shrink_programs(struct shrink *shrink, int32_t expectation) {
 }
 
 static void shrink_failure(struct shrink *shrink, int32_t expectation) {
-    expect_only(shrink, expectation);
     resolve(shrink, true, false);
     resolve(shrink, false, false);
     cut_off(shrink);
@@ -357,6 +349,7 @@ static void shrink_failure(struct shrink *shrink, int32_t expectation) {
     }
     shrink_faults(shrink);
     shrink_chances(shrink);
+    shrink_aims(shrink);
     resolve(shrink, true, expectation < 0); /* a bound is about all operations, not about a few */
     run_rounds(shrink);
     /* Elements that seem necessary often only change the random draws; other seeds may fail without them. */
@@ -373,6 +366,7 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
                                                .size = shrink_size_of(scenario),
                                                .step = "resolve"};
     shrink.has_programs = scenario_has_programs(scenario);
+    shrink.is_design = scenario->design != NULL;
     *result = (struct shrink_result){.before = shrink.progress.size};
     cJSON *seed = scenario->seed < (UINT64_C(1) << 53) ? cJSON_CreateNumber((double)scenario->seed) : NULL;
     if (seed != NULL) { /* a large seed is written as a string */
@@ -395,6 +389,7 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
     shrink.events = trial.events;
     if (trial.fingerprint.text[0] != '\0') {
         find_reasons(&shrink, &trial);
+        expect_only(&shrink, scenario, &trial);
         shrink_failure(&shrink, trial.expectation);
         json_print(shrink.best, &result->scenario);
         text_add(&result->scenario, "\n");

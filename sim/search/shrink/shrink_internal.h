@@ -27,6 +27,7 @@ struct shrink {
     uint64_t *seen;      /* hashes of the trees at the end of each round */
     uint32_t seen_count;
     bool has_programs;       /* nodes run real programs, so a run takes a thousand times as long */
+    bool is_design;          /* its parameters stay, because no claims tell which of them its checks rest on */
     bool keeps_quiet_period; /* keeps the duration, and the time at which clients stop */
     bool is_over;            /* no more runs */
 };
@@ -55,6 +56,7 @@ bool shrink_nodes(struct shrink *shrink);
 bool shrink_machines(struct shrink *shrink); /* parameters, disks, clocks, service times */
 bool shrink_network(struct shrink *shrink);
 bool shrink_load(struct shrink *shrink);
+bool shrink_aims(struct shrink *shrink);
 bool shrink_times(struct shrink *shrink);
 
 #endif

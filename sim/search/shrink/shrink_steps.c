@@ -234,7 +234,7 @@ static bool shrink_system(struct shrink *shrink, int system) {
         cJSON *candidate = shrink_copy(shrink);
         is_smaller = try_without_member(shrink, candidate, find_system(candidate, system), parts[i]) || is_smaller;
     }
-    is_smaller = (!shrink->has_programs && shrink_params(shrink, system)) || is_smaller;
+    is_smaller = (!shrink->has_programs && !shrink->is_design && shrink_params(shrink, system)) || is_smaller;
     static const char *const settings[] = {"when", "throughput"};
     for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
         cJSON *candidate = shrink_copy(shrink);
@@ -318,8 +318,20 @@ static bool try_earlier(struct shrink *shrink, int first) {
     return shrink_try(shrink, candidate);
 }
 
-bool shrink_times(struct shrink *shrink) {
+/* A fault that waits for a step may need no time, and then strikes the first request. */
+bool shrink_aims(struct shrink *shrink) {
     bool is_smaller = false;
+    for (int i = 0; i < cJSON_GetArraySize(find_faults(shrink->best)) && !shrink->is_over; i++) {
+        if (json_get(cJSON_GetArrayItem(find_faults(shrink->best), i), "after") != NULL) {
+            cJSON *candidate = shrink_copy(shrink), *fault = cJSON_GetArrayItem(find_faults(candidate), i);
+            is_smaller = try_without_member(shrink, candidate, fault, "at") || is_smaller;
+        }
+    }
+    return is_smaller;
+}
+
+bool shrink_times(struct shrink *shrink) {
+    bool is_smaller = shrink_aims(shrink);
     for (int i = 0; i < cJSON_GetArraySize(find_faults(shrink->best)) && !shrink->is_over; i++) {
         is_smaller = try_earlier(shrink, i) || is_smaller;
     }

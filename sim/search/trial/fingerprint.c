@@ -1,5 +1,6 @@
 #include "sim/search/trial/fingerprint.h"
 
+#include "sim/design/design.h"
 #include "sim/run/expectation.h"
 
 #include <stdio.h>
@@ -71,12 +72,31 @@ static struct fingerprint fingerprint_of_bound(const struct run_expectation *bro
     return fingerprint;
 }
 
+static struct fingerprint fingerprint_of_subject(const char *check, const struct check_subject *about) {
+    struct fingerprint fingerprint;
+    snprintf(fingerprint.text, sizeof fingerprint.text, "%s: %s", check, about->text);
+    return fingerprint;
+}
+
+int32_t fingerprint_asked_by(const struct fingerprint *fingerprint, const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *it = &scenario->expectations[i];
+        if (it->about != NULL && strcmp(fingerprint_of_subject(it->subject, it->about).text, fingerprint->text) == 0) {
+            return (int32_t)i;
+        }
+    }
+    return -1;
+}
+
 struct fingerprint fingerprint_of(const struct run *run) {
     struct fingerprint fingerprint = {""};
     const struct run_check *check = fingerprint_check(run);
     if (check == NULL) {
         const struct run_expectation *broken = fingerprint_expectation(run);
         return broken != NULL ? fingerprint_of_bound(broken) : fingerprint;
+    }
+    if (check->about != NULL) {
+        return fingerprint_of_subject(check->name, check->about);
     }
     snprintf(fingerprint.text, sizeof fingerprint.text, "%s: ", check->name);
     /* Details from checks of histories describe single operations, so their pattern says nothing about the failure. */

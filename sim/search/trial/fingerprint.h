@@ -38,4 +38,7 @@ const char *fingerprint_check_name(const struct fingerprint *fingerprint, char *
  * expectation, the whole text. */
 int fingerprint_title(const struct fingerprint *fingerprint);
 
+/* For a check of a design: the index of the expectation that says what it is about. Otherwise -1. */
+int32_t fingerprint_asked_by(const struct fingerprint *fingerprint, const struct scenario *scenario);
+
 #endif

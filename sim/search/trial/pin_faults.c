@@ -115,7 +115,8 @@ static cJSON *nodes_reached(const struct resolution *resolution, uint32_t occurr
 
 static cJSON *when(const struct resolution *resolution, uint32_t index, uint32_t part) {
     const struct fault_occurrence *occurrence = cluster_occurrence(resolution->run->cluster, index);
-    const char *name = resolution->run->scenario->faults[occurrence->fault].name;
+    const struct fault_config *config = &resolution->run->scenario->faults[occurrence->fault];
+    const char *name = config->name;
     uint32_t number = 1;
     for (uint32_t i = 0; i < index; i++) {
         number += cluster_occurrence(resolution->run->cluster, i)->fault == occurrence->fault;
@@ -129,7 +130,10 @@ static cJSON *when(const struct resolution *resolution, uint32_t index, uint32_t
         snprintf(text + length, sizeof text - length, "_%u", part);
     }
     cJSON_AddStringToObject(fault, "name", text);
-    json_set_time(fault, "at", occurrence->start);
+    json_set_time(fault, "at", occurrence->due);
+    if (config->after_text != NULL) {
+        cJSON_AddStringToObject(fault, "after", config->after_text);
+    }
     bool is_instant = occurrence->end == occurrence->start;
     if (!is_instant && occurrence->end < resolution->run->ended) {
         json_set_time(fault, "for", occurrence->end - occurrence->start);

@@ -1,7 +1,7 @@
 /* Pins the faults of a run in its scenario: every fault occurrence becomes a single fault, with its time and targets.
  *
  * A fault that is periodic, random or aimed at a role depends on everything before it, so a small change elsewhere
- * moves it. A single fault at a fixed time on named nodes does not. */
+ * moves it. A single fault at a fixed time on named nodes does not. A fault that waits for a step still does so. */
 #ifndef SIM_SEARCH_TRIAL_PIN_FAULTS_H
 #define SIM_SEARCH_TRIAL_PIN_FAULTS_H
 

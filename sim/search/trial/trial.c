@@ -2,6 +2,7 @@
 
 #include "sim/check/progress/progress.h"
 
+#include "sim/format/json.h"
 #include "sim/host/workers.h"
 #include "sim/run/crash.h"
 #include "sim/run/expectation.h"
@@ -191,6 +192,21 @@ struct trial trial_run(const char *text, size_t length, const struct model_list 
 }
 
 /* ---- After the failure ---- */
+
+void trial_expect_only(const struct trial *trial, const struct scenario *scenario, cJSON *root) {
+    char check[FINGERPRINT_BYTES];
+    int32_t index = trial->expectation >= 0 ? trial->expectation : fingerprint_asked_by(&trial->fingerprint, scenario);
+    cJSON *expect = cJSON_CreateArray();
+    if (index >= 0) {
+        cJSON_AddItemToArray(expect, cJSON_Duplicate(cJSON_GetArrayItem(json_get(root, "expect"), index), true));
+    } else if (!fingerprint_is_crash(&trial->fingerprint)) {
+        cJSON *wanted = cJSON_CreateObject();
+        cJSON_AddStringToObject(wanted, "check", fingerprint_check_name(&trial->fingerprint, check, sizeof check));
+        cJSON_AddItemToArray(expect, wanted);
+    }
+    cJSON_DeleteItemFromObjectCaseSensitive(root, "expect");
+    cJSON_AddItemToObject(root, "expect", expect);
+}
 
 static int run_to_end(void *context, uint64_t task, struct text *out) {
     (void)task, (void)out;

@@ -5,6 +5,8 @@
 #include "sim/search/trial/check_set.h"
 #include "sim/search/trial/fingerprint.h"
 
+#include <cjson/cJSON.h>
+
 enum { TRIAL_DETAIL_BYTES = 400, TRIAL_SECONDS = 120, TRIAL_SLOWEST_MACHINE = 10, TRIAL_CHECKER_STEPS = 400000 };
 
 /* Why such a run is inconclusive. */
@@ -58,6 +60,10 @@ struct trial_order {
 /* Runs the scenario's own seed, and then seeds 1 to `more`, until a run fails in the wanted way. Returns that run, or
  * the last one. */
 struct trial trial_run_seeds(const char *text, size_t length, const struct trial_order *order);
+
+/* Leaves only what broke in "expect" of `root`, the scenario's JSON tree: the rest would only judge the consequences.
+ */
+void trial_expect_only(const struct trial *trial, const struct scenario *scenario, cJSON *root);
 
 /* For worker processes: ends this process by a signal if one run uses more than TRIAL_SECONDS of processor time.
  * Wall-clock time is a poor measure, because other programs may share the processors. But a run that waits forever, for

@@ -6,9 +6,11 @@
 #include "sim/base/compare.h"
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
+#include "sim/design/journal.h"
 #include "sim/run/branch.h"
 #include "sim/run/story.h"
 
+#include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +25,9 @@ struct happening {
     uint64_t first; /* its effects have this sequence or a later one */
     bool is_arrival;
     char text[TURNING_TEXT];
+    struct step_record
+        step; /* in a design: the last step that it began or, if it began none, the first that it ended */
+    bool has_step;
 };
 
 static void describe(void *context, sim_time now, const struct event *event, uint64_t hash) {
@@ -34,11 +39,33 @@ static void describe(void *context, sim_time now, const struct event *event, uin
     cluster_describe(happening->cluster, now, event, happening->text, sizeof happening->text);
 }
 
+static void see_step(void *context, const struct step_record *step) {
+    struct happening *happening = context;
+    if (!happening->has_step || step->ended == SIM_NEVER) {
+        happening->step = *step;
+        happening->has_step = true;
+    }
+}
+
+static void name_step(const struct service_design *design, struct happening *happening) {
+    const struct design_step *step = &design->steps[happening->step.step];
+    size_t used = strlen(happening->text);
+    char id[ID_WORDS_BYTES];
+    snprintf(happening->text + used, sizeof happening->text - used, "; %s %s \"%s: %s\"",
+             id_words(id, happening->step.id), happening->step.ended == SIM_NEVER ? "begins" : "ends",
+             design->handlers[step->handler].name, step->text);
+}
+
 /* Adds the operation to the text, because it is only drawn when it begins. */
 static void name_operation(const struct run *run, const struct operation *operation, struct happening *happening) {
     char asked[64];
     happening->node = cluster_node_count(run->cluster) + operation->process;
-    operation_print((enum operation_kind)operation->kind, operation->key, asked, sizeof asked);
+    if (run->scenario->workloads[operation->workload].kind == WORKLOAD_API) {
+        snprintf(asked, sizeof asked, "%.32s of key %" PRIu64, run->scenario->design->endpoints[operation->offset - 1],
+                 (uint64_t)operation->key);
+    } else {
+        operation_print((enum operation_kind)operation->kind, operation->key, asked, sizeof asked);
+    }
     snprintf(happening->text, sizeof happening->text, "%.9f s  %s starts an operation: %s",
              (double)operation->invoked / 1e9, cluster_name(run->cluster, happening->node), asked);
 }
@@ -52,17 +79,29 @@ static void name_fault(const struct run *run, const struct fault_occurrence *occ
     snprintf(happening->text + used, sizeof happening->text - used, " and %s", does);
 }
 
+static void watch_steps(const struct run *run, step_observer observer, void *context) {
+    if (run->scenario->design != NULL) {
+        struct journal *journal = journal_of(run->cluster);
+        journal->observer = observer;
+        journal->observer_context = context;
+    }
+}
+
 /* The next event; false if there is none. */
 static bool step(struct run *run, struct happening *happening) {
     uint32_t operations = load_history(run->load)->count, faults = cluster_occurrence_count(run->cluster);
     *happening = (struct happening){.cluster = run->cluster, .first = world_next_sequence(run->world)};
     world_watch(run->world, describe, happening);
+    watch_steps(run, see_step, happening);
     bool has_happened = run_advance(run, run->scenario->duration, 1) > 0;
+    watch_steps(run, NULL, NULL);
     world_watch(run->world, NULL, NULL);
     if (happening->is_arrival && load_history(run->load)->count > operations) {
         name_operation(run, &load_history(run->load)->operations[operations], happening);
     } else if (cluster_occurrence_count(run->cluster) > faults) {
         name_fault(run, cluster_occurrence(run->cluster, faults), happening);
+    } else if (happening->has_step) {
+        name_step(run->scenario->design, happening);
     }
     return has_happened;
 }
