@@ -1,4 +1,5 @@
 /* Warnings about settings that are valid but probably not intended; they do not stop a run. */
+#include "sim/design/design.h"
 #include "sim/scenario/common_name.h"
 #include "sim/scenario/read/reader.h"
 #include "sim/scenario/read/unused_parameters.h"
@@ -134,6 +135,38 @@ static void doubt_shares(const struct reader *reader, const struct system_config
     }
 }
 
+/* Whether a handler can be at this step only once at a time, and keeps its thread there. */
+static bool takes_a_thread(const struct service_design *design, const struct design_step *step) {
+    for (uint32_t at = step->parent; at != DESIGN_NONE; at = design->steps[at].parent) {
+        enum step_kind kind = design->steps[at].kind;
+        if (kind == STEP_BACKGROUND || kind == STEP_PARALLEL || kind == STEP_REPEAT) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void doubt_batches(const struct reader *reader, struct text *doubts) {
+    const struct service_design *design = reader->scenario->design;
+    for (uint32_t i = 0; design != NULL && i < design->step_count; i++) {
+        const struct design_step *step = &design->steps[i];
+        if (step->kind != STEP_BATCH || !takes_a_thread(design, step)) {
+            continue;
+        }
+        const struct handler *handler = &design->handlers[step->handler];
+        const struct system_config *system = &design->systems[handler->system];
+        const struct service_params *params = system->params;
+        int64_t threads = params->threads == 0 && handler->endpoint == 0 ? 1 : params->threads;
+        if (threads > 0 && threads < step->counts[0]) {
+            add_place(reader, json_get(json_get(reader->source->tree, "systems"), system->name), doubts);
+            text_add(doubts,
+                     "warning: a batch of %u in \"%s\" never fills, because each handler in it keeps a thread, and "
+                     "\"%s\" has %" PRId64 "; set \"threads\" in its \"params\" to at least %u\n",
+                     step->counts[0], handler->name, system->name, threads, step->counts[0]);
+        }
+    }
+}
+
 uint32_t workload_arrivals_outside(const struct workload_config *workload) {
     uint32_t outside = 0;
     for (uint32_t i = 0; i < workload->trace_count; i++) {
@@ -196,6 +229,7 @@ void find_warnings(struct reader *reader) {
         doubt_shares(reader, &scenario->systems[system], &doubts);
         doubt_parameters(reader, &scenario->systems[system], &doubts);
     }
+    doubt_batches(reader, &doubts);
     doubt_times(reader, &doubts);
     doubt_arrivals(reader, &doubts);
     if (scenario->graph.file != NULL) {
