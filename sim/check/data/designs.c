@@ -80,7 +80,11 @@ static void tell_lost(const struct journal *journal, const struct effects *effec
 static void tell_repeated(const struct journal *journal, const struct effects *effects, struct tally repeated,
                           const char *table, struct check_result *result) {
     const struct request_effects *found = effects_of(effects, repeated.first->id);
-    uint32_t second = found->changes[1] != 0 ? found->changes[1] : found->changes[0];
+    uint32_t first = found->changes[0], second = found->changes[1] != 0 ? found->changes[1] : first;
+    if (journal->changes[second - 1].applied < journal->changes[first - 1].applied) {
+        first = second;
+        second = found->changes[0];
+    }
     sim_time at = journal->changes[second - 1].applied;
     char id[ID_WORDS_BYTES];
     verdict_add(result, "%s%" PRIu64 " of %" PRIu64 " requests %s more than one effect in %s; the first: %s, ",
@@ -88,7 +92,7 @@ static void tell_repeated(const struct journal *journal, const struct effects *e
                 repeated.count == 1 ? "has" : "have", table, id_words(id, found->id));
     violate(result, at != SIM_NEVER ? at : journal_now(journal));
     name_request(result, found->id);
-    add_change(journal, found->changes[0], result);
+    add_change(journal, first, result);
     if (found->changes[1] != 0) {
         verdict_add(result, " and ");
         add_change(journal, second, result);
