@@ -99,12 +99,36 @@ static bool judge(const struct design *one, const struct design *other, const ch
     return true;
 }
 
+/* The share of a design's runs that are violated or crash; 0 if it has none. */
+static bool read_failing_share(const struct design *design, double *share, struct text *error) {
+    sqlite3 *database = store_database(design->store);
+    sqlite3_stmt *statement;
+    if (sqlite3_prepare_v2(database, "SELECT avg(verdict NOT IN ('holds', 'inconclusive')) FROM runs WHERE point=?", -1,
+                           &statement, NULL) != SQLITE_OK) {
+        text_add(error, "%s: %s\n", store_path(design->store), sqlite3_errmsg(database));
+        return false;
+    }
+    sqlite3_bind_int64(statement, 1, (sqlite3_int64)design->point);
+    *share = 0;
+    while (sqlite3_step(statement) == SQLITE_ROW) {
+        *share = sqlite3_column_double(statement, 0);
+    }
+    return store_finish(design->store, statement, error);
+}
+
 bool compare_front(const struct design *designs, uint32_t count, const char *const *objectives,
                    uint32_t objective_count, const char *window, int32_t *beaten_by, struct text *error) {
     for (uint32_t d = 0; d < count; d++) {
+        double failing, other_failing;
+        if (!read_failing_share(&designs[d], &failing, error)) {
+            return false;
+        }
         beaten_by[d] = COMPARE_ON_FRONT;
         for (uint32_t other = 0; other < count && beaten_by[d] == COMPARE_ON_FRONT; other++) {
-            bool is_better = false, is_worse = false;
+            if (!read_failing_share(&designs[other], &other_failing, error)) {
+                return false;
+            }
+            bool is_better = false, is_worse = other_failing > failing;
             for (uint32_t o = 0; o < objective_count && other != d; o++) {
                 int sign;
                 if (!judge(&designs[other], &designs[d], objectives[o], window, &sign, error)) {

@@ -80,6 +80,22 @@ START_TEST(the_front_has_the_points_that_no_other_beats) {
 }
 END_TEST
 
+START_TEST(a_faster_design_that_fails_does_not_beat_its_repair) {
+    for (uint64_t seed = 1; seed <= 4; seed++) {
+        struct record_metric fast = {"read.latency.p99", "all", 1};
+        struct record broken = {.seed = seed, .verdict = "violated", .detail = "", .metrics = &fast, .metric_count = 1};
+        ck_assert(store_put(store, &broken, &error));
+        put(1, seed, 5 + 0.01 * (double)seed, 1);
+    }
+    struct design designs[] = {{store, 0}, {store, 1}};
+    const char *const objectives[] = {"read.latency.p99"};
+    int32_t beaten_by[2];
+    ck_assert(compare_front(designs, 2, objectives, 1, "all", beaten_by, &error));
+    ck_assert_int_eq(beaten_by[0], COMPARE_ON_FRONT);
+    ck_assert_int_eq(beaten_by[1], COMPARE_ON_FRONT);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("compare");
     TCase *tests = tcase_create("compare");
@@ -87,6 +103,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, differences_are_taken_seed_by_seed);
     tcase_add_test(tests, no_values_are_no_difference);
     tcase_add_test(tests, the_front_has_the_points_that_no_other_beats);
+    tcase_add_test(tests, a_faster_design_that_fails_does_not_beat_its_repair);
     suite_add_tcase(suite, tests);
     return suite;
 }
