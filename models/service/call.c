@@ -9,23 +9,21 @@ void call_send(struct server *server, struct frame *frame, struct request reques
     request.call = origin->call;
     frame->answered = answered;
     frame->change = request.effect;
-    frame->asked_at = journal_now(server->journal);
     frame->task->may_have_changed |= request.kind != OP_READ;
     node_rpc(server->node, frame->step->use, &request, frame_wait(server, frame));
 }
 
 static void note_success(struct server *server, const struct frame *frame, const struct reply *reply) {
     struct journal *journal = server->journal;
-    sim_time took = journal_now(journal) - frame->asked_at;
     if (reply->request->kind == OP_READ) {
-        journal_add_sample(journal, SAMPLE_READ, frame->step->table, took);
+        journal_add_answer(journal, &journal->reads[frame->step->table]);
     }
     if (frame->change != 0) { /* the node that replied may not have had the request itself, as in a chain */
         journal_note_success(journal, reply->from, reply->request, reply->value);
     }
     const struct change_record *first = frame->change != 0 ? &journal->changes[frame->change - 1] : NULL;
     for (uint32_t i = 0; first != NULL && i < first->together; i++) {
-        journal_add_sample(journal, SAMPLE_WRITE, server->design->steps[first[i].step].table, took);
+        journal_add_answer(journal, &journal->writes[server->design->steps[first[i].step].table]);
     }
 }
 

@@ -23,7 +23,13 @@ uint32_t frame_step_index(const struct server *server, const struct frame *frame
 /* ---- The beginning ---- */
 
 static struct frame *add_frame(struct server *server, struct task *task, struct frame *parent) {
-    struct frame *frame = node_alloc(server->node, sizeof *frame);
+    struct frame *frame = server->spare;
+    if (frame != NULL) {
+        server->spare = NULL;
+        *frame = (struct frame){0};
+    } else {
+        frame = node_alloc(server->node, sizeof *frame);
+    }
     frame->task = task;
     frame->parent = parent;
     frame->references = 1;
@@ -183,9 +189,15 @@ static void release(struct server *server, struct frame *frame) {
         if (parent == NULL) {
             task_free(server, frame->task);
         }
-        node_free(server->node, frame->writes);
-        node_free(server->node, frame->elements);
-        node_free(server->node, frame);
+        if (frame->writes != NULL || frame->elements != NULL) {
+            node_free(server->node, frame->writes);
+            node_free(server->node, frame->elements);
+        }
+        if (server->spare == NULL) {
+            server->spare = frame;
+        } else {
+            node_free(server->node, frame);
+        }
         server->frame_count--;
         frame = parent;
     }

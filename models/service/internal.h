@@ -130,6 +130,7 @@ struct server {
     sim_time wakes_at; /* when TIMER_WAKE fires; SIM_NEVER: it is not armed */
     uint64_t last_tag;
     uint32_t frame_count;
+    struct frame *spare; /* a frame that has ended, for the next step; NULL: none */
 
     uint32_t running, queued; /* tasks of endpoints */
     struct task *first_queued, *last_queued;

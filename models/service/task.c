@@ -40,7 +40,7 @@ static void note_end(struct server *server, const struct task *task, enum step_r
 static void enqueue(struct server *server, struct task *task) {
     if (server->first_queued == NULL) {
         server->first_queued = server->last_queued = task;
-    } else if (server->service->system->queue_order == QUEUE_LAST_IN) {
+    } else if (journal_system(server->journal, server->service)->queue_order == QUEUE_LAST_IN) {
         task->next = server->first_queued;
         server->first_queued = task;
     } else {
@@ -51,7 +51,7 @@ static void enqueue(struct server *server, struct task *task) {
 }
 
 static void admit(struct server *server, struct task *task) {
-    const struct system_config *system = server->service->system;
+    const struct system_config *system = journal_system(server->journal, server->service);
     bool has_thread = server->params->threads == 0 || server->running < server->params->threads;
     bool is_crowded = server->running + server->queued >= DESIGN_MOST_IN_FLIGHT;
     if (is_crowded || (!has_thread && server->queued >= system->queue_limit)) {

@@ -29,12 +29,28 @@ struct journal_state {
 };
 
 #define APPEND(journal, array, name, item)                                                                             \
-    ((journal)->array = arena_array_reserve((journal)->state->arena, (journal)->array, (journal)->name##_count,        \
-                                            &(journal)->state->name##_capacity, sizeof *(journal)->array),             \
-     (journal)->array[(journal)->name##_count++] = (item))
+    do {                                                                                                               \
+        if ((journal)->name##_count == (journal)->state->name##_capacity) {                                            \
+            (journal)->array = arena_array_reserve((journal)->state->arena, (journal)->array, (journal)->name##_count, \
+                                                   &(journal)->state->name##_capacity, sizeof *(journal)->array);      \
+        }                                                                                                              \
+        (journal)->array[(journal)->name##_count++] = (item);                                                          \
+    } while (0)
 
 sim_time journal_now(const struct journal *journal) {
     return world_now(journal->state->world);
+}
+
+const struct system_config *journal_system(const struct journal *journal, const struct service *service) {
+    return &cluster_configuration(journal->cluster)->systems[service->system - journal->design->systems];
+}
+
+void journal_add_answer(struct journal *journal, struct answer_times *answers) {
+    if (answers->count == answers->capacity) {
+        answers->times = arena_array_reserve(journal->state->arena, answers->times, answers->count, &answers->capacity,
+                                             sizeof *answers->times);
+    }
+    answers->times[answers->count++] = journal_now(journal);
 }
 
 void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value) {
@@ -299,6 +315,8 @@ struct journal *journal_new(struct cluster *cluster, const struct service_design
     struct journal_state *state = arena_alloc(arena, sizeof *state);
     *journal = (struct journal){.design = design, .cluster = cluster, .state = state};
     journal->is_watched = arena_alloc(arena, (design->table_count + 1) * sizeof *journal->is_watched);
+    journal->reads = arena_alloc(arena, (design->table_count + 1) * sizeof *journal->reads);
+    journal->writes = arena_alloc(arena, (design->table_count + 1) * sizeof *journal->writes);
     state->world = world;
     state->arena = arena;
     state->backlogs = arena_alloc(arena, (design->table_count + 1) * sizeof *state->backlogs);

@@ -55,8 +55,6 @@ struct change_record {
 };
 
 enum sample_kind {
-    SAMPLE_READ,      /* `subject` is a table; `value` is the time that a successful read took */
-    SAMPLE_WRITE,     /* the same for changes and messages */
     SAMPLE_POOL_WAIT, /* `subject` is journal_pool(system, use) */
     SAMPLE_BACKLOG,   /* `subject` is a table; `value` is what its slowest consumer has not finished, from now on */
     SAMPLE_CONSUMERS  /* `subject` is a system that scales; `value` is its consuming nodes, from now on */
@@ -71,6 +69,12 @@ struct journal_sample {
 static inline uint32_t journal_pool(uint32_t system, uint32_t use) {
     return system << 16 | use;
 }
+
+/* When a table answered operations of one kind with success; ascending. */
+struct answer_times {
+    sim_time *times;
+    uint32_t count, capacity;
+};
 
 /* A batch has an id of its own. Its effects count for each member. */
 struct batch_member {
@@ -90,6 +94,7 @@ struct journal {
     struct journal_sample *samples; /* by time */
     struct batch_member *members;   /* by batch */
     uint32_t task_count, step_count, change_count, sample_count, member_count;
+    struct answer_times *reads, *writes; /* by table; messages and calls count as writes */
     bool *is_watched; /* by table: its store reports what it applies, so a change without a report was not applied */
     bool keeps_steps; /* may be set before the run starts */
     step_observer observer; /* may be set at any time; NULL: none */
@@ -104,6 +109,8 @@ struct journal *journal_of(const struct cluster *cluster); /* NULL: the run has 
 
 struct journal *journal_at(const struct node *node);
 sim_time journal_now(const struct journal *journal);
+/* The service's settings as they are now, which a branch may have changed. The design has those of the start. */
+const struct system_config *journal_system(const struct journal *journal, const struct service *service);
 
 uint32_t journal_add_task(struct journal *journal, struct task_record task); /* sets its times; returns its index */
 /* `step` is the model's own copy. Returns the index for journal_end_step. */
@@ -120,6 +127,7 @@ void journal_receive(struct journal *journal, uint32_t change, node_id from); /*
 void journal_handle(struct journal *journal, uint32_t change, uint32_t rank);
 int64_t journal_backlog(const struct journal *journal, uint32_t table, uint32_t rank);
 void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value);
+void journal_add_answer(struct journal *journal, struct answer_times *answers);
 uint64_t journal_new_batch(struct journal *journal); /* returns its id */
 void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member);
 uint32_t journal_count_loop(struct journal *journal, uint64_t id); /* how often it was called for this id */

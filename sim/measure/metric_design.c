@@ -203,19 +203,18 @@ static void add_lost(const struct measures *measures, uint32_t table, struct sam
     samples->count = kept;
 }
 
-static void add_from_journal(const struct journal *journal, uint32_t quantity, uint32_t subject,
-                             struct samples *samples) {
-    enum sample_kind kind = quantity == DESIGN_READS    ? SAMPLE_READ
-                            : quantity == DESIGN_WRITES ? SAMPLE_WRITE
-                                                        : SAMPLE_POOL_WAIT;
-    for (uint32_t i = 0; quantity != DESIGN_THREAD_WAIT && i < journal->sample_count; i++) {
-        if (journal->samples[i].kind == kind && journal->samples[i].subject == subject) {
+static void add_pool_waits(const struct journal *journal, uint32_t pool, struct samples *samples) {
+    for (uint32_t i = 0; i < journal->sample_count; i++) {
+        if (journal->samples[i].kind == SAMPLE_POOL_WAIT && journal->samples[i].subject == pool) {
             add_value(samples, journal->samples[i].at, journal->samples[i].value);
         }
     }
-    for (uint32_t i = 0; quantity == DESIGN_THREAD_WAIT && i < journal->task_count; i++) {
+}
+
+static void add_thread_waits(const struct journal *journal, uint32_t system, struct samples *samples) {
+    for (uint32_t i = 0; i < journal->task_count; i++) {
         const struct task_record *task = &journal->tasks[i];
-        if (journal->design->handlers[task->handler].system == subject && task->origin <= TASK_TICK &&
+        if (journal->design->handlers[task->handler].system == system && task->origin <= TASK_TICK &&
             task->began != SIM_NEVER) {
             add_value(samples, task->arrived, task->began - task->arrived);
         }
@@ -239,11 +238,38 @@ static const struct samples *values_of(const struct measures *measures, const st
         add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_REPEATED, &values->samples);
     } else if (quantity == DESIGN_LOST) {
         add_lost(measures, metric->subject, &values->samples);
+    } else if (quantity == DESIGN_THREAD_WAIT) {
+        add_thread_waits(journal_of(measures->cluster), metric->subject, &values->samples);
     } else {
-        add_from_journal(journal_of(measures->cluster), quantity, metric->subject, &values->samples);
+        add_pool_waits(journal_of(measures->cluster), metric->subject, &values->samples);
     }
     samples_sort(&values->samples);
     return &values->samples;
+}
+
+/* ---- Rates ---- */
+
+static uint32_t count_before(const struct answer_times *answers, sim_time at) {
+    uint32_t low = 0, high = answers->count;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (answers->times[middle] < at) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+static bool value_of_rate(const struct answer_times *answers, const struct window *window, double *value) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < window->count; i++) {
+        count += count_before(answers, window->intervals[i].until) - count_before(answers, window->intervals[i].from);
+    }
+    sim_time length = window_length(window);
+    *value = length > 0 ? count / ((double)length / 1e9) : 0;
+    return length > 0;
 }
 
 /* ---- Levels: a value that holds from its sample until the next ---- */
@@ -288,14 +314,16 @@ bool design_metric_value(const struct measures *measures, const struct design_me
         return value_of_level(journal_of(measures->cluster),
                               quantity == DESIGN_BACKLOG ? SAMPLE_BACKLOG : SAMPLE_CONSUMERS, metric, window, value);
     }
+    if (statistic == DESIGN_RATE) {
+        const struct journal *journal = journal_of(measures->cluster);
+        const struct answer_times *tables = quantity == DESIGN_READS ? journal->reads : journal->writes;
+        return value_of_rate(&tables[metric->subject], window, value);
+    }
     struct filter filter = {&measures->evidence, window, OP_REQUEST, FILTER_ANY, FILTER_ANY};
     struct chosen chosen = samples_choose(values_of(measures, metric, quantity), &filter);
-    sim_time length = window_length(window);
-    bool has_value = length > 0;
+    bool has_value = window_length(window) > 0;
     if (quantity == DESIGN_LOST || quantity == DESIGN_REPEATED || quantity == DESIGN_EFFECTS) {
         *value = chosen.count;
-    } else if (statistic == DESIGN_RATE) {
-        *value = length > 0 ? chosen.count / ((double)length / 1e9) : 0;
     } else {
         has_value = statistic_of(&chosen, statistic, metric->row->unit, value);
     }

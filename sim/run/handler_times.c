@@ -33,24 +33,45 @@ static uint32_t *new_lists(uint32_t count) {
     return lists;
 }
 
-static void link_steps(struct account *account) {
+/* Puts the record at the front of its list. False if the one behind it ended later. */
+static inline bool link_step(struct account *account, uint32_t index) {
+    const struct step_record *steps = account->journal->steps, *record = &steps[index];
+    uint32_t *list =
+        record->parent != DESIGN_NONE ? &account->inner[record->parent] : &account->outermost[record->task];
+    uint32_t behind = account->next[index] = *list;
+    *list = index;
+    return behind == DESIGN_NONE || steps[behind].ended <= record->ended;
+}
+
+static void link_sorted(struct account *account) {
     const struct journal *journal = account->journal;
     struct sort_entry *order = memory_new(2 * (size_t)journal->step_count, sizeof *order);
     for (uint32_t i = 0; i < journal->step_count; i++) {
         order[i] = (struct sort_entry){(uint64_t)journal->steps[i].ended, i};
     }
     sort_entries(order, order + journal->step_count, journal->step_count);
+    free(account->outermost);
+    free(account->inner);
+    account->outermost = new_lists(journal->task_count);
+    account->inner = new_lists(journal->step_count);
+    for (uint32_t i = 0; i < journal->step_count; i++) {
+        link_step(account, (uint32_t)order[i].what);
+    }
+    free(order);
+}
+
+/* Steps that run one after another need no sorting. */
+static void link_steps(struct account *account) {
+    const struct journal *journal = account->journal;
     account->outermost = new_lists(journal->task_count);
     account->inner = new_lists(journal->step_count);
     account->next = new_lists(journal->step_count);
     for (uint32_t i = 0; i < journal->step_count; i++) {
-        const struct step_record *record = &journal->steps[order[i].what];
-        uint32_t *list =
-            record->parent != DESIGN_NONE ? &account->inner[record->parent] : &account->outermost[record->task];
-        account->next[order[i].what] = *list;
-        *list = (uint32_t)order[i].what;
+        if (!link_step(account, i)) {
+            link_sorted(account);
+            return;
+        }
     }
-    free(order);
 }
 
 static void add_time(const struct account *account, struct sum *sum, sim_time time) {
@@ -64,7 +85,9 @@ static sim_time add_list(const struct account *account, uint32_t first, sim_time
     for (uint32_t i = first; i != DESIGN_NONE; i = account->next[i]) {
         const struct step_record *record = &account->journal->steps[i];
         if (record->ended <= until) {
-            sim_time own = record->ended - record->began - add_list(account, account->inner[i], record->ended);
+            uint32_t inner = account->inner[i];
+            sim_time inside = inner != DESIGN_NONE ? add_list(account, inner, record->ended) : 0;
+            sim_time own = record->ended - record->began - inside;
             sim_time pool = record->pool_wait < own ? record->pool_wait : own;
             add_time(account, &account->pools[record->step], pool);
             add_time(account, &account->steps[record->step], own - pool);
