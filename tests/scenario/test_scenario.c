@@ -529,8 +529,8 @@ START_TEST(a_model_is_explained_in_lines_that_fit) {
         "\n                        duration: 1ms to 60s; default \"50ms\"\n",
         "\nMessages\n  fake.append           entries\n  fake.vote             a vote\n",
         "\nTimers\n  election, heartbeat\n",
-        "\n  under these faults:\n      partition crash kill-process refuse stop-process\n  it guarantees:\n    "
-        "election-safety\n",
+        ("\n  under these faults:\n      partition crash kill-process refuse stop-process\n  it guarantees:\n    "
+         "election-safety\n"),
         "\nOperations\n  read, write, cas\n"};
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         ck_assert_msg(strstr(out.bytes, lines[i]) != NULL, "no \"%s\" in\n%s", lines[i], out.bytes);
