@@ -107,12 +107,14 @@ static void read_copy(struct node *node, struct service *service, const struct r
     answer(node, service, request, journal_ticket(&service->journal), reply);
 }
 
-/* If the change has no effect on the state at `position`, marks it for `apply`. */
+/* If the change has no effect on the state at `position`, marks it for `apply`. Maelstrom has no deletions. Here
+ * they always act on the present state, so that an acknowledged one is not lost. */
 static bool stays_in_past(const struct service *service, struct change *change, uint64_t position) {
     struct reply then = maelstrom_seq_get(service, change->key, position);
     struct operation_effect effect =
         operation_apply((enum operation_kind)change->kind, then.value, change->value, change->expected);
-    if (position == position_of(service) || effect.after != then.value) {
+    bool is_deletion = change->kind == OP_WRITE && change->value == 0;
+    if (is_deletion || position == position_of(service) || effect.after != then.value) {
         return false;
     }
     change->stamp = 1;
