@@ -152,11 +152,18 @@ void *arena_grow(struct arena *arena, void *memory, size_t old_bytes, size_t new
         memset((uint8_t *)memory + old_bytes, 0, class_bytes(class_of(old_bytes)) - old_bytes); /* the rest is zero */
         return memory;
     }
-    void *moved = arena_alloc(arena, new_bytes);
-    if (memory != NULL) {
-        memcpy(moved, memory, old_bytes < new_bytes ? old_bytes : new_bytes);
-        arena_free(arena, memory, old_bytes);
+    if (memory == NULL) {
+        return arena_alloc(arena, new_bytes);
     }
+    size_t kept = old_bytes < new_bytes ? old_bytes : new_bytes;
+    uint8_t *moved = take_free(arena, class_of(new_bytes));
+    if (moved != NULL) {
+        memset(moved + kept, 0, new_bytes - kept);
+    } else {
+        moved = take_new(arena, class_of(new_bytes), new_bytes);
+    }
+    memcpy(moved, memory, kept);
+    arena_free(arena, memory, old_bytes);
     return moved;
 }
 

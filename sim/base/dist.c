@@ -119,7 +119,7 @@ static int64_t round_half_up(double x) {
 }
 
 int64_t dist_draw(const struct dist *dist, struct draw *draw) {
-    return round_half_up(sample(dist, draw));
+    return round_half_up(dist->kind == DIST_CONSTANT ? dist->a : sample(dist, draw));
 }
 
 static double mean_of_normal(double mean, double deviation) {

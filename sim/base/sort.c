@@ -4,6 +4,7 @@
 
 #include "sim/base/compare.h"
 
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,6 +19,15 @@ static void insert_all(struct sort_entry *entries, uint32_t count) {
         }
         entries[at] = entry;
     }
+}
+
+static bool is_sorted(const struct sort_entry *entries, uint32_t count) {
+    for (uint32_t i = 1; i < count; i++) {
+        if (entries[i - 1].key > entries[i].key) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* Moves all entries from one array to the other, ordered by the byte at `shift`. */
@@ -39,6 +49,9 @@ static void distribute(const struct sort_entry *from, struct sort_entry *to, uin
 void sort_entries(struct sort_entry *entries, struct sort_entry *spare, uint32_t count) {
     if (count < FEW) {
         insert_all(entries, count);
+        return;
+    }
+    if (is_sorted(entries, count)) {
         return;
     }
     uint64_t differing = 0;

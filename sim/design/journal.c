@@ -7,6 +7,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 struct step_draws {
     uint64_t key, count, key_count;
@@ -28,11 +29,23 @@ struct journal_state {
     uint64_t batches;
 };
 
+/* Doubles a full array without clearing the new half, so that its pages are touched only when records reach them. */
+static __attribute__((noinline)) void *grow(struct arena *arena, void *array, uint32_t *capacity, size_t element) {
+    size_t bytes = *capacity * element;
+    if (*capacity == 0 || *capacity > UINT32_MAX / 2 || bytes > SIZE_MAX / 2) {
+        return arena_array_reserve(arena, array, *capacity, capacity, element);
+    }
+    void *moved = memcpy(arena_take(arena, 2 * bytes), array, bytes);
+    arena_free(arena, array, bytes);
+    *capacity *= 2;
+    return moved;
+}
+
 #define APPEND(journal, array, name, item)                                                                             \
     do {                                                                                                               \
         if ((journal)->name##_count == (journal)->state->name##_capacity) {                                            \
-            (journal)->array = arena_array_reserve((journal)->state->arena, (journal)->array, (journal)->name##_count, \
-                                                   &(journal)->state->name##_capacity, sizeof *(journal)->array);      \
+            (journal)->array = grow((journal)->state->arena, (journal)->array, &(journal)->state->name##_capacity,     \
+                                    sizeof *(journal)->array);                                                         \
         }                                                                                                              \
         (journal)->array[(journal)->name##_count++] = (item);                                                          \
     } while (0)
@@ -47,8 +60,7 @@ const struct system_config *journal_system(const struct journal *journal, const 
 
 void journal_add_answer(struct journal *journal, struct answer_times *answers) {
     if (answers->count == answers->capacity) {
-        answers->times = arena_array_reserve(journal->state->arena, answers->times, answers->count, &answers->capacity,
-                                             sizeof *answers->times);
+        answers->times = grow(journal->state->arena, answers->times, &answers->capacity, sizeof *answers->times);
     }
     answers->times[answers->count++] = journal_now(journal);
 }

@@ -213,7 +213,10 @@ static inline void schedule_delivery(struct cluster *cluster, sim_time at, node_
  * late. */
 static sim_time arrival(const struct cluster *cluster, struct link *link, const struct path_config *path, sim_time left,
                         sim_time delay, sim_time replay_after, bool is_first, uint64_t number) {
-    struct draw draw = draw_at(world_key(cluster->world, link->latency_key), is_first ? number : ~number);
+    struct draw draw = {0};
+    if (path->latency.kind != DIST_CONSTANT) {
+        draw = draw_at(world_key(cluster->world, link->latency_key), is_first ? number : ~number);
+    }
     sim_time at = time_add(time_add(left, dist_draw(&path->latency, &draw)), delay);
     if (replay_after > 0) {
         return time_add(at, replay_after);

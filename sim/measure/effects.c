@@ -138,32 +138,31 @@ static void settle_key(const struct measures *measures, const struct design_tabl
 
 static void find_changes(const struct measures *measures, uint32_t table, struct effects *effects) {
     const struct journal *journal = journal_of(measures->cluster);
-    struct sort_entry *entries = memory_new(2 * (size_t)journal->change_count, sizeof *entries);
+    struct sort_entry *entries = memory_resize(NULL, 2 * (size_t)journal->change_count, sizeof *entries);
     uint32_t count = 0;
     for (uint32_t number = 1; number <= journal->change_count; number++) {
         if (step_of(journal, number)->table == table) {
-            entries[count++] = (struct sort_entry){(uint64_t)change_at(journal, number)->applied, number};
+            entries[count++] = (struct sort_entry){change_at(journal, number)->key, number};
         }
-    }
-    sort_entries(entries, entries + count, count);
-    for (uint32_t i = 0; i < count; i++) {
-        entries[i].key = change_at(journal, (uint32_t)entries[i].what)->key;
     }
     sort_entries(entries, entries + count, count);
     effects->change_count = count;
     effects->changes = memory_new(count, sizeof *effects->changes);
     effects->fates = memory_new(count, sizeof *effects->fates);
-    for (uint32_t i = 0, first = 0; i < count; i++) {
-        const struct change_record *change = change_at(journal, (uint32_t)entries[i].what);
-        effects->changes[i] = (uint32_t)entries[i].what;
-        effects->fates[i] = change->times > 0                                  ? FATE_APPLIED
-                            : change->is_refused || journal->is_watched[table] ? FATE_NONE
-                                                                               : FATE_UNKNOWN;
-        if (i + 1 == count || entries[i + 1].key != entries[i].key) {
-            settle_key(measures, &journal->design->tables[table],
-                       (struct key_changes){journal, effects->changes + first, effects->fates + first, i + 1 - first});
-            first = i + 1;
+    for (uint32_t first = 0, end = 0; first < count; first = end) {
+        for (uint64_t key = entries[first].key; end < count && entries[end].key == key; end++) {
+            entries[end].key = (uint64_t)change_at(journal, (uint32_t)entries[end].what)->applied;
         }
+        sort_entries(entries + first, entries + count, end - first); /* usually they are in order already */
+        for (uint32_t i = first; i < end; i++) {
+            const struct change_record *change = change_at(journal, (uint32_t)entries[i].what);
+            effects->changes[i] = (uint32_t)entries[i].what;
+            effects->fates[i] = change->times > 0                                  ? FATE_APPLIED
+                                : change->is_refused || journal->is_watched[table] ? FATE_NONE
+                                                                                   : FATE_UNKNOWN;
+        }
+        settle_key(measures, &journal->design->tables[table],
+                   (struct key_changes){journal, effects->changes + first, effects->fates + first, end - first});
     }
     free(entries);
 }
@@ -193,7 +192,7 @@ static void add_id(const struct journal *journal, struct id_list *list, uint64_t
 }
 
 static void sort_ids(struct id_list *list) {
-    struct sort_entry *room = memory_new(list->count, sizeof *room);
+    struct sort_entry *room = memory_resize(NULL, list->count, sizeof *room);
     sort_entries(list->items, room, list->count);
     free(room);
 }
@@ -221,7 +220,7 @@ static void find_requests(const struct measures *measures, struct effects *effec
         add_id(journal, &ids, change_at(journal, effects->changes[i])->id, i);
     }
     sort_ids(&ids);
-    effects->requests = memory_new(ids.count, sizeof *effects->requests);
+    effects->requests = memory_resize(NULL, ids.count, sizeof *effects->requests);
     for (uint32_t i = 0; i < ids.count; i++) {
         uint64_t id = ids.items[i].key;
         if (i == 0 || id != ids.items[i - 1].key) {

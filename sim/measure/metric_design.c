@@ -84,6 +84,14 @@ static bool statistic_of(const struct chosen *chosen, uint32_t statistic, enum u
     return has_any;
 }
 
+static int64_t sum_of(const struct chosen *chosen) {
+    int64_t sum = 0;
+    for (uint32_t i = 0; i < chosen->count; i++) {
+        sum += chosen->values[i];
+    }
+    return sum;
+}
+
 static bool value_of_operations(const struct design_results *results, const struct metric *row,
                                 const struct filter *filter, double *value) {
     if (row->value == value_availability || row->value == value_throughput) {
@@ -124,13 +132,13 @@ static void add_answers(const struct measures *measures, const struct design_met
     }
 }
 
-/* One value for each effect, or for each request that has several. */
+/* For each request, the number of its effects, or 1 if it has several. */
 static void add_effects(const struct effects *effects, bool are_repeats, struct samples *samples) {
     for (uint32_t i = 0; i < effects->request_count; i++) {
         const struct request_effects *it = &effects->requests[i];
         int64_t count = are_repeats ? it->least > 1 : it->least;
-        for (int64_t n = 0; n < count && it->started != SIM_NEVER; n++) {
-            add_value(samples, it->started, 1);
+        if (count > 0 && it->started != SIM_NEVER) {
+            add_value(samples, it->started, count);
         }
     }
 }
@@ -322,8 +330,10 @@ bool design_metric_value(const struct measures *measures, const struct design_me
     struct filter filter = {&measures->evidence, window, OP_REQUEST, FILTER_ANY, FILTER_ANY};
     struct chosen chosen = samples_choose(values_of(measures, metric, quantity), &filter);
     bool has_value = window_length(window) > 0;
-    if (quantity == DESIGN_LOST || quantity == DESIGN_REPEATED || quantity == DESIGN_EFFECTS) {
+    if (quantity == DESIGN_LOST) {
         *value = chosen.count;
+    } else if (quantity == DESIGN_REPEATED || quantity == DESIGN_EFFECTS) {
+        *value = (double)sum_of(&chosen);
     } else {
         has_value = statistic_of(&chosen, statistic, metric->row->unit, value);
     }

@@ -16,8 +16,8 @@ void samples_add(struct samples *samples, const struct evidence *evidence, int64
 /* Equal values are sorted by operation; usually they are in that order already. */
 void samples_sort(struct samples *samples) {
     uint32_t count = samples->count;
-    struct sort_entry *entries = memory_new(2 * (size_t)count, sizeof *entries);
-    struct sample *sorted = memory_new(count, sizeof *sorted);
+    struct sort_entry *entries = memory_resize(NULL, 2 * (size_t)count, sizeof *entries);
+    struct sample *sorted = memory_resize(NULL, count, sizeof *sorted);
     bool is_ordered = true;
     for (uint32_t i = 0; i < count; i++) {
         entries[i] = (struct sort_entry){samples->items[i].operation, i};
@@ -44,7 +44,7 @@ void samples_free(struct samples *samples) {
 }
 
 struct chosen samples_choose(const struct samples *samples, const struct filter *filter) {
-    struct chosen chosen = {memory_new(samples->count, sizeof *chosen.values), 0};
+    struct chosen chosen = {memory_resize(NULL, samples->count, sizeof *chosen.values), 0};
     for (uint32_t i = 0; i < samples->count; i++) {
         if (samples_is_chosen(&samples->items[i], filter)) {
             chosen.values[chosen.count++] = samples->items[i].value;

@@ -91,6 +91,9 @@ static inline bool extend_row(struct probes *probes, const struct probe *probe, 
 static __attribute__((noinline)) void begin_row_or_record(struct probes *probes, const struct probe *probe) {
     uint64_t count = probes->recent.count;
     for (uint32_t period = 1; probes->newest.row == 0 && period <= PROBES_MOST_PERIOD && period <= count; period++) {
+        if (recent_at(&probes->recent, period)->probe.at < probe->at) {
+            break; /* the probes of a row have the same time */
+        }
         if (extend_row(probes, probe, period)) {
             return;
         }
