@@ -478,6 +478,7 @@ foreach name : [
   'models/service/report',
   'models/service/steps',
   'models/service/stores',
+  'models/service/templates',
   'scenario/common_names',
   'scenario/like',
   'command/surroundings',

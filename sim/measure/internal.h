@@ -92,6 +92,9 @@ const struct samples *lazy_trials(const struct measures *measures);
 const struct staleness *lazy_staleness(const struct measures *measures);
 const struct held_writes *lazy_held_writes(const struct measures *measures, uint32_t system);
 const struct side_table *lazy_sides(const struct measures *measures);
+/* The `has` of struct message_holders; `context` is the cluster. */
+bool lazy_is_held(const void *context, uint32_t system, uint64_t topic, uint64_t group, int64_t message,
+                  bool *is_known);
 /* Selects the values that match a filter from the samples of `measures`. Valid until the next call. */
 const struct chosen *lazy_choose(const struct measures *measures, const struct samples *samples,
                                  const struct filter *filter);

@@ -64,8 +64,8 @@ const struct side_table *lazy_sides(const struct measures *measures) {
     return &lazy->sides;
 }
 
-static bool is_held(const void *context, uint32_t system, uint64_t topic, uint64_t group, int64_t message,
-                    bool *is_known) {
+bool lazy_is_held(const void *context, uint32_t system, uint64_t topic, uint64_t group, int64_t message,
+                  bool *is_known) {
     const struct cluster *cluster = context;
     const struct system_config *config = cluster_system(cluster, system);
     *is_known = true;
@@ -106,7 +106,7 @@ const struct budget *measures_budget(const struct measures *measures, uint32_t w
 const struct messages *measures_messages(const struct measures *measures) {
     struct lazy_results *lazy = measures->lazy;
     if (!lazy->has_messages) {
-        struct message_holders holders = {measures->cluster, is_held};
+        struct message_holders holders = {measures->cluster, lazy_is_held};
         lazy->messages = messages_trace(&measures->evidence, &holders);
         lazy->has_messages = true;
     }

@@ -28,10 +28,14 @@ double measures_nines(double failed_share) {
 }
 
 bool value_throughput(const struct query *query, double *value) {
-    return operations_throughput(&query->filter, value);
+    return value_is_of_consumers(query) ? value_consumers_throughput(query, value)
+                                        : operations_throughput(&query->filter, value);
 }
 
 bool value_latency(const struct query *query, double *value) {
+    if (value_is_of_consumers(query)) {
+        return value_consumers_latency(query, value);
+    }
     const struct chosen *latency = lazy_choose(query->measures, lazy_latency(query->measures), &query->filter);
     int64_t quantile = 0;
     bool has_any = query->argument == LATENCY_MEAN ? chosen_mean(latency, value)

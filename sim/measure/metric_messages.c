@@ -1,8 +1,8 @@
 /* Metrics of messages: how many were lost, duplicated or out of order, and how long they took. For a workload with
  * consumers, they cover the messages that its consumers should get. For a workload without consumers, they cover the
- * messages that it sent. The times of delivery for the whole run also cover the messages that services publish. */
+ * messages that it sent. The metrics of the whole run also cover the messages between services. */
 #include "sim/base/memory.h"
-#include "sim/design/journal.h"
+#include "sim/measure/published.h"
 #include "sim/measure/value.h"
 
 #include <stdlib.h>
@@ -39,6 +39,51 @@ static bool is_counted(const struct query *query, const struct message_fate *fat
     }
 }
 
+static bool is_published_chosen(const struct query *query, const struct journal *journal,
+                                const struct published_fate *fate) {
+    return (query->filter.system == FILTER_ANY || query->filter.system == published_system(journal, fate)) &&
+           window_has(query->filter.window, journal->changes[fate->change - 1].sent);
+}
+
+static bool is_published_counted(const struct query *query, const struct journal *journal,
+                                 const struct published_fate *fate) {
+    bool is_known = true;
+    switch (query->argument) {
+    case MESSAGES_LOST:
+        return fate->handled == 0 && !fate->is_running && !published_is_held(journal, fate, &is_known) && is_known;
+    case MESSAGES_DOUBLED:
+        return fate->handled > 1;
+    case MESSAGES_BEGUN_AGAIN:
+        return fate->cut > 0 && fate->handled + fate->cut > 1;
+    case MESSAGES_REORDERED:
+        return fate->is_late;
+    case MESSAGES_WAITING:
+        return fate->handled == 0 && (fate->is_running || published_is_held(journal, fate, &is_known));
+    default:
+        return true;
+    }
+}
+
+/* NULL if the run has no services, or the query is about one workload. */
+static const struct journal *journal_for(const struct query *query) {
+    return query->filter.workload == FILTER_ANY ? journal_of(query->measures->cluster) : NULL;
+}
+
+static void count_of_services(const struct query *query, uint32_t *count, uint32_t *wanted) {
+    const struct journal *journal = journal_for(query);
+    struct published published = published_trace(journal);
+    if (query->argument == MESSAGES_REORDERED) {
+        published_mark_late(journal, &published);
+    }
+    for (uint32_t i = 0; i < published.count; i++) {
+        if (is_published_chosen(query, journal, &published.fates[i])) {
+            ++*count;
+            *wanted += is_published_counted(query, journal, &published.fates[i]);
+        }
+    }
+    free(published.fates);
+}
+
 bool value_messages(const struct query *query, double *value) {
     const struct messages *messages = measures_messages(query->measures);
     bool is_by_sender = only_sends(&query->filter);
@@ -50,6 +95,7 @@ bool value_messages(const struct query *query, double *value) {
             wanted += is_counted(query, fate, &query->filter.evidence->history->operations[fate->sent]);
         }
     }
+    count_of_services(query, &count, &wanted);
     *value = wanted;
     return count > 0;
 }
@@ -66,6 +112,17 @@ static void add_age(struct ages *ages, int64_t age) {
     ages->sum += (double)age;
 }
 
+/* Frees the ages. */
+static bool take_statistic(const struct query *query, struct ages *ages, double *value) {
+    if (ages->count > 0) {
+        bool is_mean = query->argument == LATENCY_MEAN;
+        *value =
+            (is_mean ? ages->sum / ages->count : (double)quantile_of(ages->items, ages->count, query->argument)) / 1e9;
+    }
+    free(ages->items);
+    return ages->count > 0;
+}
+
 static void add_of_workloads(const struct query *query, struct ages *ages) {
     const struct messages *messages = measures_messages(query->measures);
     const struct operation *operations = query->filter.evidence->history->operations;
@@ -79,40 +136,17 @@ static void add_of_workloads(const struct query *query, struct ages *ages) {
     }
 }
 
-/* The messages of one topic, for the consumer of this rank, or for all its consumers if they compete. */
-static void add_of_topic(const struct query *query, uint32_t table, uint32_t rank, struct ages *ages) {
-    const struct journal *journal = journal_of(query->measures->cluster);
-    const struct service_design *design = journal->design;
-    sim_time *handled = memory_new(journal->change_count + 1, sizeof *handled); /* by number of the change; 0: never */
-    for (uint32_t i = 0; i < journal->task_count; i++) {
-        const struct task_record *task = &journal->tasks[i];
-        bool is_done = task->result == RESULT_DONE || task->result == RESULT_OK || task->result == RESULT_REJECTED;
-        bool is_its = !design->tables[table].has_groups || design->handlers[task->handler].rank == rank;
-        if (task->origin == TASK_MESSAGE && is_done && is_its &&
-            (handled[task->cause] == 0 || task->ended < handled[task->cause])) {
-            handled[task->cause] = task->ended;
-        }
-    }
-    for (uint32_t i = 0; i < journal->change_count; i++) {
-        const struct change_record *change = &journal->changes[i];
-        if (design->steps[change->step].table == table && change->applied != SIM_NEVER &&
-            window_has(query->filter.window, change->sent)) {
-            add_age(ages, (handled[i + 1] != 0 ? handled[i + 1] : query->filter.evidence->ended) - change->sent);
-        }
-    }
-    free(handled);
-}
-
 static void add_of_services(const struct query *query, struct ages *ages) {
-    const struct journal *journal = journal_of(query->measures->cluster);
-    for (uint32_t i = 0; journal != NULL && i < journal->design->table_count; i++) {
-        const struct design_table *table = &journal->design->tables[i];
-        bool is_wanted =
-            table->kind == TABLE_TOPIC && (query->filter.system == FILTER_ANY || query->filter.system == table->system);
-        for (uint32_t rank = 0; is_wanted && rank < table->consumer_count && (rank == 0 || table->has_groups); rank++) {
-            add_of_topic(query, i, rank, ages);
+    const struct journal *journal = journal_for(query);
+    struct published published = published_trace(journal);
+    for (uint32_t i = 0; i < published.count; i++) {
+        const struct published_fate *fate = &published.fates[i];
+        if (is_published_chosen(query, journal, fate)) {
+            sim_time until = fate->handled > 0 ? fate->at : query->filter.evidence->ended;
+            add_age(ages, until - journal->changes[fate->change - 1].sent);
         }
     }
+    free(published.fates);
 }
 
 /* Messages that are still waiting count with their current age. Otherwise a backlog that never drains would not
@@ -120,13 +154,38 @@ static void add_of_services(const struct query *query, struct ages *ages) {
 bool value_delivery(const struct query *query, double *value) {
     struct ages ages = {0};
     add_of_workloads(query, &ages);
-    if (query->filter.workload == FILTER_ANY) {
-        add_of_services(query, &ages);
+    add_of_services(query, &ages);
+    return take_statistic(query, &ages, value);
+}
+
+/* ---- The work of consuming services ---- */
+
+bool value_is_of_consumers(const struct query *query) {
+    struct filter of_workloads = {query->filter.evidence, NULL, OP_HANDLE, FILTER_ANY, FILTER_ANY};
+    return query->filter.kind == OP_HANDLE && query->filter.system == FILTER_ANY &&
+           published_has_consumers(journal_for(query)) && !filter_occurs(&of_workloads);
+}
+
+bool value_consumers_latency(const struct query *query, double *value) {
+    const struct journal *journal = journal_for(query);
+    struct ages ages = {0};
+    for (uint32_t i = 0; i < journal->task_count; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        if (published_is_handled_by(task) && window_has(query->filter.window, task->arrived)) {
+            add_age(&ages, task->ended - task->arrived);
+        }
     }
-    if (ages.count > 0) {
-        bool is_mean = query->argument == LATENCY_MEAN;
-        *value = (is_mean ? ages.sum / ages.count : (double)quantile_of(ages.items, ages.count, query->argument)) / 1e9;
+    return take_statistic(query, &ages, value);
+}
+
+bool value_consumers_throughput(const struct query *query, double *value) {
+    const struct journal *journal = journal_for(query);
+    sim_time length = window_length(query->filter.window);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < journal->task_count; i++) {
+        const struct task_record *task = &journal->tasks[i];
+        count += published_is_handled_by(task) && window_has(query->filter.window, task->ended);
     }
-    free(ages.items);
-    return ages.count > 0;
+    *value = length > 0 ? count / ((double)length / 1e9) : 0;
+    return length > 0;
 }

@@ -5,6 +5,7 @@
 #include "sim/measure/design_metrics.h"
 #include "sim/measure/internal.h"
 #include "sim/measure/model_metrics.h"
+#include "sim/measure/published.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +20,8 @@ static void add_operations(const struct measures *measures, struct names *names,
     const char *slash = *prefix != '\0' ? "/" : "";
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
         struct filter filter = {&measures->evidence, NULL, kind, workload, FILTER_ANY};
-        bool occurs = filter_occurs(&filter);
+        bool occurs = filter_occurs(&filter) || (kind == OP_HANDLE && workload == FILTER_ANY &&
+                                                 published_has_consumers(journal_of(measures->cluster)));
         for (uint32_t group = GROUP_SERVED; occurs && group <= GROUP_LATENCY; group++) {
             for (const struct metric *it = operation_metrics; it->name != NULL; it++) {
                 if (it->group == group) {

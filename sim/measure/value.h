@@ -42,6 +42,10 @@ bool value_side(const struct query *query, double *value);
 enum { MESSAGES_SENT, MESSAGES_LOST, MESSAGES_DOUBLED, MESSAGES_BEGUN_AGAIN, MESSAGES_REORDERED, MESSAGES_WAITING };
 bool value_messages(const struct query *query, double *value);
 bool value_delivery(const struct query *query, double *value); /* a permille, or LATENCY_MEAN */
+/* Whether the query is about `handle` in a run in which services consume, and no workload does. */
+bool value_is_of_consumers(const struct query *query);
+bool value_consumers_latency(const struct query *query, double *value);
+bool value_consumers_throughput(const struct query *query, double *value);
 
 /* metric_ids.c */
 enum { IDS_DOUBLED, IDS_LATE, IDS_LATE_MOST, IDS_MISSING, IDS_FAR, IDS_BYTES };
