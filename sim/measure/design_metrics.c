@@ -1,7 +1,7 @@
 /* The tables of a design's metrics, and their names. */
 #include "sim/measure/design_metrics.h"
 
-#include "sim/design/journal.h"
+#include "sim/measure/table_data.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -18,6 +18,24 @@ const struct metric endpoint_metrics[] = {
     TIMES("age", "age of the answer", "time since the start of the request whose value is answered", DESIGN_AGE),
     ROW("rejected.share", UNIT_SHARE, BETTER_NEITHER, "rejected", "share of the answers that are `rejected`",
         DESIGN_REJECTED + DESIGN_MEAN),
+    ROW("stale.share", UNIT_SHARE, BETTER_LESS, "stale reads",
+        "share of the checked answers that missed an acknowledged write", DESIGN_STALE),
+    ROW("judged", UNIT_COUNT, BETTER_NEITHER, "reads checked", "answers that could be checked for staleness",
+        DESIGN_JUDGED),
+    ROW("staleness.p50", UNIT_SECONDS, BETTER_LESS, "median staleness",
+        "median time that an answered value had been outdated", DESIGN_STALENESS + 500),
+    ROW("staleness.p99", UNIT_SECONDS, BETTER_LESS, "staleness, p99",
+        "99th percentile of the time that an answered value had been outdated", DESIGN_STALENESS + 990),
+    ROW("staleness.p999", UNIT_SECONDS, BETTER_LESS, "staleness, p99.9",
+        "99.9th percentile of the time that an answered value had been outdated", DESIGN_STALENESS + 999),
+    ROW("staleness.max", UNIT_SECONDS, BETTER_LESS, "greatest staleness",
+        "longest time that an answered value had been outdated", DESIGN_STALENESS + 1000),
+    ROW("versions_behind.p99", UNIT_COUNT, BETTER_LESS, "versions behind, p99",
+        "99% of the answers missed at most this many acknowledged writes", DESIGN_BEHIND + 990),
+    ROW("versions_behind.max", UNIT_COUNT, BETTER_LESS, "most versions behind",
+        "most acknowledged writes that an answer missed", DESIGN_BEHIND + 1000),
+    ROW("lost", UNIT_COUNT, BETTER_LESS, "acknowledged writes lost",
+        "ticks and `ok` requests that have no effect in a table in which they always should", DESIGN_LOST),
     {.name = NULL}};
 
 const struct metric table_metrics[] = {
@@ -69,6 +87,9 @@ static bool find_in(const struct metric *table, const char *name, struct design_
 
 static bool find_of_endpoint(const char *name, struct design_metric *metric) {
     const char *dot = strchr(name, '.');
+    if (strcmp(name, "messages.lost") == 0 || strcmp(name, "orders.lost") == 0) {
+        return false; /* they keep their meaning, whatever the endpoints are called */
+    }
     return dot != NULL && (find_in(operation_metrics, dot + 1, metric) || find_in(endpoint_metrics, dot + 1, metric));
 }
 
@@ -157,7 +178,19 @@ static void list_endpoint(const struct service_design *design, const struct list
     }
     const char *owner = namesakes > 1 ? design->systems[handler->system].name : "";
     list_rows(lister, operation_metrics, owner, handler->name, 0);
-    list_rows(lister, endpoint_metrics, owner, handler->name, UINT32_MAX);
+    bool tables[DESIGN_MOST_TABLES] = {false}, writes = false;
+    bool reads = table_data_sources(design, handler, tables);
+    for (uint32_t i = 0; i < design->step_count && !writes; i++) {
+        const struct design_step *step = &design->steps[i];
+        uint32_t taken;
+        writes = &design->handlers[step->handler] == handler && step_has_effect(step) &&
+                 design->tables[step->table].kind <= TABLE_LISTS && step_is_certain(design, step, &taken) &&
+                 taken == DESIGN_NONE;
+    }
+    list_rows(lister, endpoint_metrics, owner, handler->name,
+              bit(DESIGN_AGE, true) | bit(DESIGN_REJECTED, true) | bit(DESIGN_LOST, writes) |
+                  bit(DESIGN_STALENESS, reads) | bit(DESIGN_BEHIND, reads) | bit(DESIGN_STALE, reads) |
+                  bit(DESIGN_JUDGED, reads));
 }
 
 static void list_table(const struct service_design *design, const struct lister *lister, uint32_t index) {

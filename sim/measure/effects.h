@@ -47,6 +47,8 @@ const struct effects *measures_effects(const struct measures *measures, uint32_t
 const struct request_effects *effects_of(const struct effects *effects, uint64_t id);    /* NULL: none */
 bool effects_are_pending(const struct effects *effects, uint64_t id);
 
+/* By handler: whether the choice includes it; free() the result. */
+bool *requests_handlers(const struct service_design *design, struct endpoint_choice choice);
 /* The requests to an endpoint, ascending by id, each once; free() the result. */
 struct judged_request *requests_of(const struct measures *measures, struct endpoint_choice choice, uint32_t *count);
 /* Its operations. If workloads call it, they are those of the history. Otherwise there is one for each of its tasks,

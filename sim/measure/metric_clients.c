@@ -3,6 +3,7 @@
 #include "sim/base/units.h"
 #include "sim/measure/interval.h"
 #include "sim/measure/operations.h"
+#include "sim/measure/table_data.h"
 #include "sim/measure/value.h"
 
 #include <string.h>
@@ -98,8 +99,11 @@ bool value_final(const struct query *query, double *value) {
     bool is_known = query->argument == FINAL_LOST
                         ? lost_writes(&query->filter, key_histories, &finals, &remains)
                         : lost_divergent_keys(&query->filter, key_histories, &finals, 0, &remains);
-    *value = (double)remains.wrong;
-    return is_known;
+    uint64_t of_tables = 0;
+    bool has_tables =
+        query->argument == FINAL_DIVERGENT && table_data_divergent(query->measures, query->filter.system, &of_tables);
+    *value = (double)(remains.wrong + of_tables);
+    return is_known || has_tables;
 }
 
 bool value_consistent_at(const struct query *query, double *value) {

@@ -3,6 +3,7 @@
 #include "sim/measure/design_metrics.h"
 #include "sim/measure/effects.h"
 #include "sim/measure/operations.h"
+#include "sim/measure/table_data.h"
 #include "sim/measure/value.h"
 
 #include <stdlib.h>
@@ -23,6 +24,8 @@ struct design_results {
     struct evidence evidence;
     struct samples latency, completions;
     struct timed_values values;
+    struct endpoint_choice reader; /* the endpoint that `staleness` is about */
+    struct staleness staleness;
 };
 
 static struct design_results *results_of(const struct measures *measures) {
@@ -49,6 +52,7 @@ void design_results_free(struct design_results *results) {
     }
     forget_endpoint(results);
     samples_free(&results->values.samples);
+    staleness_free(&results->staleness);
     free(results->effects);
     free(results);
 }
@@ -182,16 +186,20 @@ static void mark_certain(const struct service_design *design, uint32_t table, bo
     }
 }
 
-/* An id counts once, even if it passes several such endpoints. */
-static void add_lost(const struct measures *measures, uint32_t table, struct samples *samples) {
+/* With `asked`, only its requests count. False: no endpoint that counts always leads to the table. */
+static bool add_lost(const struct measures *measures, uint32_t table, const bool *asked, struct samples *samples) {
     const struct service_design *design = journal_of(measures->cluster)->design;
-    const struct effects *effects = measures_effects(measures, table);
-    bool handlers[DESIGN_MOST_HANDLERS] = {false};
+    bool handlers[DESIGN_MOST_HANDLERS] = {false}, has_any = false;
     mark_certain(design, table, handlers);
     for (uint32_t h = 0; h < design->handler_count; h++) {
+        if (!handlers[h] || (asked != NULL && !asked[h])) {
+            continue;
+        }
+        has_any = true;
+        const struct effects *effects = measures_effects(measures, table);
         struct endpoint_choice choice = {design->handlers[h].endpoint, design->handlers[h].system};
         uint32_t count = 0;
-        struct judged_request *requests = handlers[h] ? requests_of(measures, choice, &count) : NULL;
+        struct judged_request *requests = requests_of(measures, choice, &count);
         for (uint32_t i = 0; i < count; i++) {
             const struct request_effects *found = effects_of(effects, requests[i].id);
             if (requests[i].is_owed && (found == NULL || found->most < 1) &&
@@ -201,6 +209,11 @@ static void add_lost(const struct measures *measures, uint32_t table, struct sam
         }
         free(requests);
     }
+    return has_any;
+}
+
+/* An id counts once, even if it passes several endpoints, or is missing in several tables. */
+static void keep_distinct(struct samples *samples) {
     samples_sort(samples);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < samples->count; i++) {
@@ -245,7 +258,8 @@ static const struct samples *values_of(const struct measures *measures, const st
     } else if (quantity == DESIGN_EFFECTS || quantity == DESIGN_REPEATED) {
         add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_REPEATED, &values->samples);
     } else if (quantity == DESIGN_LOST) {
-        add_lost(measures, metric->subject, &values->samples);
+        add_lost(measures, metric->subject, NULL, &values->samples);
+        keep_distinct(&values->samples);
     } else if (quantity == DESIGN_THREAD_WAIT) {
         add_thread_waits(journal_of(measures->cluster), metric->subject, &values->samples);
     } else {
@@ -253,6 +267,58 @@ static const struct samples *values_of(const struct measures *measures, const st
     }
     samples_sort(&values->samples);
     return &values->samples;
+}
+
+/* ---- The data of an endpoint ---- */
+
+static bool value_of_lost(const struct measures *measures, const struct design_metric *metric,
+                          const struct window *window, double *value) {
+    const struct service_design *design = journal_of(measures->cluster)->design;
+    const struct history *all = measures->evidence.history;
+    bool *asked = requests_handlers(design, metric->endpoint), has_any = false;
+    struct samples lost = {0};
+    for (uint32_t i = 0; i < design->table_count; i++) {
+        has_any = (design->tables[i].kind <= TABLE_LISTS && add_lost(measures, i, asked, &lost)) || has_any;
+    }
+    keep_distinct(&lost);
+    *value = 0;
+    for (uint32_t i = 0; i < lost.count; i++) {
+        uint64_t index = (uint64_t)lost.items[i].value - HISTORY_FIRST_ID;
+        bool is_its = metric->workload == DESIGN_NONE ||
+                      (index < all->count && all->operations[index].workload == metric->workload);
+        *value += is_its && window_has(window, lost.items[i].invoked);
+    }
+    samples_free(&lost);
+    free(asked);
+    return has_any && window_length(window) > 0;
+}
+
+static bool value_of_staleness(const struct measures *measures, const struct design_metric *metric,
+                               const struct window *window, double *value) {
+    struct design_results *results = results_of(measures);
+    if (results->reader.endpoint != metric->endpoint.endpoint || results->reader.system != metric->endpoint.system) {
+        staleness_free(&results->staleness);
+        results->reader = metric->endpoint;
+        results->staleness = table_data_staleness(measures, metric->endpoint);
+    }
+    uint32_t statistic = metric->row->argument % DESIGN_STATISTICS, quantity = metric->row->argument - statistic;
+    struct filter filter = {&measures->evidence, window, OP_READ, metric->workload, FILTER_ANY};
+    struct chosen chosen =
+        samples_choose(quantity == DESIGN_STALENESS ? &results->staleness.age : &results->staleness.versions, &filter);
+    bool has_any = chosen.count > 0;
+    if (quantity == DESIGN_JUDGED) {
+        *value = chosen.count;
+    } else if (quantity == DESIGN_STALE) {
+        uint32_t stale = 0;
+        for (uint32_t i = 0; i < chosen.count; i++) {
+            stale += chosen.values[i] > 0;
+        }
+        *value = has_any ? (double)stale / chosen.count : 0;
+    } else {
+        has_any = statistic_of(&chosen, statistic, metric->row->unit, value);
+    }
+    chosen_free(&chosen);
+    return has_any;
 }
 
 /* ---- Rates ---- */
@@ -318,6 +384,9 @@ bool design_metric_value(const struct measures *measures, const struct design_me
         return value_of_operations(results, metric->row, &filter, value);
     }
     uint32_t statistic = metric->row->argument % DESIGN_STATISTICS, quantity = metric->row->argument - statistic;
+    if (metric->table == endpoint_metrics && quantity != DESIGN_AGE && quantity != DESIGN_REJECTED) {
+        return (quantity == DESIGN_LOST ? value_of_lost : value_of_staleness)(measures, metric, window, value);
+    }
     if (quantity == DESIGN_BACKLOG || quantity == DESIGN_CONSUMERS) {
         return value_of_level(journal_of(measures->cluster),
                               quantity == DESIGN_BACKLOG ? SAMPLE_BACKLOG : SAMPLE_CONSUMERS, metric, window, value);

@@ -137,7 +137,7 @@ static bool makes_sense(const struct measures *measures, enum metric_group group
     case GROUP_VISIBILITY:
         return lazy_trials(measures)->count > 0;
     case GROUP_FINAL:
-        return any_has(measures, group) && any_written(measures);
+        return any_has(measures, group) && (any_written(measures) || journal_of(measures->cluster) != NULL);
     case GROUP_MESSAGES:
         return measures_messages(measures)->count > 0 || journal_of(measures->cluster) != NULL;
     case GROUP_IDS:
@@ -170,10 +170,22 @@ static bool makes_sense(const struct measures *measures, enum metric_group group
     }
 }
 
+static void add_of_design(void *context, const char *name) {
+    struct names *names = context;
+    for (uint32_t i = 0; strchr(name, '/') == NULL && metric_is_known(name) && i < names->count; i++) {
+        if (strcmp(names->items[i], name) == 0) { /* an endpoint may have the name of a kind of operation */
+            return;
+        }
+    }
+    add_name(names, memory_format("%s", name));
+}
+
 static void add_group(const struct measures *measures, struct names *names, enum metric_group group) {
     for (const struct metric *it = other_metrics; it->name != NULL; it++) {
         if (it->group == group && metric_takes_offset(it)) {
             add_offsets(measures, it, names);
+        } else if (it->group == group && (group == GROUP_STALENESS || group == GROUP_FINAL)) {
+            add_of_design(names, it->name); /* an endpoint may have brought the name */
         } else if (it->group == group) {
             add_name(names, memory_format("%s", it->name));
         }
@@ -236,16 +248,6 @@ static void add_counted(const struct measures *measures, struct names *names) {
     for (uint32_t i = 0; counted != NULL && i < counted->count; i++) {
         add_name(names, memory_format("%s", counted->metrics[i].name));
     }
-}
-
-static void add_of_design(void *context, const char *name) {
-    struct names *names = context;
-    for (uint32_t i = 0; strchr(name, '/') == NULL && metric_is_known(name) && i < names->count; i++) {
-        if (strcmp(names->items[i], name) == 0) { /* an endpoint may have the name of a kind of operation */
-            return;
-        }
-    }
-    add_name(names, memory_format("%s", name));
 }
 
 struct names names_make(const struct measures *measures) {

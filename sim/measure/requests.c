@@ -15,8 +15,7 @@ sim_time requests_start(const struct measures *measures, uint64_t id) {
     return is_known ? history->operations[id - HISTORY_FIRST_ID].invoked : SIM_NEVER;
 }
 
-/* By handler: whether the choice includes it. */
-static bool *choose_handlers(const struct service_design *design, struct endpoint_choice choice) {
+bool *requests_handlers(const struct service_design *design, struct endpoint_choice choice) {
     bool *chosen = memory_new(design->handler_count, sizeof *chosen);
     bool *reached = memory_new(design->system_count, sizeof *reached);
     if (choice.system != DESIGN_NONE) {
@@ -74,7 +73,7 @@ struct history requests_history(const struct measures *measures, struct endpoint
     const struct journal *journal = journal_of(measures->cluster);
     const struct measures_config *config = measures->evidence.config;
     const struct history *all = measures->evidence.history;
-    bool *handlers = choose_handlers(journal->design, choice), has_clients = false;
+    bool *handlers = requests_handlers(journal->design, choice), has_clients = false;
     bool *workloads = memory_new(config->workload_count, sizeof *workloads);
     struct history history = {0};
     for (uint32_t i = 0; i < config->workload_count; i++) {
@@ -111,7 +110,7 @@ static void add_request(struct request_list *list, struct judged_request request
 /* A tick is owed even if no node ran it. The last one may not have been due on any node's clock. */
 static void add_ticks(const struct measures *measures, struct endpoint_choice choice, struct request_list *list) {
     const struct service_design *design = journal_of(measures->cluster)->design;
-    bool *handlers = choose_handlers(design, choice);
+    bool *handlers = requests_handlers(design, choice);
     for (uint32_t i = 0; i < design->ticker_count; i++) {
         sim_time every = design->tickers[i].every;
         for (int64_t tick = 1; handlers[design->tickers[i].handler] && tick < measures->evidence.ended / every;
