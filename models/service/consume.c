@@ -172,6 +172,11 @@ static uint32_t take_changes(struct server *server, struct consumer *consumer, c
 void consume_on_reply(struct server *server, const struct reply *reply) {
     struct consumer *consumer = consumer_of(server, reply->call);
     uint32_t what = (uint32_t)reply->call;
+    bool is_topic = consumer->table->kind == TABLE_TOPIC;
+    sim_time took = node_monotonic(server->node) - (reply->request->deadline - POLL_TIME);
+    if (is_topic) {
+        journal_add_exchange(server->journal, reply->request->kind, took, reply->status == REPLY_OK);
+    }
     if (what == TAG_IGNORED) {
         return;
     }
@@ -180,11 +185,9 @@ void consume_on_reply(struct server *server, const struct reply *reply) {
         pauses = consumer->version == 0; /* a watch times out if nothing changes */
         consumer->version = 0;
     } else if (what == TAG_POLL) {
-        bool is_topic = consumer->table->kind == TABLE_TOPIC;
         consumer->from = reply->from;
         uint32_t count = (is_topic ? take_messages : take_changes)(server, consumer, reply);
-        bool has_waited = node_monotonic(server->node) - (reply->request->deadline - POLL_TIME) >= PAUSE;
-        pauses = count == 0 && consumer->version == 0 && !(is_topic && has_waited);
+        pauses = count == 0 && consumer->version == 0 && !(is_topic && took >= PAUSE);
     }
     consumer->is_asking = pauses;
     if (pauses) {

@@ -17,7 +17,7 @@ struct step_draws {
 struct journal_state {
     struct world *world;
     struct arena *arena;
-    uint32_t task_capacity, step_capacity, change_capacity, sample_capacity, member_capacity;
+    uint32_t task_capacity, step_capacity, change_capacity, sample_capacity, member_capacity, exchange_capacity;
     struct number_map unapplied;                /* numbers of changes, by the session and sequence of their operation */
     struct number_map loops;                    /* counts by id */
     struct step_draws *draws;                   /* by step */
@@ -68,6 +68,12 @@ void journal_add_answer(struct journal *journal, struct answer_times *answers) {
 void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value) {
     struct journal_sample sample = {journal_now(journal), value, kind, subject};
     APPEND(journal, samples, sample, sample);
+}
+
+void journal_add_exchange(struct journal *journal, enum operation_kind kind, sim_time took, bool is_ok) {
+    sim_time now = journal_now(journal);
+    struct exchange_record exchange = {took < now ? now - took : 0, now, (uint8_t)kind, is_ok};
+    APPEND(journal, exchanges, exchange, exchange);
 }
 
 /* ---- Tasks and steps ---- */

@@ -76,6 +76,13 @@ struct answer_times {
     uint32_t count, capacity;
 };
 
+/* A consumer's poll of a topic, or its acknowledgement, that has ended with a reply or a timeout. */
+struct exchange_record {
+    sim_time began, ended;
+    uint8_t kind; /* OP_RECEIVE or OP_ACKNOWLEDGE */
+    bool is_ok;
+};
+
 /* A batch has an id of its own. Its effects count for each member. */
 struct batch_member {
     uint64_t batch, member;
@@ -88,12 +95,13 @@ typedef void (*step_observer)(void *context, const struct step_record *step);
 struct journal {
     const struct service_design *design;
     struct cluster *cluster;
-    struct task_record *tasks;      /* by arrival */
-    struct step_record *steps;      /* by beginning; only if `keeps_steps` */
-    struct change_record *changes;  /* by the time at which they were sent */
-    struct journal_sample *samples; /* by time */
-    struct batch_member *members;   /* by batch */
-    uint32_t task_count, step_count, change_count, sample_count, member_count;
+    struct task_record *tasks;         /* by arrival */
+    struct step_record *steps;         /* by beginning; only if `keeps_steps` */
+    struct change_record *changes;     /* by the time at which they were sent */
+    struct journal_sample *samples;    /* by time */
+    struct batch_member *members;      /* by batch */
+    struct exchange_record *exchanges; /* by end */
+    uint32_t task_count, step_count, change_count, sample_count, member_count, exchange_count;
     struct answer_times *reads, *writes; /* by table; messages and calls count as writes */
     bool *is_watched; /* by table: its store reports what it applies, so a change without a report was not applied */
     bool keeps_steps; /* may be set before the run starts */
@@ -128,6 +136,7 @@ void journal_handle(struct journal *journal, uint32_t change, uint32_t rank);
 int64_t journal_backlog(const struct journal *journal, uint32_t table, uint32_t rank);
 void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value);
 void journal_add_answer(struct journal *journal, struct answer_times *answers);
+void journal_add_exchange(struct journal *journal, enum operation_kind kind, sim_time took, bool is_ok);
 uint64_t journal_new_batch(struct journal *journal); /* returns its id */
 void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member);
 uint32_t journal_count_loop(struct journal *journal, uint64_t id); /* how often it was called for this id */

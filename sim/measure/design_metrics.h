@@ -35,6 +35,9 @@ void design_metrics_each(const struct service_design *design, void (*visit)(void
 struct design_results; /* computed on first use */
 bool design_metric_value(const struct measures *measures, const struct design_metric *metric,
                          const struct window *window, double *value);
+/* A row of operation_metrics, for the polls, acknowledgements or handlers of the services that consume. */
+bool design_consumers_value(const struct measures *measures, const struct metric *row, enum operation_kind kind,
+                            const struct window *window, double *value);
 void design_results_free(struct design_results *results);
 
 /* `argument` of a row is what it measures, plus a permille, DESIGN_MEAN or DESIGN_RATE. */

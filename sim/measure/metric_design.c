@@ -3,6 +3,7 @@
 #include "sim/measure/design_metrics.h"
 #include "sim/measure/effects.h"
 #include "sim/measure/operations.h"
+#include "sim/measure/published.h"
 #include "sim/measure/table_data.h"
 #include "sim/measure/value.h"
 
@@ -20,6 +21,7 @@ struct design_results {
     struct effects *effects; /* by table; `changes` is NULL until it is computed */
     uint32_t table_count;
     struct endpoint_choice endpoint;
+    enum operation_kind kind; /* of the operations in `history`; those of consumers have no endpoint */
     struct history history;
     struct evidence evidence;
     struct samples latency, completions;
@@ -67,12 +69,16 @@ const struct effects *measures_effects(const struct measures *measures, uint32_t
 
 /* ---- Endpoints ---- */
 
-static struct design_results *choose_endpoint(const struct measures *measures, struct endpoint_choice choice) {
+static struct design_results *choose_operations(const struct measures *measures, enum operation_kind kind,
+                                                struct endpoint_choice choice) {
     struct design_results *results = results_of(measures);
-    if (results->endpoint.endpoint != choice.endpoint || results->endpoint.system != choice.system) {
+    if (results->kind != kind || results->endpoint.endpoint != choice.endpoint ||
+        results->endpoint.system != choice.system) {
         forget_endpoint(results);
         results->endpoint = choice;
-        results->history = requests_history(measures, choice);
+        results->kind = kind;
+        results->history = kind == OP_REQUEST ? requests_history(measures, choice)
+                                              : published_history(journal_of(measures->cluster), kind);
         results->evidence = measures->evidence;
         results->evidence.history = &results->history;
         results->latency = operations_latency(&results->evidence);
@@ -115,6 +121,13 @@ static bool value_of_operations(const struct design_results *results, const stru
     return has_any;
 }
 
+bool design_consumers_value(const struct measures *measures, const struct metric *row, enum operation_kind kind,
+                            const struct window *window, double *value) {
+    const struct design_results *results = choose_operations(measures, kind, (struct endpoint_choice){0});
+    struct filter filter = {&results->evidence, window, kind, FILTER_ANY, FILTER_ANY};
+    return value_of_operations(results, row, &filter, value);
+}
+
 /* ---- Values with times ---- */
 
 static void add_value(struct samples *samples, sim_time at, int64_t value) {
@@ -124,7 +137,7 @@ static void add_value(struct samples *samples, sim_time at, int64_t value) {
 
 static void add_answers(const struct measures *measures, const struct design_metric *metric, bool are_ages,
                         struct samples *samples) {
-    const struct history *history = &choose_endpoint(measures, metric->endpoint)->history;
+    const struct history *history = &choose_operations(measures, OP_REQUEST, metric->endpoint)->history;
     for (uint32_t i = 0; i < history->count; i++) {
         const struct operation *it = &history->operations[i];
         sim_time born = requests_start(measures, (uint64_t)it->result);
@@ -379,7 +392,7 @@ static bool value_of_level(const struct journal *journal, enum sample_kind kind,
 bool design_metric_value(const struct measures *measures, const struct design_metric *metric,
                          const struct window *window, double *value) {
     if (metric->table == operation_metrics) {
-        const struct design_results *results = choose_endpoint(measures, metric->endpoint);
+        const struct design_results *results = choose_operations(measures, OP_REQUEST, metric->endpoint);
         struct filter filter = {&results->evidence, window, OP_REQUEST, metric->workload, FILTER_ANY};
         return value_of_operations(results, metric->row, &filter, value);
     }

@@ -20,7 +20,8 @@ static void add_operations(const struct measures *measures, struct names *names,
     const char *slash = *prefix != '\0' ? "/" : "";
     for (uint32_t kind = 0; kind < OPERATION_COUNT; kind++) {
         struct filter filter = {&measures->evidence, NULL, kind, workload, FILTER_ANY};
-        bool occurs = filter_occurs(&filter) || (kind == OP_HANDLE && workload == FILTER_ANY &&
+        bool is_of_consumers = kind == OP_RECEIVE || kind == OP_ACKNOWLEDGE || kind == OP_HANDLE;
+        bool occurs = filter_occurs(&filter) || (is_of_consumers && workload == FILTER_ANY &&
                                                  published_has_consumers(journal_of(measures->cluster)));
         for (uint32_t group = GROUP_SERVED; occurs && group <= GROUP_LATENCY; group++) {
             for (const struct metric *it = operation_metrics; it->name != NULL; it++) {

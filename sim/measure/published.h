@@ -21,6 +21,8 @@ struct published {
 
 bool published_has_consumers(const struct journal *journal);  /* `journal` may be NULL */
 bool published_is_handled_by(const struct task_record *task); /* it is a consumer's task, and has succeeded */
+/* What consumers did, as operations: OP_RECEIVE, OP_ACKNOWLEDGE or OP_HANDLE. free() `operations`. */
+struct history published_history(const struct journal *journal, enum operation_kind kind);
 /* The messages that were accepted. `journal` may be NULL. */
 struct published published_trace(const struct journal *journal);
 /* Marks those that were handled after a newer one from the same node, for the same key. */

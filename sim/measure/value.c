@@ -5,6 +5,7 @@
 #include "sim/design/journal.h"
 #include "sim/measure/design_metrics.h"
 #include "sim/measure/model_metrics.h"
+#include "sim/measure/published.h"
 
 #include <string.h>
 
@@ -61,6 +62,12 @@ static bool value_of(struct query *query, const char *name, uint32_t scope, doub
     }
     if ((scope & ~metric->scopes) != 0) {
         return false;
+    }
+    uint32_t kind = query->filter.kind;
+    struct filter of_workloads = {&measures->evidence, NULL, kind, FILTER_ANY, FILTER_ANY};
+    if ((kind == OP_RECEIVE || kind == OP_ACKNOWLEDGE || (kind == OP_HANDLE && metric->value == value_uptime)) &&
+        scope == 0 && published_has_consumers(journal_of(measures->cluster)) && !filter_occurs(&of_workloads)) {
+        return design_consumers_value(measures, metric, (enum operation_kind)kind, window, value);
     }
     query->argument = metric->argument;
     query->offset = metric_takes_offset(metric) ? name + strlen(metric->name) : NULL;
