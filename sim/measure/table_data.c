@@ -36,7 +36,7 @@ static enum answer answer_of(struct search *search, struct step_list list) {
         for (uint32_t c = 0; c < step->callee_count; c++) {
             answer = either(answer, answer_of(search, search->design->handlers[step->callees[c]].steps));
         }
-        if (step->kind == STEP_READ) {
+        if (step->kind == STEP_READ && step->table != DESIGN_NONE) {
             search->tables[step->table] = true;
             answer =
                 either(answer, search->design->tables[step->table].kind == TABLE_VALUES ? ANSWER_READ : ANSWER_OTHER);
@@ -48,8 +48,9 @@ static enum answer answer_of(struct search *search, struct step_list list) {
     return answer;
 }
 
+/* In a scenario with mistakes, whose metrics are listed for suggestions, a step may have no table. */
 static bool stores_value(const struct design_step *step) {
-    return step->kind == STEP_WRITE || step->kind == STEP_INSERT;
+    return step_has_effect(step) && (step->kind == STEP_WRITE || step->kind == STEP_INSERT);
 }
 
 bool table_data_sources(const struct service_design *design, const struct handler *handler, bool *tables) {
