@@ -18,7 +18,7 @@ typedef void frame_answer(struct server *server, struct frame *frame, const stru
 struct carried {
     uint64_t key, id;
     int64_t value;
-    int64_t answer; /* what the last read found; 0: nothing */
+    int64_t answer; /* what the last read found; 0 if the key was empty */
     uint32_t value_bytes;
     bool has_read, has_found; /* in this frame, or in one inside it */
 };

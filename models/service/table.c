@@ -10,7 +10,7 @@ static void look_up(struct server *server, struct frame *frame, frame_answer *an
     call_send(server, frame, (struct request){.kind = OP_READ, .key = key}, answered);
 }
 
-/* What the step finds in the reply to a read; 0: nothing. A store has an initial value as 0, with its size. */
+/* The value in the reply to a read; 0 if the key is empty. A store has an initial value as 0, with its size. */
 static int64_t value_in(const struct server *server, const struct frame *frame, const struct reply *reply) {
     const struct design_table *table = table_of(server, frame->step);
     bool is_initial =
