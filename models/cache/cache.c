@@ -8,6 +8,8 @@
  * operations other than reads and writes. */
 #include "models/cache/cache.h"
 
+#include <assert.h>
+
 /* ---- Shared functions ---- */
 
 node_id cache_owner(const struct node *node, uint64_t key) {
@@ -59,6 +61,7 @@ void cache_hold(struct node *node, struct cache *cache, uint64_t key, const stru
     }
     if (ttl > 0) {
         entry.life = draw_life(node, ttl);
+        assert(entry.life <= ttl); /* jitter only shortens a lifetime */
         entry.expires = node_monotonic(node) + entry.life;
     }
     held_put(node, &cache->held, &entry);

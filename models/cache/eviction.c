@@ -4,6 +4,8 @@
  * frequencies are kept in a sketch of small counters, which are halved after ten reads per entry. */
 #include "models/cache/cache.h"
 
+#include <assert.h>
+
 /* ---- The order of eviction: a binary heap ---- */
 
 static struct cache_entry *entry_at(const struct cache_held *held, uint32_t place) {
@@ -127,11 +129,13 @@ void held_use(struct node *node, struct cache_held *held, struct cache_entry *en
 /* The table moves its last entry into the place of the removed one. */
 void held_remove(struct node *node, struct cache_held *held, struct cache_entry *entry) {
     held->bytes -= bytes_of(entry);
+    assert((held->bytes == 0) == (held->entries.count == 1)); /* the last entry takes the last bytes with it */
     if (held->order == NULL) {
         node_table_remove(node, &held->entries, entry);
         return;
     }
     uint32_t last = held->entries.count - 1, place = entry->place, index = held->order[place];
+    assert(entry_at(held, place) == entry); /* the heap and the table agree */
     if (place != last) {
         swap_places(held, place, last);
         sink(held, place, last);
@@ -165,10 +169,12 @@ void held_put(struct node *node, struct cache_held *held, const struct cache_ent
         return;
     }
     while (held->bytes > most) {
+        assert(!goes_before(entry_at(held, held->entries.count - 1), entry_at(held, 0)));
         held_remove(node, held, entry_at(held, 0));
         cache_measure(node, CACHE_EVICTIONS, 1);
     }
     held->bytes += bytes_of(&put);
+    assert(held->bytes <= params->capacity);
     put.used = ++held->used;
     *(struct cache_entry *)node_table_add(node, &held->entries, put.key, sizeof put) = put;
     if (held->order != NULL) {

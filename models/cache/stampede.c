@@ -5,6 +5,8 @@
  * Chierichetti and Lowenstein, Optimal Probabilistic Cache Stampede Prevention, VLDB 2015. */
 #include "models/cache/cache.h"
 
+#include <assert.h>
+
 #define LEASE_WAIT (10 * SIM_MILLISECOND) /* a reader that was refused a lease retries after this */
 
 void cache_outdate(struct cache_key *key) {
@@ -66,6 +68,10 @@ static void load(struct node *node, struct cache *cache, struct cache_key *key, 
     const struct cache_params *params = node_params(node);
     struct cache_ask ask = {.job = CACHE_JOB_LOAD, .changes = key->changes, .is_answered = reader == NULL};
     ask.request = reader != NULL ? *reader : (struct request){.kind = OP_READ, .key = key->key};
+    /* Single flight: no second load while one can still answer the readers. */
+    assert(key->open == 0 || params->stampede == CACHE_NOTHING || params->stampede == CACHE_EARLY ||
+           params->stampede == CACHE_LEASE);
+    assert(key->lease_until == 0 || key->lease_until <= node_monotonic(node)); /* Memcache 3.2.1: one lease at a time */
     key->loads++;
     key->open = cache->asked + 1;
     key->lease_until = params->stampede == CACHE_LEASE ? node_monotonic(node) + params->lease : 0;
@@ -116,6 +122,8 @@ void cache_go_on(struct node *node, struct cache *cache, struct cache_key *key) 
             node_arm(node, CACHE_TIMER_LEASE, LEASE_WAIT);
         }
     }
+    assert(key->waiting_count == 0 || key->open != 0 || is_leased); /* no reader waits for nothing */
+    assert(key->open == 0 || key->loads > 0);
     if (key->loads == 0 && key->writes == 0 && key->waiting_count == 0 && now >= key->lease_until) {
         node_free(node, key->waiting);
         node_table_remove(node, &cache->keys, key);
@@ -146,6 +154,9 @@ void cache_end_load(struct node *node, struct cache *cache, const struct cache_a
     struct cache_key *key = cache_key_of(node, cache, ask->request.key);
     bool is_open = key->open == ask->number, is_current = key->changes == ask->changes;
     sim_time now = node_monotonic(node);
+    assert(key->loads > 0);
+    assert(is_current || !is_open); /* readers never wait for a load that a write has overtaken */
+    assert(params->writes != CACHE_BACK || !is_current || cache_find_dirty(cache, key->key) == NULL);
     if (!is_current && key->open == 0) {
         key->lease_until = 0; /* the loaded value cannot be cached, and other readers are waiting */
     }
@@ -242,6 +253,7 @@ void cache_read(struct node *node, struct cache *cache, const struct request *re
         miss(node, cache, request, entry);
         return;
     }
+    assert(now < entry->expires); /* early renewal never prolongs a lifetime */
     held_use(node, &cache->held, entry);
     cache_answer(node, request, entry->value, entry->value_bytes);
     if (entry->is_unwatched) {

@@ -1,6 +1,8 @@
 /* Writes whose outcome at the store is unknown: the cache repeats each one until the store reports the outcome. */
 #include "models/cache/cache.h"
 
+#include <assert.h>
+
 #define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */
 
 static void arm(struct node *node, const struct retry_queue *unresolved) {
@@ -23,6 +25,7 @@ void cache_resolve(struct node *node, struct cache *cache) {
     uint64_t number;
     while (retry_take(node, &cache->unresolved, &number)) {
         struct cache_ask *ask = node_table_find(&cache->asks, number);
+        assert(ask->job == CACHE_JOB_WRITE && ask->is_answered); /* its client gets no second reply */
         struct cache_ask again = *ask;
         node_table_remove(node, &cache->asks, ask);
         cache_ask_store(node, cache, again); /* the write keeps its identity, so that the store applies it once */

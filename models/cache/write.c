@@ -5,6 +5,8 @@
  * is known. */
 #include "models/cache/cache.h"
 
+#include <assert.h>
+
 static struct client_session *session_of(struct node *node, struct cache *cache, const struct request *request) {
     struct client_session *session = node_table_add(node, &cache->sessions, request->session, sizeof *session);
     session_settle(session, request->settled);
@@ -42,9 +44,15 @@ static void replace(struct node *node, struct cache *cache, const struct request
     cache_hold(node, cache, write->key, &found, 0);
 }
 
+static bool has_other_value(const struct node *node, const struct cache *cache, const struct request *write) {
+    const struct cache_entry *entry = held_find(&cache->held, write->key);
+    return entry != NULL && entry->value != write->value && entry->expires > node_monotonic(node);
+}
+
 /* If writes overlap, the cache does not know which one the store applied last. */
 static void settle(struct node *node, struct cache *cache, const struct cache_ask *ask, const struct reply *reply) {
     struct cache_key *key = cache_key_of(node, cache, ask->request.key);
+    assert(key->writes > 0);
     bool is_alone = --key->writes == 0 && key->changes == ask->changes;
     key->has_found = key->has_found && key->writes > 0;
     if (reply->status == REPLY_OK) {
@@ -54,6 +62,7 @@ static void settle(struct node *node, struct cache *cache, const struct cache_as
             cache_drop(node, cache, key->key);
         }
         cache_outdate(key);
+        assert(!has_other_value(node, cache, &ask->request)); /* no hit returns what the write has replaced */
     }
     if (ask->is_new && reply->status == REPLY_OK) {
         session_keep(node, session_of(node, cache, &ask->request), ask->request.sequence, 0);
@@ -64,6 +73,7 @@ static void settle(struct node *node, struct cache *cache, const struct cache_as
 void cache_end_write(struct node *node, struct cache *cache, struct cache_ask *ask, const struct reply *reply) {
     const struct cache_params *params = node_params(node);
     struct cache_ask done = *ask;
+    assert(!ask->is_answered || cache->unresolved.in_flight > 0);
     bool is_known = reply->status == REPLY_OK || (reply->status == REPLY_FAIL && !ask->is_answered);
     if (is_known || params->bug == CACHE_BUG_H02) {
         node_table_remove(node, &cache->asks, ask);

@@ -6,6 +6,8 @@
  * sent, so that the two cannot arrive in the wrong order. */
 #include "models/cache/cache.h"
 
+#include <assert.h>
+
 struct dirty {
     uint64_t key;
     struct request newest, sent;
@@ -32,6 +34,7 @@ static void overtake_loads(struct node *node, struct cache *cache, const struct 
 
 static void make_dirty(struct node *node, struct cache *cache, const struct request *write, bool is_from_copy) {
     const struct cache_params *params = node_params(node);
+    assert(cache_owner(node, write->key) == node_self(node));
     struct dirty *dirty = node_table_add(node, &cache->dirty, write->key, sizeof *dirty);
     dirty->newest = *write;
     dirty->is_from_copy = is_from_copy;
@@ -45,6 +48,7 @@ void cache_take_back(struct node *node, struct cache *cache, const struct reques
 }
 
 void cache_write_back(struct node *node, struct cache *cache, const struct request *request) {
+    assert(cache->unheard == 0); /* a copy that is taken back later would replace this write */
     struct client_session *session = node_table_add(node, &cache->sessions, request->session, sizeof *session);
     int64_t value;
     session_settle(session, request->settled);
@@ -72,6 +76,7 @@ static void flush_again(struct node *node, struct cache *cache) {
     uint64_t key;
     while (retry_take(node, &cache->unflushed, &key)) {
         struct dirty *dirty = node_table_find(&cache->dirty, key);
+        assert(dirty->has_sent && !dirty->is_repeated); /* one write of a key is in flight at a time */
         dirty->is_repeated = true;
         send(node, cache, dirty);
     }
@@ -90,6 +95,7 @@ void cache_flush(struct node *node, struct cache *cache) {
         }
     }
     flush_again(node, cache);
+    assert(cache->unflushed.count + cache->unflushed.in_flight <= cache->dirty.count);
     cache_copy_again(node, cache);
     if (cache->dirty.count > 0 || cache->unheard != 0) {
         node_arm(node, CACHE_TIMER_FLUSH, params->flush_every);
@@ -98,6 +104,8 @@ void cache_flush(struct node *node, struct cache *cache) {
 
 void cache_end_flush(struct node *node, struct cache *cache, const struct cache_ask *ask, const struct reply *reply) {
     struct dirty *dirty = node_table_find(&cache->dirty, ask->request.key);
+    assert(dirty->has_sent);
+    assert(dirty->sent.session == ask->request.session && dirty->sent.sequence == ask->request.sequence);
     if (dirty->is_repeated) {
         dirty->is_repeated = false;
         retry_end(node, &cache->unflushed, reply->status == REPLY_OK);

@@ -3,6 +3,8 @@
  * have replied or a second has passed; a node that is down for that long has nothing to return. */
 #include "models/cache/cache.h"
 
+#include <assert.h>
+
 enum { HEADER_BYTES = 48 };
 #define LONGEST_WAIT SIM_SECOND
 
@@ -22,6 +24,7 @@ static node_id holder(const struct node *node, uint32_t copy) {
 }
 
 static void send(struct node *node, node_id to, uint32_t type, const struct cache_copy *copy) {
+    assert(to != node_self(node)); /* a copy on the same node would be lost with the original */
     uint32_t value_bytes = type == CACHE_COPY ? copy->request.value_bytes : 0;
     node_send(node, to, (struct outgoing){type, HEADER_BYTES + value_bytes, copy, sizeof *copy});
 }
@@ -47,12 +50,15 @@ void cache_copy(struct node *node, struct cache *cache, const struct request *wr
     uint64_t now = (uint64_t)node_monotonic(node);
     cache->newest_copy = now > cache->newest_copy ? now : cache->newest_copy + 1;
     struct copying *copying = node_table_add(node, &cache->copying, cache->newest_copy, sizeof *copying);
+    assert(copying->missing == 0); /* no other write has this number */
     copying->request = *write;
     copying->missing = (1u << params->copies) - 1;
     send_missing(node, copying);
 }
 
 static void finish_write(struct node *node, struct cache *cache, struct copying *copying) {
+    /* A write is acknowledged when all its copies exist, or the store has the key's newest value. */
+    assert(copying->missing == 0 || cache_find_dirty(cache, copying->request.key) == NULL);
     cache_answer(node, &copying->request, 0, 0);
     node_table_remove(node, &cache->copying, copying);
 }
@@ -88,6 +94,7 @@ void cache_forget_copies(struct node *node, struct cache *cache, const struct re
 
 static void on_copy(struct node *node, struct cache *cache, const struct message *message) {
     const struct cache_copy *copy = message->body;
+    assert(cache_owner(node, copy->key) == message->from); /* on_lost returns the copy to that node */
     struct cache_copy *kept = node_table_add(node, &cache->copies, copy->key, sizeof *kept);
     if (copy->number > kept->number) {
         *kept = *copy;
@@ -132,6 +139,7 @@ void cache_ask_for_copies(struct node *node, struct cache *cache) {
 
 /* If there are several copies of a key, keeps the newest. */
 static void gather(struct node *node, struct cache *cache, const struct cache_copy *copy) {
+    assert(cache_owner(node, copy->key) == node_self(node));
     struct cache_copy *newest = node_table_add(node, &cache->copies, copy->key, sizeof *newest);
     if (copy->number > newest->number) {
         *newest = *copy;
@@ -139,6 +147,7 @@ static void gather(struct node *node, struct cache *cache, const struct cache_co
 }
 
 static void take_back(struct node *node, struct cache *cache) {
+    assert(cache->dirty.count == 0); /* it happens once, before the first write */
     for (uint32_t i = cache->copies.count; i > 0; i--) {
         struct cache_copy *copy = (struct cache_copy *)cache->copies.entries + (i - 1);
         if (cache_owner(node, copy->key) == node_self(node)) {
