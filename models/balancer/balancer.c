@@ -5,6 +5,8 @@
  * configures them for that dependency. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 /* A request that was sent to all servers. */
 struct fork {
     uint64_t number;
@@ -94,6 +96,8 @@ static void forward(struct node *node, struct balancer *balancer, const struct r
         return_reply(node, request, (struct reply){.status = REPLY_FAIL});
         return;
     }
+    /* Only a connection, a session or a cached name leads to a server that is not in service. */
+    assert(pool->servers[server].stage == STAGE_SERVING || params->layer != BALANCER_L7 || params->sticky);
     if (!tries_next_server(params) && params->reconnects == 0) {
         send_to_server(node, balancer, pool, server, request, 0);
         return;
@@ -143,6 +147,8 @@ static bool wait_to_reconnect(struct node *node, struct balancer *balancer, cons
         node_arm(node, TIMER_RECONNECT, SIM_SECOND);
     } else {
         struct search *last = node_table_find(&balancer->searches, balancer->last_waiting);
+        assert(last->next_waiting == 0);
+        assert(last->due <= search->due); /* so one timer serves the whole queue */
         last->next_waiting = search->number;
     }
     balancer->last_waiting = search->number;
@@ -157,6 +163,7 @@ static void reconnect(struct node *node, struct balancer *balancer) {
             node_arm(node, TIMER_RECONNECT, search->due - now);
             return;
         }
+        assert((search->next_waiting == 0) == (search->number == balancer->last_waiting));
         balancer->first_waiting = search->next_waiting;
         if (search->deadline != 0 && search->deadline <= now) {
             return_reply(node, &search->request, (struct reply){.status = REPLY_FAIL});
@@ -211,6 +218,7 @@ static void on_message(struct node *node, void *state, const struct message *mes
 static bool join(struct node *node, struct balancer *balancer, uint64_t number, const struct reply *reply) {
     struct fork *fork = node_table_find(&balancer->forks, number);
     bool was_answered = fork->is_answered;
+    assert(fork->unanswered > 0);
     fork->unanswered--;
     fork->is_answered = was_answered || fork->unanswered == 0 || reply->status != REPLY_OK;
     bool answers = fork->is_answered && !was_answered;

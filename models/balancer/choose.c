@@ -2,6 +2,8 @@
  * random ones (Mitzenmacher 2001). A balancer sees only its own calls, not those of other balancers, as in practice. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 static bool has_key(const struct request *request) {
     return request->kind != OP_REQUEST || request->endpoint != 0;
 }
@@ -74,6 +76,7 @@ static uint32_t next_server(const struct node *node, struct pool *pool) {
         server->credit += weight_now(node, pool, index);
         if (server->credit >= most) {
             server->credit -= most;
+            assert(server->credit < most); /* no weight is above the greatest */
             return index;
         }
     }
@@ -104,6 +107,7 @@ static uint32_t least_loaded(struct node *node, const struct pool *pool) {
     int64_t skip = ties > 1 ? node_draw(node, STREAM_CHOICE, 0, ties - 1) : 0;
     for (uint32_t i = best; skip > 0;) {
         i++;
+        assert(i < pool->serving_count); /* there are as many ties as were counted */
         if (compare_load(node, pool, pool->serving[i], pool->serving[best]) == 0) {
             skip--;
             best = i;

@@ -4,6 +4,8 @@
  * not know them, and a crash loses them. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 struct tie {
     uint64_t key;    /* client, or session */
     uint32_t server; /* 1 + its number; 0: none */
@@ -45,6 +47,7 @@ bool connection_stays(const struct node *node, const struct pool *pool, const st
 
 static void untie(struct pool *pool, struct tie *tie) {
     if (tie->server != 0) {
+        assert(pool->servers[tie->server - 1].connections > 0);
         pool->servers[tie->server - 1].connections--;
     }
     tie->server = 0;
@@ -66,6 +69,7 @@ uint32_t connection_server(struct node *node, struct pool *pool, const struct re
         if (server == NO_SERVER) {
             return NO_SERVER;
         }
+        assert(pool->servers[server].stage == STAGE_SERVING); /* a draining server gets no new connections */
         tie->server = 1 + server;
         tie->opened = node_monotonic(node);
         pool->servers[server].connections++;

@@ -6,6 +6,8 @@
  * Instead, a resolver is updated when its client looks up the name, and before each such change. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 struct resolver {
     uint64_t client;
     uint32_t server;     /* 1 + its number; 0: no server was in service */
@@ -29,6 +31,7 @@ static void renew(struct node *node, struct pool *pool, struct resolver *resolve
         return;
     }
     if (resolver->server != 0) {
+        assert(pool->servers[resolver->server - 1].connections > 0);
         pool->servers[resolver->server - 1].connections--;
     }
     struct request request = {.kind = OP_REQUEST, .from = (node_id)resolver->client};

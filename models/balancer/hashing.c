@@ -7,6 +7,8 @@
  * The paper uses a ring of random points instead of this table. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 static bool is_prime(uint32_t number) {
     for (uint32_t i = 2; (uint64_t)i * i <= number; i++) {
         if (number % i == 0) {
@@ -96,11 +98,14 @@ static void measure_moves(struct node *node, const struct pool *pool, const uint
 }
 
 static void measure_fullest(struct node *node, const struct pool *pool) {
+    const struct balancer_params *params = node_params(node);
     uint32_t *counts = count_shares(node, pool, pool->places);
     uint64_t most = 0;
     for (uint32_t i = 0; i < pool->count; i++) {
         most = counts[i] > most ? counts[i] : most;
     }
+    /* Maglev 3.4: servers of equal weight differ by at most one place. */
+    assert(params->weighted > 0 || most == (pool->place_count + pool->serving_count - 1) / pool->serving_count);
     node_free(node, counts);
     node_probe(node, PROBE_MEASURE, METRIC_FULLEST, most * pool->serving_count * BILLION / pool->place_count, 0);
 }
@@ -132,5 +137,9 @@ uint32_t hashing_choose(struct node *node, struct pool *pool, uint64_t key) {
         }
         place = (place + 1) % pool->place_count;
     }
+    assert(pool->servers[pool->places[place]].is_chosen); /* the table is up to date */
+    /* Bounded loads: if every server owns a place, the key finds one with room. */
+    assert(params->bound == 0 || pool->servers[pool->places[place]].open < most || params->weighted > 0 ||
+           pool->place_count < pool->serving_count);
     return pool->places[place];
 }

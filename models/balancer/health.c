@@ -2,6 +2,8 @@
  * outlier ejection, as in Envoy). */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 /* ---- Detecting failures and recoveries ---- */
 
 static bool is_out(const struct server *server) {
@@ -17,6 +19,7 @@ static void note_outcome(const struct node *node, struct server *server, bool ha
 
 /* Called just before the server is taken out of service. */
 static void leave(struct node *node, struct server *server) {
+    assert(server->is_failing); /* never after a success */
     if (!is_out(server)) {
         server->out_since = node_monotonic(node);
         node_probe(node, PROBE_MEASURE, METRIC_NOTICE, (uint64_t)(server->out_since - server->failing_since), 0);
@@ -36,6 +39,9 @@ void health_return(struct node *node, struct server *server) {
 static bool judge(struct node *node, struct server *server) {
     const struct balancer_params *params = node_params(node);
     bool agrees = server->has_answered != server->is_down;
+    assert(server->was_asked); /* a check counts once */
+    assert(server->checks < params->check_rise || server->checks < params->check_fall ||
+           params->bug == BALANCER_BUG_L01);
     server->was_asked = false;
     note_outcome(node, server, !server->has_answered);
     server->checks = agrees ? 0 : server->checks + 1;
@@ -47,6 +53,7 @@ static bool judge(struct node *node, struct server *server) {
     }
     server->checks = 0;
     if (server->is_down) {
+        assert(server->has_answered);
         server->is_down = false;
         health_return(node, server);
     } else {
@@ -86,6 +93,7 @@ static void check_all(struct node *node, struct balancer *balancer, sim_time tim
         struct pool *pool = &balancer->pools[use];
         for (uint32_t i = 0; i < pool->count; i++) {
             struct server *server = &pool->servers[i];
+            assert(!server->was_asked); /* the last round's check has been judged */
             server->has_answered = false;
             server->was_asked = server->stage == STAGE_SERVING && node_monotonic(node) >= server->rests_until;
             if (server->was_asked) {

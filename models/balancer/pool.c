@@ -1,5 +1,7 @@
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 /* ---- Servers that may be chosen ---- */
 
 bool pool_is_well(const struct server *server) {
@@ -21,11 +23,13 @@ void pool_refresh(struct node *node, struct pool *pool) {
     pool->serving_count = 0;
     for (uint32_t i = 0; i < pool->count; i++) {
         struct server *server = &pool->servers[i];
+        assert((server->stage_ends != 0) == (server->stage == STAGE_WARMING || server->stage == STAGE_DRAINING));
         server->is_chosen = is_panic ? server->stage == STAGE_SERVING : pool_is_well(server);
         if (server->is_chosen) {
             pool->serving[pool->serving_count++] = i;
         }
     }
+    assert(pool->serving_count > 0 || members == 0 || params->panic == 0); /* Envoy's panic threshold */
     pool->is_table_old = true;
     node_probe(node, PROBE_MEASURE, METRIC_SERVERS, pool->serving_count, 0);
 }
@@ -130,8 +134,10 @@ void pool_open(struct node *node, struct pool *pool, uint32_t server) {
 
 void pool_close(struct node *node, struct pool *pool, uint32_t server) {
     pool_count_open(node, pool);
+    assert(pool->open > 0);
     pool->open--;
     if (server != NO_SERVER) {
+        assert(pool->servers[server].open > 0);
         pool->servers[server].open--;
     }
 }
@@ -146,6 +152,15 @@ void pools_begin_second(struct node *node, struct balancer *balancer) {
     }
 }
 
+/* With the policy route, calls belong to no server. */
+static bool has_counted_calls(const struct balancer_params *params, const struct pool *pool) {
+    uint32_t open = 0;
+    for (uint32_t i = 0; i < pool->count; i++) {
+        open += pool->servers[i].open;
+    }
+    return open == (params->policy == BALANCER_ROUTE ? 0 : pool->open);
+}
+
 void pools_on_second(struct node *node, struct balancer *balancer) {
     for (uint32_t use = 0; use < USE_COUNT; use++) {
         struct pool *pool = &balancer->pools[use];
@@ -155,11 +170,13 @@ void pools_on_second(struct node *node, struct balancer *balancer) {
         }
         for (uint32_t i = 0; sum > 0 && i < pool->count; i++) {
             struct server *server = &pool->servers[i];
+            assert(server->is_chosen || !pool_is_well(server)); /* pool_refresh has followed each return */
             if (server->is_chosen || server->asked > 0) {
                 node_probe(node, PROBE_MEASURE, METRIC_SHARE, server->asked * (uint64_t)BILLION / sum, 0);
             }
             server->asked = 0;
         }
+        assert(sum == 0 || has_counted_calls(node_params(node), pool));
         if (sum > 0) {
             node_probe(node, PROBE_MEASURE, METRIC_SERVERS, pool->serving_count, 0);
         }

@@ -2,6 +2,8 @@
  * calls. A new server takes a while to start serving; one that is stopped keeps its connections for a while. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 struct scaling_rule scale_rule(const struct balancer_params *params) {
     return (struct scaling_rule){.least = params->least,
                                  .load = params->load,
@@ -54,6 +56,7 @@ void scale_start(struct node *node, struct pool *pool, uint32_t count) {
             count--;
         }
     }
+    assert(count == 0); /* no more are asked for than stand by */
 }
 
 void scale_stop(struct node *node, struct pool *pool) {
@@ -97,6 +100,7 @@ void scale_look(struct node *node, struct balancer *balancer) {
         pool_count_open(node, pool);
         const struct scaled_group group = group_of(node, pool);
         uint32_t wanted = autoscaler_decide(node, &pool->autoscaler, scale_rule(params), &group);
+        assert(wanted >= params->least || wanted == pool->count);
         pool->open_time = 0;
         if (wanted > present) {
             scale_start(node, pool, wanted - present);

@@ -6,6 +6,8 @@
  * Not modelled: resumed sessions, and different distances to clients. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 enum { RECORD_BYTES = 16384 };
 
 struct client {
@@ -58,6 +60,7 @@ const struct sealed *tls_on_message(struct node *node, const struct message *mes
 /* Arms the timer for the oldest handshake. A timer that has expired and waits for a core would start over if it were
  * armed again. */
 static void wait_for_handshake(struct node *node, struct balancer *balancer) {
+    assert(balancer->handshakes.count == balancer->handshakes_begun - balancer->handshakes_done);
     const struct handshake *oldest = node_table_find(&balancer->handshakes, balancer->handshakes_done + 1);
     if (oldest != NULL && !balancer->awaits_handshake) {
         sim_time left = oldest->ends - node_monotonic(node);

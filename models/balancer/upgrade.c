@@ -5,6 +5,8 @@
  * A version is a system of its own, so it may differ in anything: parameters, service times, dependencies. */
 #include "models/balancer/internal.h"
 
+#include <assert.h>
+
 enum { MILLION = 1000000 };
 
 static uint32_t count_in(const struct pool *pool, enum stage stage) {
@@ -111,6 +113,7 @@ struct pool *upgrade_choose(struct node *node, struct balancer *balancer, const 
         if (share == 0 || node_draw(node, STREAM_VERSION, 0, MILLION - 1) >= share) {
             return old;
         }
+        assert(next->serving_count > 0); /* no request is sent to a version without servers */
     }
     if (balancer->upgrade.met == 0) {
         balancer->upgrade.met = node_monotonic(node);

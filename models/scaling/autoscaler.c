@@ -53,6 +53,7 @@ static struct census take_census(const struct node *node, const struct autoscale
             census.starting += stage != SCALED_OFF;
         }
     }
+    assert(census.measured + census.starting + census.missing == census.present);
     return census;
 }
 
@@ -86,6 +87,7 @@ static uint32_t decide_by_window(const struct node *node, const struct autoscale
     uint32_t for_cpu = rule.cpu > 0 ? recommend_for_cpu(census, rule.cpu, group->count) : 0;
     uint32_t for_load = rule.load > 0 ? recommend(group->load / rule.load, present, present, group->count) : 0;
     uint32_t wanted = for_cpu > for_load ? for_cpu : for_load;
+    assert(wanted <= group->count);
     sim_time now = node_monotonic(node), window = rule.scale_down_after > 0 ? rule.scale_down_after : usual_window;
     for (uint32_t i = 0; i < wanted; i++) {
         autoscaler->servers[i].needed_until = now + window;
@@ -115,6 +117,9 @@ uint32_t autoscaler_decide(struct node *node, struct autoscaler *autoscaler, str
     uint32_t wanted = rule.cpu > 0 || rule.scale_down_after > 0
                           ? decide_by_window(node, autoscaler, rule, group, &census)
                           : decide_cautiously(autoscaler, rule, group, census.present);
+    /* Kubernetes, "Default behavior": a step up adds at most 100% or four servers. */
+    assert(wanted <= 2 * census.present || wanted <= census.present + LEAST_GROWTH);
+    assert(rule.cpu > 0 || rule.scale_down_after > 0 || wanted + 1 >= census.present); /* one stops at a time */
     uint32_t least = rule.least > 0 ? (uint32_t)rule.least : 1;
     wanted = wanted > least ? wanted : least;
     return wanted < group->count ? wanted : group->count;
