@@ -2,6 +2,8 @@
  * or a table's changes, it takes a batch, handles each lane in order, and acknowledges the batch as a whole. */
 #include "models/service/internal.h"
 
+#include <assert.h>
+
 #define POLL_TIME (3 * SIM_SECOND)
 #define PAUSE (100 * SIM_MILLISECOND) /* before a failed message or poll is tried again */
 enum { MESSAGE_BYTES = 64 };          /* of a value, unless its table or step says otherwise */
@@ -104,6 +106,7 @@ static void handle_in_order(struct server *server, struct consumer *consumer) {
         }
     }
     if (consumer->done == consumer->count) {
+        assert(consumer->running == 0); /* a batch is acknowledged after its last message */
         struct operation_part parts[PARTS_MOST];
         for (uint32_t i = 0; i < consumer->count; i++) {
             parts[i] = consumer->deliveries[i].part;
@@ -126,6 +129,7 @@ static void note_handled(struct server *server, const struct task *task) {
 
 void consume_task_ended(struct server *server, const struct task *task, bool has_succeeded) {
     struct consumer *consumer = task->consumer;
+    assert(consumer->running > 0);
     consumer->running--;
     if (has_succeeded) {
         note_handled(server, task);
@@ -137,6 +141,7 @@ void consume_task_ended(struct server *server, const struct task *task, bool has
         poll(server, consumer);
         return;
     }
+    assert(consumer->deliveries[task->place].state == DELIVERY_RUNNING);
     consumer->deliveries[task->place].state = has_succeeded ? DELIVERY_DONE : DELIVERY_PAUSED;
     consumer->done += has_succeeded;
     if (!has_succeeded) {
@@ -184,6 +189,8 @@ void consume_on_reply(struct server *server, const struct reply *reply) {
     if (what == TAG_IGNORED) {
         return;
     }
+    assert(consumer->is_asking);
+    assert(consumer->count == 0); /* one batch at a time */
     bool pauses = reply->status != REPLY_OK;
     if (pauses) {
         pauses = consumer->version == 0; /* a watch times out if nothing changes */
@@ -209,6 +216,7 @@ void consume_on_wake(struct server *server, uint64_t tag) {
         consumer->is_asking = false;
         poll(server, consumer);
     } else {
+        assert(consumer->deliveries[(uint32_t)tag].state == DELIVERY_PAUSED);
         consumer->deliveries[(uint32_t)tag].state = DELIVERY_WAITING;
         handle_in_order(server, consumer);
     }

@@ -1,6 +1,8 @@
 /* Steps that run other steps, or only take time. */
 #include "models/service/internal.h"
 
+#include <assert.h>
+
 static void finish(struct server *server, struct frame *frame) {
     frame_end(server, frame, RESULT_DONE);
 }
@@ -36,6 +38,7 @@ static void begin_many(struct server *server, struct frame *frame, uint32_t tota
  * none writes after its end. */
 static void note_child(struct server *server, struct frame *frame, enum step_result result) {
     uint32_t need = frame->step->need > 0 ? frame->step->need : frame->total;
+    assert(frame->open > 0);
     frame->open--;
     frame->succeeded += result == RESULT_DONE;
     uint32_t failed = frame->begun - frame->open - frame->succeeded;
@@ -56,6 +59,7 @@ static void note_child(struct server *server, struct frame *frame, enum step_res
 
 static void run_batch(struct server *server, struct frame *first) {
     struct open_batch *batch = node_table_find(&server->batches, frame_step_index(server, first));
+    assert(batch->members.first == first); /* the timer of an earlier batch does not end this one */
     struct carried carried = first->carried;
     carried.id = journal_new_batch(server->journal);
     struct task *task = task_new(server, TASK_BATCH, first->step->handler, carried);

@@ -185,6 +185,7 @@ static void tell_parent(struct server *server, const struct frame *frame, enum s
 
 static void release(struct server *server, struct frame *frame) {
     while (frame != NULL && --frame->references == 0) {
+        assert(frame->is_over);
         struct frame *parent = frame->parent;
         if (parent == NULL) {
             task_free(server, frame->task);
@@ -247,6 +248,7 @@ uint64_t frame_wait(struct server *server, struct frame *frame) {
         }
     }
     uint32_t slot = server->free_waiter;
+    assert(server->waiters[slot].frame == NULL);
     server->free_waiter = server->waiters[slot].next_free;
     server->waiters[slot].frame = frame;
     frame->tag = ++server->last_tag << SLOT_BITS | slot;

@@ -2,6 +2,8 @@
  * it uses that step's connection. */
 #include "models/service/internal.h"
 
+#include <assert.h>
+
 static bool is_held(const struct frame *frame) {
     for (const struct frame *outer = frame; outer != NULL; outer = outer->parent) {
         if (outer->has_connection && outer->step->use == frame->step->use) {
@@ -19,6 +21,7 @@ static void note_wait(struct server *server, struct frame *frame) {
 }
 
 static void hand_over(struct server *server, struct frame *frame) {
+    assert(!frame->has_connection);
     note_wait(server, frame);
     frame->has_connection = true;
     frame->connected(server, frame);
@@ -51,6 +54,7 @@ void pool_connect(struct server *server, struct frame *frame, frame_action *conn
     frame->connected = connected;
     frame->asked_at = journal_now(server->journal);
     if (pool->used < config->size) {
+        assert(pool->waiting.first == NULL); /* no connection is idle while a step waits */
         pool->used++;
         hand_over(server, frame);
         return;
@@ -73,6 +77,7 @@ void pool_disconnect(struct server *server, struct frame *frame) {
         return;
     }
     struct connections *pool = &server->pools[frame->step->use];
+    assert(pool->used > 0);
     struct frame *next = frames_pop(&pool->waiting);
     frame->has_connection = false;
     if (next == NULL) {

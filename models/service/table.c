@@ -1,6 +1,8 @@
 /* Steps on tables and topics, as operations that stores and queues have. */
 #include "models/service/internal.h"
 
+#include <assert.h>
+
 const struct design_table *table_of(const struct server *server, const struct design_step *step) {
     return &server->design->tables[step->table];
 }
@@ -168,6 +170,7 @@ static void remove_element(struct server *server, struct frame *frame) {
 }
 
 void table_taken(struct server *server, struct frame *frame, enum step_result result) {
+    assert(frame->begun < frame->total);
     if (result != RESULT_DONE) {
         frame_end(server, frame, result);
         return;

@@ -1,6 +1,7 @@
 /* Tasks: requests and ticks wait for a thread, run their endpoint's steps, and are answered. */
 #include "models/service/internal.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { TICK_BYTES = 64 }; /* the size of a tick's value, as of a workload's by default */
@@ -68,6 +69,7 @@ static void admit(struct server *server, struct task *task) {
         note_end(server, task, RESULT_FAILED, 0);
         task_free(server, task);
     } else if (has_thread) {
+        assert(server->queued == 0); /* no thread is idle while a request waits */
         server->running++;
         task_begin(server, task);
     } else {
@@ -77,6 +79,8 @@ static void admit(struct server *server, struct task *task) {
 
 static void pass_thread_on(struct server *server) {
     struct task *next = server->first_queued;
+    assert(server->running > 0);
+    assert((next == NULL) == (server->queued == 0));
     if (next == NULL) {
         server->running--;
         return;

@@ -89,6 +89,7 @@ static void send_writes(struct server *server, struct frame *frame, const struct
         part_count += add_parts(server, frame, &writes[i], parts + part_count);
         bytes += writes[i].value_bytes;
     }
+    assert(part_count <= PARTS_MOST); /* `collect` has counted the same parts */
     struct request request = {.kind = parts[0].kind,
                               .key = parts[0].key,
                               .value = parts[0].value,

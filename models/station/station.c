@@ -7,6 +7,7 @@
  * request that it got. Without other systems, it has no data: a read returns 0, and a write changes nothing. */
 #include "models/station/station.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* One call to one system; a request needs a list of them. */
@@ -46,6 +47,11 @@ enum { STREAM_SHARE, STREAM_FAILURE, STREAM_WAIT, STREAM_IGNORE };
 enum { TIMER_PAUSE };
 enum { METRIC_LACKS };
 enum { STEP_BITS = 20, BILLION = 1000000000, MOST_WAITING = 10000 };
+
+/* Requests that have a worker. */
+static uint64_t count_at_work(const struct station *station) {
+    return station->works.count - (station->works_begun - station->works_admitted);
+}
 
 static void start(struct node *node, void *state) {
     struct station *station = state;
@@ -124,6 +130,7 @@ static void add_pause(struct node *node, struct station *station, struct pause p
         station->pauses = node_resize(node, station->pauses, station->pause_capacity * sizeof *station->pauses);
     }
     uint32_t at = station->pause_count++;
+    assert(station->pause_count <= count_at_work(station)); /* a request keeps its worker while it waits */
     for (; at > 0 && ends_before(&pause, &station->pauses[(at - 1) / 2]); at = (at - 1) / 2) {
         station->pauses[at] = station->pauses[(at - 1) / 2];
     }
@@ -145,6 +152,7 @@ static struct pause remove_first_pause(struct station *station) {
         at = child;
     }
     station->pauses[at] = last;
+    assert(!ends_before(&station->pauses[0], &first));
     return first;
 }
 
@@ -152,6 +160,7 @@ static struct pause remove_first_pause(struct station *station) {
 
 /* A request with a single step is forwarded unchanged, so that the other system recognises the client's operation. */
 static void ask_next(struct node *node, struct work *work) {
+    assert(work->next < work->count);
     uint32_t number = work->next++;
     struct step *step = &work->steps[number];
     struct request request = work->request;
@@ -169,6 +178,10 @@ static void ask_next(struct node *node, struct work *work) {
 
 static void finish(struct node *node, struct station *station, struct work *work, struct reply reply) {
     const struct station_params *params = node_params(node);
+    assert(work->number <= station->works_admitted);
+    /* Unless one system is enough, a request succeeds only after all have replied. */
+    assert(reply.status != REPLY_OK || (work->open == 0 && work->next == work->count) || params->plan == STATION_ANY ||
+           params->plan == STATION_ON_MISS);
     if (params->needed > 0 && reply.status == REPLY_OK) {
         node_probe(node, PROBE_MEASURE, METRIC_LACKS, work->lacks ? BILLION : 0, 0);
     }
@@ -195,6 +208,7 @@ static bool is_understood(const struct station_params *params, const struct requ
 static void call_others(struct node *node, struct station *station, struct work *work) {
     const struct station_params *params = node_params(node);
     bool at_once = params->plan == STATION_ALL || params->plan == STATION_ANY;
+    assert(work->next == 0); /* no request is admitted or woken twice */
     if (work->count == 0) {
         finish(node, station, work, work->needed);
         return;
@@ -208,7 +222,8 @@ static void call_others(struct node *node, struct station *station, struct work 
 static void admit(struct node *node, struct station *station) {
     const struct station_params *params = node_params(node);
     while (station->works_admitted < station->works_begun) {
-        uint64_t at_work = station->works.count - (station->works_begun - station->works_admitted);
+        uint64_t at_work = count_at_work(station);
+        assert(params->workers == 0 || at_work <= (uint64_t)params->workers);
         if (params->workers > 0 && at_work >= (uint64_t)params->workers) {
             return;
         }
@@ -290,6 +305,8 @@ static void on_request(struct node *node, void *state, const struct request *req
         node_reply(node, request, (struct reply){.status = fails ? REPLY_FAIL : REPLY_OK});
         return;
     }
+    /* Work conservation: no worker is idle while a request waits. */
+    assert(station->works_begun == station->works_admitted || count_at_work(station) == (uint64_t)params->workers);
     work.number = ++station->works_begun;
     struct work *kept = node_table_add(node, &station->works, work.number, sizeof *kept);
     *kept = work;
@@ -327,12 +344,14 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
     if (work == NULL) {
         return;
     }
+    assert(work->open > 0);
     work->open--;
     struct reply so_far = weigh(params, work, reply);
     if (is_enough(work, (enum station_plan)params->plan, &so_far)) {
         finish(node, station, work, so_far);
         admit(node, station);
     } else if (work->next < work->count) {
+        assert(work->open == 0); /* one after another */
         ask_next(node, work);
     }
 }
@@ -341,7 +360,7 @@ static void usage(const void *state, const void *given,
                   void (*tell)(void *context, const char *name, uint32_t number, double share), void *context) {
     const struct station *station = state;
     const struct station_params *params = given;
-    uint64_t at_work = station->works.count - (station->works_begun - station->works_admitted);
+    uint64_t at_work = count_at_work(station);
     if (params->workers > 0) {
         tell(context, "workers", 0, (double)at_work / (double)params->workers);
     }
