@@ -2,6 +2,7 @@
  * newest timestamp wins. */
 #include "models/gossip/gossip.h"
 
+#include <assert.h>
 #include <string.h>
 
 static void start(struct node *node, void *state) {
@@ -57,6 +58,7 @@ static void on_request(struct node *node, void *state, const struct request *req
         update.stamp = entry->update.stamp + 1;
     }
     gossip_take(node, gossip, &update);
+    assert(gossip_find(gossip, request->key)->update.value == request->value); /* a node reads its own writes */
     node_reply_after(node, gossip->ticket, request, (struct reply){.status = REPLY_OK, .value = request->value});
 }
 

@@ -2,6 +2,8 @@
  * loses interest in updates that are known everywhere. */
 #include "models/gossip/gossip.h"
 
+#include <assert.h>
+
 uint64_t gossip_round(const struct node *node) {
     return (uint64_t)(node_monotonic(node) / gossip_params(node)->period);
 }
@@ -39,6 +41,8 @@ static bool is_blind(const struct node *node) {
 /* Counts one more call towards losing interest in the update. */
 static void tire(struct node *node, struct gossip_entry *entry) {
     const struct gossip_params *params = gossip_params(node);
+    assert(params->spreading == GOSSIP_RUMOR);                      /* anti-entropy never loses interest */
+    assert(!entry->is_hot || entry->counter < (uint64_t)params->k); /* Demers 1.4: it stops after k calls */
     if (params->loss == GOSSIP_COUNTER) {
         entry->is_hot = entry->is_hot && ++entry->counter < (uint64_t)params->k;
     } else if (entry->is_hot) {
@@ -77,6 +81,7 @@ static void send_hot(struct node *node, struct gossip *gossip, node_id to, uint3
             }
         }
     }
+    assert(batch->count == gossip->count || gossip_params(node)->spreading == GOSSIP_RUMOR); /* all that it knows */
     if (batch->count > 0) {
         node_probe(node, PROBE_MEASURE, GOSSIP_METRIC_SENT, batch->count, 0);
     }
@@ -89,10 +94,12 @@ static void send_hot(struct node *node, struct gossip *gossip, node_id to, uint3
 
 void gossip_on_round(struct node *node, struct gossip *gossip) {
     enum gossip_mode mode = (enum gossip_mode)gossip_params(node)->mode;
+    assert(!gossip->is_halted);
     arm(node);
     judge_pulls(node, gossip);
     for (int64_t i = 0; i < gossip_params(node)->fanout && node_count(node) > 1; i++) {
         node_id partner = any_partner(node);
+        assert(partner != node_self(node));
         if (mode == GOSSIP_PULL) {
             node_send(node, partner, (struct outgoing){GOSSIP_MESSAGE_PULL, 24, "", 1});
         } else {

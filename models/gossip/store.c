@@ -1,6 +1,8 @@
 /* What a node knows: the newest update of each key, in memory and in a log on disk. */
 #include "models/gossip/gossip.h"
 
+#include <assert.h>
+
 static uint64_t place_of(const struct gossip *gossip, uint64_t key) {
     uint64_t mask = gossip->capacity - 1, at = probe_hash(0, key) & mask;
     while (gossip->entries[at].is_used && gossip->entries[at].update.key != key) {
@@ -50,6 +52,8 @@ static void put(struct node *node, struct gossip *gossip, const struct gossip_up
         grow(node, gossip);
     }
     struct gossip_entry *entry = &gossip->entries[place_of(gossip, update->key)];
+    /* Demers 1.1: the later timestamp wins. */
+    assert(!entry->is_used || gossip_is_newer(update, &entry->update) || gossip_params(node)->bug == GOSSIP_BUG_G01);
     gossip->count += !entry->is_used;
     *entry =
         (struct gossip_entry){.update = *update, .is_used = true, .is_hot = is_hot, .heard_round = gossip_round(node)};
@@ -59,6 +63,7 @@ bool gossip_take(struct node *node, struct gossip *gossip, const struct gossip_u
     if (!is_news(node, gossip_find(gossip, update->key), update)) {
         return false;
     }
+    assert(!gossip->is_halted); /* the log would have a gap */
     put(node, gossip, update, true);
     node_disk_extra(node, update->value_bytes);
     gossip->ticket = node_log_append(node, update, sizeof *update);

@@ -4,6 +4,8 @@
  * members, is in swim_say. The features in this file are off unless `awareness` and `confirmations` turn them on. */
 #include "models/gossip/swim.h"
 
+#include <assert.h>
+
 /* ---- Local health (IV.A) ---- */
 
 sim_time swim_stretched(const struct swim *swim, sim_time time) {
@@ -22,6 +24,7 @@ void swim_judge_probe(const struct node *node, struct swim *swim) {
     if (swim->target == SWIM_NOBODY) {
         return;
     }
+    assert(swim->nacks <= swim->helpers);
     bool has_helpers = swim->helpers > 0;
     swim_feel(node, swim, swim->is_answered ? -1 : has_helpers ? (int32_t)(swim->helpers - swim->nacks) : 1);
 }
@@ -79,6 +82,7 @@ void swim_on_errands(struct node *node, struct swim *swim) {
 void swim_on_nack(struct node *node, struct swim *swim, const struct message *message) {
     const struct swim_message *nack = message->body;
     (void)node;
+    assert(nack->prober == swim->self);
     swim->nacks += nack->period == swim->period && swim->nacks < swim->helpers;
 }
 
@@ -128,5 +132,7 @@ sim_time swim_patience(const struct node *node, const struct swim *swim, uint32_
         return least;
     }
     sim_time extra = least * (params->first_doubt - 1);
-    return least + extra - extra / fine_log2((uint64_t)wanted + 1) * fine_log2((uint64_t)confirmations + 1);
+    sim_time saved = extra / fine_log2((uint64_t)wanted + 1) * fine_log2((uint64_t)confirmations + 1);
+    assert(saved <= extra); /* Lifeguard IV.B: never shorter than the usual length */
+    return least + extra - saved;
 }

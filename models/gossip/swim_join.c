@@ -3,6 +3,8 @@
  * work as in Serf. */
 #include "models/gossip/swim.h"
 
+#include <assert.h>
+
 /* ---- Exchanging complete views ---- */
 
 static void tell_all(struct node *node, struct swim *swim, node_id to, uint32_t type) {
@@ -61,6 +63,14 @@ void swim_on_join(struct node *node, struct swim *swim, const struct message *me
 
 /* ---- After a partition ---- */
 
+static uint32_t count_failed(const struct swim *swim) {
+    uint32_t failed = 0;
+    for (uint32_t i = 0; i < swim->count; i++) {
+        failed += swim->members[i].status == SWIM_FAILED;
+    }
+    return failed;
+}
+
 /* Every `reconnect` periods, about one member of the group calls a failed one: each member does so with probability
  * failed / alive (Serf, reconnect). A member that is alone calls every time. */
 void swim_reconnect(struct node *node, struct swim *swim) {
@@ -69,6 +79,7 @@ void swim_reconnect(struct node *node, struct swim *swim) {
         return;
     }
     int64_t alive = swim_alive(swim), failed = (int64_t)swim->size - alive;
+    assert(failed == count_failed(swim)); /* `size` has followed every change of status */
     if (failed == 0 || node_draw(node, SWIM_STREAM_RECONNECT, 1, alive) > failed) {
         return;
     }
@@ -106,6 +117,7 @@ static void leave(struct node *node, struct swim *swim) {
     }
     swim->is_joining = false;
     swim_announce_self(node, swim, swim->members[swim->self].incarnation, SWIM_LEFT);
+    assert(swim_alive(swim) == swim->size); /* a node outside the group accuses nobody */
 }
 
 void swim_on_dismiss(struct node *node, struct swim *swim, const struct message *message) {

@@ -2,6 +2,8 @@
  * news sent least often goes first, and each item is sent about spread * log2(n) times. */
 #include "models/gossip/swim.h"
 
+#include <assert.h>
+
 /* ---- Suspicion ---- */
 
 static void arm_suspects(struct node *node, const struct swim *swim) {
@@ -21,6 +23,7 @@ static void arm_suspects(struct node *node, const struct swim *swim) {
 
 static void spread(struct swim *swim, uint32_t member) {
     if (!swim->members[member].is_news) {
+        assert(swim->news_count < swim->count); /* one item for each member */
         swim->members[member].is_news = true;
         swim->news[swim->news_count++] = member;
     }
@@ -34,6 +37,8 @@ static void confirm(struct node *node, struct swim *swim, const struct swim_news
     if (doubt == NULL || doubt->count > (uint32_t)swim_params(node)->confirmations) {
         return;
     }
+    assert(swim->members[news->member].status == SWIM_SUSPECTED);
+    assert(doubt->count > 0); /* the suspicion began with an accuser */
     for (uint32_t i = 0; i < doubt->count; i++) {
         if (doubt->accusers[i] == news->accuser) {
             return;
@@ -46,6 +51,7 @@ static void confirm(struct node *node, struct swim *swim, const struct swim_news
 }
 
 static void begin_suspicion(struct node *node, struct swim *swim, const struct swim_news *news) {
+    assert(swim_params(node)->suspicion > 0);
     sim_time now = node_monotonic(node);
     swim->members[news->member].suspect_until = now + swim_patience(node, swim, 0);
     if (swim->doubts != NULL) {
@@ -67,6 +73,8 @@ static void set_status(struct swim *swim, uint32_t member, uint32_t status) {
 void swim_believe(struct node *node, struct swim *swim, const struct swim_news *news) {
     struct swim_member *member = &swim->members[news->member];
     bool was_suspected = member->status == SWIM_SUSPECTED;
+    assert(news->member != swim->self);               /* SWIM 4.2: a member refutes what others say of it */
+    assert(news->incarnation >= member->incarnation); /* SWIM 4.2: an older incarnation overrides nothing */
     if (published(member->status) != published(news->status)) {
         node_probe(node, PROBE_SUSPECT, node_peer(node, news->member), published(news->status), 0);
     }
@@ -93,6 +101,8 @@ static bool overrides(const struct swim_news *news, const struct swim_member *me
 /* A member's incarnation is all that it has to keep on disk. A member that has left does not return after a restart. */
 void swim_announce_self(struct node *node, struct swim *swim, uint32_t incarnation, enum swim_status status) {
     uint32_t kept[] = {incarnation, status};
+    /* SWIM 4.2: only a new incarnation overrides a suspicion. A number from a corrupt disk may wrap around to 0. */
+    assert(status == SWIM_LEFT || incarnation > swim->members[swim->self].incarnation || incarnation == 0);
     swim->members[swim->self].incarnation = incarnation;
     set_status(swim, swim->self, status);
     swim->ticket =
@@ -212,6 +222,7 @@ void swim_say(struct node *node, struct swim *swim, uint32_t to, struct swim_mes
         message->news[message->count++] = swim_news_of(swim, swim->self);
     }
     uint32_t room = message->count + (uint32_t)swim_params(node)->piggyback;
+    assert(room <= SWIM_MOST_SAID);
     while (message->count < room) {
         uint32_t place = most_urgent(swim, message);
         if (place == SWIM_NOBODY) {
@@ -219,6 +230,7 @@ void swim_say(struct node *node, struct swim *swim, uint32_t to, struct swim_mes
         }
         uint32_t about = swim->news[place];
         struct swim_member *member = &swim->members[about];
+        assert(member->is_news);
         message->news[message->count++] = swim_news_of(swim, about);
         if (++member->sent >= most) {
             member->is_news = false;

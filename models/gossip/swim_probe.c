@@ -1,9 +1,13 @@
 /* Periodic probes (SWIM 3.1): which member to ping, which helpers to ask for indirect pings, and what replies mean. */
 #include "models/gossip/swim.h"
 
+#include <assert.h>
+
 /* ---- Sending ---- */
 
 static void send_probe(struct node *node, struct swim *swim, uint32_t to, uint32_t type, struct swim_message *message) {
+    assert(to != swim->self);
+    assert(!swim->is_halted);
     swim_say(node, swim, to, message);
     size_t unused = (SWIM_MOST_SAID - message->count) * sizeof message->news[0];
     node_send_after(
@@ -114,6 +118,7 @@ void swim_on_ping_timeout(struct node *node, struct swim *swim) {
         if (helper == SWIM_NOBODY) {
             break;
         }
+        assert(helper != swim->target); /* SWIM 3.1: an indirect ping takes another path */
         helpers[count++] = helper;
         struct swim_message request = {.period = swim->period, .prober = swim->self, .target = swim->target};
         send_probe(node, swim, helper, SWIM_PING_REQUEST, &request);
@@ -139,6 +144,7 @@ void swim_on_probe(struct node *node, struct swim *swim, const struct message *m
     }
     switch (message->type) {
     case SWIM_PING:
+        assert(probe->target == swim->self); /* an ack vouches only for the member that was probed */
         send_probe(node, swim, from, SWIM_ACK, &next);
         break;
     case SWIM_PING_REQUEST:
