@@ -4,6 +4,8 @@
  * A range is on the disk or in the store before any of its numbers is issued. A crash loses the rest of the range. */
 #include "models/ids/ids.h"
 
+#include <assert.h>
+
 static bool is_on_disk(const struct ids_params *params) {
     return params->scheme == IDS_AUTO_INCREMENT && params->counter == IDS_ON_DISK;
 }
@@ -35,11 +37,15 @@ static void ask_for_range(struct node *node, struct ids *ids) {
 
 static void end_range(struct node *node, struct ids *ids, uint64_t end, bool failed) {
     struct ids_counter *counter = &ids->counter;
+    assert(counter->wanted != 0);
+    assert(counter->next == counter->end); /* no number of the old range is lost */
     counter->wanted = 0;
     if (failed) {
         ids_refuse_all(node, ids);
         return;
     }
+    assert(!is_on_disk(node_params(node)) || node_disk_done(node, counter->ticket)); /* durable before it is used */
+    assert(!is_on_disk(node_params(node)) || end - counter->count == counter->end);  /* ranges do not overlap */
     counter->next = end - counter->count;
     counter->end = end;
     ids_go_on(node, ids);

@@ -6,6 +6,8 @@
  */
 #include "models/ids/ids.h"
 
+#include <assert.h>
+
 static uint64_t draw_bits(struct node *node, uint32_t bits) {
     if (bits > 32) {
         uint64_t high = draw_bits(node, bits - 32);
@@ -54,12 +56,19 @@ static void make_ulid(struct node *node, struct ids *ids, struct operation_part 
     id->value = ids->newest.value;
 }
 
+/* RFC 9562, 4.1 and 4.2: no other field spills into the variant or the version. */
+static bool is_uuid(const struct operation_part *id, uint64_t version) {
+    return (uint64_t)id->value >> 62 == 2 && (id->key >> 12 & 0xf) == version;
+}
+
 enum ids_answer ids_make_random(struct node *node, struct ids *ids, struct operation_part *id) {
     const struct ids_params *params = node_params(node);
     if (params->scheme == IDS_UUID4) {
         make_uuid4(node, id);
+        assert(is_uuid(id, 4));
     } else if (params->scheme == IDS_UUID7) {
         make_uuid7(node, id);
+        assert(is_uuid(id, 7));
     } else {
         make_ulid(node, ids, id);
     }

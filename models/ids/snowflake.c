@@ -5,6 +5,8 @@
  * years. */
 #include "models/ids/ids.h"
 
+#include <assert.h>
+
 uint64_t ids_clock(const struct node *node) {
     const struct ids_params *params = node_params(node);
     sim_time shown = params->epoch + node_wall(node);
@@ -82,6 +84,11 @@ enum ids_answer ids_make_snowflake(struct node *node, struct ids *ids, struct op
     if (!ids_may_use(node, ids, now)) {
         return IDS_LATER;
     }
+    /* A node's ids increase. */
+    assert(now > ids->last || (now == ids->last && sequence > ids->sequence) || params->clock_back == IDS_IGNORE);
+    assert(sequence >> params->sequence_bits == 0);
+    assert(ids->worker.number >> params->worker_bits == 0);
+    assert(now <= ids->worker.until || params->bug == IDS_BUG_I02 || params->bug == IDS_BUG_I03);
     ids->last = now;
     ids->sequence = sequence;
     id->value = cut((now << params->worker_bits | ids->worker.number) << params->sequence_bits | sequence);
@@ -97,6 +104,9 @@ enum ids_answer ids_make_hybrid(struct node *node, struct ids *ids, uint64_t *se
     if (!ids_may_use(node, ids, now >> params->sequence_bits)) {
         return IDS_LATER;
     }
+    assert(now > ids->last && now > *seen); /* Kulkarni and others: what happened before has a lower timestamp */
+    assert(now >> params->sequence_bits <= ids->worker.until || params->bug == IDS_BUG_I02 ||
+           params->bug == IDS_BUG_I03);
     ids->last = now;
     *seen = now;
     id->value = cut(now << params->worker_bits | ids->worker.number);

@@ -7,6 +7,8 @@
  * clocks and of how late a node notices that it has lost the number. */
 #include "models/ids/ids.h"
 
+#include <assert.h>
+
 static uint64_t ticks(const struct ids_params *params, sim_time time) {
     return time > params->tick ? (uint64_t)(time / params->tick) : 1;
 }
@@ -22,6 +24,7 @@ static void write_time(struct node *node, struct ids *ids, uint64_t time) {
     const struct ids_params *params = node_params(node);
     struct ids_worker *worker = &ids->worker;
     worker->next = time + ticks(params, params->ahead);
+    assert(worker->next > worker->until); /* the limit on the disk never goes back */
     worker->ticket = node_record_put(node, IDS_RECORD_TIME, &worker->next, sizeof worker->next);
 }
 
@@ -30,6 +33,7 @@ void ids_end_worker_write(struct node *node, struct ids *ids, disk_ticket ticket
     if (is_leased(node) || worker->next == 0 || (failed ? ticket != worker->ticket : ticket < worker->ticket)) {
         return;
     }
+    assert(failed || node_disk_done(node, worker->ticket));
     worker->until = failed ? worker->until : worker->next;
     worker->next = 0;
     if (failed) {
@@ -54,6 +58,7 @@ static void read_or_renew(struct node *node, struct ids_worker *worker, enum ope
 static void extend_lease(struct node *node, struct ids_worker *worker, uint64_t time) {
     const struct ids_params *params = node_params(node);
     worker->next = time + ticks(params, params->lease);
+    assert(worker->next > worker->until); /* the next holder begins after this limit */
     read_or_renew(node, worker, OP_CAS);
 }
 
@@ -87,12 +92,14 @@ static void try_next(struct node *node, struct ids *ids) {
 
 void ids_end_worker_ask(struct node *node, struct ids *ids, const struct reply *reply) {
     struct ids_worker *worker = &ids->worker;
+    assert(worker->next != 0); /* one request at a time */
     if (reply->status != REPLY_OK) {
         rest(node, ids);
         return;
     }
     if (worker->is_read) {
         uint64_t now = ids_clock(node);
+        assert(!worker->is_known); /* it must not issue ids up to another holder's limit */
         worker->until = (uint64_t)reply->value;
         if (worker->until < now) {
             extend_lease(node, worker, now);

@@ -5,6 +5,8 @@
  * that remembers operations counts it once. */
 #include "models/lock/lock.h"
 
+#include <assert.h>
+
 static struct request question(const struct node *node, const struct lock_task *task, enum operation_kind kind) {
     int32_t fencing = lock_params(node)->fencing;
     struct request request = {.deadline = task->request.deadline};
@@ -19,6 +21,8 @@ static struct request question(const struct node *node, const struct lock_task *
 
 void lock_work(struct node *node, struct lock_task *task) {
     struct request read = question(node, task, OP_READ);
+    assert(task->state == LOCK_WAITING && !task->is_over);
+    assert(!lock_params(node)->gives_up || node_monotonic(node) < task->valid_until);
     task->state = LOCK_READING;
     task->entered = node_monotonic(node);
     lock_measure(node, LOCK_METRIC_WAIT, task->entered - task->began);
@@ -30,6 +34,8 @@ void lock_write(struct node *node, struct lock_task *task) {
     struct request write = question(node, task, OP_WRITE);
     write.value = task->value + task->request.value;
     write.value_bytes = task->request.value_bytes;
+    assert(task->state == LOCK_WORKING);
+    assert(!lock_params(node)->gives_up || node_monotonic(node) < task->valid_until);
     task->state = LOCK_WRITING;
     task->ask = node_rpc(node, LOCK_USE_RESOURCE, &write, lock_tag(task, LOCK_STEP_WORK));
 }
@@ -43,6 +49,7 @@ static void end(struct node *node, struct lock *lock, struct lock_task *task, en
 }
 
 void lock_on_work(struct node *node, struct lock *lock, struct lock_task *task, const struct reply *reply) {
+    assert(task->state == LOCK_READING || task->state == LOCK_WRITING); /* a task that lost its lock gets no reply */
     if (task->state == LOCK_READING && reply->status == REPLY_OK) {
         task->state = LOCK_WORKING;
         task->value = reply->value;

@@ -7,6 +7,8 @@
  * its own wall clock. Waiting tasks poll. */
 #include "models/lock/lock.h"
 
+#include <assert.h>
+
 enum { OWNER_BITS = 20 }; /* bits of a row's value; the rest is its expiry time, in milliseconds */
 
 static bool is_row(const struct node *node) {
@@ -46,6 +48,7 @@ static void claim(struct node *node, struct lock_task *task, uint32_t version) {
         task->claimed_at = node_monotonic(node);
         task->mark = make_mark(node, task);
     }
+    assert(task->mark != 0); /* 0 would leave the lock free */
     cas.version = version;
     cas.value = task->mark;
     cas.lifetime = is_row(node) ? 0 : lock_params(node)->ttl;
@@ -59,6 +62,7 @@ static void forget_claim(struct lock_task *task) {
 
 /* A task that checks the time (`gives_up`) does not use a lock that expired before the task learned that it got it. */
 static void get(struct node *node, struct lock_task *task, uint32_t version) {
+    assert(task->is_claiming);
     sim_time ttl = lock_params(node)->ttl;
     if (ttl > 0 && lock_params(node)->gives_up && task->claimed_at + ttl <= node_monotonic(node)) {
         forget_claim(task);
@@ -108,6 +112,7 @@ static void on_reply(struct node *node, struct lock_task *task, enum lock_step s
 }
 
 static struct request replace_mark(const struct lock_task *task, int64_t value) {
+    assert(task->mark != 0); /* 0 would match a lock that nobody holds */
     struct request cas = lock_question(OP_CAS, lock_key(task->request.key));
     cas.expected = task->mark;
     cas.value = value;

@@ -5,6 +5,8 @@
  * place is the fencing token. Every other task watches the one before it, or with `herd` all watch the first. */
 #include "models/lock/lock.h"
 
+#include <assert.h>
+
 static struct request question(const struct lock_task *task, enum operation_kind kind, uint64_t key) {
     struct request request = lock_question(kind, key);
     request.session = (uint64_t)task->owner;
@@ -51,6 +53,7 @@ static void read_place(struct node *node, struct lock_task *task, enum lock_step
 }
 
 static void get(struct node *node, struct lock_task *task) {
+    assert(task->before == 0); /* ZooKeeper 2.4: the lock goes to the place that has none before it */
     lock_taken(node, task, task->place - lock_key(task->request.key), task->valid_until);
 }
 

@@ -3,6 +3,8 @@
  * and a margin for clock drift. There is no increasing token (Kleppmann, How to do distributed locking, 2016). */
 #include "models/lock/lock.h"
 
+#include <assert.h>
+
 enum { DRIFT_PERCENT = 1, DRIFT_MS = 2, TRIES_A_LIFE = 20 };
 
 static uint32_t count_nodes(const struct node *node) {
@@ -36,6 +38,7 @@ static void ask_all(struct node *node, struct lock_task *task, enum lock_step st
 }
 
 static void acquire(struct node *node, struct lock_task *task) {
+    assert(task->open == 0); /* no reply to an earlier attempt can count for this one */
     task->claimed_at = node_monotonic(node);
     task->is_claiming = true;
     task->open = count_nodes(node);
@@ -49,11 +52,13 @@ static void on_reply(struct node *node, struct lock_task *task, enum lock_step s
     (void)step;
     sim_time ttl = lock_params(node)->ttl, margin = ttl / 100 * DRIFT_PERCENT + DRIFT_MS * SIM_MILLISECOND;
     task->won += reply->status == REPLY_OK && reply->value == 1;
+    assert(task->open > 0);
     if (--task->open > 0) {
         return;
     }
     sim_time valid_until = task->claimed_at + ttl - margin;
     if (task->won > count_nodes(node) / 2 && node_monotonic(node) < valid_until) {
+        assert(task->won > count_nodes(node) - task->won); /* any two majorities share a node */
         lock_taken(node, task, 0, valid_until);
         return;
     }

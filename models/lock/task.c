@@ -1,6 +1,8 @@
 /* The lifecycle of a client's operation, and its timers. */
 #include "models/lock/lock.h"
 
+#include <assert.h>
+
 enum { KEEPS_A_LIFE = 3 }; /* renewals per time to live, as in etcd's clients */
 
 void lock_measure(struct node *node, uint32_t metric, int64_t value) {
@@ -33,6 +35,8 @@ void lock_begin(struct node *node, struct lock *lock, const struct request *requ
 }
 
 void lock_taken(struct node *node, struct lock_task *task, uint64_t token, sim_time valid_until) {
+    /* No holder counts on more than one time to live. */
+    assert(lock_params(node)->ttl == 0 || valid_until <= node_monotonic(node) + lock_params(node)->ttl);
     task->is_claiming = false;
     task->valid_until = valid_until;
     task->token = token;
@@ -55,6 +59,8 @@ void lock_release(struct node *node, struct lock *lock, struct lock_task *task) 
         node_table_remove(node, &lock->tasks, task);
         return;
     }
+    assert(task->state != LOCK_RELEASING);
+    assert(!task->is_claiming); /* the claim could take effect after the release */
     task->state = LOCK_RELEASING;
     task->wake_at = task->keep_at = SIM_NEVER;
     kind->release(node, task);
@@ -62,6 +68,7 @@ void lock_release(struct node *node, struct lock *lock, struct lock_task *task) 
 
 /* If a lock expires by itself, a lost release does no harm. */
 static void on_released(struct node *node, struct lock *lock, struct lock_task *task, const struct reply *reply) {
+    assert(task->state == LOCK_RELEASING);
     task->open -= task->open > 0;
     if (task->open > 0) {
         return;
@@ -110,6 +117,7 @@ void lock_on_reply(struct node *node, struct lock *lock, const struct reply *rep
     } else if (step == LOCK_STEP_RELEASE) {
         on_released(node, lock, task, reply);
     } else {
+        assert(task->state == LOCK_WAITING);
         lock_kind_of(node)->answer(node, task, step, reply);
         if (task->is_over && !task->is_claiming && task->state == LOCK_WAITING) {
             leave(node, lock, task);
@@ -152,6 +160,7 @@ void lock_arm(struct node *node, struct lock *lock) {
 }
 
 static void keep(struct node *node, struct lock_task *task) {
+    assert(task->state != LOCK_RELEASING); /* a released lock is not renewed */
     node_rpc_cancel(node, task->keep_ask);
     task->kept_at = node_monotonic(node);
     lock_keep_later(node, task);

@@ -6,6 +6,8 @@
  * apart. */
 #include "models/ratelimit/ratelimit.h"
 
+#include <assert.h>
+
 bool bucket_admit(const struct limiter_rule *rule, sim_time now, sim_time *full_at, sim_time *delay) {
     if (rule->most == 0) {
         return false;
@@ -16,6 +18,7 @@ bool bucket_admit(const struct limiter_rule *rule, sim_time now, sim_time *full_
         return false;
     }
     *full_at = now + missing + apart;
+    assert(*full_at - now <= rule->burst * apart); /* the bucket never has fewer than no tokens */
     *delay = rule->algorithm == LIMITER_LEAKY_BUCKET ? missing : 0;
     return true;
 }

@@ -3,6 +3,8 @@
  * Not modelled: limits that depend on the request, penalties for users who keep trying, and forgetting users. */
 #include "models/ratelimit/ratelimit.h"
 
+#include <assert.h>
+
 /* ---- Shared functions ---- */
 
 static bool is_alone(const struct limiter_params *params) {
@@ -67,6 +69,7 @@ void limiter_let_in(struct node *node, struct limiter *limiter, const struct req
         pass_on(node, request);
         return;
     }
+    assert(delay > 0 && limiter_rule_of(node).algorithm == LIMITER_LEAKY_BUCKET); /* the others never delay */
     if (limiter->turn_count == limiter->turn_capacity) {
         limiter->turn_capacity = limiter->turn_capacity > 0 ? 2 * limiter->turn_capacity : 16;
         limiter->turns = node_resize(node, limiter->turns, limiter->turn_capacity * sizeof *limiter->turns);

@@ -8,6 +8,8 @@
  * meanwhile. Windows and buckets use the clocks of the nodes. */
 #include "models/ratelimit/ratelimit.h"
 
+#include <assert.h>
+
 enum step { NEWEST, PLACE, TAKE, BEFORE, BEGIN, COUNT, LOOK, EXCHANGE };
 enum phase { WHOLE, LOOKED, WRITTEN, EXPIRING };
 enum { MOST_TRIES = 100 };
@@ -133,6 +135,7 @@ static void exchange(struct node *node, struct limiter_job *job) {
     if (!bucket_admit(&rule, now, &full_at, &delay)) {
         return;
     }
+    assert(full_at > job->result); /* so of two nodes that read the same bucket, only one can replace it */
     job->ticket = (uint64_t)delay;
     struct request operation = {.kind = OP_CAS,
                                 .key = key_of(job->request.key, 0),
@@ -239,6 +242,9 @@ void limiter_end_ask(struct node *node, struct limiter *limiter, struct limiter_
     if (verdict == ASKING) {
         return;
     }
+    /* Unless the store is away, a request is admitted only after the store has counted it. */
+    assert(verdict == OUT || reply->status != REPLY_OK || job->step == TAKE || job->step == COUNT ||
+           job->step == EXCHANGE);
     struct request request = job->request;
     sim_time delay = job->step == EXCHANGE ? (sim_time)job->ticket : 0;
     node_table_remove(node, &limiter->jobs, job);

@@ -2,6 +2,8 @@
  * returns the total, and the node counts the requests of the others as if they had just arrived. */
 #include "models/ratelimit/ratelimit.h"
 
+#include <assert.h>
+
 static void count_others(struct node *node, struct limiter_user *user, int64_t others) {
     const struct limiter_rule rule = limiter_rule_of(node);
     sim_time now = limiter_clock(node), apart = (rule.per + rule.most - 1) / rule.most;
@@ -25,6 +27,8 @@ static void tell(struct node *node, struct limiter *limiter, struct limiter_user
     const struct limiter_params *params = node_params(node);
     uint64_t number = LIMITER_TAG_FIRST_JOB + limiter->jobs_made++;
     struct limiter_job *job = node_table_add(node, &limiter->jobs, number, sizeof *job);
+    assert(limiter->jobs.count <= limiter->users.count); /* one report for each user at a time */
+    assert(user->told >= 0 && user->told <= user->let_in);
     job->request.key = user->key;
     job->result = user->let_in - user->told;
     user->told = user->let_in;
@@ -41,6 +45,7 @@ static void tell_again(struct node *node, struct limiter *limiter) {
     uint64_t key;
     while (retry_take(node, &limiter->untold, &key)) {
         struct limiter_user *user = limiter_user_of(node, limiter, key);
+        assert(user->is_telling && !user->is_repeated);
         user->is_repeated = true;
         tell(node, limiter, user);
     }
@@ -66,6 +71,7 @@ void limiter_sync(struct node *node, struct limiter *limiter) {
 void limiter_end_sync(struct node *node, struct limiter *limiter, const struct limiter_job *job,
                       const struct reply *reply) {
     struct limiter_user *user = limiter_user_of(node, limiter, job->request.key);
+    assert(user->is_telling);
     if (user->is_repeated) {
         user->is_repeated = false;
         retry_end(node, &limiter->untold, reply->status == REPLY_OK);

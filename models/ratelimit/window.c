@@ -3,6 +3,8 @@
  * window were evenly spread. */
 #include "models/ratelimit/ratelimit.h"
 
+#include <assert.h>
+
 int64_t window_estimate(const struct limiter_rule *rule, sim_time now, int64_t before, int64_t count) {
     if (rule->algorithm == LIMITER_FIXED_WINDOW) {
         return count;
@@ -20,5 +22,6 @@ bool window_admit(const struct limiter_rule *rule, sim_time now, struct limiter_
     }
     bool is_in = window_estimate(rule, now, user->before, user->count) < rule->most;
     user->count += is_in;
+    assert(!is_in || user->count <= rule->most); /* the estimate is never below the window's own count */
     return is_in;
 }
