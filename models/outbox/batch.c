@@ -1,6 +1,7 @@
 /* Batches: events that are forwarded together. */
 #include "models/outbox/outbox.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- From the outbox ---- */
@@ -27,6 +28,7 @@ int64_t outbox_fill(struct node *node, struct outbox_batch *batch, int64_t list,
     int64_t *events, last = rows.after;
     const int64_t sent = *greatest;
     size_t count = outbox_find_rows(node, list, rows.after, &events);
+    assert(outbox_batch_is_done(batch)); /* at least once: no unsent event is dropped */
     memset(batch, 0, sizeof *batch);
     while (count > 0 && batch->count < params->batch && (rows.last == 0 || last != rows.last)) {
         sim_time at;
@@ -44,15 +46,19 @@ int64_t outbox_fill(struct node *node, struct outbox_batch *batch, int64_t list,
 /* ---- Sending a batch to another system ---- */
 
 void outbox_batch_go(struct node *node, struct outbox_batch *batch, outbox_pass *pass, uint64_t first_tag) {
+    assert(batch->open == 0);
     for (uint32_t i = 0; i < batch->count; i++) {
         if (batch->events[i] != 0) {
             batch->open++;
             pass(node, batch->events[i], first_tag + i);
         }
     }
+    assert(batch->open + batch->done <= batch->count); /* an event that is done is not forwarded again */
 }
 
 bool outbox_batch_answered(struct outbox_batch *batch, uint64_t index, bool is_done) {
+    assert(batch->open > 0);
+    assert(index < batch->count && batch->events[index] != 0);
     if (is_done) {
         batch->events[index] = 0;
         batch->done++;

@@ -2,6 +2,7 @@
  * so the inbox records which events have already arrived. */
 #include "models/outbox/outbox.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define PAUSE (100 * SIM_MILLISECOND) /* wait after a failure */
@@ -50,6 +51,7 @@ void outbox_receive(struct node *node, struct outbox *outbox) {
 
 /* Messages that are not order events are skipped. */
 static void unpack_events(struct node *node, struct outbox *outbox, int64_t received) {
+    assert(outbox->received == 0); /* one batch at a time */
     uint32_t count;
     const struct operation_part *parts = node_parts(node, received, &count);
     memset(&outbox->shipping, 0, sizeof outbox->shipping);
@@ -89,6 +91,8 @@ void outbox_on_receive(struct node *node, struct outbox *outbox, const struct re
             node_arm(node, OUTBOX_TIMER_RECEIVE, PAUSE);
         }
     } else if (reply->call == OUTBOX_TAG_DONE) { /* if it failed, the queue redelivers the events */
+        /* Events are acknowledged only after they are shipped. */
+        assert(outbox_batch_is_done(&outbox->shipping));
         outbox->received = 0;
         outbox_receive(node, outbox);
     } else if (is_done) {

@@ -2,6 +2,8 @@
  * one transaction with the outbox. */
 #include "models/outbox/outbox.h"
 
+#include <assert.h>
+
 enum step { NUMBER, WRITE, SEND };
 
 int64_t outbox_event(struct node *node, const struct request *order, int64_t id) {
@@ -47,6 +49,7 @@ static struct request insertion(struct node *node, const struct request *order, 
 
 static void go(struct node *node, struct outbox_order *order, enum step step, int64_t id) {
     struct request question = {.kind = OP_INCREMENT, .key = OUTBOX_IDS + node_index(node), .value = 1};
+    assert(step != SEND || !has_outbox(node)); /* with an outbox, only relays send events */
     order->step = step;
     if (step != NUMBER) {
         question = step == WRITE ? insertion(node, &order->request, id)

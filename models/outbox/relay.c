@@ -2,6 +2,8 @@
  * before it has recorded its progress, it sends some events twice. */
 #include "models/outbox/outbox.h"
 
+#include <assert.h>
+
 void outbox_ask_database(struct node *node, struct request question, uint64_t tag) {
     question.deadline = outbox_deadline(node);
     node_rpc(node, OUTBOX_ORDERS, &question, tag);
@@ -48,6 +50,7 @@ void outbox_pause(struct node *node, struct outbox *outbox) {
 /* ---- A relay that has its own rows ---- */
 
 static void publish_new_events(struct node *node, struct outbox *outbox) {
+    assert(outbox->knows_sent); /* otherwise it would begin with the first row again */
     const struct outbox_rows rows = {.after = outbox->sent};
     outbox->sent = outbox_fill(node, &outbox->sending, outbox->list, rows, &outbox->greatest);
     if (outbox->sending.count > 0) {
@@ -60,6 +63,7 @@ static void publish_new_events(struct node *node, struct outbox *outbox) {
 }
 
 static void note_sent(struct node *node, const struct outbox *outbox) {
+    assert(outbox_batch_is_done(&outbox->sending)); /* progress is recorded after the queue has the events */
     outbox_ask_database(
         node, (struct request){.kind = OP_WRITE, .key = OUTBOX_SENT + node_index(node), .value = outbox->sent},
         OUTBOX_TAG_NOTED);

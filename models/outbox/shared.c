@@ -6,6 +6,7 @@
  * again. */
 #include "models/outbox/outbox.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct lock {
@@ -81,6 +82,7 @@ static int64_t lock_rows(struct node *node, struct outbox *outbox, struct progre
         progress->taken = rows.last;
     }
     if (outbox->sending.count > 0) {
+        assert(own->rows.last == 0); /* rows under an overwritten lock would never be sent */
         *own = (struct lock){rows, node_wall(node) + outbox_params(node)->lock_time};
     }
     return rows.last;
@@ -114,6 +116,7 @@ void outbox_look_for_rows(struct node *node) {
 }
 
 static void leave_writer(const struct node *node, struct outbox *outbox) {
+    assert(outbox->writers_left > 0);
     outbox->writer = (outbox->writer + 1) % (uint32_t)node_count(node);
     outbox->writers_left = outbox_is_poll_over(node, outbox) ? 0 : outbox->writers_left - 1;
     outbox->sent = 0;
@@ -121,6 +124,7 @@ static void leave_writer(const struct node *node, struct outbox *outbox) {
 }
 
 static void send_taken(struct node *node, struct outbox *outbox) {
+    assert(outbox->sending.done == 0); /* the batch is a new one */
     outbox->sent = outbox->taking;
     if (outbox->taken_over > 0) {
         node_probe(node, PROBE_MEASURE, OUTBOX_METRIC_TAKEN_OVER, outbox->taken_over, 1);

@@ -1,6 +1,8 @@
 /* The steps of an order. Each step can be repeated, so a step with an unknown outcome is retried. */
 #include "models/payments/payments.h"
 
+#include <assert.h>
+
 /* ---- Idempotency keys: the state of an order ---- */
 
 /* Outcomes, stored in place of the name of the server that works on the order. */
@@ -47,6 +49,7 @@ static void claim(struct node *node, struct payments_task *task) {
                       .kind = OP_CAS, .key = order->key, .value = order->value, .value_bytes = order->value_bytes});
         return;
     }
+    assert(task->slot != 0); /* without one, the order would not be found after a crash */
     int64_t mine = claim_of(node, task);
     const struct operation_part parts[] = {
         {.kind = OP_CAS, .key = PAYMENTS_KEYS + order->key, .value = mine},
@@ -75,6 +78,8 @@ static void note(struct node *node, struct payments_task *task) {
 
 static void go(struct node *node, struct payments_task *task, enum payments_step step) {
     const struct request *order = &task->request;
+    assert(step != PAYMENTS_NOTE || task->step >= PAYMENTS_CHARGE);  /* an outcome comes from the provider */
+    assert(step >= PAYMENTS_CHARGE || task->step < PAYMENTS_CHARGE); /* an order is not claimed after its charge */
     task->step = step;
     switch (step) {
     case PAYMENTS_LOOK:
@@ -99,12 +104,17 @@ static void go(struct node *node, struct payments_task *task, enum payments_step
 
 /* ---- Beginning and end ---- */
 
+static bool is_in_use(const struct payments *payments, uint32_t slot) {
+    return (payments->slots >> (slot - 1) & 1) != 0;
+}
+
 static struct payments_task *add(struct node *node, struct payments *payments, const struct request *request,
                                  uint32_t slot) {
     struct payments_task *task = node_table_add(node, &payments->tasks, ++payments->last_id, sizeof *task);
     task->request = *request;
     task->slot = slot;
     task->name = node_draw(node, STREAM_NAMES, 1, INT64_MAX);
+    assert(slot == 0 || !is_in_use(payments, slot) || payments_params(node)->bug == PAYMENTS_BUG_O03);
     payments->slots |= slot != 0 ? UINT64_C(1) << (slot - 1) : 0;
     return task;
 }
@@ -115,11 +125,15 @@ static uint32_t free_slot(const struct payments *payments) {
 
 static void end(struct node *node, struct payments *payments, struct payments_task *task, enum reply_status status,
                 bool is_done) {
+    /* With keys, a definite reply says only what the store has recorded. */
+    assert(status == REPLY_UNKNOWN || task->step == PAYMENTS_LOOK || task->step == PAYMENTS_NOTE ||
+           payments_params(node)->guard != PAYMENTS_IDEMPOTENT);
     if (task->request.sequence != 0) { /* no client waits for an order without a sequence number */
         node_reply(node, &task->request, (struct reply){.status = status, .value = is_done, .hint = NODE_NONE});
     }
     payments->slots &= task->slot != 0 ? ~(UINT64_C(1) << (task->slot - 1)) : UINT64_MAX;
     node_table_remove(node, &payments->tasks, task);
+    assert((uint32_t)__builtin_popcountll(payments->slots) <= payments->tasks.count); /* no slot leaks */
 }
 
 void payments_begin(struct node *node, struct payments *payments, const struct request *request) {
@@ -217,6 +231,7 @@ void payments_on_reply(struct node *node, struct payments *payments, struct paym
                        const struct reply *reply) {
     bool is_idempotent = payments_params(node)->guard == PAYMENTS_IDEMPOTENT;
     if (task->is_repeated) {
+        assert(queue_of(payments, task)->in_flight > 0);
         task->is_repeated = false;
         retry_end(node, queue_of(payments, task), reply->status == REPLY_OK);
     }
@@ -252,6 +267,8 @@ void payments_wake(struct node *node, struct payments *payments) {
         uint64_t id;
         while (retry_take(node, &payments->again[use], &id)) {
             struct payments_task *task = node_table_find(&payments->tasks, id);
+            assert(!task->is_repeated);
+            assert(queue_of(payments, task) == &payments->again[use]); /* its step has not changed while it waited */
             task->is_repeated = true;
             go(node, task, task->step);
         }

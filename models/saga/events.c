@@ -6,6 +6,7 @@
  * a step is never abandoned: another copy of the same event may have continued from it. */
 #include "models/saga/saga.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define QUEUE 1
@@ -35,6 +36,7 @@ static void send(struct node *node, struct event *event) {
 
 /* Each event is unique, even if a step is repeated. */
 static void follow(struct node *node, struct event *event, enum saga_act act, uint32_t step) {
+    assert(event->next == 0); /* a step sends one event */
     const struct saga_order *order = &event->order;
     int64_t name = node_draw(node, SAGA_STREAM_NAMES, 0, INT64_MAX - 1);
     struct operation_part parts[] = {{OP_ORDER, order->number, order->amount, order->customer},
@@ -114,6 +116,7 @@ void saga_event_acted(struct node *node, struct saga *saga, const struct saga_ta
 }
 
 static void received(struct node *node, struct saga *saga, const struct reply *reply) {
+    assert(saga->is_receiving);
     uint32_t count = 0;
     const struct operation_part *parts = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
     struct operation_part events[PARTS_MOST]; /* a copy, because adding parts may move the existing ones */
@@ -141,6 +144,7 @@ void saga_events_answered(struct node *node, struct saga *saga, const struct rep
     if (reply->request->kind == OP_RECEIVE) {
         received(node, saga, reply);
     } else if (event != NULL && reply->status == REPLY_OK) {
+        assert(event->next != 0); /* an event is acknowledged only when the next one is in the queue */
         finish(node, saga, event);
     } else if (event != NULL) {
         retry_add(node, &saga->events_again, event->id, saga_params(node)->retry);
@@ -152,6 +156,7 @@ void saga_events_wake(struct node *node, struct saga *saga) {
     uint64_t id;
     while (retry_take(node, &saga->events_again, &id)) {
         struct event *event = node_table_find(&saga->events, id);
+        assert(!event->is_repeated);
         event->is_repeated = true;
         send(node, event);
     }

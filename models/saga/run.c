@@ -8,6 +8,8 @@
  * The state of an order is durable before the node acts on it, so a restart continues from there. */
 #include "models/saga/saga.h"
 
+#include <assert.h>
+
 /* The state of an order, as a log record. The last record of an order is the valid one. */
 struct record {
     struct saga_order order;
@@ -16,6 +18,7 @@ struct record {
 };
 
 static void write_state(struct node *node, struct saga_run *run) {
+    assert(run->ticket == 0); /* one state at a time is on its way to the disk */
     struct record record = {run->order, run->state, run->is_given_up, run->began};
     run->ticket = node_log_append(node, &record, sizeof record);
     run->wake_at = SIM_NEVER;
@@ -30,6 +33,7 @@ static void keep(struct node *node, struct saga *saga, const struct saga_run *ru
 /* ---- Actions on entering a state ---- */
 
 static void reply_to_client(struct node *node, struct saga_run *run) {
+    assert(run->state != SAGA_BEGUN && run->state != SAGA_GOES_BACK); /* the outcome is final */
     if (run->has_client) {
         struct reply reply = {.value = run->state == SAGA_IS_DONE || run->state == SAGA_COMMITS, .hint = NODE_NONE};
         reply.status = reply.value != 0 || !run->is_given_up      ? REPLY_OK
@@ -53,6 +57,7 @@ static void end(struct node *node, struct saga *saga, struct saga_run *run) {
 static void become(struct node *node, struct saga *saga, struct saga_run *run, enum saga_state state);
 
 static void act_everywhere(struct node *node, struct saga *saga, struct saga_run *run, enum saga_act act) {
+    assert(run->open == 0); /* a phase begins when all systems have answered the last one */
     run->open = saga->steps;
     for (uint32_t step = 0; step < saga->steps; step++) {
         saga_act(node, saga, run->id, &run->order, act, step);
@@ -72,7 +77,15 @@ static void do_step(struct node *node, struct saga *saga, struct saga_run *run, 
     saga_act(node, saga, run->id, &run->order, SAGA_DO, step);
 }
 
+/* A decision is never reversed. */
+static bool may_follow(enum saga_state from, enum saga_state to) {
+    return from == SAGA_BEGUN     ? to != SAGA_IS_BACK
+           : from == SAGA_COMMITS ? to == SAGA_IS_DONE
+                                  : from == SAGA_GOES_BACK && to == SAGA_IS_BACK;
+}
+
 static void run_next_step(struct node *node, struct saga *saga, struct saga_run *run) {
+    assert(run->ticket == 0); /* the state is durable before the node acts on it */
     bool is_two_phase = saga_params(node)->protocol == SAGA_TWO_PHASE;
     switch (run->state) {
     case SAGA_BEGUN:
@@ -102,6 +115,12 @@ static void run_next_step(struct node *node, struct saga *saga, struct saga_run 
 
 static void become(struct node *node, struct saga *saga, struct saga_run *run, enum saga_state state) {
     const struct saga_params *params = saga_params(node);
+    assert(may_follow(run->state, state));
+    assert(state != SAGA_COMMITS || (run->open == 0 && !run->is_refused)); /* Gray: every system has voted yes */
+    /* Sagas: either all steps are done, or all that may have been done are compensated. */
+    assert(state != SAGA_IS_DONE || run->reached == saga->steps || params->protocol == SAGA_TWO_PHASE ||
+           params->bug == SAGA_BUG_O04);
+    assert(state != SAGA_IS_BACK || run->reached == 0 || params->protocol == SAGA_TWO_PHASE);
     run->state = state;
     if (params->protocol == SAGA_TWO_PHASE && (state == SAGA_COMMITS || state == SAGA_GOES_BACK)) {
         node_probe(node, PROBE_PROPOSE, run->order.number, 0, state == SAGA_COMMITS ? SAGA_COMMITTED : SAGA_ABORTED);
@@ -117,6 +136,10 @@ static void become(struct node *node, struct saga *saga, struct saga_run *run, e
 
 static void voted(struct node *node, struct saga *saga, struct saga_run *run, const struct saga_task *task,
                   enum saga_outcome outcome) {
+    assert(run->open > 0);
+    assert(run->state == (task->act == SAGA_PREPARE  ? SAGA_BEGUN
+                          : task->act == SAGA_COMMIT ? SAGA_COMMITS
+                                                     : SAGA_GOES_BACK));
     run->is_refused = run->is_refused || outcome != SAGA_DONE;
     run->is_given_up = run->is_given_up || outcome == SAGA_UNKNOWN;
     if (--run->open == 0) {
@@ -133,7 +156,9 @@ void saga_run_acted(struct node *node, struct saga *saga, const struct saga_task
     if (run == NULL) {
         return;
     }
+    assert(task->act != SAGA_DO || run->state == SAGA_BEGUN); /* no step is done once compensation has begun */
     if (task->act == SAGA_UNDO) {
+        assert(task->step + 1 == run->reached); /* Sagas: steps are compensated in reverse order */
         run->reached--;
         take_back(node, saga, run);
     } else if (task->act != SAGA_DO) {
