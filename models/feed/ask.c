@@ -2,6 +2,7 @@
  * keys, and writes one by one. */
 #include "models/feed/feed.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 enum { PLACE_BITS = 24, IS_WRITE = (1 << PLACE_BITS) - 1 };
@@ -29,6 +30,7 @@ struct feed_task *feed_task_add(struct node *node, struct feed *feed, const stru
 }
 
 void feed_task_end(struct node *node, struct feed *feed, struct feed_task *task, struct reply reply) {
+    assert(task->open == 0 || feed_params(node)->bug == FEED_BUG_UNSURE); /* it has all its replies */
     if (task->job == NULL) {
         if (task->request.kind != OP_LOAD && reply.status != REPLY_FAIL) {
             feed_page_drop(node, feed, task->request.key);
@@ -142,6 +144,7 @@ void feed_ask_reads(struct node *node, struct feed *feed, struct feed_task *task
 /* ---- Replies ---- */
 
 static void take_values(const struct node *node, struct feed_task *task, uint32_t first, const struct reply *reply) {
+    assert(first < task->asked);
     if (reply->request->kind == OP_READ) {
         task->reads[first].value = reply->value;
         return;
@@ -155,6 +158,7 @@ static void take_values(const struct node *node, struct feed_task *task, uint32_
 }
 
 bool feed_take_answer(struct node *node, struct feed_task *task, const struct reply *reply) {
+    assert(task->open > 0);
     uint32_t first = (uint32_t)reply->call & IS_WRITE;
     if (reply->status != REPLY_OK) {
         task->has_failed = true;

@@ -2,6 +2,7 @@
  * crashes before that, the queue gives the job to another node, which starts from the beginning. */
 #include "models/feed/feed.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define PATIENCE (2 * SIM_SECOND)     /* longest wait at an empty queue, and for a lost reply */
@@ -24,6 +25,7 @@ void feed_receive(struct node *node, struct feed *feed) {
     if (params->fanout == FEED_PULL || feed->receiving != 0 || is_full) {
         return;
     }
+    assert(feed->jobs < params->workers);
     feed->receiving = ++feed->last_id;
     struct request request = {.kind = OP_RECEIVE,
                               .key = FEED_QUEUE,
@@ -35,6 +37,8 @@ void feed_receive(struct node *node, struct feed *feed) {
 /* No task waits for the reply, but with `together` the node requests more jobs only after it arrives. If the
  * acknowledgement is lost, the queue delivers the job again. */
 static void acknowledge(struct node *node, struct feed *feed, int64_t received) {
+    /* A log takes an acknowledgement for all earlier posts, too. */
+    assert(feed->jobs == 0 || feed_params(node)->acknowledge == FEED_EACH || feed_params(node)->bug == FEED_BUG_EARLY);
     struct request request = {.kind = OP_ACKNOWLEDGE, .key = FEED_QUEUE, .value = received};
     feed->acknowledging = ++feed->last_id;
     node_rpc(node, FEED_JOBS, &request, feed_tag(feed->acknowledging));
@@ -121,6 +125,8 @@ void feed_job_go_on(struct node *node, struct feed *feed, struct feed_task *task
 void feed_job_pushed(struct node *node, struct feed *feed, struct feed_task *task) {
     const struct feed_params *params = feed_params(node);
     const struct operation_part received = task->job->received;
+    assert(task->job->reached == task->job->readers); /* every follower has the post */
+    assert(feed->jobs > 0);
     feed_measure_work(node, FEED_WRITES, (int64_t)task->job->readers);
     feed_measure(node, FEED_LAST, node_wall(node) - feed_number_time(&feed->numbers, received.value));
     feed_task_end(node, feed, task, (struct reply){0});

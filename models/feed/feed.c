@@ -5,6 +5,8 @@
  * their timelines back. */
 #include "models/feed/feed.h"
 
+#include <assert.h>
+
 const struct feed_params *feed_params(const struct node *node) {
     return node_params(node);
 }
@@ -65,6 +67,7 @@ static void start(struct node *node, void *state) {
 /* ---- Handlers ---- */
 
 void feed_go_on(struct node *node, struct feed *feed, struct feed_task *task) {
+    assert(task->open == 0); /* a step begins when the last one is complete */
     if (task->job != NULL) {
         feed_job_go_on(node, feed, task);
         return;

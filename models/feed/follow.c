@@ -5,6 +5,8 @@
  * list. A post that arrives by both routes is shown once (merge.c). */
 #include "models/feed/feed.h"
 
+#include <assert.h>
+
 enum step { BEGIN, CHANGED, READ, FILLED, WAITED };
 enum { STEP_FOLLOWEES, STEP_FOLLOWERS };
 
@@ -15,6 +17,7 @@ static void note(struct node *node, struct feed *feed, struct feed_task *task, e
     append.key = feed_key(list, user);
     append.value = feed_number(&feed->numbers, task->request.clock, other, task->request.kind == OP_FOLLOW);
     append.value_bytes = sizeof append.value;
+    assert(feed_number_is_odd(append.value) == (task->request.kind == OP_FOLLOW));
     feed_ask_write(node, feed, task, FEED_FOLLOWS, &append);
 }
 

@@ -3,6 +3,7 @@
  * posts fill the page. */
 #include "models/feed/feed.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 enum step { BEGIN, CACHED, LISTED, COMPLETED, READ };
@@ -82,9 +83,11 @@ static uint32_t count_posts(const struct feed_task *load) {
 static bool ask_posts(struct node *node, struct feed *feed, struct feed_task *load) {
     int64_t numbers[PARTS_MOST];
     uint32_t missing = length_of(&load->request) - count_posts(load);
+    assert(missing <= length_of(&load->request)); /* no more posts are read than the page lacks */
     uint32_t count = missing > 0 && load->below > 0 ? feed_newest(node, feed, load, numbers, missing) : 0;
     for (uint32_t i = 0; i < count; i++) {
         feed_read_add(node, feed, load, FEED_POSTS, (uint64_t)numbers[i]);
+        assert(numbers[i] < load->below || feed_params(node)->bug == FEED_BUG_F02); /* newest first, and each once */
         load->below = numbers[i];
     }
     load->below = count < missing ? 0 : load->below; /* there are no older posts */

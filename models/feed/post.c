@@ -6,6 +6,8 @@
  * ever sees. A retry takes the same steps with the same number. */
 #include "models/feed/feed.h"
 
+#include <assert.h>
+
 enum step { BEGIN, CLAIMED, LOOKED, LISTED, SENT };
 enum { STEP_POST, STEP_LIST, STEP_TIMELINE, STEP_JOB };
 
@@ -22,6 +24,7 @@ static void claim(struct node *node, struct feed *feed, struct feed_task *task) 
     post.key = (uint64_t)number_of(feed, &task->request);
     post.value = task->request.value;
     post.value_bytes = task->request.value_bytes;
+    assert(feed_number_user(&feed->numbers, (int64_t)post.key) == task->request.key); /* a number names its author */
     feed_ask_write(node, feed, task, FEED_POSTS, &post);
 }
 
@@ -53,6 +56,7 @@ static void send(struct node *node, struct feed *feed, struct feed_task *task) {
 }
 
 static void finish_post(struct node *node, struct feed *feed, struct feed_task *task, enum reply_status status) {
+    assert(status != REPLY_OK || task->step == SENT);
     feed_task_end(node, feed, task, (struct reply){.status = status, .value = number_of(feed, &task->request)});
 }
 

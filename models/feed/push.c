@@ -5,6 +5,7 @@
  * their followees. */
 #include "models/feed/feed.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { PROBES = 50 }; /* maximum number of progress probes per post */
@@ -71,6 +72,8 @@ static void send(struct node *node, struct feed *feed, struct feed_task *task, u
     struct feed_batch *batch = node_table_add(node, &feed->batches, ++feed->last_id, sizeof *batch);
     batch->task = task->id;
     batch->count = job->filled[place];
+    assert(batch->count > 0 && batch->count <= feed_params(node)->batch);
+    assert(job->under_way < feed_params(node)->window);
     memcpy(batch->users, job->rooms + (size_t)place * PARTS_MOST, batch->count * sizeof *batch->users);
     job->filled[place] = 0;
     job->under_way++;
@@ -119,12 +122,14 @@ bool feed_push_answered(struct node *node, struct feed *feed, uint64_t id, const
     if (batch == NULL) {
         return false;
     }
+    assert(!batch->has_failed);                           /* one attempt at a time */
     if (reply->status != REPLY_OK || reply->value == 0) { /* 0: the batch arrived after its parts were forgotten */
         batch->has_failed = true;
         feed_try_later(node);
         return true;
     }
     struct feed_task *task = node_table_find(&feed->tasks, batch->task);
+    assert(task->job->under_way > 0);
     task->job->under_way--;
     report_progress(node, feed, task->job, batch->count);
     node_table_remove(node, &feed->batches, batch);

@@ -5,6 +5,8 @@
  * and that time doubles each time (RFC 6298). Not modelled: resumed sessions, and data in the first message. */
 #include "models/rpc/rpc.h"
 
+#include <assert.h>
+
 enum { MOST_TRIES = 5, MOST_TIMEOUTS = 6 };
 enum { HELLO_BYTES = 300, CERTIFICATE_BYTES = 3000, DATAGRAM_BYTES = 1200 /* RFC 9000, 8.1: minimum size */ };
 
@@ -111,6 +113,7 @@ static void take_step(struct node *node, struct rpc *rpc, struct rpc_connection 
 }
 
 struct rpc_connection *rpc_connect(struct node *node, struct rpc *rpc) {
+    assert(!rpc->is_server);
     const struct rpc_params *params = rpc_params(node);
     struct rpc_connection *connection = add(node, rpc, (uint64_t)node_draw(node, 1, 1, INT64_MAX), choose_server(node));
     connection->steps = round_trips(params);
@@ -129,6 +132,7 @@ void rpc_on_handshake(struct node *node, struct rpc *rpc, const struct message *
         }
         greet(node, message->from, *greeting, true);
     } else if (connection != NULL && greeting->step == connection->step) {
+        assert(!rpc_is_open(connection)); /* a late reply does not prolong the handshake */
         connection->step++;
         connection->tries = 0;
         if (rpc_is_open(connection)) {

@@ -5,6 +5,8 @@
  *     GraphQL   one query for everything */
 #include "models/rpc/rpc.h"
 
+#include <assert.h>
+
 struct page {
     uint64_t number;
     struct request request;
@@ -156,6 +158,7 @@ void rpc_page_answer(struct node *node, struct rpc *rpc, const struct rpc_call *
     if (page == NULL) { /* another part of the page has failed */
         return;
     }
+    assert(page->open > 0);
     page->open -= answer->is_last;
     page->rounds = rounds > page->rounds ? rounds : page->rounds;
     page->up += answer->is_last ? call->content.bytes : 0;

@@ -2,6 +2,8 @@
  * calls wait. With HTTP/2 and HTTP/3, all calls share one. */
 #include "models/rpc/rpc.h"
 
+#include <assert.h>
+
 static uint32_t count_young(const struct node *node, const struct rpc *rpc) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < rpc->connections.count; i++) {
@@ -35,6 +37,8 @@ static struct rpc_connection *find_connection(struct node *node, struct rpc *rpc
 static void assign_connection(struct node *node, struct rpc *rpc, struct rpc_connection *connection,
                               struct rpc_call *call) {
     struct rpc_content content = call->content;
+    assert(call->connection == 0);                                             /* a call is sent once */
+    assert(connection->calls == 0 || rpc_params(node)->protocol != RPC_HTTP1); /* no pipelining */
     call->connection = connection->id;
     call->rounds = call->rounds > connection->rounds ? call->rounds : connection->rounds;
     connection->calls++;
@@ -82,10 +86,12 @@ void rpc_on_answer(struct node *node, struct rpc *rpc, struct rpc_connection *co
     if (found == NULL) {
         return;
     }
+    assert(found->connection == connection->id);
     struct rpc_call call = *found;
     uint32_t rounds = call.rounds + 1;
     connection->rounds = 0;
     if (answer->is_last) {
+        assert(connection->calls > 0);
         connection->calls--;
         node_table_remove(node, &rpc->calls, found);
         go_on(node, rpc, rounds);

@@ -10,6 +10,8 @@
  * part of one. */
 #include "models/rpc/rpc.h"
 
+#include <assert.h>
+
 enum { LATER = 3, FIRST_WINDOW = 10 * RPC_SEGMENT_BYTES, LEAST_WINDOW = 2 * RPC_SEGMENT_BYTES };
 static const sim_time least_patience = 200 * SIM_MILLISECOND /* as in Linux */, most_patience = 60 * SIM_SECOND;
 
@@ -49,6 +51,8 @@ static struct rpc_flying **flying_at(struct rpc_sender *out, uint32_t number) {
 
 static void transmit(struct node *node, struct rpc_connection *connection, struct rpc_flying *flying) {
     struct rpc_sender *out = &connection->out;
+    assert(!flying->is_lost); /* it counts either as lost or as in flight */
+    assert(out->flight == 0 || out->flight + flying->segment.bytes <= out->window); /* RFC 5681, 2 */
     flying->segment.turn = ++out->turn;
     flying->sent = out->sent = node_monotonic(node);
     out->flight += flying->segment.bytes;
@@ -84,6 +88,7 @@ static struct rpc_flying *cut(struct node *node, struct rpc_connection *connecti
                                            .stream = waiting->stream,
                                            .is_end = waiting->left == bytes,
                                            .content = waiting->content};
+    assert(*flying_at(out, out->next) == NULL); /* it stays within the receiver's buffer */
     *flying_at(out, out->next++) = flying;
     waiting->left -= bytes;
     if (waiting->left == 0) {
@@ -181,6 +186,7 @@ static void lose(struct rpc_sender *out, struct rpc_flying *flying) {
     flying->is_lost = true;
     out->lost++;
     out->flight -= flying->segment.bytes;
+    assert(out->flight >= 0);
 }
 
 static void find_lost(struct rpc_sender *out) {
@@ -240,6 +246,7 @@ void rpc_on_acknowledgement(struct node *node, struct rpc *rpc, const struct mes
     while (out->acknowledged < out->next && *flying_at(out, out->acknowledged) == NULL) {
         out->acknowledged++;
     }
+    assert(out->acknowledged < out->next || (out->flight == 0 && out->lost == 0));
     if (arrived == 0) {
         return;
     }
@@ -262,5 +269,7 @@ void rpc_on_silence(struct node *node, struct rpc *rpc, struct rpc_connection *c
             lose(out, flying);
         }
     }
+    assert(out->flight == 0);                                            /* `flight` was the sum of these segments */
+    assert(out->lost > 0 && out->lost <= out->next - out->acknowledged); /* RFC 6298, 5.4: one is sent again */
     rpc_pump(node, rpc, connection);
 }

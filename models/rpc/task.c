@@ -2,6 +2,8 @@
  * resolver for each field, or all at once, like a loader that collects lookups. */
 #include "models/rpc/rpc.h"
 
+#include <assert.h>
+
 /* What a query was for: either the index of one of the ten orders, or one of these values. */
 enum {
     ASKED_PURCHASES = SHOP_PURCHASES,
@@ -226,6 +228,7 @@ void rpc_task_reply(struct node *node, struct rpc *rpc, const struct reply *repl
         return;
     }
     enum rpc_endpoint endpoint = (enum rpc_endpoint)task->content.endpoint;
+    assert(task->open > 0);
     task->open--;
     if (endpoint == RPC_WATCH) {
         push_change(node, rpc, task, reply);
