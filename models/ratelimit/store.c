@@ -242,7 +242,7 @@ void limiter_end_ask(struct node *node, struct limiter *limiter, struct limiter_
     if (verdict == ASKING) {
         return;
     }
-    /* Unless the store is away, a request is admitted only after the store has counted it. */
+    /* Unless the store is down, a request is admitted only after the store has counted it. */
     assert(verdict == OUT || reply->status != REPLY_OK || job->step == TAKE || job->step == COUNT ||
            job->step == EXCHANGE);
     struct request request = job->request;
