@@ -6,6 +6,7 @@
  */
 #include "models/crdt/crdt.h"
 
+#include <assert.h>
 #include <string.h>
 
 static const struct crdt_params *params_of(const struct node *node) {
@@ -32,6 +33,8 @@ static bool put(struct node *node, struct crdt *crdt, uint64_t key, int64_t valu
     memmove(set->elements + low + 1, set->elements + low, (set->count - low) * sizeof *set->elements);
     set->elements[low] = value;
     set->count++;
+    /* Nodes with the same elements list them in the same order, each once. */
+    assert((low == 0 || set->elements[low - 1] < value) && (low + 1 == set->count || value < set->elements[low + 1]));
     set->list = 0;
     return true;
 }
@@ -49,6 +52,11 @@ static bool add(struct node *node, struct crdt *crdt, const struct change *chang
 
 static bool merge(struct node *node, struct crdt *crdt, const struct change *change) {
     return change->kind == OP_PUT ? put(node, crdt, change->key, change->value) : add(node, crdt, change);
+}
+
+/* Each counted addition, and each set, needs a change of its own in the journal. */
+static bool is_in_journal(const struct crdt *crdt) {
+    return crdt->added.count + crdt->sets.count <= crdt->journal.count;
 }
 
 static void build_again(struct node *node, struct crdt *crdt) {
@@ -86,6 +94,7 @@ static int64_t read_set(struct node *node, struct crdt *crdt, uint64_t key) {
 }
 
 static void take_change(struct node *node, struct crdt *crdt, const struct request *request) {
+    assert(request->kind == OP_ADD || request->kind == OP_PUT);
     struct change change = {.kind = (uint16_t)request->kind,
                             .session = request->session,
                             .sequence = request->sequence,
@@ -125,6 +134,7 @@ static void on_request(struct node *node, void *state, const struct request *req
     } else {
         take_change(node, crdt, request);
     }
+    assert(is_in_journal(crdt)); /* a reply shows nothing that a crash could undo */
     node_reply_after(node, journal_ticket(&crdt->journal), request, reply);
 }
 
@@ -140,6 +150,7 @@ static void on_message(struct node *node, void *state, const struct message *mes
             journal_add(node, &crdt->journal, &batch->changes[i]);
         }
     }
+    assert(is_in_journal(crdt)); /* the sender will not repeat these changes */
     journal_confirm(node, &crdt->journal, message->from, batch->to);
 }
 
@@ -154,6 +165,7 @@ static void on_disk_done(struct node *node, void *state, disk_ticket ticket, boo
     if (journal_written(node, &crdt->journal, ticket, failed)) {
         build_again(node, crdt);
     }
+    assert(is_in_journal(crdt)); /* changes whose writes failed are undone */
 }
 
 static void inspect(const void *state, struct inspector *to) {

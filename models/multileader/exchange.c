@@ -6,6 +6,7 @@
  * its number would be used twice. */
 #include "models/multileader/multileader.h"
 
+#include <assert.h>
 #include <string.h>
 
 bool multileader_is_neighbour(const struct node *node, size_t index) {
@@ -22,6 +23,7 @@ bool multileader_is_neighbour(const struct node *node, size_t index) {
 }
 
 static void send_update(struct node *node, struct multileader_key *key, size_t to) {
+    assert(key->links[to].owed <= key->version); /* otherwise no acknowledgement would end the retries */
     enum multileader_conflicts conflicts = (enum multileader_conflicts)multileader_params(node)->conflicts;
     struct multileader_update update = {
         .key = key->key, .version = key->version, .origin = key->origin, .value = key->value};
@@ -40,6 +42,8 @@ static void send_update(struct node *node, struct multileader_key *key, size_t t
  * leaders' changes, as long as these have an effect. With S03 every change has an effect, so forwarding stops before
  * the change returns to its origin. */
 void multileader_spread(struct node *node, struct multileader_key *key, size_t from) {
+    /* The change waits for its own write. Without a ticket, it was read from the disk. */
+    assert(key->ticket == 0 || key->ticket == node_disk_last(node));
     size_t self = node_index(node);
     bool is_passed_on = multileader_params(node)->topology != MULTILEADER_ALL;
     for (size_t i = 0; i < node_count(node); i++) {
@@ -74,7 +78,10 @@ void multileader_on_update(struct node *node, struct multileader_node *ml, const
         }
         multileader_store_key(node, key);
         multileader_spread(node, key, node_peer_index(node, message->from));
+        assert(key->ticket != 0); /* the acknowledgement promises that the merged value is on disk */
     }
+    /* A hybrid clock is not behind any timestamp that its node has seen. */
+    assert(ml->conflicts != MULTILEADER_REGISTER || ml->latest >= key->value.one.stamp);
     acknowledge(node, key, message->from, update->version);
 }
 

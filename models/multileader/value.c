@@ -1,6 +1,7 @@
 /* A common interface for all kinds of values: applying a client's operation, and merging two replicas. */
 #include "models/multileader/multileader.h"
 
+#include <assert.h>
 #include <string.h>
 
 size_t multileader_value_bytes(enum multileader_conflicts conflicts) {
@@ -40,6 +41,33 @@ uint32_t multileader_value_encoded(enum multileader_conflicts conflicts, const u
     return 2 * MULTILEADER_NUMBER_BYTES + value->one.value_bytes;
 }
 
+static bool is_at_least(const uint64_t *vector, const uint64_t *other, size_t nodes) {
+    for (size_t i = 0; i < nodes; i++) {
+        if (vector[i] < other[i]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The order of the semilattice: whether `value` knows all updates that `other` knows. */
+static bool includes(enum multileader_conflicts conflicts, const union multileader_value *value,
+                     const union multileader_value *other, size_t nodes) {
+    switch (conflicts) {
+    case MULTILEADER_SIBLINGS:
+        return is_at_least(value->siblings.seen, other->siblings.seen, nodes);
+    case MULTILEADER_COUNTER:
+        return is_at_least(value->counter.more, other->counter.more, nodes) &&
+               is_at_least(value->counter.less, other->counter.less, nodes);
+    case MULTILEADER_SET:
+        return is_at_least(value->set.seen, other->set.seen, nodes);
+    case MULTILEADER_LAST_WRITE:
+    case MULTILEADER_REGISTER:
+        break;
+    }
+    return value->one.stamp >= other->one.stamp;
+}
+
 bool multileader_value_merge(struct node *node, union multileader_value *to, const union multileader_value *from) {
     enum multileader_conflicts conflicts = (enum multileader_conflicts)multileader_params(node)->conflicts;
     size_t bytes = multileader_value_bytes(conflicts);
@@ -64,6 +92,9 @@ bool multileader_value_merge(struct node *node, union multileader_value *to, con
         multileader_register_merge(&to->one, &from->one);
         break;
     }
+    /* Shapiro and others: a merge is an upper bound of both states. */
+    assert(includes(conflicts, to, &before, node_count(node)));
+    assert(includes(conflicts, to, from, node_count(node)));
     return memcmp(&before, to, bytes) != 0;
 }
 
@@ -108,11 +139,16 @@ static void write_value(struct node *node, struct multileader_node *ml, union mu
     sim_time stamp = stamp_of(node, ml);
     if (ml->conflicts == MULTILEADER_SIBLINGS) {
         multileader_siblings_write(&to->siblings, replica, value, stamp, value_bytes);
+        assert(multileader_siblings_count(&to->siblings) ==
+               1); /* a write replaces all versions that its leader knows */
         return;
     }
+    /* With a hybrid clock, a write never loses to one that its leader has seen. */
+    assert(ml->conflicts != MULTILEADER_REGISTER || stamp > to->one.stamp);
     struct multileader_register write = {
         .value = value, .stamp = stamp, .replica = replica, .value_bytes = value_bytes};
     ml->dropped += !multileader_register_write(&to->one, &write);
+    assert(to->one.stamp >= stamp); /* the later write has won */
 }
 
 static bool apply_to_one(struct node *node, struct multileader_node *ml, union multileader_value *to,
@@ -151,9 +187,12 @@ bool multileader_value_apply(struct node *node, struct multileader_node *ml, uni
     if (ml->conflicts == MULTILEADER_SET) {
         if (request->kind == OP_APPEND) {
             multileader_orset_add(&to->set, replica, element_of(request->value));
+            /* Bieniusa and others: an addition has the newest dot of its replica. */
+            assert(to->set.dots[element_of(request->value)][replica] == to->set.seen[replica]);
             *result = multileader_orset_digest(&to->set);
         } else if (request->kind == OP_CAS) {
             *result = multileader_orset_remove(&to->set, element_of(request->expected));
+            assert(!multileader_orset_has(&to->set, element_of(request->expected))); /* it removes all observed dots */
         } else {
             return false;
         }

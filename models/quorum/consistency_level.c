@@ -4,6 +4,8 @@
  * has one for each region. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
+
 static bool is_near(const struct node *node, const struct quorum *quorum, uint32_t index) {
     return node_region(node, index) == node_region(node, quorum->self);
 }
@@ -42,6 +44,12 @@ static void add_regions(const struct node *node, struct quorum_operation *operat
     }
 }
 
+/* Whether any two quorums of the newest group have a replica in common. */
+static bool is_overlapping(const struct quorum_operation *operation) {
+    const struct quorum_group *group = &operation->groups[operation->group_count - 1];
+    return 2 * group->needed > (uint32_t)__builtin_popcount(group->members);
+}
+
 static void add_level(const struct node *node, const struct quorum *quorum, struct quorum_operation *operation,
                       uint32_t homes, enum quorum_level level, uint32_t count) {
     uint32_t near = near_homes(node, quorum, operation, homes);
@@ -65,6 +73,8 @@ static void add_level(const struct node *node, const struct quorum *quorum, stru
         add_group(node, operation, quorum_params(node)->scope == QUORUM_SCOPE_LOCAL ? near : homes, count);
         break;
     }
+    /* Cassandra: all levels above ONE need a majority of the replicas that they count. */
+    assert(level <= QUORUM_LEVEL_ONE || is_overlapping(operation) || quorum_has_bug(node, QUORUM_BUG_Q01));
 }
 
 void quorum_count_stand_in(struct quorum_operation *operation, uint32_t home, uint32_t place) {
@@ -97,6 +107,9 @@ void quorum_need(const struct node *node, const struct quorum *quorum, struct qu
             }
         }
     }
+    /* While the ring changes, a write needs replies in both rings. */
+    assert(purpose == QUORUM_TO_READ || operation->other_homes == 0 ||
+           !quorum_is_enough(operation, operation->read_homes & ~operation->other_homes));
 }
 
 bool quorum_is_enough(const struct quorum_operation *operation, uint32_t answers) {

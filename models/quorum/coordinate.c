@@ -41,6 +41,8 @@ static void find_targets(struct node *node, struct quorum *quorum, struct quorum
     operation->other_homes = 0;
     add_homes_beside(node, quorum, operation);
     operation->target_count = operation->home_count;
+    assert(operation->other_homes != 0 || quorum->view.step == QUORUM_STEP_STEADY ||
+           quorum->view.step == QUORUM_STEP_SETTLED);
 }
 
 static bool is_home(const struct quorum *quorum, const struct quorum_operation *operation) {
@@ -100,6 +102,7 @@ void quorum_on_request(struct node *node, struct quorum *quorum, const struct re
 
 /* A version that reached any replica may still be read, so the outcome of the write is unknown. */
 static void give_up(struct node *node, struct quorum_operation *operation) {
+    assert(!quorum_has_quorum(operation)); /* the reply that completes a quorum answers the client */
     bool may_be_done = operation->request.kind == OP_WRITE && operation->phase == QUORUM_WRITING;
     enum reply_status status = may_be_done ? REPLY_UNKNOWN : REPLY_FAIL;
     node_reply(node, &operation->request, (struct reply){.status = status, .hint = NODE_NONE});
@@ -107,6 +110,7 @@ static void give_up(struct node *node, struct quorum_operation *operation) {
 }
 
 static void keep_hints(struct node *node, struct quorum *quorum, struct quorum_operation *operation) {
+    assert(operation->request.kind == OP_WRITE); /* Dynamo 4.6: only writes leave hints */
     for (uint32_t i = 0; i < operation->home_count; i++) {
         disk_ticket ticket;
         if ((quorum_missing(operation) >> i & 1) != 0 && operation->targets[i] != quorum->self) {

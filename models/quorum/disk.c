@@ -6,6 +6,7 @@
  * is durable. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct record {
@@ -14,6 +15,7 @@ struct record {
 };
 
 disk_ticket quorum_save(struct node *node, struct quorum *quorum, uint32_t home, const struct quorum_cell *cell) {
+    assert(cell->data->key == cell->key); /* a restart finds the cell by the key in its data */
     struct record *record = quorum->outbox;
     size_t bytes = quorum_data_bytes(cell->data);
     record->home = home;
@@ -70,11 +72,15 @@ static void write_all(struct node *node, struct quorum *quorum) {
             quorum->compaction = quorum_save(node, quorum, home, quorum_cell_at(&quorum->hints[home], i));
         }
     }
+    /* The new records replace all older ones, so there is one for each key and each hint. */
+    assert(quorum->next_record - quorum->compacted == quorum->table.count + quorum->hint_count);
+    assert(quorum->compaction == node_disk_last(node)); /* the old records stay until the last new one is durable */
 }
 
 void quorum_disk_progress(struct node *node, struct quorum *quorum) {
     uint64_t alive = quorum->table.count + quorum->hint_count;
     if (quorum->compaction != 0 && node_disk_done(node, quorum->compaction)) {
+        assert(quorum->first_record < quorum->compacted && quorum->compacted < quorum->next_record);
         node_log_trim(node, quorum->compacted);
         quorum->first_record = quorum->compacted;
         quorum->compaction = 0;

@@ -2,6 +2,7 @@
  * acknowledges it. The number of hints is limited; further ones are dropped and counted. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 static struct quorum_cell *add(struct node *node, struct quorum *quorum, uint32_t home, const struct quorum_data *data,
@@ -85,6 +86,14 @@ static void forget_sent(struct node *node, struct quorum *quorum, uint32_t home)
     }
 }
 
+static uint64_t count_hints(const struct quorum *quorum) {
+    uint64_t count = 0;
+    for (uint32_t home = 0; home < quorum->nodes; home++) {
+        count += quorum->hints[home].count;
+    }
+    return count;
+}
+
 void quorum_hand_off(struct node *node, struct quorum *quorum) {
     for (uint32_t home = 0; home < quorum->nodes; home++) {
         send_batch(node, quorum, home);
@@ -92,6 +101,7 @@ void quorum_hand_off(struct node *node, struct quorum *quorum) {
             forget_sent(node, quorum, home);
         }
     }
+    assert(quorum->hint_count == count_hints(quorum));
     if (quorum->hint_count > 0) {
         node_arm(node, QUORUM_TIMER_HINTS, quorum_params(node)->hint_interval);
     }

@@ -10,6 +10,7 @@
  * decides only about the ring. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { STREAM_BATCH = 64 };
@@ -93,6 +94,9 @@ static void list_streamed(struct node *node, struct quorum *quorum) {
             to = node_set_next(&getting, to + 1);
         }
         if (from < NODE_SET_MOST && to < NODE_SET_MOST) {
+            /* Consistent range movement: a key goes from an owner that loses it to one that gains it. */
+            assert(node_set_has(&old, quorum->self) && !node_set_has(&new, quorum->self));
+            assert(node_set_has(&new, to) && !node_set_has(&old, to));
             struct streamed *streamed = node_table_add(node, &quorum->streamed, key, sizeof *streamed);
             streamed->to = to;
         }
@@ -184,6 +188,7 @@ static void install_view(struct node *node, struct quorum *quorum, struct quorum
         make_ring(node, quorum, &quorum->rings[1], &former.next, &view.next);
         node_arm(node, QUORUM_TIMER_RING, pace);
     }
+    assert(quorum->rings[0].holder_count == node_set_count(&view.members));
 }
 
 static size_t set_bytes(const struct quorum *quorum) {
@@ -235,6 +240,8 @@ void quorum_recover_view(struct node *node, struct quorum *quorum) {
 
 /* A node never reverts a step: the step is on disk before any other node hears of it. */
 static void enter(struct node *node, struct quorum *quorum, struct quorum_view view) {
+    assert(view.epoch > quorum->view.epoch);
+    assert(is_sound(quorum, &view)); /* otherwise a restart would ignore it */
     install_view(node, quorum, view);
     struct packed_view packed = pack(quorum, &view);
     quorum->view_ticket = node_record_put(node, QUORUM_RECORD_RING, &packed, packed_bytes(quorum));
@@ -280,6 +287,8 @@ static void go_on_when_all_are_ready(struct node *node, struct quorum *quorum) {
     if (view.step == QUORUM_STEP_STEADY || node_set_next(&missing, 0) < NODE_SET_MOST) {
         return;
     }
+    assert(leader_of(&view) == quorum->self); /* only one node decides about the ring */
+    assert(is_ready(node, quorum));           /* the leader waits for itself, too */
     view.epoch++;
     if (view.step == QUORUM_STEP_SETTLED) {
         view = (struct quorum_view){.epoch = view.epoch, .members = view.next};
@@ -288,6 +297,7 @@ static void go_on_when_all_are_ready(struct node *node, struct quorum *quorum) {
         view.step++;
     }
     enter(node, quorum, view);
+    assert(quorum->view_ticket == node_disk_last(node)); /* the others hear of the step only when it is on disk */
     tell_all(node, quorum, &all);
 }
 
@@ -357,6 +367,8 @@ enum admin_answer quorum_admin(struct node *node, void *state, const struct admi
     if (node_set_count(&view.next) < quorum_params(node)->n) {
         return ADMIN_REFUSED; /* a key needs n nodes */
     }
+    /* One node joins or leaves at a time. */
+    assert(node_set_count(&view.next) + !joins == node_set_count(&view.members) + joins);
     view.epoch++;
     view.step = QUORUM_STEP_ANNOUNCED;
     enter(node, quorum, view);

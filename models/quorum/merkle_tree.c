@@ -7,6 +7,7 @@
  * whatever the other one lacks. No state is kept between messages, so any of them may get lost. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { FAN_OUT = 16, LEAF_LEVEL = 3, LEAVES = 4096, FIRST_LEAF = 1 + 16 + 256 };
@@ -78,6 +79,7 @@ static void sort_by_leaf(struct node *node, struct quorum *quorum, struct quorum
     }
     memmove(tree->starts, tree->starts + 1, LEAVES * sizeof tree->starts[0]);
     tree->starts[LEAVES] = count;
+    assert(tree->starts[0] == 0); /* every cell that was counted has got its place */
 }
 
 static struct quorum_tree *tree_with(struct node *node, struct quorum *quorum, uint32_t peer) {
@@ -107,6 +109,7 @@ static struct quorum_tree *tree_with(struct node *node, struct quorum *quorum, u
 /* ---- Hashes ---- */
 
 static void send_tree(struct node *node, node_id to, struct tree_message *message) {
+    assert(message->count <= MOST_ENTRIES);
     uint32_t encoded = QUORUM_HEADER_BYTES + (uint32_t)message->count * (QUORUM_NUMBER_BYTES + 2);
     size_t bytes = sizeof *message + message->count * sizeof message->entries[0];
     if (message->count > 0) {
@@ -182,6 +185,8 @@ static void send_leaf(struct node *node, struct quorum *quorum, node_id to, uint
             bytes = sizeof *message;
             encoded = 0;
         }
+        assert(leaf_of(cell->key) == leaf); /* the tree is not older than the table */
+        assert(bytes + cell_bytes <= quorum_outbox_bytes(quorum));
         memcpy((char *)message + bytes, cell->data, cell_bytes);
         bytes += cell_bytes;
         encoded += quorum_wire_bytes(cell->data);
@@ -201,6 +206,7 @@ void quorum_on_tree(struct node *node, struct quorum *quorum, const struct messa
     answer->count = 0;
     for (uint64_t i = 0; i < theirs->count; i++) {
         const struct entry *entry = &theirs->entries[i];
+        assert(theirs->level <= LEAF_LEVEL && entry->index >> 4 * theirs->level == 0); /* level l has 16^l hashes */
         if (tree->hashes[first_of_level[theirs->level] + entry->index] == entry->hash) {
             continue;
         }

@@ -1,6 +1,7 @@
 /* Operations in progress at their coordinator: their slots, replies and timeouts. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 static uint32_t slot_of(const struct quorum *quorum, const struct quorum_operation *operation) {
@@ -23,6 +24,7 @@ struct quorum_operation *quorum_begin(struct node *node, struct quorum *quorum, 
         slot = quorum->operation_count++;
     }
     struct quorum_operation *operation = &quorum->operations[slot];
+    assert(operation->phase == QUORUM_FREE);
     operation->phase = QUORUM_READING;
     operation->sequence = quorum->next_sequence++;
     operation->request = *request;
@@ -132,6 +134,8 @@ void quorum_line_timer(struct node *node, struct quorum *quorum, uint32_t timer)
 }
 
 void quorum_end(struct node *node, struct quorum *quorum, struct quorum_operation *operation) {
+    assert(operation->phase != QUORUM_FREE);                 /* a slot that is freed twice would serve two operations */
+    assert(operation->is_answered || operation->asked == 0); /* the client hears of every operation that began */
     node_free(node, operation->data);
     operation->data = NULL;
     operation->phase = QUORUM_FREE;

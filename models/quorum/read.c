@@ -1,6 +1,7 @@
 /* A read at its coordinator: it asks r replicas, and returns the newest of their versions. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Ranks the replicas for a read. It prefers those that count towards the quorum, are not suspected, and are near. */
@@ -54,6 +55,8 @@ void quorum_start_read(struct node *node, struct quorum *quorum, struct quorum_o
             quorum_wait(node, quorum, operation, QUORUM_TIMER_SPECULATE, params->speculate_after);
         }
     }
+    assert((operation->asked & ~operation->read_homes) == 0); /* a new owner may not have the key yet */
+    assert(operation->asked == operation->read_homes || quorum_is_enough(operation, operation->asked));
     if (quorum_is_sloppy(node, operation)) {
         quorum_ask_stand_ins(node, quorum, operation, quorum_suspects(quorum, operation));
         quorum_wait(node, quorum, operation, QUORUM_TIMER_HANDOFF, params->handoff_after);
@@ -74,6 +77,8 @@ void quorum_speculate(struct node *node, struct quorum *quorum, struct quorum_op
 
 /* An application sees the sibling with the latest timestamp. */
 void quorum_answer_read(struct node *node, struct quorum_operation *operation) {
+    assert(!operation->is_answered);
+    assert(operation->request.kind != OP_WRITE); /* the query before a write is not its result */
     const struct quorum_version *newest = quorum_newest(operation->data);
     struct reply reply = {.status = REPLY_OK, .hint = NODE_NONE, .is_unwritten = newest == NULL};
     if (newest != NULL) {
@@ -86,12 +91,15 @@ void quorum_answer_read(struct node *node, struct quorum_operation *operation) {
 
 static void merge_answer(struct node *node, struct quorum *quorum, struct quorum_operation *operation,
                          const struct quorum_data *data) {
+    assert(data == NULL || data->key == operation->request.key); /* a late reply is not taken for another operation's */
     if (data != NULL && operation->data == NULL) {
         operation->data = quorum_copy(node, data);
     } else if (data != NULL) {
         quorum->siblings_dropped += quorum_merge(quorum->scratch, operation->data, data);
         quorum_set_data(node, operation, quorum->scratch);
     }
+    /* Dynamo 4.5: a read returns the newest version that any replica has shown. */
+    assert(data == NULL || data->actors > 0 || !quorum_is_newer(data->versions, operation->data->versions));
 }
 
 void quorum_on_read_reply(struct node *node, struct quorum *quorum, const struct message *message) {

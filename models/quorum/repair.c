@@ -2,6 +2,8 @@
  * it replies (Cassandra), or make sure that w replicas have the value that it returns (ABD, phase 2). */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
+
 /* Returns the targets, as bits, whose data equals the merge of all replies. */
 static uint32_t up_to_date(const struct quorum_operation *operation) {
     uint64_t digest = quorum_digest(operation->data);
@@ -13,6 +15,7 @@ static uint32_t up_to_date(const struct quorum_operation *operation) {
 }
 
 void quorum_repair_in_background(struct node *node, struct quorum *quorum, struct quorum_operation *operation) {
+    assert(operation->is_answered); /* the client does not wait for this repair */
     uint32_t stale = operation->answered & quorum_homes(operation) & ~up_to_date(operation);
     if (operation->data != NULL && stale != 0) {
         quorum_send_data(node, quorum, operation, QUORUM_REPAIR, stale, 0);
@@ -22,12 +25,23 @@ void quorum_repair_in_background(struct node *node, struct quorum *quorum, struc
 static void repair_first(struct node *node, struct quorum *quorum, struct quorum_operation *operation,
                          uint32_t targets) {
     uint32_t fresh = up_to_date(operation);
+    assert(quorum_is_enough(operation, targets | fresh)); /* the repair can end */
     operation->phase = QUORUM_REPAIRING;
     operation->answered = fresh;
     quorum_send_data(node, quorum, operation, QUORUM_REPAIR, targets & ~fresh, 0);
 }
 
+/* ABD, phase 2: a quorum has the value that a read returns, so no later read returns an older one. */
+static bool is_written_back(const struct node *node, const struct quorum_operation *operation) {
+    if (quorum_params(node)->read_repair < QUORUM_REPAIR_BLOCKING || operation->data == NULL) {
+        return true;
+    }
+    return quorum_is_enough(operation,
+                            operation->phase == QUORUM_REPAIRING ? operation->answered : up_to_date(operation));
+}
+
 static void answer_and_end(struct node *node, struct quorum *quorum, struct quorum_operation *operation) {
+    assert(is_written_back(node, operation) || quorum_has_bug(node, QUORUM_BUG_Q05));
     quorum_answer_read(node, operation);
     quorum_end(node, quorum, operation);
 }

@@ -1,6 +1,7 @@
 /* A node as a replica: it stores new data, and acknowledges it once it is durable. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 void quorum_know_homes(const struct node *node, const struct quorum *quorum, struct quorum_cell *cell) {
@@ -57,6 +58,18 @@ static void acknowledge(struct node *node, const struct message *message, uint32
                     (struct outgoing){type, QUORUM_HEADER_BYTES, &ack, sizeof ack});
 }
 
+/* Whether the disk has the write, or something newer, once `ticket` is durable. Unwanted keys have no cell. */
+static bool is_stored_by(const struct quorum *quorum, const struct quorum_write *write, disk_ticket ticket) {
+    bool is_own = write->name.home == QUORUM_NO_HOME;
+    const struct quorum_cell *cell =
+        node_table_find(is_own ? &quorum->table : &quorum->hints[write->name.home], write->data.key);
+    if (cell == NULL) {
+        return is_own;
+    }
+    return cell->ticket <= ticket &&
+           (write->data.actors > 0 || cell->data->versions[0].stamp >= write->data.versions[0].stamp);
+}
+
 void quorum_on_write(struct node *node, struct quorum *quorum, const struct message *message) {
     const struct quorum_write *write = message->body;
     disk_ticket ticket = 0;
@@ -66,6 +79,7 @@ void quorum_on_write(struct node *node, struct quorum *quorum, const struct mess
     } else if (!quorum_keep_hint(node, quorum, write->name.home, &write->data, &ticket)) {
         return; /* no room: the write is neither stored nor acknowledged */
     }
+    assert(is_stored_by(quorum, write, ticket));
     acknowledge(node, message, QUORUM_WRITE_ACK, ticket);
 }
 
@@ -80,7 +94,19 @@ void quorum_on_repair(struct node *node, struct quorum *quorum, const struct mes
         ticket = quorum_has_bug(node, QUORUM_BUG_Q03) ? store_unseen(node, quorum, &repair->data)
                                                       : quorum_store(node, quorum, &repair->data);
     }
+    assert(is_stored_by(quorum, repair, ticket));
     acknowledge(node, message, QUORUM_REPAIR_ACK, ticket);
+}
+
+/* Whether all hints that a read of the key shows are durable once `ticket` is. */
+static bool has_hints_by(const struct node *node, const struct quorum *quorum, uint64_t key, disk_ticket ticket) {
+    for (uint32_t home = 0; quorum_params(node)->handoff == QUORUM_HANDOFF_SLOPPY && home < quorum->nodes; home++) {
+        const struct quorum_cell *hint = node_table_find(&quorum->hints[home], key);
+        if (hint != NULL && hint->ticket > ticket) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* Only durable data is returned; otherwise, a crash could undo what a client has seen. With a sloppy quorum, a node
@@ -98,6 +124,9 @@ void quorum_on_read(struct node *node, struct quorum *quorum, const struct messa
         bytes = offsetof(struct quorum_write, data) + quorum_data_bytes(&reply->data);
     }
     uint32_t encoded = QUORUM_HEADER_BYTES + quorum_wire_bytes(reply->name.has_data != 0 ? &reply->data : NULL);
+    assert(own == NULL || reply->name.has_data != 0);
+    assert(cell == NULL || cell->ticket <= ticket);
+    assert(quorum->hint_count == 0 || has_hints_by(node, quorum, read->key, ticket));
     node_send_after(node, ticket, message->from, (struct outgoing){QUORUM_READ_REPLY, encoded, reply, bytes});
 }
 
@@ -106,6 +135,7 @@ void quorum_purge_tombstones(struct node *node, struct quorum *quorum) {
     for (uint32_t i = quorum->table.count; i-- > 0;) {
         struct quorum_cell *cell = quorum_cell_at(&quorum->table, i);
         if (quorum_is_gone(node, cell->data) && node_disk_done(node, cell->ticket)) {
+            assert(quorum_is_tombstone(cell->data)); /* a value never expires */
             quorum_remove(node, &quorum->table, cell);
             quorum->purged++;
         }

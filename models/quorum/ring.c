@@ -2,6 +2,7 @@
 
 #include "sim/spacelike.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 static int compare_points(const void *left, const void *right) {
@@ -31,6 +32,8 @@ void quorum_ring_keep(struct quorum_ring *ring, const struct node_set *members) 
             ring->points[kept++] = ring->points[i];
         }
     }
+    /* Dynamo 4.2: each member keeps all its points. */
+    assert((uint64_t)kept * ring->holder_count == (uint64_t)ring->point_count * node_set_count(members));
     ring->point_count = kept;
     ring->holder_count = node_set_count(members);
 }
@@ -118,5 +121,7 @@ uint32_t quorum_ring_walk(const struct quorum_ring *ring, enum quorum_placement 
     for (uint32_t most = 0; placement == QUORUM_PLACE_REGIONS && found < replicas; most++) {
         found = walk(ring, start, most, nodes, found, replicas);
     }
-    return walk(ring, start, UINT32_MAX, nodes, found, count);
+    found = walk(ring, start, UINT32_MAX, nodes, found, count);
+    assert(found == count); /* Dynamo 4.3: the preference list has that many distinct nodes */
+    return found;
 }

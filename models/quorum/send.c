@@ -1,6 +1,7 @@
 /* Messages from a coordinator to the replicas of a key. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Picks at random as many nodes from each group as the group needs. */
@@ -16,6 +17,7 @@ uint32_t quorum_draw_homes(struct node *node, const struct quorum_operation *ope
             }
         }
     }
+    assert(quorum_is_enough(operation, bits));
     return bits;
 }
 
@@ -28,6 +30,7 @@ static struct quorum_name name_now(const struct node *node, const struct quorum 
 }
 
 void quorum_send_read(struct node *node, struct quorum *quorum, struct quorum_operation *operation, uint32_t target) {
+    assert((operation->asked >> target & 1) == 0); /* no replica is asked twice */
     struct quorum_read read = {.name = name_now(node, quorum, operation), .key = operation->request.key};
     operation->asked |= 1u << target;
     node_send(node, node_peer(node, operation->targets[target]),
@@ -71,6 +74,9 @@ static size_t add_forwards(struct quorum_write *write, size_t bytes, const struc
 
 void quorum_send_data(struct node *node, struct quorum *quorum, struct quorum_operation *operation, uint32_t type,
                       uint32_t targets, disk_ticket ticket) {
+    assert((uint64_t)targets >> operation->target_count == 0);
+    assert((type == QUORUM_WRITE) ==
+           (operation->phase == QUORUM_WRITING)); /* other phases ignore its acknowledgement */
     struct quorum_write *write = quorum->outbox;
     size_t bytes = offsetof(struct quorum_write, data) + quorum_data_bytes(operation->data);
     write->name = name_now(node, quorum, operation);
@@ -100,6 +106,7 @@ void quorum_forward(struct node *node, struct quorum *quorum, const struct messa
     if (given->forwards == 0) {
         return;
     }
+    assert(given->name.home == QUORUM_NO_HOME); /* the other home replicas would keep it as a hint */
     struct quorum_write *write = quorum->outbox;
     struct node_set nodes;
     size_t bytes = message->body_bytes - sizeof nodes;

@@ -2,6 +2,8 @@
  * them. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
+
 /* Q02: stand-ins count towards a write's quorum, although reads do not ask them. */
 bool quorum_is_sloppy(const struct node *node, const struct quorum_operation *operation) {
     return quorum_params(node)->handoff == QUORUM_HANDOFF_SLOPPY ||
@@ -85,6 +87,8 @@ void quorum_ask_stand_ins(struct node *node, struct quorum *quorum, struct quoru
         if ((homes & 1u << i) == 0 || stand_in_of(operation, home) < operation->target_count) {
             continue;
         }
+        /* A stand-in counts for one home replica, and only with a reply in this phase. */
+        assert(((operation->asked | operation->answered) >> place & 1) == 0);
         operation->stands_for[place] = (uint16_t)home;
         quorum_count_stand_in(operation, i, place);
         operation->target_count++;

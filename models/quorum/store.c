@@ -1,6 +1,7 @@
 /* The keys of a node. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 void quorum_remove(struct node *node, struct node_table *table, struct quorum_cell *cell) {
@@ -10,6 +11,7 @@ void quorum_remove(struct node *node, struct node_table *table, struct quorum_ce
 
 bool quorum_take_in(struct node *node, struct quorum *quorum, struct quorum_cell *cell,
                     const struct quorum_data *data) {
+    assert(data->key == cell->key);
     if (cell->data == NULL) {
         cell->data = quorum_copy(node, data);
         return true;
@@ -21,6 +23,7 @@ bool quorum_take_in(struct node *node, struct quorum *quorum, struct quorum_cell
         }
         return wins;
     }
+    assert(data->actors == quorum->nodes); /* a clock has a number for each node */
     uint64_t before = quorum_digest(cell->data);
     quorum->siblings_dropped += quorum_merge(quorum->scratch, cell->data, data);
     if (quorum_digest(quorum->scratch) == before) {

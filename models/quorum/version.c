@@ -9,6 +9,7 @@
  * that. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 size_t quorum_data_bytes(const struct quorum_data *data) {
@@ -143,6 +144,27 @@ static void put_clock(struct quorum_data *to, const struct quorum_data *a, const
     }
 }
 
+/* Whether the clock of `data` covers all dots that the clock of `other` covers. `other` may be NULL. */
+static bool descends_from(const struct quorum_data *data, const struct quorum_data *other) {
+    for (uint32_t i = 0; other != NULL && i < other->actors; i++) {
+        if (clock_of(data)[i] < clock_of(other)[i]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether `merged` has each version of `one` that `other` does not know. */
+static bool keeps_concurrent(const struct quorum_data *merged, const struct quorum_data *one,
+                             const struct quorum_data *other) {
+    for (uint32_t i = 0; i < one->count; i++) {
+        if (!has(merged, one->versions[i].writer) && !covers(other, one->versions[i].writer)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 uint32_t quorum_merge(struct quorum_data *to, const struct quorum_data *a, const struct quorum_data *b) {
     if (a == NULL || b == NULL) {
         const struct quorum_data *only = a != NULL ? a : b;
@@ -167,6 +189,7 @@ uint32_t quorum_merge(struct quorum_data *to, const struct quorum_data *a, const
         }
     }
     put_clock(to, a, b);
+    assert(dropped > 0 || (keeps_concurrent(to, a, b) && keeps_concurrent(to, b, a))); /* Dynamo 4.4 */
     return dropped;
 }
 
@@ -191,4 +214,7 @@ void quorum_supersede(struct quorum_data *to, const struct quorum_data *local, c
     add_sibling(to->versions, &to->count, &version);
     put_clock(to, local, context);
     quorum_clock(to)[actor] = number;
+    /* Dynamo 4.4: the clock of a write descends from that of the versions that it replaces. */
+    assert(descends_from(to, local) && descends_from(to, context));
+    assert(local == NULL || clock_of(local)[actor] < number); /* a dot is used once */
 }

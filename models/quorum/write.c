@@ -1,6 +1,7 @@
 /* A write at its coordinator: it goes to all home replicas, and is done when w of them have it on disk. */
 #include "models/quorum/quorum.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Q04: writes are always ordered by the coordinator's wall clock. */
@@ -22,6 +23,8 @@ static int64_t stamp_of(const struct node *node, const struct quorum_operation *
 /* The write replaces what its client had read: an application reads, merges, and writes. */
 static disk_ticket store_sibling(struct node *node, struct quorum *quorum, struct quorum_operation *operation,
                                  struct quorum_version version) {
+    /* Only a node that stores the key knows its own earlier dots. */
+    assert(quorum_target_of(node, operation, node_self(node)) < operation->home_count);
     const struct quorum_cell *cell = node_table_find(&quorum->table, operation->request.key);
     struct quorum_data *made = node_alloc(node, quorum->scratch_bytes);
     uint64_t least = (uint64_t)(node_monotonic(node) / SIM_MICROSECOND);
@@ -33,6 +36,12 @@ static disk_ticket store_sibling(struct node *node, struct quorum *quorum, struc
     return quorum_store(node, quorum, operation->data);
 }
 
+static bool is_after_query(const struct quorum_operation *operation, const struct quorum_version *version) {
+    const struct quorum_version *newest = quorum_newest(operation->data);
+    return operation->phase == QUORUM_QUERYING && quorum_has_quorum(operation) &&
+           (newest == NULL || version->stamp > newest->stamp);
+}
+
 void quorum_start_write(struct node *node, struct quorum *quorum, struct quorum_operation *operation) {
     const struct quorum_params *params = quorum_params(node);
     const struct request *request = &operation->request;
@@ -42,6 +51,9 @@ void quorum_start_write(struct node *node, struct quorum *quorum, struct quorum_
                                      .deleted_at = request->value == 0 ? node_wall(node) : 0,
                                      .invoked = request->clock,
                                      .value_bytes = request->value_bytes};
+    /* ABD: the timestamp of a write is above all that a quorum has shown. */
+    assert(params->timestamps != QUORUM_STAMP_QUERY || is_after_query(operation, &version) ||
+           quorum_has_bug(node, QUORUM_BUG_Q04));
     disk_ticket ticket = 0;
     operation->phase = QUORUM_WRITING;
     operation->asked = operation->answered = 0;
@@ -65,6 +77,21 @@ void quorum_start_write(struct node *node, struct quorum *quorum, struct quorum_
     }
 }
 
+/* The fewest acknowledgements that the parameters allow, wherever the replicas are. */
+static int64_t least_acks(const struct quorum_params *params) {
+    switch ((enum quorum_level)params->write_level) {
+    case QUORUM_LEVEL_COUNTS:
+        return params->scope == QUORUM_SCOPE_GLOBAL ? params->w : 1;
+    case QUORUM_LEVEL_QUORUM:
+    case QUORUM_LEVEL_EACH_QUORUM:
+        return params->n / 2 + 1;
+    case QUORUM_LEVEL_ALL:
+        return params->n;
+    default:
+        return 1;
+    }
+}
+
 /* The coordinator continues to wait for replicas that may need a hint. */
 void quorum_on_write_ack(struct node *node, struct quorum *quorum, const struct message *message) {
     const struct quorum_ack *ack = message->body;
@@ -79,6 +106,9 @@ void quorum_on_write_ack(struct node *node, struct quorum *quorum, const struct 
     }
     operation->answered |= 1u << target;
     if (!operation->is_answered && quorum_has_quorum(operation)) {
+        /* Dynamo 4.5: a write succeeds when w nodes have it. */
+        assert(__builtin_popcount(operation->answered) >= least_acks(quorum_params(node)) ||
+               quorum_has_bug(node, QUORUM_BUG_Q01));
         operation->is_answered = true;
         node_reply(node, &operation->request, (struct reply){.status = REPLY_OK});
     }
