@@ -5,6 +5,8 @@
  * share, and these are reassigned once it has rejoined (KIP-429). */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 static uint32_t count_members(const struct lg_group *group, uint32_t topic) {
     uint32_t count = 0;
     for (uint32_t i = 0; i < group->member_count; i++) {
@@ -79,6 +81,17 @@ static void deal_free(const struct lg_params *params, struct lg_group *group, ui
     }
 }
 
+/* Whether no member has more than its share of the topic, rounded up. */
+static bool is_fair(const struct lg_params *params, const struct lg_group *group, uint32_t topic, uint32_t members) {
+    for (uint32_t rank = 0; rank < members; rank++) {
+        if (count_owned(params, group, topic, member_at(group, topic, rank)) >
+            (params->partitions + members - 1) / members) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void lg_assign(const struct lg_params *params, struct lg_group *group) {
     for (uint32_t topic = 0; topic < (uint32_t)params->topics; topic++) {
         uint32_t members = count_members(group, topic);
@@ -88,5 +101,8 @@ void lg_assign(const struct lg_params *params, struct lg_group *group) {
             take_back(params, group, topic, members);
             deal_free(params, group, topic, members);
         }
+        assert(is_fair(params, group, topic, members));
+        /* Only a cooperative rebalance leaves partitions for a second round (KIP-429). */
+        assert(members == 0 || params->rebalance != LG_EAGER || count_owned(params, group, topic, 0) == 0);
     }
 }

@@ -1,6 +1,7 @@
 /* A broker's partitions take the roles that the controllers have agreed on. */
 #include "models/log/log.h"
 
+#include <assert.h>
 #include <string.h>
 
 void *lg_outbox(struct node *node, struct lg_node *lg, size_t bytes) {
@@ -73,6 +74,8 @@ static void take_role(struct node *node, struct lg_node *lg, struct lg_partition
     if (was_leader) {
         lg_drop_waiters(node, partition);
     }
+    assert(partition->waiter_count ==
+           0); /* the next epoch may commit other records at the offsets that they wait for */
 }
 
 void lg_apply_image(struct node *node, struct lg_node *lg) {
@@ -97,6 +100,8 @@ void lg_apply_image(struct node *node, struct lg_node *lg) {
         if (has_other_role) {
             take_role(node, lg, partition, given);
         }
+        /* A restarted broker may have lost data, so it takes no role before the controllers know of the restart. */
+        assert(is_registered || (!partition->is_leader && !partition->is_follower));
         if (partition->is_leader) {
             lg_advance(node, lg, partition);
         }
@@ -121,6 +126,7 @@ void lg_broker_synced(struct node *node, struct lg_node *lg) {
         broker->write_count--;
         struct lg_partition *partition = &broker->partitions[write.partition];
         partition->written = write.end > partition->written ? write.end : partition->written;
+        assert(partition->written <= partition->end); /* a write from before a truncation does not count beyond it */
         if (partition->is_leader) {
             lg_advance(node, lg, partition);
         }

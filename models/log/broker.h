@@ -107,7 +107,6 @@ struct lg_transaction {
     int64_t partitions;
     uint32_t epoch, state, sequence;
     uint64_t end;    /* end offset of that record */
-    uint32_t home;   /* partition that holds that record */
     uint32_t led_in; /* epoch of the coordinator that set `since` and `marked` */
     sim_time since;
     uint64_t marked; /* partitions with a committed marker, as bits */

@@ -2,6 +2,7 @@
  * covers the partitions whose fetched messages have all been handed out. */
 #include "models/log/log.h"
 
+#include <assert.h>
 #include <string.h>
 
 static uint32_t add_items(const struct lg_node *lg, const struct lg_consumer *consumer, uint32_t broker,
@@ -63,6 +64,8 @@ static struct lg_owned *find_owned(const struct lg_consumer *consumer, uint32_t 
 
 static void keep(struct node *node, struct lg_owned *owned, const struct lg_fetched *told,
                  const struct lg_record *records) {
+    assert(told->error == LG_OK);
+    assert(owned->taken == owned->buffered); /* otherwise the rest of the buffer would be skipped */
     if (told->count > 0) {
         owned->buffer = node_resize(node, owned->buffer, told->count * sizeof *records);
         memcpy(owned->buffer, records, told->count * sizeof *records);

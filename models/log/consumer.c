@@ -6,6 +6,8 @@
  * and the consumer goes back to those messages, as programs do with Kafka's `seek`. */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 /* An overdue consumer is waiting for something else, such as the end of a rebalance, so it is checked again a little
  * later. */
 static void arm(struct node *node, struct lg_library *library, sim_time due) {
@@ -42,6 +44,7 @@ static uint64_t next_token(const struct node *node, const struct lg_consumer *co
 }
 
 static void answer_poll(struct node *node, struct lg_consumer *consumer, int64_t parts) {
+    assert(consumer->has_poll);
     const struct request poll = consumer->poll;
     consumer->has_poll = false;
     consumer->answered = poll.sequence;
@@ -50,6 +53,7 @@ static void answer_poll(struct node *node, struct lg_consumer *consumer, int64_t
     consumer->answered_in = consumer->owned_in;
     consumer->token = parts != 0 ? next_token(node, consumer, poll.token) : 0;
     consumer->polled_at = node_monotonic(node);
+    assert(parts == 0 || consumer->token > poll.token); /* a client that missed the reply cannot have its token */
     node_reply(node, &poll, (struct reply){.status = REPLY_OK, .value = parts, .token = consumer->token});
 }
 
@@ -73,6 +77,8 @@ void lg_deliver(struct node *node, struct lg_node *lg, struct lg_consumer *consu
     if (!consumer->has_poll || consumer->owned_count == 0) {
         return;
     }
+    /* KIP-429: only with cooperative rebalancing does a member go on while it joins. */
+    assert(consumer->state == LG_INSIDE || lg_params(node)->rebalance == LG_COOPERATIVE);
     int64_t wanted = consumer->poll.value > 0 ? consumer->poll.value : 1;
     uint32_t room = wanted < PARTS_MOST ? (uint32_t)wanted : PARTS_MOST, count = 0;
     for (uint32_t i = 0; i < consumer->owned_count && count < room; i++) {

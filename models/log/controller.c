@@ -7,6 +7,8 @@
  * set until it has caught up. */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 static bool has(uint32_t brokers, uint32_t broker) {
     return (brokers >> broker & 1) != 0;
 }
@@ -53,6 +55,9 @@ static uint32_t choose(const struct lg_params *params, uint32_t partition, const
     if (chosen == LG_NOBODY && params->unclean_election) {
         chosen = first_of(params, partition, lg_replicas(params, partition) & alive);
     }
+    /* KIP-966: a clean election takes a replica that has every committed record, as long as one is known. */
+    assert(chosen == LG_NOBODY || params->unclean_election || (lead->insync | lead->eligible) == 0 ||
+           has(lead->insync | lead->eligible, chosen));
     return chosen;
 }
 
@@ -69,12 +74,14 @@ static void change_leader(struct lg_quorum *quorum, struct lg_lead *lead, uint32
     lead->epoch++;
     lead->version++;
     quorum->is_changed = true;
+    assert(leader == LG_NOBODY || has(lead->insync, leader)); /* a leader is in sync with itself */
 }
 
 static void elect(struct node *node, struct lg_quorum *quorum, uint32_t partition) {
     struct lg_lead *lead = &quorum->draft->leads[partition];
     uint32_t former = lead->leader == LG_NOBODY ? lead->last_leader : lead->leader;
     change_leader(quorum, lead, choose(lg_params(node), partition, lead, quorum->draft->alive));
+    assert(lead->leader == LG_NOBODY || has(quorum->draft->alive, lead->leader));
     if (lead->leader != LG_NOBODY && former != lead->leader) {
         lg_measure(node, LG_METRIC_LEADERLESS, node_monotonic(node) - quorum->heard_of[former]);
     }
@@ -102,6 +109,9 @@ static void change_insync(const struct lg_params *params, uint32_t partition, st
     lead->insync = (uint16_t)insync;
     lead->eligible = (uint16_t)eligible;
     lead->version++;
+    /* KIP-966: eligible replicas are not in sync, and a broker that may have lost data is in neither set. */
+    assert((lead->insync & lead->eligible) == 0);
+    assert(((lead->insync | lead->eligible) & lost) == 0);
 }
 
 /* Without eligible replicas, the last in-sync replica stays in the set even if it has lost data, because there is no
@@ -122,6 +132,8 @@ static void remove_broker(struct node *node, struct lg_quorum *quorum, uint32_t 
         } else if (lead->leader == broker) {
             change_leader(quorum, lead, LG_NOBODY);
         }
+        assert(lead->leader != broker);
+        assert(is_last || !has(lead->insync, broker)); /* commits would wait for it */
     }
     quorum->free_at = quorum->free_at > now ? quorum->free_at : now;
 }
@@ -153,6 +165,7 @@ void lg_on_alter(struct node *node, struct lg_node *lg, const struct message *me
 /* ---- Brokers ---- */
 
 void lg_register(struct node *node, struct lg_node *lg, uint32_t broker, uint64_t boot) {
+    assert(lg->quorum.role == LG_CONTROLLER); /* only the controller has a current draft */
     struct lg_quorum *quorum = &lg->quorum;
     struct lg_image *draft = quorum->draft;
     if (draft->boots[broker] != boot) {

@@ -5,6 +5,7 @@
  * learns of a commit with the next messages, or after fetch_wait. */
 #include "models/log/log.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MOST_RECORDS = 256 }; /* maximum records of one partition in a reply */
@@ -42,6 +43,7 @@ static struct lg_fetched look_up(const struct node *node, const struct lg_node *
         found.epoch = lg_epoch_before(partition, found.next);
     } else {
         uint64_t end = readable(partition, is_follower), from = item->offset;
+        assert(is_follower || end <= partition->high_watermark); /* consumers see only committed records */
         from = from < partition->start ? partition->start : from;
         if (from < end) {
             const struct lg_record *first = lg_find(partition, from), *last = lg_find(partition, end);
@@ -160,6 +162,15 @@ void lg_wake(struct node *node, struct lg_node *lg, uint32_t partition, bool is_
     }
 }
 
+static bool is_sorted(const struct lg_parked *parked) {
+    for (uint32_t i = 1; i < parked->count; i++) {
+        if (parked->items[i - 1].partition >= parked->items[i].partition) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void lg_on_fetch(struct node *node, struct lg_node *lg, const struct message *message) {
     const struct lg_fetch *fetch = message->body;
     struct lg_broker *broker = &lg->broker;
@@ -183,6 +194,7 @@ void lg_on_fetch(struct node *node, struct lg_node *lg, const struct message *me
         }
     }
     if (!reply_to_fetch(node, lg, parked, true)) {
+        assert(is_sorted(parked)); /* otherwise lg_wake would miss it */
         parked->is_parked = true;
         parked->until = node_monotonic(node) + lg_params(node)->fetch_wait;
         if (!node_is_armed(node, LG_TIMER_ANSWER)) {

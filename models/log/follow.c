@@ -2,6 +2,8 @@
  * one when the received records are on its disk, so the request also acknowledges them. */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 void lg_follow(struct node *node, struct lg_node *lg, uint32_t leader) {
     struct lg_broker *broker = &lg->broker;
     struct lg_fetcher *fetcher = &broker->fetchers[leader];
@@ -25,6 +27,10 @@ void lg_follow(struct node *node, struct lg_node *lg, uint32_t leader) {
     if (fetch->count == 0) {
         return;
     }
+    /* A fetch acknowledges the whole log, so it waits for the newest write. */
+    assert(broker->write_count == 0 ||
+           broker->writes[(broker->write_head + broker->write_count - 1) % broker->write_capacity].ticket ==
+               broker->last_write);
     *fetcher = (struct lg_fetcher){.is_asking = true, .call = fetch->call, .asked_at = now};
     lg_send(node, broker->last_write, node_peer(node, leader), LG_FETCH, fetch,
             sizeof *fetch + fetch->count * sizeof fetch->items[0], LG_HEADER_BYTES + 3 * LG_NUMBER_BYTES);

@@ -5,6 +5,7 @@
  * its leader epoch, and so never repeat. */
 #include "models/log/log.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { GENERATIONS = 1 << 16 }; /* generation numbers per coordinator epoch */
@@ -67,7 +68,19 @@ static struct lg_member_reply refusal(struct node *node, struct lg_node *lg, con
 
 /* ---- Rebalancing ---- */
 
+/* Whether each assigned partition belongs to a member that reads its topic. */
+static bool has_only_members(const struct lg_params *params, const struct lg_group *group) {
+    for (uint32_t p = 0; p < lg_partition_count(params); p++) {
+        const struct lg_member *owner = group->owners[p] != 0 ? find_member(group, group->owners[p]) : NULL;
+        if (group->owners[p] != 0 && (owner == NULL || owner->topic != p / params->partitions)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void finish_joining(struct node *node, struct lg_group *group) {
+    assert(group->is_joining);
     for (uint32_t i = 0; i < group->member_count; i++) {
         if (!group->members[i].has_joined) {
             return;
@@ -76,6 +89,7 @@ static void finish_joining(struct node *node, struct lg_group *group) {
     group->is_joining = false;
     group->generation++;
     lg_assign(lg_params(node), group);
+    assert(has_only_members(lg_params(node), group));
     lg_measure(node, LG_METRIC_REBALANCE, node_monotonic(node) - group->since);
     for (uint32_t i = 0; i < group->member_count; i++) {
         struct lg_member *member = &group->members[i];
@@ -97,6 +111,7 @@ static void begin_joining(struct node *node, struct lg_group *group) {
 
 static void remove_member(struct node *node, const struct lg_node *lg, struct lg_group *group,
                           const struct lg_member *member) {
+    assert(group->is_joining); /* its partitions need a new owner */
     node_probe(node, PROBE_MEASURE, LG_METRIC_EXPELLED, 1, 1);
     for (uint32_t p = 0; p < lg->broker.partition_count; p++) {
         group->owners[p] = group->owners[p] == member->id ? 0 : group->owners[p];
@@ -109,6 +124,7 @@ static void remove_member(struct node *node, const struct lg_node *lg, struct lg
 }
 
 static struct lg_member *add_member(struct node *node, struct lg_group *group, uint64_t id) {
+    assert(find_member(group, id) == NULL);
     if (group->member_count == group->member_capacity) {
         group->member_capacity = group->member_capacity == 0 ? 8 : 2 * group->member_capacity;
         group->members = node_resize(node, group->members, group->member_capacity * sizeof *group->members);
@@ -174,6 +190,7 @@ void lg_on_sync(struct node *node, struct lg_node *lg, const struct message *mes
         }
     }
     if (error == LG_OK) {
+        assert(member->has_joined); /* a generation begins only when all its members have joined */
         member->has_synced = true;
         member->heard_at = node_monotonic(node);
     }

@@ -6,8 +6,20 @@
  * leaving one (KIP-497). */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 static bool has(uint32_t brokers, uint32_t broker) {
     return (brokers >> broker & 1) != 0;
+}
+
+/* Whether all followers among `brokers` have reported the records before `end`. */
+static bool is_on_all(const struct lg_node *lg, const struct lg_partition *partition, uint32_t brokers, uint64_t end) {
+    for (uint32_t left = brokers & ~(1u << lg->self) & ((1u << lg->brokers) - 1); left != 0; left &= left - 1) {
+        if (partition->replicas[__builtin_ctz(left)].end < end) {
+            return false;
+        }
+    }
+    return true;
 }
 
 void lg_advance(struct node *node, struct lg_node *lg, struct lg_partition *partition) {
@@ -24,6 +36,9 @@ void lg_advance(struct node *node, struct lg_node *lg, struct lg_partition *part
         }
     }
     if (is_enough && committed > partition->high_watermark) {
+        assert(partition->is_leader);
+        /* KIP-497: the controller may already count a proposed replica as in sync. */
+        assert(is_on_all(lg, partition, partition->insync | partition->proposed, committed));
         lg_commit_up_to(node, lg, partition, committed);
         lg_answer_waiters(node, lg, partition);
         lg_wake(node, lg, partition->number, true);
@@ -48,6 +63,7 @@ static void propose(struct node *node, struct lg_node *lg, struct lg_partition *
  * later records did not exist then. */
 void lg_note_follower(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint32_t follower,
                       uint64_t end, uint64_t boot) {
+    assert(end <= partition->end); /* KIP-101: a follower with a longer log has diverged, and does not count */
     struct lg_replica_state *replica = &partition->replicas[follower];
     sim_time now = node_monotonic(node);
     if (end >= partition->end) {

@@ -5,6 +5,8 @@
  * max.poll.interval.ms). */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 static void call(struct node *node, struct lg_node *lg, const struct lg_consumer *consumer, uint32_t type,
                  bool tells_owned) {
     node_id coordinator = lg_lead_of(node, lg, lg_coordinating(lg_params(node), consumer->group));
@@ -70,6 +72,7 @@ void lg_commit(struct node *node, struct lg_node *lg, struct lg_consumer *consum
                                  .generation = consumer->generation};
     for (uint32_t i = 0; i < consumer->owned_count; i++) {
         const struct lg_owned *owned = &consumer->owned[i];
+        assert(owned->committed <= owned->done); /* only processed messages are committed */
         if (owned->done > owned->committed) {
             commit->positions[commit->count++] =
                 (struct lg_position){.offset = owned->done, .partition = owned->partition};
@@ -131,6 +134,7 @@ void lg_on_committed(struct node *node, struct lg_node *lg, const struct message
 
 /* With eager rebalancing, members commit what they have processed and give up all partitions before they join. */
 static void join(struct node *node, struct lg_node *lg, struct lg_consumer *consumer) {
+    assert(consumer->has_poll); /* a client that still works on messages keeps their partitions */
     bool keeps = lg_params(node)->rebalance == LG_COOPERATIVE;
     if (consumer->state == LG_INSIDE && !consumer->commit.is_asking) {
         lg_commit(node, lg, consumer);
@@ -230,6 +234,8 @@ static bool adopt_assignment(struct node *node, struct lg_consumer *consumer, co
     for (uint32_t i = 0; i < reply->count; i++) {
         uint32_t partition = (uint32_t)reply->positions[i].partition;
         uint64_t offset = reply->positions[i].offset;
+        assert(partition / lg_params(node)->partitions == consumer->topic);
+        assert(i == 0 || reply->positions[i - 1].partition < partition); /* both lists are merged in order */
         while (at < consumer->owned_count && consumer->owned[at].partition < partition) {
             node_free(node, consumer->owned[at++].buffer);
         }

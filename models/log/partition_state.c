@@ -6,6 +6,8 @@
  * that late messages are refused (KIP-890). */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 static struct lg_producer *producer_of(struct node *node, struct lg_partition *partition, uint64_t id) {
     return node_table_add(node, &partition->producers, id, sizeof(struct lg_producer));
 }
@@ -36,6 +38,7 @@ void lg_learn(struct node *node, struct lg_node *lg, struct lg_partition *partit
 }
 
 static void close(struct lg_partition *partition, struct lg_producer *producer) {
+    assert(producer->open_from == 0 || partition->open > 0);
     partition->open -= producer->open_from != 0;
     producer->open_from = 0;
 }
@@ -74,6 +77,15 @@ static void learn_anew(struct node *node, struct lg_node *lg, const struct lg_pa
     }
 }
 
+static uint32_t count_open(const struct lg_partition *partition) {
+    const struct lg_producer *producers = partition->producers.entries;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < partition->producers.count; i++) {
+        count += producers[i].open_from != 0;
+    }
+    return count;
+}
+
 void lg_unlearn(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint64_t end) {
     const struct lg_record *kept = lg_find(partition, end);
     for (const struct lg_record *record = lg_records_end(partition); record-- > kept;) {
@@ -89,6 +101,7 @@ void lg_unlearn(struct node *node, struct lg_node *lg, struct lg_partition *part
     if (lg_is_internal(lg_params(node), partition->number)) {
         learn_anew(node, lg, partition, end);
     }
+    assert(partition->open == count_open(partition)); /* KIP-98: the last stable offset depends on it */
 }
 
 void lg_close_before(struct lg_partition *partition, uint64_t end) {
@@ -135,6 +148,9 @@ static void decide(struct node *node, struct lg_node *lg, struct lg_partition *p
 }
 
 void lg_commit_up_to(struct node *node, struct lg_node *lg, struct lg_partition *partition, uint64_t end) {
+    assert(end >= partition->high_watermark);                          /* only a truncation lowers it */
+    assert(end <= partition->end || end == partition->high_watermark); /* a follower may lag behind the commit */
+    assert(!partition->is_leader || end <= partition->written);        /* the leader's own disk has what it commits */
     partition->high_watermark = end;
     const struct lg_record *last = partition->open > 0 ? lg_find(partition, end) : NULL;
     for (const struct lg_record *record = last != NULL ? lg_find(partition, partition->settled) : NULL; record < last;

@@ -5,6 +5,7 @@
  * rejects a batch that arrives before an earlier one, and the producer sends it again. */
 #include "models/log/log.h"
 
+#include <assert.h>
 #include <string.h>
 
 static void reply(struct node *node, disk_ticket ticket, node_id to, struct lg_produce_reply reply) {
@@ -25,6 +26,7 @@ static void refuse(struct node *node, const struct lg_partition *partition, node
 /* ---- Producers that wait for a commit ---- */
 
 void lg_await(struct node *node, struct lg_partition *partition, struct lg_waiter waiter) {
+    assert(partition->is_leader);
     if (partition->waiter_count == partition->waiter_capacity) {
         partition->waiter_capacity = partition->waiter_capacity == 0 ? 16 : 2 * partition->waiter_capacity;
         partition->waiters =
@@ -35,6 +37,7 @@ void lg_await(struct node *node, struct lg_partition *partition, struct lg_waite
 
 static void release_waiter(struct node *node, struct lg_node *lg, const struct lg_partition *partition,
                            const struct lg_waiter *waiter) {
+    assert(waiter->end <= partition->high_watermark); /* acks=all: only committed records are acknowledged */
     struct lg_mark mark = {
         .id = waiter->transaction, .epoch = waiter->epoch, .state = waiter->state, .partition = partition->number};
     switch (waiter->what) {
@@ -138,6 +141,12 @@ uint64_t lg_append_own(struct node *node, struct lg_node *lg, struct lg_partitio
     return first;
 }
 
+/* KIP-98: whether a retry of the batch that ends with this record would be recognised. */
+static bool is_remembered(const struct lg_partition *partition, const struct lg_record *last) {
+    const struct lg_producer *producer = node_table_find(&partition->producers, last->producer);
+    return producer != NULL && producer->epoch == last->producer_epoch && producer->next == last->sequence + 1;
+}
+
 void lg_on_produce(struct node *node, struct lg_node *lg, const struct message *message) {
     const struct lg_params *params = lg_params(node);
     const struct lg_produce *produce = message->body;
@@ -161,6 +170,8 @@ void lg_on_produce(struct node *node, struct lg_node *lg, const struct message *
     memcpy(records, produce->records, produce->count * sizeof *records);
     uint64_t offset =
         is_known ? offset_of(partition, &produce->records[0]) : append(node, lg, partition, records, produce->count);
+    assert(is_known || produce->records[0].producer == 0 ||
+           is_remembered(partition, &produce->records[produce->count - 1]));
     bool is_hasty = produce->transaction != 0 && lg_has_bug(node, LG_BUG_K07);
     if ((params->acks == LG_ACKS_ALL || produce->transaction != 0) && !is_hasty) {
         lg_await(node, partition,
@@ -171,6 +182,7 @@ void lg_on_produce(struct node *node, struct lg_node *lg, const struct message *
                                     .since = node_monotonic(node),
                                     .from = message->from});
     } else if (params->acks == LG_ACKS_LEADER || is_hasty) {
+        assert(is_known || lg->broker.last_write == node_disk_last(node)); /* the reply waits for this batch's write */
         reply(node, lg->broker.last_write, message->from,
               (struct lg_produce_reply){.call = produce->call,
                                         .transaction = produce->transaction,

@@ -7,6 +7,8 @@
  * ones. */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 static struct lg_sending *sending_at(const struct lg_lane *lane, uint32_t index) {
     return &lane->sends[(lane->head + index) % lane->capacity];
 }
@@ -50,6 +52,7 @@ static void settle_sends(struct node *node, struct lg_library *library, const st
 }
 
 static void drop_first(struct lg_library *library, struct lg_lane *lane, uint32_t count) {
+    assert(count <= lane->count);
     lane->head = (lane->head + count) % lane->capacity;
     lane->count -= count;
     library->waiting -= count;
@@ -95,6 +98,8 @@ static void hurry_next(struct lg_lane *lane, sim_time now) {
 
 static void finish(struct node *node, struct lg_library *library, struct lg_lane *lane, struct lg_batch *batch,
                    enum reply_status status, uint64_t offset) {
+    assert(!batch->is_done);
+    assert(batch->was_sent == (status != REPLY_FAIL)); /* a batch that was sent may have been appended */
     settle_sends(node, library, lane, first_of(lane, batch), batch->count, status, offset);
     batch->is_done = true;
 }
@@ -130,6 +135,7 @@ static void send_batch(struct node *node, struct lg_node *lg, uint32_t partition
     struct lg_produce *produce = lg_outbox(node, lg, sizeof *produce + batch->count * sizeof produce->records[0]);
     *produce = (struct lg_produce){.call = batch->call, .partition = partition, .count = batch->count};
     uint32_t first = first_of(lane, batch), encoded = LG_HEADER_BYTES + 2 * LG_NUMBER_BYTES;
+    assert(first + batch->count <= lane->batched);
     for (uint32_t i = 0; i < batch->count; i++) {
         const struct lg_sending *sending = sending_at(lane, first + i);
         produce->records[i] = (struct lg_record){.value = sending->value,
@@ -150,6 +156,12 @@ static void send_batch(struct node *node, struct lg_node *lg, uint32_t partition
     }
 }
 
+/* KIP-98: whether the next sequence number follows that of the newest batch in flight, without a gap. */
+static bool is_in_sequence(const struct lg_lane *lane) {
+    const struct lg_batch *last = lane->batch_count > 0 ? &lane->batches[lane->batch_count - 1] : NULL;
+    return last == NULL || last->is_done || last->sequence + last->count == lane->next_sequence;
+}
+
 /* Makes a batch if enough messages wait, or the first of them has waited long enough. */
 static bool make_batch(struct node *node, struct lg_library *library, struct lg_lane *lane) {
     const struct lg_params *params = lg_params(node);
@@ -166,6 +178,8 @@ static bool make_batch(struct node *node, struct lg_library *library, struct lg_
         lane->batches = node_alloc(node, (size_t)params->in_flight * sizeof *lane->batches);
     }
     uint32_t count = waiting < (uint32_t)params->batch ? waiting : (uint32_t)params->batch;
+    assert(lane->batched == first_of(lane, lane->batches + lane->batch_count)); /* each message is in one batch */
+    assert(is_in_sequence(lane));
     lane->batches[lane->batch_count++] =
         (struct lg_batch){.call = ++library->calls, .count = count, .sequence = lane->next_sequence, .next_at = now};
     lane->next_sequence += count;
@@ -242,6 +256,7 @@ void lg_producer_timeout(struct node *node, struct lg_node *lg) {
             go_on(node, lg, p);
         }
     }
+    assert(library->asked.count <= library->waiting); /* a message leaves its lane only after its client's reply */
 }
 
 /* Called when a new leader may be known. A batch that timed out at the former leader need not wait for another

@@ -5,6 +5,8 @@
  * those partitions, and finally the coordinator decides. Nothing takes effect before the request to commit. */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 enum stage { BEGINNING, WRITING, ENDING };
 
 /* Whether a part is a message for this target's partition. */
@@ -39,6 +41,7 @@ static void call_coordinator(struct node *node, struct lg_node *lg, const struct
 /* After a failed transaction, the consumer gets the acknowledged messages again. If the outcome is unknown, the group's
  * coordinator will say where to continue reading. */
 static void finish(struct node *node, struct lg_node *lg, struct lg_work *work, enum reply_status status) {
+    assert(status != REPLY_OK || work->stage != WRITING); /* only the coordinator can report a commit */
     struct lg_consumer *consumer = node_table_find(&lg->library.consumers, work->consumer);
     uint32_t count = 0;
     const struct operation_part *parts = node_parts(node, work->request.value, &count);
@@ -81,6 +84,7 @@ static void send_messages(struct node *node, struct lg_node *lg, const struct lg
             encoded += LG_RECORD_BYTES + work->request.value_bytes;
         }
     }
+    assert(produce->count > 0); /* the leader judges a batch by its first record */
     if (leader != NODE_NONE) {
         lg_send(node, 0, leader, LG_PRODUCE, produce, sizeof *produce + produce->count * sizeof produce->records[0],
                 encoded);
@@ -112,11 +116,21 @@ static void send_offsets(struct node *node, struct lg_node *lg, const struct lg_
 
 /* ---- Steps ---- */
 
+static bool is_all_written(const struct lg_work *work) {
+    for (uint32_t i = 0; i < work->target_count; i++) {
+        if (!work->targets[i].is_done) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Sends the requests of the current stage, for the first time or again. */
 static void push(struct node *node, struct lg_node *lg, struct lg_work *work) {
     if (work->stage == BEGINNING) {
         call_coordinator(node, lg, work, LG_BEGIN, LG_TRANSACTION_OPEN);
     } else if (work->stage == ENDING) {
+        assert(is_all_written(work)); /* KIP-98: a producer commits only when all partitions have its messages */
         call_coordinator(node, lg, work, LG_END, LG_TRANSACTION_COMMITTING);
     }
     for (uint32_t i = 0; i < work->target_count && work->stage == WRITING; i++) {

@@ -7,6 +7,7 @@
  * section 6). */
 #include "models/log/log.h"
 
+#include <assert.h>
 #include <string.h>
 
 struct term_record {
@@ -53,6 +54,7 @@ static void await_controller(struct node *node) {
 }
 
 static void become_follower(struct node *node, struct lg_quorum *quorum, uint64_t term) {
+    assert(term >= quorum->term); /* Raft 5.1: messages of older terms depose nobody */
     if (term > quorum->term) {
         quorum->term = term;
         quorum->voted_for = 0;
@@ -68,6 +70,9 @@ static void become_follower(struct node *node, struct lg_quorum *quorum, uint64_
 
 static void become_candidate(struct node *node, struct lg_node *lg) {
     struct lg_quorum *quorum = &lg->quorum;
+    /* KIP-996: a broker raises its term only when a majority would elect it. */
+    assert(quorum->role == LG_PROSPECT && 2 * (uint32_t)__builtin_popcount(quorum->votes) > lg->brokers);
+    disk_ticket before = node_disk_last(node);
     quorum->role = LG_CANDIDATE;
     quorum->term++;
     quorum->voted_for = 1 + lg->self;
@@ -76,11 +81,15 @@ static void become_candidate(struct node *node, struct lg_node *lg) {
     node_probe(node, PROBE_ROLE, ROLE_CANDIDATE, quorum->term, 0);
     struct lg_vote vote = {
         .term = quorum->term, .image_term = quorum->image->term, .image_version = quorum->image->version};
+    assert(quorum->term_ticket > before); /* Raft figure 2: the request waits for the candidate's own vote */
     send_others(node, lg, quorum->term_ticket, LG_VOTE, &vote, sizeof vote, LG_HEADER_BYTES + 3 * LG_NUMBER_BYTES);
 }
 
 static void become_controller(struct node *node, struct lg_node *lg) {
     struct lg_quorum *quorum = &lg->quorum;
+    assert(quorum->role == LG_CANDIDATE && quorum->voted_for == 1 + lg->self);
+    assert(2 * (uint32_t)__builtin_popcount(quorum->votes) > lg->brokers); /* Raft 5.2 */
+    assert((quorum->votes >> lg->self & 1) == 0 || node_disk_done(node, quorum->term_ticket));
     quorum->role = LG_CONTROLLER;
     quorum->controller = lg->self;
     quorum->is_committed = true; /* no need to commit the current image: the draft includes it */
@@ -96,6 +105,7 @@ static void become_controller(struct node *node, struct lg_node *lg) {
 
 static void send_image(struct node *node, struct lg_node *lg, uint32_t to, bool has_image, uint32_t changes) {
     struct lg_quorum *quorum = &lg->quorum;
+    assert(quorum->role == LG_CONTROLLER);
     size_t bytes = sizeof(struct lg_image_message) + (has_image ? quorum->image->count * sizeof(struct lg_lead) : 0);
     struct lg_image_message *message = lg_outbox(node, lg, bytes);
     *message = (struct lg_image_message){.term = quorum->term,
@@ -158,14 +168,23 @@ void lg_on_vote(struct node *node, struct lg_node *lg, const struct message *mes
         if (vote->term > quorum->term) {
             become_follower(node, quorum, vote->term);
         }
+        uint32_t former = quorum->voted_for;
+        disk_ticket before = node_disk_last(node);
         is_sound = is_sound && (quorum->voted_for == 0 || quorum->voted_for == 1 + from);
         if (is_sound && quorum->voted_for == 0) {
             quorum->voted_for = 1 + from;
             save_term(node, quorum);
             await_controller(node);
         }
+        /* Raft 5.2: a broker has one vote in a term, and writes it before it replies. */
+        assert(former == 0 || quorum->voted_for == former);
+        assert(quorum->voted_for == former || quorum->term_ticket > before);
+        assert(!is_sound || (quorum->term == vote->term && quorum->voted_for == 1 + from));
     }
     struct lg_vote_reply reply = {.term = quorum->term, .is_probe = vote->is_probe, .is_granted = is_sound};
+    /* Raft 5.4.1: the candidate's image is at least as new. */
+    assert(!reply.is_granted || vote->image_term > quorum->image->term ||
+           (vote->image_term == quorum->image->term && vote->image_version >= quorum->image->version));
     lg_send(node, quorum->term_ticket, message->from, LG_VOTE_REPLY, &reply, sizeof reply,
             LG_HEADER_BYTES + LG_NUMBER_BYTES);
 }
@@ -218,12 +237,17 @@ void lg_publish(struct node *node, struct lg_node *lg) {
     uint32_t changes = count_changes(quorum->image, quorum->draft);
     keep_image(node, quorum, quorum->draft);
     quorum->acked = 0;
+    assert(quorum->image_ticket == node_disk_last(node)); /* the controller's own copy counts once this is durable */
     send_image(node, lg, LG_NOBODY, true, changes);
 }
 
 static void count_acks(struct node *node, struct lg_node *lg) {
     struct lg_quorum *quorum = &lg->quorum;
     if (!quorum->is_committed && is_majority(lg, quorum->acked)) {
+        /* Raft 5.3, 5.4.2: an image is committed when it is on a majority of the disks, in the controller's term. */
+        assert(2 * (uint32_t)__builtin_popcount(quorum->acked) > lg->brokers);
+        assert((quorum->acked >> lg->self & 1) == 0 || node_disk_done(node, quorum->image_ticket));
+        assert(quorum->image->term == quorum->term);
         commit_image(node, lg);
         send_image(node, lg, LG_NOBODY, false, 0);
         lg_publish(node, lg);
@@ -246,6 +270,7 @@ void lg_on_image(struct node *node, struct lg_node *lg, const struct message *me
             commit_image(node, lg);
         }
     }
+    assert(told->term <= quorum->term); /* Raft 5.1: a newer term is adopted before the reply */
     struct lg_image_reply reply = {.term = quorum->term,
                                    .image_term = quorum->image->term,
                                    .image_version = quorum->image->version,

@@ -5,6 +5,8 @@
  * so gaps remain. The internal partitions are always compacted, because only a group's newest offset matters. */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 static void drop_old(struct node *node, struct lg_node *lg, struct lg_partition *partition) {
     sim_time before = node_wall(node) - lg_params(node)->retention;
     const struct lg_record *record = lg_find(partition, partition->start), *end = lg_records_end(partition);
@@ -12,6 +14,7 @@ static void drop_old(struct node *node, struct lg_node *lg, struct lg_partition 
     for (; record < end && record->at < before && record->offset < stable_end; record++) {
         start = record->offset + 1;
     }
+    assert(start == partition->start || start <= partition->high_watermark); /* retention spares uncommitted records */
     lg_drop_before(node, lg, partition, start);
 }
 
@@ -55,6 +58,7 @@ static void compact(struct node *node, struct lg_node *lg, struct lg_partition *
             left[count++].in_transaction = 0;
         }
     }
+    assert(count >= newest.count); /* Kafka, "Log Compaction": the last record of each key stays */
     node_table_clear(node, &newest);
     lg_replace(node, lg, partition, left, count, lg_stable_end(partition));
 }

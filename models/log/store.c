@@ -6,6 +6,7 @@
  * that is short or unreadable. */
 #include "models/log/log.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum change { APPENDED, TRUNCATED, DROPPED, REPLACED };
@@ -100,6 +101,7 @@ static void make_room(struct node *node, struct lg_partition *partition, uint32_
 static void append(struct node *node, struct lg_node *lg, struct lg_partition *partition,
                    const struct lg_record *records, uint32_t count, uint64_t end, uint64_t place) {
     make_room(node, partition, count);
+    assert(partition->begin + partition->count + count <= partition->capacity);
     struct lg_record *to = partition->records + partition->begin + partition->count;
     for (uint32_t i = 0; i < count; i++) {
         to[i] = records[i];
@@ -232,6 +234,8 @@ static void write_down(struct node *node, struct lg_node *lg, struct lg_partitio
 
 void lg_append(struct node *node, struct lg_node *lg, struct lg_partition *partition, const struct lg_record *records,
                uint32_t count, uint64_t end) {
+    assert(partition->is_leader || partition->is_follower);
+    assert(!partition->is_leader || end == partition->end + count); /* only compaction leaves gaps */
     append(node, lg, partition, records, count, end, lg->broker.next_place);
     write_down(node, lg, partition, APPENDED, records, count);
 }
@@ -243,6 +247,9 @@ void lg_truncate(struct node *node, struct lg_node *lg, struct lg_partition *par
     }
     lg_measure(node, LG_METRIC_TRUNCATED, (int64_t)(partition->end - end));
     truncate(node, lg, partition, end);
+    assert(!partition->is_leader); /* a leader only appends */
+    assert(partition->high_watermark <= partition->end);
+    assert(partition->written <= partition->end); /* the records that follow are not on disk yet */
     for (uint32_t i = 0; i < broker->write_count;
          i++) { /* pending writes must not count for the records that will replace the truncated ones */
         struct lg_write *write = &broker->writes[(broker->write_head + i) % broker->write_capacity];
@@ -262,6 +269,7 @@ void lg_drop_before(struct node *node, struct lg_node *lg, struct lg_partition *
 
 void lg_replace(struct node *node, struct lg_node *lg, struct lg_partition *partition, const struct lg_record *left,
                 uint32_t count, uint64_t end) {
+    assert(end <= partition->high_watermark); /* a record that may be truncated supersedes no other */
     replace(node, partition, left, count, end, lg->broker.next_place);
     write_down(node, lg, partition, REPLACED, partition->records + partition->begin, count);
 }

@@ -6,6 +6,8 @@
  * (KIP-890). */
 #include "models/log/log.h"
 
+#include <assert.h>
+
 void lg_note_transaction(struct node *node, struct lg_node *lg, uint32_t home, const struct lg_record *record) {
     struct lg_transaction *transaction =
         node_table_add(node, &lg->broker.transactions, record->key, sizeof *transaction);
@@ -16,7 +18,6 @@ void lg_note_transaction(struct node *node, struct lg_node *lg, uint32_t home, c
                                            .state = record->state,
                                            .sequence = record->sequence,
                                            .end = record->offset + 1,
-                                           .home = home,
                                            .led_in = lg->broker.partitions[home].epoch,
                                            .since = node_monotonic(node)};
     if (!node_is_armed(node, LG_TIMER_TRANSACTIONS)) {
@@ -48,7 +49,22 @@ static struct lg_record record_of(const struct lg_transaction *transaction, uint
                               .state = state};
 }
 
+/* KIP-98: a transaction is opened, decided once, and then completed as decided. */
+static bool may_follow(uint32_t state, uint32_t next) {
+    switch (next) {
+    case LG_TRANSACTION_OPEN:
+        return state == LG_TRANSACTION_NONE;
+    case LG_TRANSACTION_COMMITTED:
+        return state == LG_TRANSACTION_COMMITTING;
+    case LG_TRANSACTION_ABORTED:
+        return state == LG_TRANSACTION_ABORTING;
+    default:
+        return state == LG_TRANSACTION_OPEN;
+    }
+}
+
 static void write_down(struct node *node, struct lg_node *lg, struct lg_transaction transaction, uint32_t state) {
+    assert(may_follow(transaction.state, state) || lg_has_bug(node, LG_BUG_K07));
     struct lg_record record = record_of(&transaction, state);
     lg_append_own(node, lg, home_of(node, lg, transaction.id), &record, 1);
 }
@@ -152,6 +168,8 @@ void lg_on_end(struct node *node, struct lg_node *lg, const struct message *mess
 }
 
 static void send_marks(struct node *node, struct lg_node *lg, const struct lg_transaction *transaction) {
+    /* KIP-98: a marker cannot be taken back, so the decision is committed first. */
+    assert(transaction->end <= home_of(node, lg, transaction->id)->high_watermark);
     uint32_t count = 0;
     const struct operation_part *partitions = node_parts(node, transaction->partitions, &count);
     for (uint32_t i = 0; i < count; i++) {
@@ -168,7 +186,7 @@ static void send_marks(struct node *node, struct lg_node *lg, const struct lg_tr
 void lg_transaction_written(struct node *node, struct lg_node *lg, const struct lg_waiter *waiter) {
     const struct lg_transaction *transaction = node_table_find(&lg->broker.transactions, waiter->transaction);
     bool is_begun = waiter->state == LG_TRANSACTION_OPEN;
-    if (transaction != NULL && transaction->epoch == waiter->epoch && is_deciding(transaction)) {
+    if (transaction != NULL && !is_begun && transaction->epoch == waiter->epoch && is_deciding(transaction)) {
         send_marks(node, lg, transaction);
     }
     if (waiter->from != NODE_NONE) {
@@ -198,10 +216,10 @@ void lg_on_marked(struct node *node, struct lg_node *lg, const struct message *m
 /* Repeats lost markers, and aborts transactions whose producers never returned. A new coordinator restarts these
  * timeouts. */
 static bool look_after(struct node *node, struct lg_node *lg, struct lg_transaction *transaction) {
-    const struct lg_partition *home = &lg->broker.partitions[transaction->home];
     if (transaction->state != LG_TRANSACTION_OPEN && !is_deciding(transaction)) {
         return false;
     }
+    const struct lg_partition *home = home_of(node, lg, transaction->id);
     if (transaction->led_in != home->epoch) {
         transaction->led_in = home->epoch;
         transaction->since = node_monotonic(node);

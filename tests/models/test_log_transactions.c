@@ -140,6 +140,28 @@ START_TEST(an_open_transaction_hides_what_follows_it) {
 }
 END_TEST
 
+/* The client retries through another application before the beginning is committed, so the coordinator aborts the first
+ * attempt. The followers fetch that decision one round after the beginning. A marker that did not wait for it would
+ * abort messages that the next coordinator, which may lack the decision, could still commit. */
+START_TEST(markers_wait_until_the_decision_is_committed) {
+    struct lg_params params = two_topics();
+    struct test_cluster *test = log_lab_begin(&params, 2, NULL);
+    const struct operation_part part = sent(1, 7);
+    struct request request = {.kind = OP_TRANSACTION, .session = 1, .sequence = 1, .deadline = 5 * SIM_SECOND};
+    request.value = cluster_parts_add(test->cluster, &part, 1);
+    cluster_ask(test, 0, LOG_LAB_BROKERS, request);
+    log_lab_pass(test, MS);
+    uint64_t retry = cluster_ask(test, 1, LOG_LAB_BROKERS + 1, request);
+    log_lab_pass(test, SIM_SECOND);
+    ck_assert_ptr_nonnull(cluster_reply_to(test, retry));
+    ck_assert_int_eq(cluster_reply_to(test, retry)->reply.status, REPLY_OK);
+    uint32_t count;
+    ck_assert_int_eq(log_lab_drain(test, 0, 1, &count), 7);
+    ck_assert_uint_eq(count, 1);
+    log_lab_end(test);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("transactions of a log");
     TCase *tests = tcase_create("transactions of a log");
@@ -147,6 +169,7 @@ static Suite *make_suite(void) {
     tcase_add_loop_test(tests, a_dead_broker_costs_a_transaction_one_timeout, 0, LOG_LAB_BROKERS);
     tcase_add_test(tests, work_is_done_once_though_its_application_dies);
     tcase_add_test(tests, an_open_transaction_hides_what_follows_it);
+    tcase_add_test(tests, markers_wait_until_the_decision_is_committed);
     suite_add_tcase(suite, tests);
     return suite;
 }
