@@ -1,6 +1,8 @@
 /* Applies the log's entries in order, in the same way on each copy. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 uint64_t mq_entry_hash(const struct mq_entry *entry) {
     const uint64_t words[] = {entry->session,
                               entry->sequence,
@@ -84,6 +86,7 @@ static void apply(struct node *node, struct mq_node *mq, uint64_t index, const s
 }
 
 void mq_apply(struct node *node, struct mq_node *mq) {
+    assert(mq->committed <= mq_last(mq)); /* Raft figure 2: min(leaderCommit, index of last new entry) */
     while (mq->applied < mq->committed) {
         uint64_t index = ++mq->applied;
         struct mq_entry entry = *mq_entry_at(mq, index);

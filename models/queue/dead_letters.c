@@ -4,6 +4,8 @@
  * may be on another node. The dead letter is then sent there without confirmation, as in RabbitMQ. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 static void publish(struct node *node, struct mq_node *mq, const struct mq_message *letter) {
     uint64_t key = (uint64_t)mq_params(node)->dead_letters;
     for (uint64_t at = mq_first_target(node, mq, key); at != 0; at = mq_queue(mq, at)->next) {
@@ -30,6 +32,7 @@ static void send_away(struct node *node, const struct mq_node *mq, node_id to, c
 
 void mq_on_letter(struct node *node, struct mq_node *mq, const struct message *message) {
     const struct mq_letter *letter = message->body;
+    assert(mq->is_alone && mq_home(node, (uint64_t)mq_params(node)->dead_letters) == node_self(node));
     if (mq->role == MQ_LEADER) {
         mq_propose(node, mq,
                    &(struct mq_entry){.kind = MQ_SEND,
@@ -45,6 +48,9 @@ void mq_on_letter(struct node *node, struct mq_node *mq, const struct message *m
 void mq_bury(struct node *node, struct mq_node *mq, uint64_t id) {
     uint64_t key = (uint64_t)mq_params(node)->dead_letters;
     struct mq_message letter = *mq_message(mq, id);
+    /* RabbitMQ: a message becomes a dead letter at the delivery limit, or at the length limit. */
+    assert(letter.place == MQ_UNDER_WAY ? letter.deliveries >= mq_params(node)->max_deliveries
+                                        : mq_params(node)->full == MQ_FULL_DEAD_LETTER);
     bool is_dropped = key == 0 || mq_queue(mq, letter.queue)->key == key;
     node_id there = mq->is_alone ? mq_home(node, key) : node_self(node);
     mq_measure(node, mq, MQ_METRIC_DEAD, 1);

@@ -5,6 +5,8 @@
  * happens to the acknowledgement of an older delivery depends on the parameter `late_ack`. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 enum { DELIVERY_BITS = 16 };
 
 static int64_t receipt_of(const struct mq_message *message) {
@@ -29,10 +31,12 @@ static void hold(struct node *node, struct mq_node *mq, struct mq_message *messa
     struct mq_count *held =
         node_table_add(node, &mq->broker.tables[MQ_HELD], held_name(message->queue, session), sizeof *held);
     held->count++;
+    assert(mq_params(node)->prefetch == 0 || held->count <= (uint64_t)mq_params(node)->prefetch); /* basic.qos */
     message->holder = session;
 }
 
 void mq_release_holder(struct node *node, struct mq_node *mq, const struct mq_message *message) {
+    assert(message->place == MQ_UNDER_WAY);
     struct mq_count *held = node_table_find(&mq->broker.tables[MQ_HELD], held_name(message->queue, message->holder));
     if (--held->count == 0) {
         node_table_remove(node, &mq->broker.tables[MQ_HELD], held);
@@ -54,6 +58,10 @@ static struct operation_part deliver(struct node *node, struct mq_node *mq, uint
     const struct mq_params *params = mq_params(node);
     struct mq_message *message = mq_message(mq, id);
     struct mq_queue *queue = mq_queue(mq, message->queue);
+    assert(message->place == MQ_READY);      /* one consumer has a message at a time */
+    assert(message->due <= mq->broker.time); /* its delay and its visibility timeout are over */
+    assert(params->max_deliveries == 0 || message->deliveries < params->max_deliveries ||
+           queue->key == (uint64_t)params->dead_letters);
     message->deliveries++;
     measure(node, mq, message);
     struct operation_part part = {
@@ -101,6 +109,8 @@ void mq_serve(struct node *node, struct mq_node *mq, uint64_t id) {
         }
         at = next;
     }
+    /* Only its limit keeps a waiting consumer from a message that is ready. */
+    assert(queue->polls.first == 0 || next_ready(queue) == 0 || mq_params(node)->prefetch > 0);
 }
 
 /* ---- Polling ---- */

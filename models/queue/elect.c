@@ -1,6 +1,8 @@
 /* Terms, votes and roles (Raft 5.2 and 5.4.1). A node without mirrors is its own leader, and needs no votes. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 static void publish_role(struct node *node, struct mq_node *mq) {
     static const enum node_role shown[] = {[MQ_FOLLOWER] = ROLE_FOLLOWER,
                                            [MQ_CANDIDATE] = ROLE_CANDIDATE,
@@ -38,6 +40,8 @@ static void stop_leading(struct node *node, struct mq_node *mq) {
 }
 
 void mq_become_follower(struct node *node, struct mq_node *mq, uint64_t term, node_id leader) {
+    assert(term >= mq->ballot.term); /* Raft 5.1: messages of older terms depose nobody */
+    assert(mq->role != MQ_HALTED);
     bool has_led = mq->role == MQ_LEADER;
     if (term > mq->ballot.term) {
         ballot_enter(node, &mq->ballot, term, NODE_NONE);
@@ -64,6 +68,11 @@ void mq_become_halted(struct node *node, struct mq_node *mq) {
 }
 
 static void become_leader(struct node *node, struct mq_node *mq) {
+    /* Raft 5.2: a majority has voted for it, and its own vote counts only when it is durable. */
+    assert(mq->is_alone ||
+           (mq->role == MQ_CANDIDATE && 2 * (uint32_t)__builtin_popcountll(mq->ballot.granted) > mq->peer_count));
+    assert((mq->ballot.granted >> mq->self & 1) == 0 || node_disk_done(node, mq->ballot.ticket));
+    assert(mq->waiters.count == 0 && mq->sender_count == 0); /* other entries may be at their indices by now */
     const struct mq_entry *last = mq_entry_at(mq, mq_last(mq));
     sim_time heartbeat = mq_params(node)->heartbeat;
     mq->role = MQ_LEADER;
@@ -92,6 +101,8 @@ void mq_lead_alone(struct node *node, struct mq_node *mq) {
 /* ---- Asking ---- */
 
 static void ask_all(struct node *node, struct mq_node *mq, uint64_t term) {
+    /* Raft figure 2: the request waits for the candidate's own vote. */
+    assert(mq->is_trying || (mq->ballot.voted_for == node_self(node) && mq->ballot.ticket == node_disk_last(node)));
     struct mq_vote vote = {
         .term = term, .last = mq_last(mq), .last_term = mq_term_at(mq, mq_last(mq)), .is_trial = mq->is_trying};
     for (uint32_t i = 0; i < mq->peer_count; i++) {
@@ -103,6 +114,8 @@ static void ask_all(struct node *node, struct mq_node *mq, uint64_t term) {
 }
 
 static void stand(struct node *node, struct mq_node *mq) {
+    /* Ongaro's dissertation, 9.6: a node raises its term only when a majority would elect it. */
+    assert(mq->role == MQ_FOLLOWER && 2 * (uint32_t)__builtin_popcountll(mq->ballot.granted) > mq->peer_count);
     ballot_stand(node, &mq->ballot);
     mq->role = MQ_CANDIDATE;
     mq->is_trying = false;
@@ -121,6 +134,7 @@ static void count_vote(struct node *node, struct mq_node *mq, size_t voter) {
 /* A follower first asks whether it would be elected, and changes its term only if so (Ongaro's dissertation, 9.6). So
  * it cannot depose a leader that the others still hear from. */
 void mq_election_timeout(struct node *node, struct mq_node *mq) {
+    assert(mq->role == MQ_FOLLOWER || mq->role == MQ_CANDIDATE);
     mq->role = MQ_FOLLOWER;
     mq->leader = NODE_NONE;
     mq->is_trying = true;
@@ -164,8 +178,15 @@ void mq_on_vote(struct node *node, struct mq_node *mq, const struct message *mes
     if (asked->term > mq->ballot.term && !asked->is_trial) {
         mq_become_follower(node, mq, asked->term, NODE_NONE);
     }
+    node_id former = mq->ballot.voted_for;
+    disk_ticket before = node_disk_last(node);
     struct mq_voted voted = {.is_granted = grant(node, mq, message->from, asked), .is_trial = asked->is_trial};
     voted.term = voted.is_granted ? asked->term : mq->ballot.term;
+    /* Raft 5.2: a vote that is granted is the node's one vote in that term, and is written before the reply. */
+    assert(!voted.is_granted || voted.is_trial ||
+           (mq->ballot.term == asked->term && mq->ballot.voted_for == message->from));
+    assert(mq->ballot.voted_for == former || mq->ballot.ticket > before);
+    assert(!voted.is_trial || mq->ballot.voted_for == former); /* a pre-vote promises nothing */
     mq_send(node, mq, message->from, MQ_VOTED, &voted, sizeof voted, 1);
 }
 

@@ -1,8 +1,18 @@
 /* The follower: it appends entries that continue its log, and replaces those that conflict (Raft 5.3). */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
+static disk_ticket ticket_of(const struct mq_node *mq, uint64_t index) {
+    return mq_entry_at(mq, index) != NULL ? durable_log_ticket(&mq->log, index) : mq->snapshot_ticket;
+}
+
 static void reply_to_append(struct node *node, struct mq_node *mq, node_id leader, disk_ticket ticket,
                             struct mq_appended appended) {
+    assert(!appended.is_matching || appended.index <= mq_last(mq));
+    /* Raft figure 2: entries are acknowledged only when they are on disk. A heartbeat brings none. */
+    assert(!appended.is_matching || appended.index == appended.before || ticket >= ticket_of(mq, appended.index));
+    assert(appended.is_matching || appended.before == 0 || appended.index < appended.before); /* the leader goes back */
     appended.term = mq->ballot.term;
     node_send_after(node, ticket > mq->ballot.ticket ? ticket : mq->ballot.ticket, leader,
                     (struct outgoing){.type = MQ_APPENDED,
@@ -58,10 +68,6 @@ static void commit(struct node *node, struct mq_node *mq, uint64_t index) {
     }
 }
 
-static disk_ticket ticket_of(const struct mq_node *mq, uint64_t index) {
-    return mq_entry_at(mq, index) != NULL ? durable_log_ticket(&mq->log, index) : mq->snapshot_ticket;
-}
-
 void mq_on_append(struct node *node, struct mq_node *mq, const struct message *message) {
     const struct mq_append *append = message->body;
     if (!heed(node, mq, message->from, append->term)) {
@@ -73,6 +79,9 @@ void mq_on_append(struct node *node, struct mq_node *mq, const struct message *m
         return;
     }
     keep(node, mq, append);
+    /* Raft 5.3: the log now matches the leader's up to the last entry of the message. */
+    assert(append->count == 0 || end <= mq->committed ||
+           mq_term_at(mq, end) == append->entries[append->count - 1].term);
     commit(node, mq, append->committed < end ? append->committed : end);
     disk_ticket ticket = append->count > 0 ? ticket_of(mq, end) : 0;
     reply_to_append(node, mq, message->from, ticket,

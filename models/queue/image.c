@@ -1,6 +1,7 @@
 /* The whole replicated state of a broker in one block: its tables, unchanged, followed by the clients' sessions. */
 #include "models/queue/broker.h"
 
+#include <assert.h>
 #include <string.h>
 
 static const size_t entry_bytes[MQ_TABLES] = {
@@ -28,7 +29,25 @@ size_t mq_image_bytes(const struct mq_image *image) {
     return sizeof *image + image->word_count * sizeof image->words[0];
 }
 
+static uint64_t sum_of(const struct node_table *counts) {
+    uint64_t sum = 0;
+    for (uint32_t i = 0; i < counts->count; i++) {
+        sum += ((const struct mq_count *)counts->entries)[i].count;
+    }
+    return sum;
+}
+
+static uint64_t count_under_way(const struct node_table *queues) {
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < queues->count; i++) {
+        count += ((const struct mq_queue *)queues->entries)[i].under_way.count;
+    }
+    return count;
+}
+
 struct mq_image *mq_save(struct node *node, const struct mq_broker *broker) {
+    assert(sum_of(&broker->tables[MQ_KEPT]) == broker->tables[MQ_MESSAGES].count);
+    assert(sum_of(&broker->tables[MQ_HELD]) == count_under_way(&broker->tables[MQ_QUEUES]));
     size_t client_bytes, words = HEAD_WORDS;
     uint64_t value_bytes;
     void *clients = stored_state_save(node, &broker->clients, &client_bytes, &value_bytes);
@@ -51,6 +70,7 @@ struct mq_image *mq_save(struct node *node, const struct mq_broker *broker) {
         }
         at += bytes / sizeof *at;
     }
+    assert((char *)at + client_bytes == (char *)image + mq_image_bytes(image));
     memcpy(at, clients, client_bytes);
     node_free(node, clients);
     const struct mq_message *messages = broker->tables[MQ_MESSAGES].entries;

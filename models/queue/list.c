@@ -1,11 +1,14 @@
 /* Linked lists of table entries, which refer to each other by key. */
 #include "models/queue/broker.h"
 
+#include <assert.h>
+
 static struct mq_link *link_of(const struct node_table *table, uint64_t id) {
     return node_table_find(table, id);
 }
 
 static void put_behind(const struct node_table *table, struct mq_list *list, uint64_t before, struct mq_link *link) {
+    assert(link->before == 0 && link->after == 0 && list->first != link->id); /* it is in no list yet */
     uint64_t after = before != 0 ? link_of(table, before)->after : list->first;
     link->before = before;
     link->after = after;
@@ -33,8 +36,11 @@ void mq_list_insert(const struct node_table *table, struct mq_list *list, struct
 }
 
 void mq_list_remove(const struct node_table *table, struct mq_list *list, struct mq_link *link) {
+    /* The entry is in this list, and not in another one. */
+    assert((link->before == 0) == (list->first == link->id) && (link->after == 0) == (list->last == link->id));
     *(link->before != 0 ? &link_of(table, link->before)->after : &list->first) = link->after;
     *(link->after != 0 ? &link_of(table, link->after)->before : &list->last) = link->before;
     link->before = link->after = 0;
     list->count--;
+    assert((list->count == 0) == (list->first == 0));
 }

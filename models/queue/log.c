@@ -6,6 +6,8 @@
  * record whose predecessor does not match. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 struct record {
     uint64_t index, term_before;
     struct mq_entry entry;
@@ -44,6 +46,8 @@ void mq_log_cut(struct node *node, struct mq_node *mq, uint64_t index) {
     if (index > mq_last(mq)) {
         return;
     }
+    assert(mq->role != MQ_LEADER); /* Raft figure 3: Leader Append-Only */
+    assert(index > mq->committed);
     durable_log_cut(&mq->log, index);
     if (!mq->is_alone) {
         node_probe(node, PROBE_TRUNCATE, index, 0, 0);
@@ -51,6 +55,7 @@ void mq_log_cut(struct node *node, struct mq_node *mq, uint64_t index) {
 }
 
 void mq_log_forget(struct mq_node *mq, uint64_t index) {
+    assert(index <= mq->snapshot->index); /* Raft 7: a snapshot covers the entries that are dropped */
     if (index >= mq->log.first) {
         mq->term_before = mq_term_at(mq, index);
         durable_log_drop(&mq->log, index);

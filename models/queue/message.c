@@ -1,6 +1,8 @@
 /* A message's place in its queue: ready, delayed, in flight, or behind an earlier one with the same order key. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 struct mq_message *mq_message(const struct mq_node *mq, uint64_t id) {
     return node_table_find(&mq->broker.tables[MQ_MESSAGES], id);
 }
@@ -36,6 +38,9 @@ static void let_next_go(struct node *node, struct mq_node *mq, const struct mq_m
         return;
     }
     struct mq_message *next = mq_message(mq, order->behind.first);
+    /* SQS FIFO queues: the messages of a group go out one at a time, in the order in which they were sent. */
+    assert(next->place == MQ_BEHIND && next->order == done->order);
+    assert(next->link.id > done->link.id);
     mq_take_out(mq, next);
     mq_make_ready(node, mq, next);
 }
@@ -60,6 +65,7 @@ static struct mq_list *list_of(const struct mq_node *mq, const struct mq_message
 void mq_take_out(struct mq_node *mq, struct mq_message *message) {
     mq_list_remove(&mq->broker.tables[MQ_MESSAGES], list_of(mq, message), &message->link);
     if (message->place == MQ_BEHIND) {
+        assert(mq_queue(mq, message->queue)->behind > 0);
         mq_queue(mq, message->queue)->behind--;
     }
 }
@@ -79,6 +85,7 @@ static uint64_t kept_name(const struct mq_message *message) {
 void mq_put(struct node *node, struct mq_node *mq, uint64_t queue, const struct mq_message *given) {
     uint64_t id = ++mq->broker.last_id;
     struct mq_message *message = node_table_add(node, &mq->broker.tables[MQ_MESSAGES], id, sizeof *message);
+    assert(message->queue == 0); /* no id is used twice, also after a snapshot */
     *message = *given;
     message->link = (struct mq_link){.id = id};
     message->queue = queue;

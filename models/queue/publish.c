@@ -2,6 +2,8 @@
  * a topic. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 enum { SHARES = 1000000 };
 
 /* Urgency is computed from the message itself, so that a retry has the same urgency. */
@@ -33,6 +35,7 @@ void mq_publish(struct node *node, struct mq_node *mq, uint64_t index, const str
     for (uint64_t at = mq_first_target(node, mq, entry->key); at != 0; at = mq_queue(mq, at)->next) {
         if (mq_make_room(node, mq, at)) {
             mq_put(node, mq, at, &message);
+            assert(params->full == MQ_FULL_WAIT || mq_waiting(mq_queue(mq, at)) <= (uint64_t)params->length);
             mq_serve(node, mq, at);
         }
     }

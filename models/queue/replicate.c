@@ -4,6 +4,8 @@
  * one, so batches grow with the load, and a slow reply does not cause duplicates. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 void mq_send(struct node *node, const struct mq_node *mq, node_id to, uint32_t type, const void *body, size_t bytes,
              uint32_t numbers) {
     node_send_after(node, mq->ballot.ticket, to,
@@ -16,6 +18,8 @@ void mq_send(struct node *node, const struct mq_node *mq, node_id to, uint32_t t
 /* ---- Sending ---- */
 
 static void send_entries(struct node *node, struct mq_node *mq, uint32_t to, uint64_t before, uint64_t count) {
+    assert(mq->role == MQ_LEADER);
+    assert(before + 1 >= mq->log.first); /* the term of an earlier entry is no longer known */
     struct mq_append *append = mq->outbox;
     *append = (struct mq_append){.term = mq->ballot.term,
                                  .before = before,
@@ -37,6 +41,7 @@ static void send_entries(struct node *node, struct mq_node *mq, uint32_t to, uin
 /* A snapshot goes to followers that need entries that are no longer in the log. */
 static void send_snapshot(struct node *node, struct mq_node *mq, uint32_t to) {
     struct mq_image *image = mq->snapshot;
+    assert(image->index + 1 >= mq->log.first); /* the log continues where the snapshot ends */
     size_t bytes = mq_image_bytes(image);
     image->term = mq->ballot.term;
     node_send_after(node, mq->ballot.ticket, node_peer(node, to),
@@ -70,6 +75,7 @@ void mq_replicate(struct node *node, struct mq_node *mq) {
 }
 
 void mq_propose(struct node *node, struct mq_node *mq, struct mq_entry *entry) {
+    assert(mq->role == MQ_LEADER);
     entry->term = mq->ballot.term;
     entry->time = mq_time(node, mq);
     mq_log_append(node, mq, entry);
@@ -162,6 +168,7 @@ void mq_on_appended(struct node *node, struct mq_node *mq, const struct message 
     } else if (answer->before + 1 == peer->next) {
         hear_refusal(peer, answer->index);
     }
+    assert(peer->next > peer->match);
     send_next(node, mq, (uint32_t)(peer - mq->peers));
     mq_advance(node, mq);
 }
@@ -176,6 +183,15 @@ static uint64_t majority_has(const struct mq_node *mq) {
     return ballot_majority_value(matches, mq->peer_count);
 }
 
+/* Raft 5.3: a majority has the entry on disk. */
+static bool is_on_majority(const struct mq_node *mq, uint64_t index) {
+    uint32_t holders = mq->log.durable >= index;
+    for (uint32_t i = 0; i < mq->peer_count; i++) {
+        holders += i != mq->self && mq->peers[i].match >= index;
+    }
+    return 2 * holders > mq->peer_count;
+}
+
 /* A node without mirrors applies its log at once: no other node can contradict it, and after a crash it starts from
  * its durable state. Only its replies wait for the disk (mq_answer). */
 void mq_advance(struct node *node, struct mq_node *mq) {
@@ -184,6 +200,7 @@ void mq_advance(struct node *node, struct mq_node *mq) {
     if (index > mq->committed && (mq->is_alone || mq_term_at(mq, index) == mq->ballot.term)) {
         mq->committed = index;
         if (!mq->is_alone) {
+            assert(is_on_majority(mq, index));
             node_probe(node, PROBE_COMMIT, index, mq->ballot.term, 0);
         }
         mq_apply(node, mq);

@@ -1,6 +1,8 @@
 /* Client requests: any node redirects them to the one that has the queue. Every operation goes through the log. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 node_id mq_home(const struct node *node, uint64_t key) {
     return node_peer(node, probe_hash(0, key) % node_count(node));
 }
@@ -46,6 +48,7 @@ void mq_on_request(struct node *node, struct mq_node *mq, const struct request *
 }
 
 void mq_take_in(struct node *node, struct mq_node *mq, const struct request *request) {
+    assert(request->kind != OP_SEND || !mq_must_wait(node, mq, request->key));
     struct mq_entry entry = entry_of(node, mq, request);
     if (request->kind == OP_SEND && mq_params(node)->confirm == MQ_CONFIRM_RECEIVED) {
         node_reply(node, request, (struct reply){.status = REPLY_OK, .hint = NODE_NONE});
@@ -72,6 +75,9 @@ void mq_answer(struct node *node, struct mq_node *mq, uint64_t index, struct rep
     bool may_come_again = waiter->request.kind == OP_RECEIVE && mq_params(node)->delivery == MQ_AT_LEAST_ONCE;
     bool is_promise = mq->is_alone && !may_come_again;
     disk_ticket ticket = is_promise ? durable_log_ticket(&mq->log, mq->applied) : 0;
+    assert(mq->role == MQ_LEADER && index <= mq->committed);
+    /* RabbitMQ, publisher confirms: without mirrors, a confirmation waits for the entry that was just written. */
+    assert(!mq->is_alone || waiter->request.kind == OP_RECEIVE || ticket == node_disk_last(node));
     node_reply_after(node, ticket, &waiter->request, reply);
     node_table_remove(node, &mq->waiters, waiter);
 }

@@ -3,6 +3,7 @@
  * further apart the snapshots are. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
 #include <string.h>
 
 static void publish(struct node *node, const struct mq_node *mq) {
@@ -32,7 +33,8 @@ void mq_take_snapshot(struct node *node, struct mq_node *mq) {
     mq->snapshot = image;
     publish(node, mq);
     save(node, mq);
-    mq_log_forget(mq, last); /* later entries stay, for followers that lag only slightly */
+    assert(mq->snapshot_ticket == node_disk_last(node)); /* Raft 7: the log is trimmed once this write is durable */
+    mq_log_forget(mq, last);                             /* later entries stay, for followers that lag only slightly */
 }
 
 void mq_snapshot_synced(struct node *node, struct mq_node *mq) {
@@ -59,6 +61,7 @@ static bool adopt(struct node *node, struct mq_node *mq, const struct mq_image *
 
 /* The snapshot replaces the log, so all earlier records become invalid. */
 void mq_install_snapshot(struct node *node, struct mq_node *mq, const struct mq_image *image, size_t bytes) {
+    assert(image->index > mq->applied); /* a late snapshot does not undo entries */
     mq_log_cut(node, mq, image->index + 1);
     if (adopt(node, mq, image, bytes)) {
         mq->snapshot->first_record = mq->log.next_record;

@@ -4,6 +4,8 @@
  * entry that says so, and all copies reach the same conclusions from its time. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 sim_time mq_time(const struct node *node, const struct mq_node *mq) {
     return mq->time_before + node_monotonic(node) - mq->led_since;
 }
@@ -60,6 +62,8 @@ void mq_due_timeout(struct node *node, struct mq_node *mq) {
 void mq_let_return(struct node *node, struct mq_node *mq, uint64_t id) {
     const struct mq_params *params = mq_params(node);
     struct mq_message *message = mq_message(mq, id);
+    /* SQS: a message stays with its consumer for the whole visibility timeout. */
+    assert(message->place == MQ_UNDER_WAY && message->due <= mq->broker.time);
     bool is_poison = params->max_deliveries > 0 && message->deliveries >= params->max_deliveries;
     if (is_poison && mq_queue(mq, message->queue)->key != (uint64_t)params->dead_letters) {
         if (params->dead_letters == 0 && mq->role == MQ_LEADER) {
@@ -98,6 +102,17 @@ static void look_at(struct node *node, struct mq_node *mq, uint64_t id) {
     }
 }
 
+/* Whether the lists of the queues account for all messages and all waiting consumers. */
+static bool is_all_listed(const struct mq_broker *broker) {
+    const struct mq_queue *queues = broker->tables[MQ_QUEUES].entries;
+    uint64_t messages = 0, polls = 0;
+    for (uint32_t i = 0; i < broker->tables[MQ_QUEUES].count; i++) {
+        messages += mq_waiting(&queues[i]) + queues[i].under_way.count;
+        polls += queues[i].polls.count;
+    }
+    return messages == broker->tables[MQ_MESSAGES].count && polls == broker->tables[MQ_POLLS].count;
+}
+
 /* A dead letter may create a queue, so the next due time is computed last. */
 void mq_tick(struct node *node, struct mq_node *mq) {
     const struct node_table *queues = &mq->broker.tables[MQ_QUEUES];
@@ -105,6 +120,8 @@ void mq_tick(struct node *node, struct mq_node *mq) {
         look_at(node, mq, ((const struct mq_queue *)queues->entries)[i].id);
     }
     sim_time due = next_due(mq);
+    assert(due > mq->broker.time); /* otherwise the leader would append ticks forever */
+    assert(is_all_listed(&mq->broker));
     if (due != SIM_NEVER) {
         mq_note_due(node, mq, due);
     }

@@ -5,6 +5,8 @@
  * topic retains for future groups. */
 #include "models/queue/queue.h"
 
+#include <assert.h>
+
 enum { RETAINED = UINT32_MAX }; /* the group at the head of a chain */
 
 uint64_t mq_queue_id(uint64_t key, uint64_t group) {
@@ -73,6 +75,7 @@ void mq_retain(struct node *node, struct mq_node *mq, const struct mq_message *m
     copy.due = 0;
     copy.is_urgent = false;
     mq_put(node, mq, id, &copy);
+    assert(mq_queue(mq, id)->ready[0].count <= most);
 }
 
 /* A new group begins with the messages that its topic retains. */
@@ -106,6 +109,8 @@ static void close_group(struct node *node, struct mq_node *mq, uint64_t id) {
             i++;
         }
     }
+    assert(mq_waiting(queue) == 0);  /* including those that were behind others */
+    assert(queue->polls.count == 0); /* a group with a waiting consumer is not absent */
     struct mq_queue *before = mq_queue(mq, mq_queue_id(queue->key, RETAINED));
     while (before->next != id) {
         before = mq_queue(mq, before->next);
