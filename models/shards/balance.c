@@ -3,6 +3,7 @@
  * slot with a hot key takes its load along, and makes the next shard the busiest. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
 #include <string.h>
 
 static const int64_t billion = 1000000000;
@@ -79,6 +80,8 @@ static void balance_slots(struct node *node, struct shards *shards, uint32_t cou
         shards_move(node, shards, slot, idlest);
         loads[busiest] -= shards->slot_load[slot];
         loads[idlest] += shards->slot_load[slot];
+        /* A slot that fits does not make its new shard the busier one. */
+        assert(params->balance == SHARDS_BALANCE_HOTTEST || loads[busiest] >= loads[idlest]);
         shards->slot_load[slot] = 0;
     }
     node_free(node, loads);

@@ -6,6 +6,8 @@
  * no outcome yet. A coordinator that is down cannot report its outcomes. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 static const uint64_t records = UINT64_C(15) << 60; /* record keys lie above all clients' keys */
 
 /* ---- Names ---- */
@@ -85,6 +87,7 @@ uint32_t shards_coordinator_of(const struct node *node, uint64_t transaction) {
 }
 
 disk_ticket shards_outcome_log(struct node *node, const struct shards_name *name, int64_t outcome) {
+    assert(name->coordinator == node_index(node)); /* those that wait for its locks will ask this node */
     struct logged logged = {*name, outcome};
     return node_log_append(node, &logged, sizeof logged);
 }

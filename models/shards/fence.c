@@ -1,12 +1,15 @@
 /* What a shard keeps beside the values of a slot: the fence, and the list of the slot's keys. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 /* These keys are above all clients' keys. */
 static const uint64_t versions = KEYS_RESERVED, fences = UINT64_C(13) << 60, indexes = UINT64_C(14) << 60;
 
 enum { GATE_BITS = 2, WITH_BITS = 32 }; /* the epoch is in the higher bits */
 
 int64_t shards_fence_value(struct shards_fence fence) {
+    assert(fence.gate != SHARDS_OPEN || fence.with == 0); /* all routers expect the same value of an open fence */
     uint64_t value = (uint64_t)fence.epoch << (GATE_BITS + WITH_BITS);
     return (int64_t)(value | (uint64_t)fence.with << GATE_BITS | (uint64_t)fence.gate);
 }

@@ -10,6 +10,8 @@
  * still names the key. So both methods end alike, but with dual writes a mover has less left to copy. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 enum { EPOCH_AT = 32 };
 
 bool shards_is_live(const struct node *node) {
@@ -88,6 +90,8 @@ bool shards_live_has_news(struct node *node, const struct shards_move *move) {
 }
 
 struct request shards_live_write(struct node *node, const struct shards_move *move, bool opens) {
+    assert(!opens || move->is_closed); /* the target opens only when the source takes no more writes */
+    assert(move->batch == 0 || shards_live_has_read(node, move));
     struct operation_part parts[PARTS_MOST];
     uint32_t slot = (uint32_t)move->slot, count = 0, written = 0;
     const struct operation_part *values = parts_at(node, move->values), *seen = parts_at(node, move->seen);
@@ -116,6 +120,7 @@ struct request shards_live_write(struct node *node, const struct shards_move *mo
 
 static void ask_second(struct node *node, struct shards_operation *operation) {
     struct shards_second *second = &operation->second;
+    assert(second->seen < second->version); /* the target accepts only newer versions */
     uint64_t key = operation->request.key, version_key = shards_version_key(key);
     struct operation_part parts[] = {shards_condition(operation->slot, coming_fence(&operation->owner)),
                                      shards_part(OP_CAS, version_key, second->version),

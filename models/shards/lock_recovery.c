@@ -2,6 +2,8 @@
  * that router is silent, a router that is waiting for the slot does so. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 static struct shards_name name_of(const struct node *node, const struct shards_lock_recovery *recovery) {
     return shards_name_of(node, shards_fence_of(recovery->fence).with);
 }
@@ -49,6 +51,8 @@ static void send_recovery_step(struct node *node, struct shards *shards, struct 
         return;
     }
     if (recovery->step == SHARDS_RECOVERY_MARK) {
+        assert(!shards_record_is_outcome(
+            recovery->record)); /* Percolator 2.2: a committed transaction is not rolled back */
         request.kind = OP_CAS;
         request.expected = recovery->record;
         request.value = node_list_append(node, recovery->record, name.attempt);
@@ -62,6 +66,7 @@ static void send_recovery_step(struct node *node, struct shards *shards, struct 
 
 static struct shards_lock_recovery *begin(struct node *node, struct shards *shards, const struct shards_owner *owner,
                                           int64_t fence) {
+    assert(shards_fence_of(fence).gate == SHARDS_LOCKED && shards_fence_of(fence).epoch == owner->epoch);
     uint64_t id = probe_hash(probe_hash(6, (uint64_t)fence), owner->slot) % (UINT64_MAX / SHARDS_JOBS);
     if (node_table_find(&shards->lock_recoveries, id) != NULL) {
         return NULL;
@@ -95,6 +100,7 @@ void shards_recover_lock(struct node *node, struct shards *shards, const struct 
 
 void shards_lock_recovery_told(struct node *node, struct shards *shards, struct shards_lock_recovery *recovery,
                                int64_t outcome) {
+    assert(recovery->step == SHARDS_RECOVERY_READ || recovery->step == SHARDS_RECOVERY_ASK);
     recovery->outcome = outcome;
     recovery->step = SHARDS_RECOVERY_SETTLE;
     send_recovery_step(node, shards, recovery);
@@ -135,6 +141,7 @@ void shards_lock_recovery_answered(struct node *node, struct shards *shards, uin
     if (recovery == NULL) {
         return;
     }
+    assert(recovery->step != SHARDS_RECOVERY_ASK); /* only the coordinator can end that step */
     if (reply->status != REPLY_OK) {
         wait_until(node, shards, recovery, shards_draw_backoff(node, &recovery->failures));
     } else if (recovery->step == SHARDS_RECOVERY_READ) {

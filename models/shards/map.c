@@ -5,6 +5,8 @@
  * last one that it knows. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 enum { ENTRIES_A_QUESTION = 32, SHARD_BITS = 16 };
 
 static const uint64_t entries = UINT64_C(12) << 60; /* map keys lie above all clients' keys */
@@ -47,6 +49,8 @@ bool shards_owner_next(const struct shards_map *map, struct shards_owner *owner)
     while (next.epoch > owner->epoch + 1) {
         next = owner_at(map, owner->slot, next.before);
     }
+    /* An operation visits each owner, because any of them may have applied an earlier attempt. */
+    assert(next.slot == owner->slot && next.epoch == owner->epoch + 1);
     *owner = next;
     return true;
 }

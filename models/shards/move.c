@@ -6,6 +6,7 @@
  * any other can take the same steps. The closed source's fence decides where the slot goes. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 enum { KEYS_A_BATCH = PARTS_MOST - 2 };
@@ -78,6 +79,8 @@ static struct request write_batch(struct node *node, const struct shards_move *m
     struct operation_part parts[PARTS_MOST];
     uint32_t slot = (uint32_t)move->slot, count;
     const struct operation_part *values = node_parts(node, move->values, &count);
+    assert(move->is_closed); /* without versions, a copy of an open slot could miss writes */
+    assert(count == move->batch);
     parts[0] = shards_condition(slot, fence_of(move, SHARDS_COMING));
     parts[0].value = fence_of(move, opens_target(move) ? SHARDS_OPEN : SHARDS_COMING);
     parts[1] = shards_part(OP_WRITE, shards_index_key(slot), move->index);
@@ -163,7 +166,8 @@ static int64_t *read_keys(struct node *node, int64_t list, uint32_t known, uint3
         room *= 2;
         keys = node_resize(node, keys, room * sizeof *keys);
     }
-    size_t fresh = found - known; /* the newest entries come first */
+    /* The newest entries come first. If the source has lost data, its list may be shorter than before. */
+    size_t fresh = found >= known ? found - known : found;
     if (fresh > 0) {
         qsort(keys, fresh, sizeof *keys, compare_keys);
     }
@@ -273,12 +277,14 @@ void shards_moves_entered(struct node *node, struct shards *shards) {
 
 static void on_batch_copied(struct node *node, struct shards *shards, struct shards_move *move) {
     move->copied += move->batch;
+    assert(move->copied <= move->key_count);
     if (move->copied < move->key_count) {
         go_to(node, shards, move, SHARDS_STEP_READ);
     } else if (shards_is_live(node) && !move->is_closed) {
         move->known = move->entries;
         go_to(node, shards, move, SHARDS_STEP_LIST);
     } else {
+        assert(move->is_closed); /* a slot has one open owner at most */
         enter(node, shards, move);
     }
 }
@@ -351,6 +357,7 @@ void shards_move_answered(struct node *node, struct shards *shards, uint64_t slo
     if (move == NULL) {
         return;
     }
+    assert(move->wake_at == SIM_NEVER); /* a mover has one request in flight, so the reply is for this step */
     if (reply->status == REPLY_OK) {
         on_done(node, shards, move, reply);
     } else if (move->step == SHARDS_STEP_WRITE && shards_params(node)->bug == SHARDS_BUG_K3576) {
@@ -384,6 +391,7 @@ static struct shards_move *begin(struct node *node, struct shards *shards, uint3
 }
 
 void shards_move(struct node *node, struct shards *shards, uint32_t slot, uint32_t shard) {
+    assert(shard < shards->shards && shard != shards_owner_of(&shards->map, slot).shard);
     if (node_table_find(&shards->moves, slot) == NULL) {
         go_to(node, shards, begin(node, shards, slot, shard), SHARDS_STEP_LOOK);
     }

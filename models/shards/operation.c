@@ -7,6 +7,8 @@
  * shard recognises it. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 enum { ATTEMPT_BITS = 12 }; /* bits of a step's number; the other bits are the epoch */
 
 static int64_t open_fence(const struct shards_operation *operation) {
@@ -14,6 +16,8 @@ static int64_t open_fence(const struct shards_operation *operation) {
 }
 
 static void finish(struct node *node, struct shards *shards, struct shards_operation *operation, struct reply reply) {
+    assert(reply.status != REPLY_OK ||
+           shards->map.count >= operation->request.token); /* a session's token only grows */
     reply.hint = NODE_NONE;
     reply.token = reply.status == REPLY_OK ? shards->map.count : 0;
     reply.ask = reply.version = 0;
@@ -74,6 +78,7 @@ static void ask_read(struct node *node, const struct shards_operation *operation
 }
 
 static void send_attempt(struct node *node, struct shards *shards, struct shards_operation *operation) {
+    assert(operation->has_begun && operation->owner.slot == operation->slot);
     if (operation->attempt >> ATTEMPT_BITS != 0) { /* the numbers for attempts are used up */
         finish(node, shards, operation, (struct reply){.status = REPLY_UNKNOWN});
         return;
@@ -112,6 +117,8 @@ static void begin(struct node *node, struct shards *shards, struct shards_operat
     operation->owner = operation->request.kind == OP_READ
                            ? shards_owner_of(&shards->map, operation->slot)
                            : shards_owner_then(&shards->map, operation->slot, operation->request.token);
+    /* A write begins at an owner that its first attempt knew, so a retry is recognised. */
+    assert(operation->request.kind == OP_READ || operation->owner.number <= operation->request.token);
     operation->has_begun = true;
     send_attempt(node, shards, operation);
 }
@@ -211,6 +218,7 @@ void shards_operation_answered(struct node *node, struct shards *shards, uint64_
     if (operation == NULL) {
         return;
     }
+    assert(operation->wake_at == SIM_NEVER); /* an operation that waits has no request in flight */
     if (operation->second.version != 0) {
         if (!shards_second_answered(node, operation, reply)) {
             finish(node, shards, operation, operation->second.done);

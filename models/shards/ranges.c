@@ -7,6 +7,8 @@
  * that range. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 struct range {
     uint32_t from, to;
     uint64_t weight;
@@ -105,6 +107,7 @@ void shards_balance_ranges(struct node *node, struct shards *shards, uint32_t co
     uint32_t shard = idlest;
     struct range piece = is_uneven ? choose_piece(node, shards, busiest, gap / 2)
                                    : choose_merger(node, shards, loads, mean + mean / close, &shard);
+    assert(!is_uneven || 2 * piece.weight <= gap); /* a heavier piece would move back next time */
     node_free(node, loads);
     shards->span = (struct shards_span){piece.from, piece.to, shard};
     shards_ranges_go_on(node, shards);

@@ -1,7 +1,18 @@
 /* Resharding, when shards join or leave: which slots move, and when all are in place. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 static const int64_t billion = 1000000000;
+
+/* Karger and others, monotonicity: a slot moves only to a shard that joins, or from one that leaves. */
+static bool is_monotone(const struct shards_params *params, const struct shards *shards, uint32_t slot) {
+    uint32_t before = shards_first(params, shards->shards), after = shards_then(params, shards->shards);
+    uint32_t from = shards->map.first[slot], to = shards->plan[slot];
+    bool is_consistent = params->scheme != SHARDS_RANGE && params->scheme != SHARDS_MODULO &&
+                         (params->scheme != SHARDS_RING || params->bound == 0);
+    return !is_consistent || from == to || to >= before || from >= after;
+}
 
 static void plan(struct node *node, struct shards *shards) {
     const struct shards_params *params = shards_params(node);
@@ -16,6 +27,7 @@ static void plan(struct node *node, struct shards *shards) {
     node_free(node, points);
     for (uint32_t slot = 0; slot < slots; slot++) {
         moving += shards->plan[slot] != shards->map.first[slot];
+        assert(is_monotone(params, shards, slot));
     }
     if (node_index(node) == 0) {
         shards_measure(node, SHARDS_METRIC_MOVING, moving * billion / slots);

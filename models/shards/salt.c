@@ -6,6 +6,8 @@
  * leave. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 bool shards_is_salted(const struct shards_params *params, uint64_t key) {
     return key < (uint64_t)params->salted;
 }
@@ -45,6 +47,7 @@ void shards_salted_answered(struct node *node, struct shards *shards, uint64_t i
         return;
     }
     salted->status = reply->status != REPLY_OK ? reply->status : salted->status;
+    assert(salted->request.kind == OP_READ || salted->open == 1); /* an increment goes to one shard */
     salted->sum += reply->value;
     salted->value_bytes = reply->value_bytes;
     if (--salted->open == 0) {

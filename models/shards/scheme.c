@@ -5,6 +5,7 @@
  * and Veach, A Fast, Minimal Memory, Consistent Hash Algorithm, 2014. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 static uint32_t without(uint32_t shards, int64_t some) {
@@ -69,7 +70,8 @@ static uint64_t assign_ring(const struct shards_params *params, uint64_t salt, u
     }
     qsort(points, point_count, sizeof *points, compare_points);
     uint32_t most = most_slots(params, count);
-    uint32_t passed_by[SHARDS_MOST] = {0}; /* by shard: the last slot that passed it, plus 1 */
+    assert((uint64_t)most * count >= slots); /* Mirrokni and others: the limit leaves room for all slots */
+    uint32_t passed_by[SHARDS_MOST] = {0};   /* by shard: the last slot that passed it, plus 1 */
     uint64_t passed = 0;
     for (uint32_t slot = 0; slot < slots; slot++) {
         uint32_t at = first_from(points, point_count, probe_hash(2, slot));
@@ -132,6 +134,9 @@ static void assign_directory(uint32_t slots, uint32_t before, uint32_t count, ui
             taken[next]++;
         }
     }
+    for (uint32_t shard = 0; shard < count; shard++) {
+        assert(taken[shard] == share_of(slots, count, shard));
+    }
 }
 
 uint64_t shards_salt(const struct node *node) {
@@ -153,6 +158,7 @@ uint64_t shards_assign(const struct shards_params *params, uint64_t salt, uint32
                                   : params->scheme == SHARDS_RENDEZVOUS ? highest(salt, slot, count)
                                   : params->scheme == SHARDS_JUMP       ? jump(salt, slot, count)
                                                                         : slot % count);
+        assert(owners[slot] < count);
     }
     return 0;
 }

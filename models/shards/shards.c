@@ -2,6 +2,8 @@
  * and shared functions. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 const struct shards_params *shards_params(const struct node *node) {
     return node_params(node);
 }
@@ -128,6 +130,7 @@ static void on_request(struct node *node, void *state, const struct request *req
 }
 
 static void on_map(struct node *node, struct shards *shards, const struct reply *reply, bool was_written) {
+    assert(shards->map.is_asked); /* one request to the map is in flight at a time */
     shards->map.is_asked = false;
     if (was_written) {
         shards_refresh(node, shards);

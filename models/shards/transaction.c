@@ -5,6 +5,8 @@
  * there are no deadlocks. */
 #include "models/shards/shards.h"
 
+#include <assert.h>
+
 enum { PLACES = 2 * SHARDS_MOST }; /* range of request targets: 1 + the shard, or 0 for any other request */
 
 static const struct operation_part *parts_of(const struct node *node, const struct shards_transaction *transaction,
@@ -44,6 +46,14 @@ static uint64_t name_of(const struct request *request) { /* a transaction's name
     return probe_hash(probe_hash(7, request->session), request->sequence);
 }
 
+static uint32_t count_held(const struct shards_transaction *transaction) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < transaction->slot_count; i++) {
+        count += transaction->slots[i].is_held;
+    }
+    return count;
+}
+
 static struct shards_hold *hold_of(struct shards_transaction *transaction, uint32_t slot) {
     for (uint32_t i = 0; i < transaction->slot_count; i++) {
         if (transaction->slots[i].owner.slot == slot) {
@@ -65,6 +75,7 @@ static void ask_record(struct node *node, const struct shards *shards, struct sh
     uint64_t name = name_of(&transaction->request);
     struct request request = {.kind = OP_READ, .key = shards_record_key(name)};
     if (transaction->phase == SHARDS_DECIDING) {
+        assert(!shards_record_is_outcome(transaction->record)); /* a transaction has one outcome, over all attempts */
         request.kind = OP_CAS;
         request.expected = transaction->record;
         request.value = transaction->outcome;
@@ -119,6 +130,7 @@ static uint32_t ask_shards(struct node *node, struct shards_transaction *transac
 /* ---- Steps ---- */
 
 static void begin(struct node *node, struct shards *shards, struct shards_transaction *transaction) {
+    assert(transaction->open == 0); /* a late reply would count for the new attempt */
     uint64_t name = name_of(&transaction->request);
     bool is_recorded = shards_params(node)->commit == SHARDS_IN_RECORDS;
     transaction->name = shards_name_add(
@@ -171,17 +183,23 @@ static void let_go(struct node *node, struct shards *shards, struct shards_trans
 
 static void end(struct node *node, struct shards *shards, struct shards_transaction *transaction,
                 enum reply_status status, int64_t value) {
+    assert(count_held(transaction) == 0);
     reply_with_map_version(node, shards, &transaction->request, status, value, transaction->value_bytes);
     node_table_remove(node, &shards->transactions, transaction);
 }
 
 static void commit(struct node *node, struct shards *shards, struct shards_transaction *transaction) {
+    assert(transaction->phase == SHARDS_DECIDING || transaction->phase == SHARDS_CHECKING);
+    /* Two-phase commit: the coordinator's decision is on its disk before anybody learns it. */
+    assert(shards_params(node)->commit == SHARDS_IN_RECORDS ||
+           (transaction->ticket != 0 && node_disk_done(node, transaction->ticket)));
     let_go(node, shards, transaction, transaction->outcome);
     end(node, shards, transaction, REPLY_OK, shards_outcome_result(node, transaction->outcome));
 }
 
 /* Reading the fences first costs a shard less than rejecting a lock. */
 static void look(struct node *node, const struct shards *shards, struct shards_transaction *transaction) {
+    assert(count_held(transaction) == 0); /* it may find other owners, and would forget its locks */
     transaction->phase = SHARDS_LOOKING;
     transaction->wake_at = SIM_NEVER;
     transaction->is_refused = false;
@@ -198,6 +216,7 @@ static void back_off(struct node *node, struct shards *shards, struct shards_tra
 }
 
 static void rest(struct node *node, struct shards *shards, struct shards_transaction *transaction) {
+    assert(count_held(transaction) == 0); /* no deadlocks */
     transaction->phase = SHARDS_RESTING;
     back_off(node, shards, transaction);
 }
@@ -286,6 +305,7 @@ static int64_t work_out(struct node *node, const struct shards_transaction *tran
 }
 
 static void decide(struct node *node, struct shards *shards, struct shards_transaction *transaction) {
+    assert(count_held(transaction) == transaction->slot_count); /* two-phase commit: all slots are prepared */
     transaction->phase = SHARDS_DECIDING;
     if (shards_params(node)->commit == SHARDS_IN_RECORDS) {
         ask_record(node, shards, transaction);
@@ -401,8 +421,10 @@ void shards_transaction_answered(struct node *node, struct shards *shards, uint6
     if (transaction == NULL) {
         return;
     }
+    assert(transaction->open > 0 && transaction->phase != SHARDS_RESTING);
     transaction->open--;
     if (transaction->phase == SHARDS_DECIDING || transaction->phase == SHARDS_CHECKING) {
+        assert(place == 0 && transaction->open == 0); /* it decides only when all shards have replied */
         on_decided(node, shards, transaction, reply);
         return;
     }
@@ -444,6 +466,8 @@ static void wake(struct node *node, void *state, void *entry) {
     if (transaction->wake_at > now) {
         return;
     }
+    /* In the other phases, it holds locks or may have committed, and must not give up. */
+    assert(transaction->phase == SHARDS_CHECKING || transaction->phase == SHARDS_RESTING);
     if (transaction->phase == SHARDS_CHECKING) {
         transaction->wake_at = SIM_NEVER;
         ask_record(node, state, transaction);

@@ -175,6 +175,23 @@ START_TEST(end_of_resharding_is_told) {
 }
 END_TEST
 
+/* The source's list of keys is then shorter than the part that the mover has already copied. */
+START_TEST(move_ends_although_its_source_loses_its_disk) {
+    const char *scenario =
+        "{\"version\": 1, \"title\": \"t\", \"duration\": \"7s\", \"network\": {\"latency\": \"1ms\"}, "
+        "\"systems\": {\"map\": {\"model\": \"raft\", \"nodes\": 1}, \"router\": {\"model\": \"shards\", "
+        "\"nodes\": 1, \"uses\": {\"map\": \"map\", \"a\": \"a\", \"b\": \"b\"}, \"params\": {\"slots\": 2, "
+        "\"scheme\": \"directory\", \"joins\": 1, \"moving\": \"catch_up\"}}, "
+        "\"a\": {\"model\": \"raft\", \"nodes\": 1}, \"b\": {\"model\": \"raft\", \"nodes\": 1}}, "
+        "\"faults\": [{\"at\": \"5.02s\", \"for\": \"1ms\", \"lose-disk\": \"a/1\"}], "
+        "\"workload\": {\"target\": \"router\", \"clients\": 10, \"arrivals\": {\"poisson\": \"300/s\"}, "
+        "\"from\": \"1s\", \"until\": \"6s\", \"deadline\": \"1s\", \"kind\": \"kv\", \"mix\": {\"write\": 1}, "
+        "\"keys\": {\"uniform\": {\"count\": 10000}}}}";
+    double ended = whole_run(scenario, 1, "shards.reshard.ended.time.max");
+    ck_assert_msg(ended > 5.02 && ended < 7, "at %g s", ended);
+}
+END_TEST
+
 /* ---- Hot ranges and hot keys ---- */
 
 START_TEST(hot_range_is_cut_until_shards_have_alike_much) {
@@ -236,6 +253,7 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, waiting_routers_move_the_slots_of_a_crashed_one);
     tcase_add_test(cases, slot_that_is_copied_first_is_closed_for_the_last_writes_only);
     tcase_add_test(cases, end_of_resharding_is_told);
+    tcase_add_test(cases, move_ends_although_its_source_loses_its_disk);
     tcase_add_test(cases, hot_range_is_cut_until_shards_have_alike_much);
     tcase_add_test(cases, salted_key_costs_readers_a_request_a_shard);
     tcase_add_test(cases, ranges_are_cut_only_where_keys_lie_in_order);
