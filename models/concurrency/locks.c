@@ -7,6 +7,8 @@
  * 1978). With wound-wait, a retried transaction keeps its age, so that it gets its turn. */
 #include "models/concurrency/concurrency.h"
 
+#include <assert.h>
+
 static bool exclude_each_other(const struct tx_params *params, const struct tx_access *a, const struct tx_access *b) {
     bool is_lock = params->control == TX_LOCKS ? a->is_write || b->is_write : a->is_write && b->is_write;
     return is_lock && tx_overlap(a, b);
@@ -113,6 +115,8 @@ enum tx_answer tx_lock(struct node *node, struct tx_database *db, struct tx *tx)
             tx_measure(node, db, TX_METRIC_DEADLOCKS, 1);
             return TX_ABORT;
         }
+        /* Wound-wait: a transaction waits only for older ones, or for a commit, so there is no cycle. */
+        assert(params->deadlocks != TX_WOUND_WAIT || db->all[i]->state == TX_COMMITTING || is_older(db->all[i], tx));
         tx->waits_for = db->all[i]->began;
         return TX_WAIT;
     }

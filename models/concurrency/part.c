@@ -1,6 +1,8 @@
 /* One step of a transaction: a statement that reads a key or a range, or changes a key. */
 #include "models/concurrency/concurrency.h"
 
+#include <assert.h>
+
 static struct tx_access access_of(const struct operation_part *part) {
     struct tx_access access = {.low = part->key, .high = part->key, .is_write = true};
     if (part->kind == OP_READ || part->kind == OP_LOWER) {
@@ -30,6 +32,18 @@ static int64_t before_change(const struct tx_database *db, const struct tx *tx, 
                                                                     : tx_committed(db, key);
 }
 
+enum { FEW_TRANSACTIONS = 16 }; /* with more, is_dirty would slow down a run */
+
+/* Whether another transaction that has not ended has written the key. */
+static bool is_dirty(const struct tx_database *db, const struct tx *tx, uint64_t key) {
+    for (uint32_t i = 0; i < db->count; i++) {
+        if (db->all[i]->state != TX_PAST && db->all[i] != tx && tx_find_write(db->all[i], key) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void change(struct node *node, struct tx_database *db, struct tx *tx, const struct operation_part *part) {
     const struct tx_params *params = db->params;
     struct tx_access access = access_of(part);
@@ -48,6 +62,8 @@ static void change(struct node *node, struct tx_database *db, struct tx *tx, con
         *earlier = access;
         return;
     }
+    /* Berenson and others, P0: no level allows dirty writes. Optimistic transactions write to private copies. */
+    assert(params->control == TX_OPTIMISTIC || db->count > FEW_TRANSACTIONS || !is_dirty(db, tx, part->key));
     if (params->control == TX_OPTIMISTIC && part->kind != OP_WRITE) { /* such a change also reads the key */
         add_access(node, tx, (struct tx_access){.low = part->key, .high = part->key});
     }
@@ -59,6 +75,7 @@ bool tx_is_statement(const struct tx_database *db, const struct operation_part *
 }
 
 enum tx_answer tx_do_part(struct node *node, struct tx_database *db, struct tx *tx) {
+    assert(tx->next < tx->part_count);
     struct operation_part *part = &tx->parts[tx->next];
     if (!tx_is_statement(db, part)) {
         tx->has_changed = true;

@@ -2,6 +2,7 @@
  * when the host has made that durable do other transactions see it, and only then does the client get its reply. */
 #include "models/concurrency/concurrency.h"
 
+#include <assert.h>
 #include <string.h>
 
 void tx_measure(struct node *node, const struct tx_database *db, enum tx_metric metric, uint64_t value) {
@@ -33,6 +34,8 @@ static void forget_past(struct node *node, struct tx_database *db) {
         }
     }
     tx_forget_replaced(db, first);
+    assert((db->open == 0) == (db->count == 0));     /* only running transactions keep ended ones */
+    assert(db->open > 0 || db->replaced_count == 0); /* and former values */
 }
 
 static void wake(struct tx_database *db, const struct tx *tx) {
@@ -43,6 +46,8 @@ static void wake(struct tx_database *db, const struct tx *tx) {
 }
 
 void tx_release(struct node *node, struct tx_database *db, struct tx *tx, bool has_committed) {
+    assert(tx->state != TX_PAST && db->open > 0);
+    assert(!has_committed || tx->decided > tx->began);
     tx->ended = ++db->clock;
     db->open--;
     wake(db, tx);
@@ -55,6 +60,7 @@ void tx_release(struct node *node, struct tx_database *db, struct tx *tx, bool h
 }
 
 void tx_finish(struct node *node, struct tx_database *db, struct tx *tx, enum reply_status status) {
+    assert(status != REPLY_OK || !tx->has_changed || tx->state == TX_COMMITTING); /* changes go through the host */
     db->host->reply(node, db, &tx->request, (struct reply){.status = status, .value = tx->result, .hint = NODE_NONE});
     tx_release(node, db, tx, status == REPLY_OK);
 }
@@ -91,6 +97,7 @@ static int64_t result_of(struct node *node, const struct tx *tx) {
 }
 
 static void commit(struct node *node, struct tx_database *db, struct tx *tx) {
+    assert(tx->next == tx->part_count || tx->is_rolled_back); /* atomicity: all statements, or none */
     if (!tx->is_rolled_back && !tx_may_commit(db, tx)) {
         tx_measure(node, db, TX_METRIC_CONFLICTS, 1);
         tx_abort(node, db, tx);
@@ -128,6 +135,10 @@ static void go_on_after(struct node *node, struct tx_database *db, struct tx *tx
 }
 
 static void wait(struct tx_database *db, struct tx *tx, sim_time now) {
+    assert(tx->waits_for != 0 && tx->waits_for != tx->began);
+    /* Bernstein and Goodman: with timestamps, only earlier transactions are waited for, so there is no deadlock. */
+    assert(db->params->control != TX_TIMESTAMPS || tx->waits_for < tx->began);
+    assert(db->params->control != TX_OPTIMISTIC); /* Kung and Robinson: no locks */
     if (tx->place == 0) {
         tx->place = ++db->clock;
         tx->waits_since = now;
@@ -138,6 +149,7 @@ static void wait(struct tx_database *db, struct tx *tx, sim_time now) {
 }
 
 static void act(struct node *node, struct tx_database *db, struct tx *tx) {
+    assert(tx->state == TX_RUNNING || tx->state == TX_WAITING); /* nothing stops a commit, or repeats it */
     sim_time now = node_monotonic(node);
     tx->may_try = false;
     if (tx->request.deadline != 0 && tx->request.deadline <= now) {
@@ -241,6 +253,7 @@ static void begin(struct node *node, struct tx_database *db, const struct reques
     }
     db->all[db->count++] = tx;
     db->open++;
+    assert(db->open <= db->params->connections);
 }
 
 /* Whether this is a retry of an operation that is still running. The reply then goes to the last request. */

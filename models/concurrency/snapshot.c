@@ -6,6 +6,8 @@
  * complete this pattern is aborted, even if it would have done no harm. */
 #include "models/concurrency/concurrency.h"
 
+#include <assert.h>
+
 static bool has_committed(const struct tx *tx) {
     return tx->state == TX_COMMITTING || tx->state == TX_PAST;
 }
@@ -43,6 +45,7 @@ static bool comes_before(const struct tx_database *db, const struct tx *reader, 
 }
 
 bool tx_fits_in(const struct tx_database *db, struct tx *tx) {
+    assert(!has_committed(tx) && tx->decided == 0); /* it would be the last of the committed ones */
     uint64_t first = UINT64_MAX;
     for (uint32_t i = 0; i < db->count; i++) {
         const struct tx *later = db->all[i];

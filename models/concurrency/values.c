@@ -1,6 +1,7 @@
 /* The values that a transaction sees. */
 #include "models/concurrency/concurrency.h"
 
+#include <assert.h>
 #include <string.h>
 
 static bool has_snapshots(const struct tx_params *params) {
@@ -77,6 +78,8 @@ void tx_keep_replaced(struct node *node, struct tx_database *db, uint64_t key) {
     if (!has_snapshots(db->params) || db->open == 0) {
         return;
     }
+    /* A snapshot takes the first value that was replaced after it began. */
+    assert(db->replaced_count == 0 || db->replaced[db->replaced_count - 1].at <= db->clock);
     if (db->replaced_count == db->replaced_capacity) {
         db->replaced_capacity = db->replaced_capacity > 0 ? 2 * db->replaced_capacity : 64;
         db->replaced = node_resize(node, db->replaced, db->replaced_capacity * sizeof *db->replaced);

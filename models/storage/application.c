@@ -4,6 +4,7 @@
 #include "models/storage/application.h"
 #include "models/storage/storage.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* How to answer a query: the first request, and what to request for each number in its reply. */
@@ -87,6 +88,7 @@ static void begin_second_round(struct node *node, struct task *task, int64_t lis
 /* ---- Answering ---- */
 
 static int64_t put_together(struct node *node, struct task *task) {
+    assert(task->round == 2 && task->found.count == task->named.count);
     const struct application_params *params = node_params(node);
     struct data_list all = {0};
     bool is_order = task->request.kind == OP_ASK_ORDER;
@@ -137,6 +139,7 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
         end(node, app, task, (struct reply){.status = reply->status});
         return;
     }
+    assert(task->open > 0);
     task->open--;
     task->bytes += reply->value_bytes;
     task->pages += reply->token;

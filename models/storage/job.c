@@ -3,6 +3,7 @@
  * the old root or the new one is valid (as in WiredTiger's checkpoints and the manifest of LevelDB). */
 #include "models/storage/storage.h"
 
+#include <assert.h>
 #include <string.h>
 
 static const sim_time patience = 100 * SIM_MILLISECOND; /* time between attempts while the disk is full */
@@ -44,7 +45,10 @@ static void write_piece(struct node *node, struct storage *st, struct storage_jo
 }
 
 static void end(struct node *node, struct storage *st, struct storage_job *job) {
+    assert(job->is_ending);
     uint64_t trimmed = st->params->bug == STORAGE_BUG_B01 ? st->position : job->position;
+    /* Write-ahead logging: a record is removed only when a root includes it. */
+    assert(trimmed <= st->base.position || st->params->bug == STORAGE_BUG_B01);
     if (trimmed > node_log_first(node)) {
         node_log_trim(node, trimmed);
     }
@@ -61,6 +65,7 @@ static void end(struct node *node, struct storage *st, struct storage_job *job) 
 
 /* A B-tree's root describes the pages as they were when the job began; an LSM tree's root lists the current runs. */
 static void write_root(struct node *node, struct storage *st, struct storage_job *job) {
+    assert(job->next == job->image_count && !job->has_failed); /* a root refers only to pages that are durable */
     if (!job->is_ending) {
         job->is_ending = true;
         storage_install(node, st, job);
@@ -77,6 +82,7 @@ static void write_root(struct node *node, struct storage *st, struct storage_job
 }
 
 static void do_next_piece(struct node *node, struct storage *st, struct storage_job *job) {
+    assert(job->is_active && job->last == 0 && job->reading == 0); /* one piece at a time */
     bool is_written = job->next == job->image_count;
     if (job->to_read > 0 && (!job->is_read || is_written)) {
         uint64_t piece = (uint64_t)st->params->piece, bytes = job->to_read < piece ? job->to_read : piece;
@@ -91,6 +97,7 @@ static void do_next_piece(struct node *node, struct storage *st, struct storage_
 }
 
 void storage_job_begin(struct node *node, struct storage *st, struct storage_job *job) {
+    assert(!job->is_active);
     job->is_active = true;
     do_next_piece(node, st, job);
 }
@@ -123,6 +130,7 @@ static void on_disk(struct node *node, struct storage *st, struct storage_job *j
     if (ticket < job->last) {
         return;
     }
+    assert(job->has_failed || node_disk_done(node, job->last));
     job->last = 0;
     if (job->has_failed) {
         job->next = job->is_ending ? job->next : job->begun;

@@ -4,6 +4,7 @@
  * (O'Neil and others, 1996; Dayan and Idreos, Dostoevsky, 2018, 2). */
 #include "models/storage/storage.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MOST_UNMERGED = 20 }; /* at this many runs, writes wait, as with RocksDB's level0_slowdown_writes_trigger */
@@ -52,6 +53,14 @@ static struct storage_base base_now(struct node *node, const struct storage *st)
     return base;
 }
 
+static uint64_t count_bytes(const struct storage *st, const struct storage_tree *tree) {
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < tree->count; i++) {
+        bytes += st->pages[tree->pages[i]].bytes;
+    }
+    return bytes;
+}
+
 static void flush_btree(struct node *node, struct storage *st) {
     const struct storage_tree *tree = &st->runs[0];
     for (uint32_t i = 0; i < tree->count; i++) {
@@ -60,11 +69,14 @@ static void flush_btree(struct node *node, struct storage *st) {
             storage_page_clean(st, tree->pages[i]);
         }
     }
+    assert(st->changed == 0); /* a checkpoint writes all changed pages */
+    assert(tree->bytes == count_bytes(st, tree));
     st->written_back = 0;
     storage_root_make(node, st, &st->flush, &st->flush.base);
 }
 
 static void flush_lsm(struct node *node, struct storage *st) {
+    assert(st->frozen.count == 0); /* the rows of the last flush are in a run */
     st->frozen = st->fresh;
     st->fresh = (struct storage_tree){.is_in_memory = true};
     struct storage_scan scan = {.st = st, .is_free = true};
@@ -72,6 +84,7 @@ static void flush_lsm(struct node *node, struct storage *st) {
     for (const struct storage_row *row; (row = storage_scan_next(&scan)) != NULL;) {
         storage_tree_append(node, st, &st->flush.output, *row);
     }
+    assert(st->flush.output.bytes == st->frozen.bytes); /* the run has all rows, including deletions */
     add_all(node, st, &st->flush, &st->flush.output);
 }
 
@@ -88,6 +101,7 @@ static void begin_flush(struct node *node, struct storage *st) {
 /* ---- Merging runs ---- */
 
 static void begin_merge(struct node *node, struct storage *st, uint32_t from, uint32_t to, uint32_t level) {
+    assert(from + 1 < to && to <= st->run_count);
     struct storage_job *job = &st->merge;
     struct storage_scan scan = {.st = st, .is_free = true};
     job->input = st->runs[from].name;
@@ -180,6 +194,7 @@ void storage_install(struct node *node, struct storage *st, struct storage_job *
         replace_runs(node, st, at, job->input_count, job->output);
         return;
     }
+    assert(st->base.position <= job->base.position && job->base.position <= st->position);
     node_free(node, st->base.sessions);
     st->base = job->base;
     if (st->params->engine == STORAGE_LSM && !job->is_first) {

@@ -4,6 +4,8 @@
  * they are written when they are evicted, as by InnoDB and PostgreSQL. */
 #include "models/storage/storage.h"
 
+#include <assert.h>
+
 void *storage_reserve(struct node *node, void *items, uint32_t count, uint32_t *capacity, size_t bytes) {
     if (count < *capacity) {
         return items;
@@ -47,6 +49,7 @@ static bool can_evict(const struct storage *st, const struct storage_page *page)
 
 static void leave_ring(struct storage *st, uint32_t number) {
     struct storage_page *page = &st->pages[number];
+    assert(st->pages[page->newer].older == number && st->pages[page->older].newer == number);
     st->pages[page->newer].older = page->older;
     st->pages[page->older].newer = page->newer;
 }
@@ -64,6 +67,7 @@ static void drop(struct storage *st, uint32_t number) {
     if (page->cached > 0 && can_evict(st, page)) {
         leave_ring(st, number);
     }
+    assert(st->cached >= page->cached);
     st->cached -= page->cached;
     page->cached = 0;
 }
@@ -74,6 +78,7 @@ static bool is_too_full(const struct storage *st) {
 
 static void make_room(struct storage *st) {
     while (!evicts_changed(st) && is_too_full(st)) {
+        assert(!st->pages[st->pages[0].newer].is_changed); /* a changed page stays until it is written */
         drop(st, st->pages[0].newer);
     }
 }
@@ -87,6 +92,7 @@ static void write_back(struct node *node, struct storage *st, uint32_t number) {
     node_disk_extra(node, bytes - size);
     page->ticket = node_page_put(node, page->slot, page->rows, size);
     page->is_changed = false;
+    assert(st->changed > 0);
     st->changed--;
     st->written_back++;
     st->written += bytes;
@@ -189,6 +195,7 @@ struct storage_cost storage_cost_end(struct node *node, struct storage *st) {
     if (cost.misses > 0) {
         storage_disk_read(node, st, cost.misses, cost.misses * (uint64_t)st->params->page);
     }
+    assert(cost.wait <= st->read_last); /* the read that it waits for has begun */
     cost.wait = cost.wait > st->read_done ? cost.wait : 0;
     st->cost = (struct storage_cost){0};
     return cost;

@@ -2,6 +2,7 @@
  * reads it, and replays the rest of the log. */
 #include "models/storage/storage.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- Writing ---- */
@@ -41,9 +42,11 @@ void storage_root_make(struct node *node, struct storage *st, struct storage_job
         struct run_header run = {tree->name, tree->level, tree->count};
         to = put(to, &run, sizeof run);
         for (uint32_t p = 0; p < tree->count; p++) {
+            assert(st->pages[tree->pages[p]].slot != 0); /* every page has a place on the disk */
             to = put(to, &st->pages[tree->pages[p]].slot, sizeof(uint32_t));
         }
     }
+    assert((char *)to == (char *)job->root + bytes);   /* a restart ignores a root whose counts do not add up */
     for (uint32_t i = 0; i < st->garbage.count; i++) { /* this root does not refer to them */
         storage_numbers_add(node, &job->garbage, st->garbage.items[i]);
     }

@@ -5,6 +5,7 @@
  * processor time for merges (`service` is the time of requests). */
 #include "models/storage/storage.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- Queues ---- */
@@ -61,6 +62,7 @@ static void on_disk_read(struct node *node, void *state, uint64_t name) {
     struct storage *st = state;
     (void)name;
     st->read_done++;
+    assert(st->read_done <= st->read_last);
     while (st->answers.count > 0 && answer_at(st, 0)->read <= st->read_done) {
         node_reply(node, &answer_at(st, 0)->request, answer_at(st, 0)->reply);
         queue_remove(&st->answers);
@@ -114,6 +116,8 @@ static void note_stall(struct node *node, struct storage *st, bool is_stalled) {
 void storage_go_on(struct node *node, struct storage *st) {
     while (st->writes.count > 0 && write_at(st, 0)->is_durable && !storage_is_stalled(st)) {
         struct storage_write write = *write_at(st, 0);
+        /* Write-ahead logging: a page changes, and readers see that, only when the log has the change. */
+        assert(write.has_failed != node_disk_done(node, write.ticket));
         queue_remove(&st->writes);
         reply_after_reads(node, st, &write.request,
                           write.has_failed ? (struct reply){.status = REPLY_FAIL} : apply(node, st, &write.request));

@@ -2,6 +2,7 @@
  * and a new one follows it, as in databases with ascending keys (Comer, The Ubiquitous B-Tree, 1979). */
 #include "models/storage/storage.h"
 
+#include <assert.h>
 #include <string.h>
 
 static uint64_t first_key(const struct storage *st, const struct storage_tree *tree, uint32_t at) {
@@ -87,6 +88,14 @@ static void note_change(struct storage *st, const struct storage_tree *tree, uin
     }
 }
 
+static uint64_t count_bytes(const struct storage_page *page) {
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < page->count; i++) {
+        bytes += size_of(&page->rows[i]);
+    }
+    return bytes;
+}
+
 static void split(struct node *node, struct storage *st, struct storage_tree *tree, uint32_t at, bool is_at_end) {
     add_page(node, st, tree, at + 1);
     struct storage_page *left = &st->pages[tree->pages[at]], *right = &st->pages[tree->pages[at + 1]];
@@ -96,6 +105,8 @@ static void split(struct node *node, struct storage *st, struct storage_tree *tr
     }
     left->count = kept;
     left->bytes -= right->bytes;
+    assert(left->count > 0 && right->count > 0); /* a page is found by its first key */
+    assert(left->bytes == count_bytes(left));
     note_change(st, tree, tree->pages[at]);
     note_change(st, tree, tree->pages[at + 1]);
 }
@@ -104,6 +115,7 @@ static void remove_row(struct node *node, struct storage *st, struct storage_tre
     struct storage_page *page = &st->pages[tree->pages[at]];
     page->bytes -= size_of(&page->rows[place]);
     memmove(&page->rows[place], &page->rows[place + 1], (--page->count - place) * sizeof *page->rows);
+    assert((page->count == 0) == (page->bytes == 0));
     if (page->count == 0) {
         storage_page_free(node, st, tree->pages[at]);
         memmove(&tree->pages[at], &tree->pages[at + 1], (--tree->count - at) * sizeof *tree->pages);
@@ -138,6 +150,11 @@ void storage_tree_put(struct node *node, struct storage *st, struct storage_tree
         page->bytes += size_of(&row) - size_of(&page->rows[place]);
         page->rows[place] = row;
     } else {
+        /* Comer: keys ascend within a page, and from one page to the next. */
+        assert((place == 0 || page->rows[place - 1].key < row.key) &&
+               (place == page->count || row.key < page->rows[place].key));
+        assert((at == 0 || place > 0 || first_key(st, tree, at) < row.key) &&
+               (at + 1 == tree->count || row.key < first_key(st, tree, at + 1)));
         add_row(node, page, place, row);
     }
     if (page->bytes > (uint64_t)st->params->page && page->count > 1) {

@@ -1,7 +1,12 @@
 /* A transaction commits when its record is on the disk. */
 #include "models/transactions/transactions.h"
 
+#include <assert.h>
+
 static void install(struct node *node, struct tx_server *server, struct tx *tx) {
+    assert(tx->state == TX_COMMITTING && tx->ticket != 0);
+    /* Write-ahead logging: others see a transaction, and its client hears of it, only when its record is durable. */
+    assert(node_disk_done(node, tx->ticket) || server->db.params->bug == TX_BUG_T04);
     server->db.clock++;
     for (uint32_t i = 0; i < tx->access_count; i++) {
         if (tx->accesses[i].is_write) {
@@ -36,7 +41,19 @@ void tx_not_written(struct node *node, struct tx_server *server, disk_ticket tic
     }
 }
 
+/* Berenson and others, snapshot isolation: no concurrent transaction has committed a key that this one writes. */
+static bool is_first_committer(const struct tx_database *db, const struct tx *tx) {
+    for (uint32_t i = 0; i < tx->access_count; i++) {
+        if (tx->accesses[i].is_write && tx_is_replaced(db, tx->accesses[i].low, tx->began)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void commit(struct node *node, struct tx_database *db, struct tx *tx) {
+    assert(db->replaced_count == 0 || db->params->bug == TX_BUG_T01 || is_first_committer(db, tx));
+    assert(!tx->is_rolled_back || tx->access_count == 0); /* atomicity: only its result is logged */
     tx->ticket = tx_log(node, db->host_state, tx->accesses, tx->access_count, &tx->request, tx->result);
     if (db->params->bug == TX_BUG_T04) {
         install(node, db->host_state, tx);
@@ -53,6 +70,7 @@ static void answer(struct node *node, const struct tx_database *db, const struct
 }
 
 static void write_at_once(struct node *node, struct tx_database *db, const struct tx_access *write) {
+    assert(db->params->level == TX_NONE);
     tx_put(node, db->host_state, write);
     tx_log(node, db->host_state, write, 1, NULL, 0);
 }

@@ -3,6 +3,8 @@
  * applying it again does no harm. */
 #include "models/transactions/transactions.h"
 
+#include <assert.h>
+
 enum { LEAST_LENGTH = 1000 }; /* for shorter logs, a base is not worth the work */
 
 struct record {
@@ -50,10 +52,21 @@ void tx_put(struct node *node, struct tx_server *server, const struct tx_access 
     stored_apply(node, &server->state.values, &operation);
 }
 
+/* Whether the state includes all durable records. */
+static bool is_all_installed(const struct node *node, const struct tx_database *db) {
+    for (uint32_t i = 0; i < db->count; i++) {
+        if (db->all[i]->state == TX_COMMITTING && node_disk_done(node, db->all[i]->ticket)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void tx_save_base(struct node *node, struct tx_server *server) {
     if (server->log_length < LEAST_LENGTH || server->log_length < 2 * (uint64_t)server->state.values.count) {
         return;
     }
+    assert(is_all_installed(node, &server->db)); /* the base replaces these records */
     size_t bytes;
     uint64_t value_bytes;
     void *saved = stored_state_save(node, &server->state, &bytes, &value_bytes);
