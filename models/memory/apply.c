@@ -2,6 +2,7 @@
  * disk. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- Expiry: decided by the primary, which tells its replicas which keys are gone ---- */
@@ -94,6 +95,7 @@ static void record_change(struct node *node, struct memory_node *mem, struct mem
                                    .version = operation->version,
                                    .kind = (uint16_t)operation->kind,
                                    .home = (uint16_t)shard->home};
+    assert(memory_serves(mem, shard)); /* only a primary extends the history; a replica does not even expire keys */
     if (params->persist != MEMORY_NEVER) {
         memory_write_change(node, mem, &change);
     }
@@ -101,6 +103,7 @@ static void record_change(struct node *node, struct memory_node *mem, struct mem
         memory_backlog_put(node, &shard->backlog, &change, shard->offset);
         memory_feed_copies(node, mem, shard);
     }
+    assert(params->persist != MEMORY_ALWAYS || mem->unwritten_count == 0); /* Redis: appendfsync always */
 }
 
 /* ---- Operations ---- */

@@ -1,6 +1,8 @@
 /* The newest changes of a shard (Redis: the replication backlog). */
 #include "models/memory/memory.h"
 
+#include <assert.h>
+
 static struct memory_change *place_of(const struct memory_backlog *backlog, uint64_t offset) {
     return &backlog->changes[offset & (backlog->capacity - 1)];
 }
@@ -35,6 +37,9 @@ bool memory_backlog_put(struct node *node, struct memory_backlog *backlog, const
     while (backlog->capacity < most && change->offset - backlog->first >= backlog->capacity) {
         grow(node, backlog);
     }
+    /* A change that waits for earlier ones is not overwritten. */
+    assert(place_of(backlog, change->offset)->offset <= applied ||
+           place_of(backlog, change->offset)->offset == change->offset);
     *place_of(backlog, change->offset) = *change;
     return true;
 }

@@ -6,6 +6,7 @@
  * clusterHandleSlaveFailover. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* A Redis server pings one other server a second, and any that has been silent for half the timeout. */
@@ -56,6 +57,7 @@ static void send_heartbeat(struct node *node, const struct memory_node *mem, uin
     }
     bool waits_for_changes = memory_params(node)->persist == MEMORY_ALWAYS;
     disk_ticket ticket = waits_for_changes ? node_disk_last(node) : mem->config_ticket;
+    assert(ticket >= mem->config_ticket);
     struct outgoing message = {MEMORY_HEARTBEAT, MEMORY_HEADER_BYTES + mem->nodes / 8 + mem->held * MEMORY_LINE_BYTES,
                                heartbeat, bytes};
     for (uint32_t i = first; i < first + count; i++) {
@@ -175,9 +177,11 @@ void memory_on_vote(struct node *node, struct memory_node *mem, const struct mes
     if (is_late || !is_missed(node, mem, memory_primary_of(mem, asked->home))) {
         return;
     }
+    disk_ticket before = node_disk_last(node);
     config->epoch = config->voted = asked->epoch;
     memory_save_config(node, mem);
     node_probe(node, PROBE_VOTE, message->from, asked->epoch, 0);
+    assert(mem->config_ticket > before); /* Redis Cluster: lastVoteEpoch is on disk before the vote is sent */
     node_send_after(node, mem->config_ticket, message->from,
                     (struct outgoing){MEMORY_VOTE_REPLY, MEMORY_HEADER_BYTES, asked, sizeof *asked});
 }
@@ -193,6 +197,9 @@ void memory_on_vote_reply(struct node *node, struct memory_node *mem, const stru
         votes += mem->peers[i].has_granted;
     }
     if (votes > mem->nodes / 2) {
+        assert(2 * votes > mem->nodes);                     /* two candidates cannot both win an epoch */
+        assert(vote->epoch <= mem->config->epoch);          /* Redis Cluster: no configEpoch is above currentEpoch */
+        assert(memory_find_shard(mem, vote->home) != NULL); /* only a replica takes over */
         mem->stands_in = 0;
         memory_learn_primary(node, mem, vote->home, mem->self, vote->epoch);
         node_probe(node, PROBE_MEASURE, MEMORY_METRIC_TAKEOVERS, 1, 0);

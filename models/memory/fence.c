@@ -5,6 +5,8 @@
  * the disk have it too. The upper half of the key space is reserved for these values. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
+
 bool memory_lets_pass(struct node *node, struct memory_node *mem, struct memory_shard *shard,
                       const struct request *request) {
     if (request->fence == 0) {
@@ -15,6 +17,7 @@ bool memory_lets_pass(struct node *node, struct memory_node *mem, struct memory_
     int64_t greatest = stored_get(&shard->state.values, note.key).value;
     if (note.value > greatest) {
         memory_do(node, mem, shard, &note);
+        assert(stored_get(&shard->state.values, note.key).value == note.value); /* older tokens fail from now on */
     }
     return note.value >= greatest;
 }

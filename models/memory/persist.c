@@ -5,6 +5,7 @@
  * includes. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { LEAST_LENGTH = 10000 }; /* shorter logs are not rewritten */
@@ -48,6 +49,7 @@ static uint64_t count_values(const struct memory_node *mem) {
 }
 
 void memory_write_change(struct node *node, struct memory_node *mem, const struct memory_change *change) {
+    assert(change->offset == memory_find_shard(mem, change->home)->offset); /* changes are logged as they are applied */
     if (mem->is_stuck) {
         return; /* the next base will include this change */
     }
@@ -100,6 +102,7 @@ void memory_write_base(struct node *node, struct memory_node *mem) {
 void memory_written(struct node *node, struct memory_node *mem) {
     if (mem->base_ticket != 0 && node_disk_done(node, mem->base_ticket)) {
         mem->base_ticket = 0;
+        assert(mem->base_end <= mem->log_end);
         node_log_trim(node, mem->base_end);
     }
 }

@@ -4,6 +4,8 @@
  * epoch, in memory and on disk, like Redis's nodes.conf. A message with a later epoch overrides that record. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
+
 struct memory_shard *memory_find_shard(const struct memory_node *mem, uint64_t home) {
     uint64_t distance = (mem->self + mem->nodes - home) % mem->nodes;
     return distance < mem->held ? &mem->shards[distance] : NULL;
@@ -36,6 +38,8 @@ static void forget_copies(const struct memory_node *mem, struct memory_shard *sh
 
 /* The new primary continues with its own data, as a new history. */
 void memory_become_primary(struct node *node, struct memory_node *mem, struct memory_shard *shard) {
+    assert(memory_serves(mem, shard));
+    assert(shard->waiter_count == 0); /* their offsets would be those of another history */
     shard->former_history = shard->history;
     shard->former_end = shard->offset;
     shard->history = (uint64_t)node_draw(node, MEMORY_STREAM_HISTORY, 1, INT64_MAX);
@@ -63,6 +67,7 @@ void memory_learn_primary(struct node *node, struct memory_node *mem, uint64_t h
     }
     struct memory_shard *shard = memory_find_shard(mem, home);
     bool served = known->node == mem->self;
+    disk_ticket before = node_disk_last(node);
     *known = (struct memory_primary){epoch, primary};
     memory_save_config(node, mem);
     if (served && primary != mem->self) {
@@ -70,4 +75,5 @@ void memory_learn_primary(struct node *node, struct memory_node *mem, uint64_t h
     } else if (!served && primary == mem->self && shard != NULL) {
         memory_become_primary(node, mem, shard);
     }
+    assert(mem->config_ticket > before); /* Redis Cluster: a new configEpoch is stored in nodes.conf */
 }

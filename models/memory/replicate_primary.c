@@ -3,6 +3,7 @@
  * partial and full resynchronization, PSYNC). */
 #include "models/memory/memory.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { RESEND_AFTER_MS = 200 }; /* the minimum TCP timeout in Linux */
@@ -43,11 +44,13 @@ void memory_feed_copies(struct node *node, struct memory_node *mem, struct memor
     if (count > 0) {
         struct outgoing message;
         fill_outbox(mem, shard, shard->offset, &message);
+        assert(mem->outbox->count == 1); /* the backlog ends with the newest change, also after a takeover */
         node_send_all(node, fed, count, message);
     }
 }
 
 static void send_image(struct node *node, struct memory_node *mem, struct memory_shard *shard, uint32_t place) {
+    assert(memory_serves(mem, shard));
     struct memory_copy *copy = &shard->copies[place];
     sim_time now = node_monotonic(node);
     if (copy->image_wait > 0 && now - copy->image_at < copy->image_wait) {
@@ -80,14 +83,18 @@ static void send_image(struct node *node, struct memory_node *mem, struct memory
 
 /* Sends everything that the replica lacks, as far as this node knows. */
 static void catch_up(struct node *node, struct memory_node *mem, struct memory_shard *shard, uint32_t place) {
+    assert(place < mem->held && place != memory_place_in(mem, shard, mem->self));
     struct memory_copy *copy = &shard->copies[place];
     uint64_t from = copy->offset + 1;
-    if (from <= shard->offset && memory_backlog_get(&shard->backlog, from) == NULL) {
-        copy->is_fed = false;
-        send_image(node, mem, shard, place);
-        return;
-    }
+    /* PSYNC: a partial resynchronization needs a replica that has a prefix of this history. */
+    assert(copy->history == shard->history && copy->offset <= shard->offset);
     do {
+        /* Changes that this node got out of order, as a replica, may have left gaps in its backlog. */
+        if (from <= shard->offset && memory_backlog_get(&shard->backlog, from) == NULL) {
+            copy->is_fed = false;
+            send_image(node, mem, shard, place);
+            return;
+        }
         struct outgoing message;
         from = fill_outbox(mem, shard, from, &message);
         node_send(node, node_peer(node, (shard->home + place) % mem->nodes), message);

@@ -1,6 +1,8 @@
 /* Replication, on a replica: it applies its primary's changes in the same order. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
+
 /* Returns the shard if the sender is its primary, as far as this node knows. A message with a later epoch first updates
  * the known primary. */
 static struct memory_shard *find_followed(struct node *node, struct memory_node *mem, const struct message *message,
@@ -23,6 +25,7 @@ static void acknowledge(struct node *node, const struct memory_shard *shard, nod
 
 static void redo(struct node *node, struct memory_node *mem, struct memory_shard *shard,
                  const struct memory_change *change) {
+    assert(change->home == shard->home && change->offset == shard->offset + 1); /* in the primary's order, each once */
     memory_redo(node, shard, change);
     shard->offset = change->offset;
     if (memory_params(node)->persist != MEMORY_NEVER) {
@@ -59,6 +62,7 @@ void memory_on_changes(struct node *node, struct memory_node *mem, const struct 
     }
     shard->former_history = changes->former_history;
     shard->former_end = changes->former_end;
+    assert(shard->expiries.count == 0); /* Redis: a replica waits for its primary to expire keys */
     shard->is_fit = true;
     apply_all(node, mem, shard, changes);
     if (memory_params(node)->wait > 0) {
@@ -75,6 +79,7 @@ void memory_on_image(struct node *node, struct memory_node *mem, const struct me
     if (shard->history == image->former_history && shard->offset > image->former_end) {
         node_probe(node, PROBE_MEASURE, MEMORY_METRIC_LOST, shard->offset - image->former_end, 0);
     }
+    assert(!memory_serves(mem, shard) && shard->waiter_count == 0);
     stored_state_load(node, &shard->state, image->state, image->bytes);
     memory_backlog_clear(node, &shard->backlog);
     shard->floor = (uint32_t)image->floor;

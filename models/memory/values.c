@@ -2,6 +2,8 @@
  * was ever removed, so no version repeats. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
+
 static struct stored_value *value_at(const struct memory_shard *shard, uint32_t number) {
     return &((struct stored_value *)shard->state.values.entries)[number];
 }
@@ -130,6 +132,7 @@ bool memory_make_room(struct node *node, struct memory_node *mem, struct memory_
            shard->state.values.count + added > most) {
         struct request deletion = {.kind = OP_WRITE, .key = choose_victim(node, shard)};
         memory_do(node, mem, shard, &deletion);
+        assert(node_table_find(&shard->state.values, deletion.key) == NULL); /* a deleted key takes no room */
         mem->evicted++;
     }
     return shard->state.values.count + added <= most;

@@ -2,6 +2,8 @@
  * earlier. */
 #include "models/memory/memory.h"
 
+#include <assert.h>
+
 static struct memory_waiter *waiter_at(const struct memory_shard *shard, uint32_t number) {
     return &shard->waiters[(shard->waiter_head + number) % shard->waiter_capacity];
 }
@@ -37,6 +39,14 @@ static uint64_t copied_to(const struct memory_shard *shard, uint32_t holders, ui
     return most[wanted - 1];
 }
 
+static int64_t count_holders(const struct memory_params *params, const struct memory_shard *shard, uint64_t offset) {
+    int64_t count = 0;
+    for (int64_t place = 0; place <= params->copies; place++) {
+        count += shard->copies[place].history == shard->history && shard->copies[place].offset >= offset;
+    }
+    return count;
+}
+
 void memory_wait(struct node *node, struct memory_shard *shard, const struct request *request, struct reply reply) {
     make_room(node, shard);
     shard->waiter_count++;
@@ -56,6 +66,7 @@ void memory_end_waits(struct node *node, struct memory_shard *shard) {
     uint64_t copied = copied_to(shard, (uint32_t)params->copies + 1, (uint32_t)params->wait);
     while (shard->waiter_count > 0 && waiter_at(shard, 0)->offset <= copied) {
         const struct memory_waiter *waiter = waiter_at(shard, 0);
+        assert(waiter->offset == 0 || count_holders(params, shard, waiter->offset) >= params->wait); /* Redis: WAIT */
         memory_answer(node, &waiter->request, waiter->reply);
         shard->waiter_head = (shard->waiter_head + 1) % shard->waiter_capacity;
         shard->waiter_count--;

@@ -168,6 +168,36 @@ START_TEST(copy_that_missed_more_than_the_backlog_gets_everything) {
 }
 END_TEST
 
+/* Node 2 misses the first changes, and node 1 misses 61 to 65. So change 66 takes the place of change 2 in node 1's
+ * backlog, which still has change 1. When node 1 has taken over, node 2 cannot catch up from that backlog. */
+START_TEST(backlog_with_a_gap_is_not_used_for_catching_up) {
+    static struct fault_config cuts[2];
+    static const struct selector second = {.kind = SELECT_NODE, .index = 1};
+    static const struct selector_group group = {&second, 1};
+    cut_off(2, 20 * MS);
+    cuts[0] = cuts[1] = lab.options.faults[0];
+    cuts[1].name = "short cut";
+    cuts[1].at = 335 * MS;
+    cuts[1].length = 20 * MS;
+    cuts[1].groups = &group;
+    lab.options.faults = cuts;
+    lab.options.fault_count = 2;
+    lab.params.copies = 2;
+    lab.params.backlog = 64;
+    memory_begin(&lab);
+    for (int64_t change = 1; change <= 66; change++) {
+        sim_time not_before = (change <= 60 ? 210 : change <= 65 ? 340 : 360) * MS;
+        cluster_run_until(lab.test, not_before > cluster_now(lab.test) ? not_before : cluster_now(lab.test));
+        memory_put(&lab, 0, OP_INCREMENT, key, 1);
+    }
+    cluster_run_until(lab.test, 370 * MS);
+    cluster_crash(lab.test->cluster, 0);
+    cluster_run_until(lab.test, 2 * SIM_SECOND);
+    ck_assert_int_eq(memory_get(&lab, 1, key), 60);
+    ck_assert_uint_eq(count_measured(MEMORY_METRIC_IMAGES, 370 * MS), 1);
+}
+END_TEST
+
 /* Both nodes write once after their common past. The former primary must not mistake its own write for that of the
  * new one. */
 START_TEST(former_primary_gives_up_what_its_successor_has_not) {
@@ -190,6 +220,31 @@ START_TEST(former_primary_gives_up_what_its_successor_has_not) {
 }
 END_TEST
 
+/* After a takeover, node 2 has the primaries on its disk. Fifty times, a byte of that record changes. */
+START_TEST(primaries_that_a_garbled_disk_names_are_ignored) {
+    static const struct selector third = {.kind = SELECT_NODE, .index = 2};
+    static const struct fault_config garble = {.name = "garble",
+                                               .kind = FAULT_CORRUPT_DISK,
+                                               .schedule = FAULT_EVERY,
+                                               .at = SIM_SECOND,
+                                               .every = MS,
+                                               .count = 50,
+                                               .records = 1,
+                                               .targets = {&third, 1}};
+    lab.options.faults = &garble;
+    lab.options.fault_count = 1;
+    memory_begin(&lab);
+    cluster_crash(lab.test->cluster, 0);
+    cluster_run_until(lab.test, 1100 * MS);
+    cluster_crash(lab.test->cluster, 2);
+    cluster_restart(lab.test->cluster, 2);
+    cluster_run_until(lab.test, 1500 * MS);
+    struct reply reply = memory_ask(&lab, 2, (struct request){.kind = OP_READ, .key = key}, 2 * MS);
+    ck_assert_int_eq(reply.status, REPLY_REDIRECT);
+    ck_assert_uint_eq(reply.hint, 1);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("memory copies");
     TCase *cases = tcase_create("memory copies");
@@ -202,7 +257,9 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, copy_has_all_that_was_lost_on_the_way);
     tcase_add_test(cases, copy_gets_the_changes_that_it_missed);
     tcase_add_test(cases, copy_that_missed_more_than_the_backlog_gets_everything);
+    tcase_add_test(cases, backlog_with_a_gap_is_not_used_for_catching_up);
     tcase_add_test(cases, former_primary_gives_up_what_its_successor_has_not);
+    tcase_add_test(cases, primaries_that_a_garbled_disk_names_are_ignored);
     suite_add_tcase(suite, cases);
     return suite;
 }
