@@ -14,6 +14,8 @@
 static void send_batch(struct node *node, struct chain *chain, uint64_t previous, uint64_t count) {
     /* CR 3: a successor never has updates that its predecessor could lose. */
     assert(previous + count <= chain->log.durable);
+    assert(chain->is_synced); /* CR 3.3: a node that is catching up may still drop the end of its log */
+    assert(count <= (uint64_t)chain_params(node)->batch);
     struct chain_batch *batch = chain->outbox;
     uint32_t bytes = 72;
     *batch = (struct chain_batch){.epoch = chain->members.epoch,

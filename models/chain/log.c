@@ -45,6 +45,9 @@ static void publish(struct node *node, const struct chain *chain, uint64_t index
 }
 
 void chain_log_append(struct node *node, struct chain *chain, const struct chain_update *update) {
+    /* CR 2: the head creates updates, in its own term; other nodes get them from their predecessor. */
+    assert(chain_is_head(chain) ? update->head_term == chain->members.head_term
+                                : chain_predecessor(chain) != CHAIN_NOBODY);
     node_disk_extra(node, update->value_bytes);
     durable_log_append(node, &chain->log, update, sizeof *update);
     follow(node, chain, chain->log.count);
@@ -62,6 +65,7 @@ void chain_log_truncate(struct node *node, struct chain *chain, uint64_t from) {
     if (chain->link.sent > kept || chain->link.have > kept) {
         chain_begin_link(chain, chain->link.to); /* the successor may have the dropped updates */
     }
+    assert(chain->link.sent <= chain->log.count && chain->link.have <= chain->log.count);
     node_table_clear(node, &chain->newest);
     sessions_clear(node, &chain->sessions);
     for (uint64_t i = 1; i <= kept; i++) {

@@ -87,6 +87,9 @@ static bool remove_silent(struct node *node, struct chain_master *master) {
     next.count = 0;
     for (uint8_t i = 0; i < master->members.count; i++) {
         uint8_t member = master->members.nodes[i];
+        /* A member is removed only when its lease has ended. */
+        assert(!is_silent(node, master, member) ||
+               node_monotonic(node) - master->heard[member] > chain_params(node)->lease);
         if (!is_silent(node, master, member)) {
             next.nodes[next.count++] = member;
             has_all = has_all || member != master->members.joiner;

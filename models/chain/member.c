@@ -5,6 +5,8 @@
  * node accepts nothing from an older epoch. */
 #include "models/chain/chain.h"
 
+#include <assert.h>
+
 bool chain_is_head(const struct chain *chain) {
     return chain->place == 0;
 }
@@ -67,6 +69,7 @@ static void follow_link(struct node *node, struct chain *chain) {
 }
 
 static void enter(struct node *node, struct chain *chain, const struct chain_members *members) {
+    assert(members->epoch >= chain->members.epoch); /* a node never returns to an earlier chain */
     bool is_new = members->epoch != chain->members.epoch;
     bool was_head = chain_is_head(chain);
     chain->members = *members;
@@ -99,6 +102,8 @@ static void enter(struct node *node, struct chain *chain, const struct chain_mem
     } else {
         chain_begin_link(chain, successor(chain));
     }
+    assert(chain->link.to == successor(chain));
+    assert(chain->waiter_count == 0 || chain_is_head(chain)); /* another head may replace the updates that they await */
     chain_greet(node, chain);
     chain_commit_as_tail(node, chain);
 }
@@ -115,6 +120,7 @@ void chain_on_config(struct node *node, struct chain *chain, const struct messag
         follow_link(node, chain);
     }
     if (config->sent_at >= 0 && chain->place != CHAIN_NOBODY) {
+        assert(config->sent_at <= node_monotonic(node)); /* a lease starts at the request, on this node's own clock */
         sim_time until = config->sent_at + chain_params(node)->lease;
         chain->lease_until = until > chain->lease_until ? until : chain->lease_until;
         chain_commit_as_tail(node, chain);

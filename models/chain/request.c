@@ -3,6 +3,8 @@
  * committed; otherwise, it asks the tail which version is. */
 #include "models/chain/chain.h"
 
+#include <assert.h>
+
 static void send_away(struct node *node, const struct request *request) {
     node_reply(node, request, (struct reply){.status = REPLY_REDIRECT, .hint = NODE_NONE});
 }
@@ -20,6 +22,7 @@ static void pass_on(struct node *node, const struct chain *chain, uint32_t type,
 
 static int64_t clean_value(const struct chain *chain, uint64_t key) {
     const struct chain_slot *slot = node_table_find(&chain->clean, key);
+    assert(slot == NULL || slot->index <= chain->committed); /* CRAQ 2.3: a clean version is a committed one */
     return slot != NULL ? slot->value : 0;
 }
 
@@ -35,6 +38,11 @@ static int64_t value_at(const struct chain *chain, uint64_t key, uint64_t index)
 }
 
 static void reply_to_read(struct node *node, const struct chain *chain, const struct request *request, int64_t value) {
+    assert(chain->is_synced); /* CR 3.3: a new member serves only after it has caught up */
+    /* CR 2: the tail answers queries, from the updates that it has committed. */
+    assert(chain_params(node)->reads == CHAIN_READS_CRAQ ||
+           (chain_is_tail(chain) && value == clean_value(chain, request->key)));
+    assert(chain_params(node)->reads == CHAIN_READS_CRAQ || chain_has_lease(node, chain)); /* or it may be removed */
     node_reply(node, request,
                (struct reply){.status = REPLY_OK,
                               .value = value,

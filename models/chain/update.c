@@ -41,6 +41,8 @@ void chain_commit_to(struct node *node, struct chain *chain, uint64_t index) {
     if (index <= chain->committed) {
         return;
     }
+    /* Reads see what is committed, so no crash may undo it. */
+    assert(node_disk_done(node, durable_log_ticket(&chain->log, index)));
     node_probe(node, PROBE_COMMIT, index, chain->members.head_term, 0);
     while (chain->committed < index) {
         const struct chain_update *update = chain_update_at(chain, ++chain->committed);
@@ -61,6 +63,8 @@ void chain_commit_as_tail(struct node *node, struct chain *chain) {
     }
     /* CR 3.3: a new tail serves only after it has caught up. */
     assert(chain->members.joiner != chain->self || chain->synced_epoch == chain->members.epoch ||
+           chain_has_bug(node, CHAIN_BUG_C04));
+    assert(chain->members.joiner != chain->self || node_disk_done(node, chain->synced_ticket) ||
            chain_has_bug(node, CHAIN_BUG_C04));
     uint64_t before = chain->committed > chain->silent_to ? chain->committed : chain->silent_to;
     /* Updates go to the head (CR 2). A detour through the tail would cost one more hop. */
@@ -99,6 +103,8 @@ static void wait_for(struct node *node, struct chain *chain, uint64_t index, con
         place--;
     }
     chain->waiters[place] = (struct chain_waiter){index, *request};
+    assert(place + 1 == chain->waiter_count ||
+           chain->waiters[place + 1].index > index); /* they are answered in order */
 }
 
 /* A retry gets the reply of the first attempt, or waits for it. */
@@ -112,6 +118,7 @@ static bool answer_retry(struct node *node, struct chain *chain, const struct re
     }
     struct reply reply = {.status = REPLY_UNKNOWN};
     if (answer == SESSION_DONE) {
+        assert(index > 0 && (uint64_t)index <= chain->log.count); /* a session forgets the updates that are dropped */
         if ((uint64_t)index > chain->committed) {
             wait_for(node, chain, (uint64_t)index, request);
             return true;
@@ -124,6 +131,7 @@ static bool answer_retry(struct node *node, struct chain *chain, const struct re
 
 void chain_take(struct node *node, struct chain *chain, const struct request *request) {
     assert(chain_is_head(chain)); /* CR 2: one node orders all updates */
+    assert(chain->is_synced);     /* it works out each update from the whole history */
     if (answer_retry(node, chain, request)) {
         return;
     }
@@ -205,6 +213,8 @@ static bool take_batch(struct node *node, struct chain *chain, const struct chai
             assert(index == chain->log.count); /* CR 3: each node has a prefix of its predecessor's history */
         }
     }
+    /* CR 3, update propagation: the history now ends as the batch does, or continues it. */
+    assert(batch->count == 0 || chain_head_term_at(chain, index) == batch->updates[batch->count - 1].head_term);
     chain->is_matched = true;
     chain->matched = index > chain->matched ? index : chain->matched;
     chain->to_sync = batch->began_with;

@@ -32,6 +32,8 @@ void ballot_recover(struct node *node, struct ballot *ballot, uint64_t last_term
     if (last_term > ballot->term) {
         ballot_enter(node, ballot, last_term, NODE_NONE);
     }
+    /* Raft figure 2: no entry is from a later term than the current one. */
+    assert(ballot->term >= last_term);
 }
 
 void ballot_stand(struct node *node, struct ballot *ballot) {
@@ -59,7 +61,9 @@ bool ballot_is_up_to_date(uint64_t last_term, uint64_t last_index, uint64_t own_
 
 uint64_t ballot_after(const struct node *node, uint64_t ballot) {
     uint64_t nodes = node_count(node), own = ballot / nodes * nodes + node_index(node) + 1;
-    return own > ballot ? own : own + nodes;
+    uint64_t next = own > ballot ? own : own + nodes;
+    assert(next > ballot && next - ballot <= nodes); /* it is higher, and skips none of this node's ballots */
+    return next;
 }
 
 sim_time ballot_lease(sim_time timeout, int64_t drift_ppm) {

@@ -1,5 +1,6 @@
 #include "models/consensus/journal.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MOST_SENT = 64 }; /* maximum changes in a message */
@@ -55,6 +56,8 @@ bool journal_written(const struct node *node, struct journal *journal, disk_tick
     while (journal->durable < journal->count && node_disk_done(node, journal->tickets[journal->durable])) {
         journal->durable++;
     }
+    /* No change that depends on a lost one stays. */
+    assert(!failed || journal_ticket(journal) < ticket);
     return journal->count < before;
 }
 
@@ -72,6 +75,9 @@ static void send_batch(struct node *node, struct journal *journal, size_t index)
             bytes += change->value_bytes;
         }
     }
+    assert(batch->to > from); /* an empty batch would be confirmed and repeated forever */
+    /* No other node hears of a change that a crash could undo. */
+    assert(node_disk_done(node, journal->tickets[batch->to - 1]));
     size_t size = sizeof *batch + batch->count * sizeof(struct change);
     node_send(node, node_peer(node, index), (struct outgoing){JOURNAL_BATCH, (uint32_t)size + bytes, batch, size});
     node_free(node, batch);

@@ -1,8 +1,11 @@
 /* The replicas: each one replies once what it has accepted is durable. */
 #include "models/epaxos/epaxos.h"
 
+#include <assert.h>
+
 static void vote(struct node *node, const struct epaxos *ep, const struct message *to, uint32_t type,
                  disk_ticket ticket, const struct ep_vote *vote) {
+    assert(ticket == node_disk_last(node)); /* a recovery must find what was voted for, even after a crash */
     uint32_t bytes = EP_HEADER_BYTES + EP_NUMBER_BYTES + (type == EP_PRE_ACCEPT_OK ? ep_attributes_bytes(ep) : 0);
     node_send_after(node, ticket, to->from,
                     (struct outgoing){.type = type, .encoded_bytes = bytes, .body = vote, .body_bytes = sizeof *vote});
@@ -26,6 +29,11 @@ void ep_on_pre_accept(struct node *node, struct epaxos *ep, const struct message
     instance->initial = instance->attributes = asked->value.attributes;
     struct ep_attributes known = ep_known_attributes(ep, &instance->command);
     ep_merge(ep, &instance->attributes, &known, ep_place(ep, asked->slot));
+    /* Figure 2: the sequence number exceeds those of all interfering commands that are known here. */
+    assert(instance->attributes.sequence >= known.sequence &&
+           instance->attributes.sequence >= instance->initial.sequence);
+    assert(instance->attributes.newest[ep_place(ep, asked->slot)] ==
+           instance->initial.newest[ep_place(ep, asked->slot)]);
     instance->status = EP_PRE_ACCEPTED;
     ep_index(node, ep, instance);
     disk_ticket ticket = ep_save(node, instance);

@@ -2,6 +2,8 @@
  * that no other command depends on yet, fetches what it lacks. */
 #include "models/epaxos/epaxos.h"
 
+#include <assert.h>
+
 enum { COMMITS_A_MESSAGE = 128 };
 
 /* A node sends its status to one peer per heartbeat, so each peer hears from it once in `nodes` heartbeats. */
@@ -65,6 +67,7 @@ void ep_on_fetch(struct node *node, struct epaxos *ep, const struct message *mes
                 break;
             }
             const struct ep_instance *instance = &ep->spaces[i].instances[at];
+            assert(instance->status == EP_COMMITTED); /* the receiver takes it as final */
             struct ep_proposal *commit = &learn->commits[learn->count++];
             *commit = (struct ep_proposal){.slot = instance->slot, .value = ep_value_of(instance)};
             bytes += ep_proposal_message(ep, EP_COMMIT, commit).encoded_bytes;

@@ -1,6 +1,8 @@
 /* Commits: once an instance is committed, its value is final. */
 #include "models/epaxos/epaxos.h"
 
+#include <assert.h>
+
 void ep_advance_committed(struct epaxos *ep, uint32_t place) {
     struct ep_space *space = &ep->spaces[place];
     while (space->committed < space->count && space->instances[space->committed].status == EP_COMMITTED) {
@@ -69,6 +71,7 @@ void ep_on_commit(struct node *node, struct epaxos *ep, const struct message *me
 }
 
 void ep_tell_commit(struct node *node, const struct epaxos *ep, node_id to, const struct ep_instance *instance) {
+    assert(instance->status == EP_COMMITTED); /* the receiver takes it as final */
     struct ep_proposal commit = {.slot = instance->slot, .value = ep_value_of(instance)};
     node_send(node, to, ep_proposal_message(ep, EP_COMMIT, &commit));
 }

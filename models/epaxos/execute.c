@@ -19,6 +19,8 @@ uint64_t ep_session(uint64_t session, uint64_t key) {
 
 static void execute(struct node *node, struct epaxos *ep, uint64_t slot) {
     struct ep_instance *instance = ep_find(ep, slot);
+    assert(instance->status == EP_COMMITTED && !instance->is_noop); /* Moraru 2013, 4.3.2: it waits for the commit */
+    assert(!instance->is_executed);                                 /* each instance is in one component */
     const struct ep_command *command = &instance->command;
     struct request operation = {.kind = (enum operation_kind)command->kind,
                                 .session = ep_session(command->session, command->key),
@@ -43,6 +45,7 @@ static void advance_executed(struct epaxos *ep) {
         while (space->executed < space->count && space->instances[space->executed].is_executed) {
             space->executed++;
         }
+        assert(space->executed <= space->committed);
     }
 }
 
@@ -74,6 +77,7 @@ static void execute_component(struct node *node, struct epaxos *ep, uint64_t roo
     }
     qsort(members, count, sizeof *members, compare_members);
     for (uint32_t i = 0; i < count; i++) {
+        assert(i == 0 || members[i - 1].sequence <= members[i].sequence); /* Moraru 2013, 4.3.2 */
         execute(node, ep, members[i].slot);
     }
     node_free(node, members);
@@ -158,6 +162,7 @@ static uint64_t search(struct node *node, struct epaxos *ep, uint64_t root) {
         }
     }
     assert(ep_find(ep, root)->is_executed);
+    assert(ep->component_count == 0); /* Tarjan 1972: the root's component is the last one */
     return 0;
 }
 
@@ -168,6 +173,7 @@ static void try_to_execute(struct node *node, struct epaxos *ep, uint64_t slot) 
     uint64_t missing = search(node, ep, slot);
     if (missing != 0) {
         struct ep_instance *blocked = ep_find(ep, slot), *by = ep_find(ep, missing);
+        assert(by->status != EP_COMMITTED); /* only its commit starts the search again */
         blocked->next_blocked = by->blocked;
         by->blocked = slot;
     }

@@ -88,6 +88,9 @@ static uint32_t checksum(const struct ep_instance *instance) {
 }
 
 disk_ticket ep_save(struct node *node, struct ep_instance *instance) {
+    assert(instance->accepted_in <= instance->promised); /* Sutra 2020: to accept in a ballot is to promise it */
+    assert(instance->status == EP_NONE || instance->has_command || instance->is_noop);
+    assert(!instance->is_noop || instance->status >= EP_ACCEPTED); /* only a recovery's phase 2 brings a no-op */
     if (instance->has_command && !instance->has_written_command) {
         node_disk_extra(node, instance->command.value_bytes);
         instance->has_written_command = true;

@@ -3,6 +3,8 @@
  * that interfere (4.5). */
 #include "models/epaxos/epaxos.h"
 
+#include <assert.h>
+
 bool ep_interferes(const struct ep_command *a, const struct ep_command *b) {
     return a->key == b->key && (a->kind != OP_READ || b->kind != OP_READ);
 }
@@ -49,4 +51,5 @@ void ep_index(struct node *node, struct epaxos *ep, const struct ep_instance *in
     if (instance->command.kind != OP_READ) {
         ep_merge(ep, &key->writes, &own, EP_MOST_NODES);
     }
+    assert(key->writes.sequence <= key->all.sequence); /* a write interferes with all that a read interferes with */
 }

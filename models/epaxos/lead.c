@@ -2,6 +2,8 @@
  * its dependencies, and otherwise after a second one (Moraru 2013, figure 2). */
 #include "models/epaxos/epaxos.h"
 
+#include <assert.h>
+
 /* ---- Attempts ---- */
 
 struct ep_attempt *ep_begin_attempt(struct node *node, struct epaxos *ep, uint64_t slot, uint64_t ballot,
@@ -38,9 +40,11 @@ static struct ep_command command_of(const struct request *request) {
 void ep_lead(struct node *node, struct epaxos *ep, const struct request *request) {
     uint64_t slot = ep_slot(ep, ep->self, ep->spaces[ep->self].count + 1);
     struct ep_instance *instance = ep_hear_of(node, ep, slot);
+    assert(instance->status == EP_NONE && instance->promised == 0); /* Moraru 2013, figure 2: an unused instance */
     instance->command = command_of(request);
     instance->has_command = true;
     instance->initial = instance->attributes = ep_known_attributes(ep, &instance->command);
+    assert(!ep_depends_on(ep, &instance->attributes, slot)); /* of its leader's instances, only on earlier ones */
     instance->status = EP_PRE_ACCEPTED;
     ep_index(node, ep, instance);
     disk_ticket ticket = ep_save(node, instance);
@@ -71,6 +75,11 @@ static uint32_t replies_to_wait_for(const struct node *node, const struct epaxos
  * commit only after it is durable on its own disk. */
 static void commit_fast(struct node *node, const struct epaxos *ep, struct ep_attempt *attempt) {
     struct ep_instance *instance = ep_find(ep, attempt->slot);
+    /* Ryabinin 2025: only the command's leader takes the fast path, and only before it promises another ballot. */
+    assert(attempt->ballot == 0 && instance->promised == 0);
+    /* Moraru 2013, 4.4: a fast quorum has replied, and none of them has changed the attributes. */
+    assert((uint32_t)__builtin_popcountll(attempt->replied) >= ep_fast_quorum(ep->nodes));
+    assert(ep_is_same(ep, &attempt->value.attributes, &instance->initial));
     struct ep_proposal commit = {.slot = attempt->slot, .value = ep_value_of(instance)};
     attempt->phase = EP_COMMITTING;
     instance->is_being_committed = true;
@@ -135,6 +144,10 @@ bool ep_send_again(struct node *node, struct epaxos *ep, const struct ep_instanc
 /* ---- Phase 2 ---- */
 
 void ep_propose(struct node *node, struct epaxos *ep, struct ep_attempt *attempt, const struct ep_value *value) {
+    assert(attempt->phase != EP_ACCEPTING && attempt->phase != EP_COMMITTING); /* one value per ballot */
+    /* Moraru 2013, figures 2 and 3: a majority has replied to the pre-accept, or to the prepare. */
+    assert(2 * (uint32_t)__builtin_popcountll(attempt->ballot == 0 ? attempt->replied : attempt->quorum) > ep->nodes);
+    assert(value != NULL || attempt->ballot != 0); /* only a recovery gives up a command */
     struct ep_proposal proposal = {.slot = attempt->slot, .ballot = attempt->ballot, .value.command.kind = EP_NOOP};
     if (value != NULL) {
         proposal.value = *value;
@@ -157,6 +170,7 @@ void ep_on_accept_ok(struct node *node, struct epaxos *ep, const struct message 
     }
     attempt->replied |= UINT64_C(1) << node_peer_index(node, message->from);
     if ((uint32_t)__builtin_popcountll(attempt->replied) >= ep_majority(ep->nodes)) {
+        assert(2 * (uint32_t)__builtin_popcountll(attempt->replied) > ep->nodes); /* every recovery meets one of them */
         struct ep_value value = attempt->value;
         ep_decide(node, ep, vote->slot, &value);
     }

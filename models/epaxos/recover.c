@@ -5,6 +5,8 @@
 
 #include "models/consensus/ballot.h"
 
+#include <assert.h>
+
 enum { MOST_AT_ONCE = 128 }; /* maximum number of recoveries that begin at one heartbeat */
 enum { MOST_DOUBLINGS = 3 }; /* maximum doublings of the time between two recoveries of an instance */
 
@@ -78,6 +80,7 @@ void ep_on_prepare(struct node *node, struct epaxos *ep, const struct message *m
                                .status = instance->status,
                                .value = ep_value_of(instance),
                                .initial = instance->initial};
+    assert(report.accepted_in < prepare->ballot); /* a promise reports only earlier ballots */
     instance->promised = prepare->ballot;
     uint32_t value_bytes = instance->has_command ? EP_COMMAND_BYTES + instance->command.value_bytes : 0;
     node_send_after(node, ep_save(node, instance), message->from,
@@ -106,11 +109,15 @@ static void take_report(const struct node *node, const struct epaxos *ep, struct
             attempt->value.attributes = report->initial;
         }
     }
+    /* Ryabinin 2025, figure 5: the value that was accepted in the highest ballot wins. */
+    assert(report->status != EP_ACCEPTED || attempt->accepted_in >= report->accepted_in ||
+           ep_has_bug(node, EP_BUG_ANY_ACCEPTED));
 }
 
 static void choose(struct node *node, struct epaxos *ep, struct ep_attempt *attempt) {
     uint32_t outside_fast = ep->nodes - ep_fast_quorum(ep->nodes);
     uint32_t replies = (uint32_t)__builtin_popcountll(attempt->quorum);
+    assert(attempt->unchanged <= replies); /* each node is counted once */
     bool has_value = attempt->value.command.kind != EP_NOOP;
     if (attempt->has_accepted || (has_value && ep_has_bug(node, EP_BUG_LOST_DEPENDENCY))) {
         struct ep_value value = attempt->value;

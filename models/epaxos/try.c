@@ -4,7 +4,12 @@
  * this rule). */
 #include "models/epaxos/epaxos.h"
 
+#include <assert.h>
+
 void ep_try(struct node *node, struct epaxos *ep, struct ep_attempt *attempt) {
+    /* An accepted value, or the word of the command's leader, would have settled it. */
+    assert(!attempt->has_accepted && !attempt->has_leader);
+    assert(attempt->unchanged > 0 && attempt->value.command.kind != EP_NOOP); /* some node has the original value */
     attempt->phase = EP_TRYING;
     attempt->replied = 0;
     struct ep_proposal proposal = {.slot = attempt->slot, .ballot = attempt->ballot, .value = attempt->value};
@@ -112,6 +117,7 @@ static bool is_ruled_out(const struct epaxos *ep, const struct ep_attempt *attem
 
 /* Lines 69 to 80: the outcome depends on what happens to the interfering commands. */
 static void resolve(struct node *node, struct epaxos *ep, struct ep_attempt *attempt) {
+    assert(attempt->replied == attempt->quorum); /* the objections of the whole quorum are known */
     uint32_t outside_fast = ep->nodes - ep_fast_quorum(ep->nodes), harmless = 0;
     for (uint32_t i = 0; i < attempt->objection_count; i++) {
         const struct ep_instance *other = ep_find(ep, attempt->objections[i]);
@@ -130,6 +136,7 @@ static void resolve(struct node *node, struct epaxos *ep, struct ep_attempt *att
 }
 
 void ep_resolve_holding(struct node *node, struct epaxos *ep) {
+    assert(ep->holding <= ep->attempts.count);
     for (uint32_t i = 0; i < ep->attempts.count && ep->holding > 0; i++) {
         struct ep_attempt *attempt = &((struct ep_attempt *)ep->attempts.entries)[i];
         if (attempt->phase == EP_HOLDING) {

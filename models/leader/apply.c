@@ -1,6 +1,8 @@
 /* Applies committed operations to the state, in log order, each once. */
 #include "models/leader/leader.h"
 
+#include <assert.h>
+
 static void arm_expiry(struct node *node, sim_time wait) {
     if (wait != SIM_NEVER) {
         node_arm(node, LEADER_TIMER_EXPIRY, wait);
@@ -64,6 +66,7 @@ void leader_apply(struct node *node, struct leader_node *ld) {
             leader_answer(node, ld, ld->applied_index, reply);
         }
     }
+    assert(ld->applied_index <= ld->commit_index); /* reads see only committed writes */
 }
 
 void leader_begin_expiry(struct node *node, struct leader_node *ld) {
@@ -73,6 +76,7 @@ void leader_begin_expiry(struct node *node, struct leader_node *ld) {
 
 /* Expiry is a log entry like any other change, so followers never expire keys on their own. */
 void leader_expire(struct node *node, struct leader_node *ld) {
+    assert(ld->role == LEADER_LEADER);
     struct request operation;
     sim_time wait = leader_params(node)->heartbeat; /* retry interval during a switch, when the log must stop growing */
     bool has_expired = false;

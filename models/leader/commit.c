@@ -39,10 +39,21 @@ static uint32_t copies_wanted(const struct node *node, struct leader_node *ld) {
     return ld->has_fallen_back ? 0 : copies;
 }
 
+static bool has_copies(const struct node *node, const struct leader_node *ld, uint64_t index) {
+    uint32_t holders = 0;
+    for (uint32_t i = 0; i < ld->peer_count; i++) {
+        holders += i != ld->self && ld->peers[i].match_index >= index;
+    }
+    return holders >= leader_copies(leader_params(node), ld->peer_count);
+}
+
 void leader_advance_commit(struct node *node, struct leader_node *ld) {
     uint64_t index = copied_to(ld, copies_wanted(node, ld));
     assert(index <= ld->log.durable); /* a leader never commits entries that it could lose itself */
     if (index > ld->commit_index && index >= ld->epoch_start) {
+        /* Raft 5.4.2: only the leader counts copies, and only those of an entry of its own epoch. */
+        assert(ld->role == LEADER_LEADER && leader_epoch_at(ld, index) == ld->epoch);
+        assert(ld->has_fallen_back || has_copies(node, ld, index) || leader_has_bug(node, LEADER_BUG_S01));
         ld->commit_index = index;
         if (leader_is_safe(leader_params(node), node_count(node))) {
             node_probe(node, PROBE_COMMIT, index, ld->epoch, 0);
@@ -72,6 +83,8 @@ void leader_copies_timeout(struct node *node, struct leader_node *ld) {
         leader_await_copies(node, ld);
         return;
     }
+    /* Only a semi-synchronous leader with a time limit ever stops waiting. */
+    assert(leader_params(node)->replication == LEADER_SEMI_SYNC && leader_params(node)->semi_sync_timeout > 0);
     ld->has_fallen_back = true;
     leader_advance_commit(node, ld);
 }

@@ -6,6 +6,8 @@
 #include "models/consensus/ballot.h"
 #include "models/leader/leader.h"
 
+#include <assert.h>
+
 static uint32_t votes_needed(const struct node *node) {
     bool is_alone = leader_params(node)->failover != LEADER_QUORUM || leader_has_bug(node, LEADER_BUG_S02);
     return is_alone ? 1 : (uint32_t)node_count(node) / 2 + 1;
@@ -111,6 +113,7 @@ void leader_failover_timeout(struct node *node, struct leader_node *ld) {
 }
 
 void leader_suspect(struct node *node, struct leader_node *ld) {
+    assert(ld->role != LEADER_LEADER && ld->role != LEADER_HALTED);
     ld->role = LEADER_SUSPECTING;
     ld->leader = NODE_NONE;
     for (uint32_t i = 0; i < ld->peer_count; i++) {
@@ -151,6 +154,11 @@ void leader_on_ballot(struct node *node, struct leader_node *ld, const struct me
     } else if (!hears) {
         is_granted = asked->epoch > ld->epoch && has_all(ld, asked);
     }
+    /* Raft 5.4.1: no node is preferred whose log ends in an earlier epoch. */
+    assert(!is_granted || asked->last_epoch >= leader_epoch_at(ld, ld->log.count));
+    assert(!is_granted || !is_vote ||
+           (ld->voted_for == message->from && ld->epoch == asked->epoch)); /* one vote per epoch */
+    assert(!is_granted || ld->role != LEADER_LEADER);                      /* its own vote would break its lease */
     struct leader_vote_reply reply = {.epoch = is_granted ? asked->epoch : ld->epoch, .is_granted = is_granted};
     node_send_after(node, ld->epoch_ticket, message->from,
                     (struct outgoing){.type = is_vote ? LEADER_VOTE_REPLY : LEADER_SUSPECT_REPLY,
@@ -162,10 +170,14 @@ void leader_on_ballot(struct node *node, struct leader_node *ld, const struct me
 /* ---- Counting ---- */
 
 static void count_vote(struct node *node, struct leader_node *ld, size_t voter) {
+    assert(voter != ld->self || node_disk_done(node, ld->epoch_ticket)); /* a vote counts once it is durable */
     ld->peers[voter].has_granted = true;
     if (granted(ld) < votes_needed(node)) {
         return;
     }
+    /* Two majorities have a node in common, so an epoch has one leader. */
+    assert(2 * granted(ld) > ld->peer_count || leader_params(node)->failover != LEADER_QUORUM ||
+           leader_has_bug(node, LEADER_BUG_S02));
     if (ld->role == LEADER_SUSPECTING) {
         leader_stand(node, ld, false);
     } else {

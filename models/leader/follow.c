@@ -5,6 +5,9 @@
 #include <assert.h>
 
 static void reply_to(struct node *node, const struct leader_node *ld, node_id leader, struct leader_ship_reply reply) {
+    /* The leader counts a match as a copy on disk, of its own entries. */
+    assert(!reply.is_matching || reply.match_index <= ld->log.durable);
+    assert(!reply.is_matching || reply.match_index <= ld->verified_index);
     reply.epoch = ld->epoch;
     reply.asked_at = node_monotonic(node);
     node_send_after(node, ld->epoch_ticket, leader,
@@ -19,6 +22,7 @@ static uint64_t lower(uint64_t a, uint64_t b) {
 }
 
 static void keep_entries(struct node *node, struct leader_node *ld, const struct leader_ship *ship) {
+    assert(ld->role == LEADER_FOLLOWER && ship->epoch == ld->epoch); /* a former leader is fenced off */
     for (uint64_t i = 0; i < ship->count; i++) {
         uint64_t index = ship->prev_index + 1 + i;
         if (index <= ld->log.count && leader_epoch_at(ld, index) == ship->entries[i].epoch) {
@@ -49,6 +53,7 @@ static void follow_commit(struct node *node, struct leader_node *ld, const struc
     if (ld->applied_index >= ship->commit_index && ship->echo > ld->fresh_at) {
         ld->fresh_at = ship->echo;
     }
+    assert(ld->fresh_at <= node_monotonic(node)); /* staleness is measured on this node's own clock */
 }
 
 /* Returns an index at which the logs may match: just before the first missing entry, or before all entries of the

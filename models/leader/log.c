@@ -30,6 +30,8 @@ static void publish_last(struct node *node, const struct leader_node *ld) {
 }
 
 void leader_append(struct node *node, struct leader_node *ld, const struct leader_entry *entry) {
+    /* Only a leader creates entries, in its own epoch, and only followers copy them. */
+    assert(ld->role == LEADER_LEADER ? entry->epoch == ld->epoch : ld->role == LEADER_FOLLOWER);
     node_disk_extra(node, entry->value_bytes);
     durable_log_append(node, &ld->log, entry, size_of(entry));
     publish_last(node, ld);
@@ -43,6 +45,7 @@ void leader_truncate(struct node *node, struct leader_node *ld, uint64_t last) {
     if (ld->applied_index > last) { /* the node had applied entries that a failover has since discarded */
         leader_rebuild(node, ld, last);
     }
+    assert(ld->applied_index <= ld->log.count); /* the state has no trace of the removed entries */
 }
 
 void leader_recover_log(struct node *node, struct leader_node *ld) {

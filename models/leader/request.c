@@ -1,6 +1,8 @@
 /* Client requests: the leader takes writes; the parameter `reads` decides which nodes serve reads. */
 #include "models/leader/leader.h"
 
+#include <assert.h>
+
 static void redirect(struct node *node, const struct leader_node *ld, const struct request *request) {
     bool is_own = ld->leader == node_self(node);
     node_reply(node, request, (struct reply){.status = REPLY_REDIRECT, .hint = is_own ? NODE_NONE : ld->leader});
@@ -9,6 +11,11 @@ static void redirect(struct node *node, const struct leader_node *ld, const stru
 /* ---- Reads ---- */
 
 static void answer_read(struct node *node, struct leader_node *ld, const struct request *request) {
+    /* Terry and others 1994: a session never sees an older state than it has seen or written. */
+    assert(leader_params(node)->reads != LEADER_READS_SESSION || ld->applied_index >= request->token);
+    /* A new leader reads only when it has applied all that its predecessor acknowledged. */
+    assert(leader_params(node)->reads != LEADER_READS_LEADER ||
+           (ld->role == LEADER_LEADER && ld->commit_index >= ld->epoch_start));
     struct reply reply = stored_get(&ld->state.values, request->key);
     reply.token = leader_params(node)->reads == LEADER_READS_SESSION ? ld->applied_index : 0;
     if (request->version != 0 && request->version == reply.version) {
@@ -60,6 +67,7 @@ static void read_at_leader(struct node *node, struct leader_node *ld, const stru
     } else if (!knows_all || is_behind_token(node, ld, request)) {
         node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
     } else {
+        assert(ld->applied_index <= ld->log.durable); /* the leader shows nothing that its own crash could undo */
         answer_read(node, ld, request);
     }
 }
@@ -96,9 +104,11 @@ sim_time leader_oldest_wait(const struct node *node, const struct leader_node *l
 }
 
 void leader_answer(struct node *node, struct leader_node *ld, uint64_t index, struct reply reply) {
+    assert(ld->waiter_count == 0 || waiter_at(ld, 0)->index >= index); /* no client is passed over */
     if (ld->waiter_count == 0 || waiter_at(ld, 0)->index != index) {
         return; /* the entry is from an earlier epoch, so no client waits for it here */
     }
+    assert(index > ld->epoch_start && index <= ld->log.durable); /* an acknowledged write is on the leader's disk */
     reply.token = leader_params(node)->reads == LEADER_READS_SESSION && reply.status == REPLY_OK ? index : 0;
     node_reply(node, &waiter_at(ld, 0)->request, reply);
     if (waiter_at(ld, 0)->tx != NULL) { /* others continue from the timer: the log must not grow while it is applied */
@@ -161,6 +171,7 @@ static void write_at_leader(struct node *node, struct leader_node *ld, const str
 }
 
 void leader_propose(struct node *node, struct leader_node *ld, const struct request *request, struct tx *tx) {
+    assert(ld->role == LEADER_LEADER && !ld->is_switching); /* the log must stop growing for a successor to catch up */
     struct leader_entry entry = {.epoch = ld->epoch,
                                  .session = request->session,
                                  .sequence = request->sequence,

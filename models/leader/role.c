@@ -27,6 +27,8 @@ void leader_publish_role(struct node *node, struct leader_node *ld) {
 }
 
 void leader_become_follower(struct node *node, struct leader_node *ld, uint64_t epoch, node_id leader) {
+    assert(epoch >= ld->epoch);        /* epochs only grow */
+    assert(ld->role != LEADER_HALTED); /* only a restart tells a node what its disk holds */
     if (epoch > ld->epoch) {
         ld->epoch = epoch;
         ld->voted_for = NODE_NONE;
@@ -60,6 +62,8 @@ static uint64_t next_epoch(const struct node *node, const struct leader_node *ld
 }
 
 void leader_become_candidate(struct node *node, struct leader_node *ld) {
+    assert(ld->role != LEADER_LEADER && ld->role != LEADER_HALTED);
+    assert(next_epoch(node, ld) > ld->epoch); /* a higher epoch is what fences off the former leader */
     ld->epoch = next_epoch(node, ld);
     ld->voted_for = node_self(node);
     ld->role = LEADER_CANDIDATE;
@@ -74,6 +78,7 @@ void leader_become_candidate(struct node *node, struct leader_node *ld) {
 
 void leader_become_leader(struct node *node, struct leader_node *ld) {
     assert(ld->role == LEADER_CANDIDATE && ld->voted_for == node_self(node));
+    assert(ld->waiter_count == 0); /* a client of an earlier epoch would get the result of another entry */
     ld->role = LEADER_LEADER;
     ld->leader = node_self(node);
     ld->led_since = node_monotonic(node);
@@ -128,6 +133,7 @@ static sim_time lease_end(const struct node *node, const struct leader_node *ld,
         lease = params->fence_after;
     }
     sim_time until = since + lease - (lease / 1000000 * 2 * params->max_clock_drift_ppm + 1);
+    assert(until < since + params->failover_timeout[0]); /* a lease ends before any successor may begin */
     return since < 0 ? -1 : until < ld->handed_over_at ? until : ld->handed_over_at;
 }
 

@@ -10,6 +10,8 @@
 
 #include "models/consensus/round_trip.h"
 
+#include <assert.h>
+
 /* An asynchronous leader ships only what is on its own disk, so that followers may apply it on arrival (PostgreSQL's
  * XLogSendPhysical reads up to the flushed position). Other leaders ship entries while they are still writing them to
  * disk. */
@@ -26,6 +28,8 @@ static sim_time echo_for(const struct node *node, const struct leader_node *ld, 
 
 static void send_to(struct node *node, struct leader_node *ld, uint32_t to, uint64_t prev, uint64_t count,
                     bool wants_reply) {
+    assert(ld->role == LEADER_LEADER);
+    assert(count <= (uint64_t)leader_params(node)->batch);
     struct leader_peer *peer = &ld->peers[to];
     struct leader_ship *ship = ld->outbox;
     *ship = (struct leader_ship){.epoch = ld->epoch,
@@ -57,6 +61,8 @@ static bool ship_to(struct node *node, struct leader_node *ld, uint32_t to) {
         return false;
     }
     uint64_t prev = peer->next_index - 1, count = end - prev < batch ? end - prev : batch;
+    /* Followers of an asynchronous leader apply entries on arrival, so it must not lose them itself. */
+    assert(prev + count <= ld->log.durable || leader_params(node)->replication != LEADER_ASYNC);
     if (peer->received >= prev) { /* nothing else is in flight */
         peer->quiet_since = node_monotonic(node);
     }

@@ -10,6 +10,8 @@
  * itself is an exception, so a fenced leader steps down before it asks. */
 #include "models/leader/leader.h"
 
+#include <assert.h>
+
 static uint32_t best_successor(const struct node *node, const struct leader_node *ld,
                                const struct admin_request *request) {
     uint32_t best = ld->peer_count;
@@ -30,10 +32,14 @@ static void hand_over(struct node *node, struct leader_node *ld) {
     ld->handed_over_at = node_monotonic(node);
     node_cancel(node, LEADER_TIMER_SWITCH);
     const struct leader_params *params = leader_params(node);
+    assert(ld->role == LEADER_LEADER && ld->successor != ld->self);
+    /* A switch that catches up loses no write. */
+    assert(params->planned_switch == LEADER_SWITCH_AT_ONCE || ld->peers[ld->successor].match_index >= ld->log.count);
     if (params->fencing || params->planned_switch == LEADER_SWITCH_CATCH_UP || params->failover == LEADER_LEASE) {
         leader_become_follower(node, ld, ld->epoch, NODE_NONE);
     }
-    if (params->failover == LEADER_LEASE) { /* the successor finds its number in the key */
+    assert(!params->fencing || ld->role != LEADER_LEADER); /* voters do not honour its lease in this election */
+    if (params->failover == LEADER_LEASE) {                /* the successor finds its number in the key */
         leader_pass_lease(node, ld, ld->successor);
         return;
     }

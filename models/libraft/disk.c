@@ -5,6 +5,8 @@
  * undo. */
 #include "models/libraft/libraft.h"
 
+#include <assert.h>
+
 void lr_save_metadata(struct libraft *lr) {
     lr->metadata_ticket = node_record_put(lr->node, LR_RECORD_METADATA, &lr->metadata, sizeof lr->metadata);
 }
@@ -19,6 +21,7 @@ void lr_read_metadata(struct libraft *lr) {
 
 int lr_set_term(struct raft_io *io, raft_term term) {
     struct libraft *lr = io->impl;
+    assert(term > lr->metadata.term); /* Raft 5.2: a vote is forgotten only in a later term */
     lr->metadata.term = term;
     lr->metadata.voted_for = 0;
     lr_save_metadata(lr);

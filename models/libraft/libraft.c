@@ -1,6 +1,8 @@
 /* The model definition of libraft, booting, and the dispatch of events to the other files. */
 #include "models/libraft/libraft.h"
 
+#include <assert.h>
+
 /* ---- Boot ---- */
 
 static bool has_first_configuration(const struct node *node) {
@@ -61,6 +63,7 @@ static void on_message(struct node *node, void *state, const struct message *mes
 
 static void on_timer(struct node *node, void *state, uint32_t timer) {
     struct libraft *lr = state;
+    assert(lr->phase == LR_RUNNING); /* a closed library must not be called */
     node_arm(node, timer, lr_milliseconds(lr_params(node)->heartbeat) * SIM_MILLISECOND);
     lr_enter(node, lr);
     lr->tick(&lr->io);

@@ -28,6 +28,7 @@ static void heap_release(void *node, void *memory) {
 /* The hook is global, but the node's handle is valid only during one handler. Only the library's own I/O code asks
  * for aligned memory. */
 void lr_enter(struct node *node, struct libraft *lr) {
+    assert(lr->node == NULL); /* the library cannot be entered twice */
     lr->node = node;
     lr->heap = (struct raft_heap){
         .data = node, .malloc = heap_new, .free = heap_release, .calloc = heap_new_array, .realloc = heap_resize};
@@ -50,6 +51,7 @@ void lr_finish_requests(struct libraft *lr) {
 }
 
 void lr_leave(struct libraft *lr) {
+    assert(lr->checked_index == 0 && !lr->is_answering_late); /* each applies to one call into the library */
     if (lr->phase == LR_RUNNING) {
         lr_begin_term(lr);
     }

@@ -4,6 +4,7 @@
  * ends the log before the damage. */
 #include "models/libraft/libraft.h"
 
+#include <assert.h>
 #include <string.h>
 
 disk_ticket lr_log_write(struct libraft *lr, const struct raft_entry *entry) {
@@ -103,6 +104,7 @@ static void copy_entries(const struct libraft *lr, struct raft_entry *entries) {
     unsigned char *batch = raft_malloc(bytes);
     for (uint64_t index = lr->first_index; index < lr->next_index; index++) {
         const struct lr_entry *record = read_record(lr, record_of(lr, index));
+        assert(record->index == index); /* the survey ended the log before the first gap */
         struct raft_entry *entry = &entries[index - lr->first_index];
         entry->term = record->term;
         entry->type = (unsigned short)record->type;
@@ -124,6 +126,7 @@ int lr_log_load(struct libraft *lr, struct raft_entry *entries[], size_t *count)
     if (lr->first_index > covered + 1) {
         return RAFT_CORRUPT; /* entries are missing, and no snapshot covers them */
     }
+    assert(lr->next_index > covered); /* Raft 7: the next entry follows the snapshot */
     *count = (size_t)(lr->next_index - lr->first_index);
     *entries = *count > 0 ? raft_calloc(*count, sizeof **entries) : NULL;
     if (*count > 0) {

@@ -4,6 +4,7 @@
  * With the scenario's transport "tcp", it is sent again. */
 #include "models/libraft/libraft.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- Sending ---- */
@@ -36,6 +37,7 @@ static void send_append(struct libraft *lr, node_id to, const struct raft_append
         lr_flatten(&from->entries[i], from->prev_log_index + 1 + i, entry);
         entry = (struct lr_entry *)((char *)entry + lr_entry_bytes(entry));
     }
+    assert((char *)entry == (char *)lr->outbox + bytes);
     node_send_after(
         lr->node, lr->metadata_ticket, to,
         (struct outgoing){
@@ -82,6 +84,8 @@ int lr_send(struct raft_io *io, struct raft_io_send *request, const struct raft_
     if (is_too_late(lr, message)) {
         return RAFT_NOCONNECTION;
     }
+    /* Raft figure 2: the write that the message waits for has the sender's term. */
+    assert(lr->metadata.term == lr->raft.current_term);
     node_id to = node_peer(lr->node, (size_t)message->server_id - 1);
     const struct raft_request_vote *vote = &message->request_vote;
     const struct raft_request_vote_result *vote_result = &message->request_vote_result;
@@ -137,6 +141,7 @@ static struct raft_append_entries read_append(const struct lr_append *from, size
     size_t at = 0;
     for (unsigned i = 0; i < to.n_entries; i++) {
         struct lr_entry *entry = (struct lr_entry *)(void *)(batch + at);
+        assert(entry->index == from->previous_index + 1 + i); /* the library infers each index from its place */
         to.entries[i] = (struct raft_entry){.term = entry->term,
                                             .type = (unsigned short)entry->type,
                                             .buf = {.base = entry->payload, .len = entry->bytes},

@@ -1,6 +1,8 @@
 /* Client requests: the leader serves them, and other nodes redirect to the leader that they know. */
 #include "models/libraft/libraft.h"
 
+#include <assert.h>
+
 struct waiter {
     union { /* comes first, so that the library's pointer also points to the waiter */
         struct raft_apply apply;
@@ -26,6 +28,7 @@ static void redirect(struct libraft *lr, const struct request *request) {
 
 /* Entries in the log of a deposed leader may still be committed. */
 static void finish_request(struct libraft *lr, struct waiter *waiter, int error, struct reply reply) {
+    assert(lr->waiting > 0); /* each request is answered once */
     if (error != 0) {
         reply = (struct reply){.status = REPLY_UNKNOWN, .hint = NODE_NONE};
     }

@@ -4,6 +4,7 @@
  * is durable. */
 #include "models/libraft/libraft.h"
 
+#include <assert.h>
 #include <string.h>
 
 size_t lr_snapshot_bytes(const struct lr_snapshot *snapshot) {
@@ -42,6 +43,7 @@ int lr_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io_snapsh
 
 /* A snapshot from another server replaces the whole log. For such a snapshot, the library asks to keep no entries. */
 void lr_snapshot_saved(struct libraft *lr, const struct lr_pending *put) {
+    assert(node_disk_done(lr->node, put->ticket)); /* entries are dropped only when the snapshot is on disk */
     uint64_t last = put->snapshot->last_index;
     node_free(lr->node, lr->saved_snapshot);
     lr->saved_snapshot = put->snapshot;

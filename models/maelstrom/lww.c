@@ -1,6 +1,8 @@
 /* The kind lww-kv: each node has a copy, and of two concurrent writes the one with the greater timestamp wins. */
 #include "models/maelstrom/maelstrom.h"
 
+#include <assert.h>
+
 static bool is_newer(const struct change *change, const struct maelstrom_value *known) {
     return known == NULL || change->stamp > known->stamp ||
            (change->stamp == known->stamp && change->origin > known->origin);
@@ -31,6 +33,7 @@ void maelstrom_lww_on_batch(struct node *node, struct service *service, const st
             maelstrom_lww_learn(node, service, change);
             journal_add(node, &service->journal, change);
         }
+        assert(!is_newer(change, node_table_find(&service->newest, change->key))); /* or copies would not converge */
     }
     journal_confirm(node, &service->journal, message->from, batch->to);
 }
@@ -46,6 +49,7 @@ static disk_ticket write(struct node *node, struct service *service, uint64_t ke
                             .value_bytes = value_bytes,
                             .origin = (uint16_t)node_index(node),
                             .stamp = known != NULL && known->stamp >= now ? known->stamp + 1 : now};
+    assert(is_newer(&change, known)); /* a client reads its own write, whatever the clocks say */
     maelstrom_lww_learn(node, service, &change);
     return journal_add(node, &service->journal, &change);
 }

@@ -5,6 +5,7 @@
  * may come from past states: sequential.c. lww-kv: lww.c. */
 #include "models/maelstrom/maelstrom.h"
 
+#include <assert.h>
 #include <string.h>
 
 static const struct maelstrom_params *params_of(const struct node *node) {
@@ -87,6 +88,10 @@ static uint64_t position_of(const struct service *service) {
 
 static void answer(struct node *node, struct service *service, const struct request *request, disk_ticket after,
                    struct reply reply) {
+    /* No reply shows a change that a crash could undo. */
+    assert(after >= journal_ticket(&service->journal) ||
+           (request->kind != OP_READ && params_of(node)->bug == MAELSTROM_BUG_S01));
+    assert(reply.token <= position_of(service));
     if (is_sequential(node)) {
         maelstrom_seq_note(node, service, request, reply.token);
     }
@@ -102,6 +107,8 @@ static void read_copy(struct node *node, struct service *service, const struct r
         return;
     }
     uint64_t position = is_sequential(node) ? maelstrom_seq_draw(node, service, request) : position_of(service);
+    /* Sequential consistency: no client goes back in time. */
+    assert(position >= request->token || params_of(node)->bug == MAELSTROM_BUG_S02);
     struct reply reply = maelstrom_seq_get(service, request->key, position);
     reply.token = position;
     answer(node, service, request, journal_ticket(&service->journal), reply);
@@ -123,6 +130,7 @@ static bool stays_in_past(const struct service *service, struct change *change, 
 }
 
 static void change_data(struct node *node, struct service *service, const struct request *request) {
+    assert(node_index(node) == 0); /* one node orders all changes */
     struct change change = {.kind = (uint16_t)request->kind,
                             .session = request->session,
                             .sequence = request->sequence,

@@ -3,6 +3,8 @@
  * it is. Otherwise it applies to the newest state. */
 #include "models/maelstrom/maelstrom.h"
 
+#include <assert.h>
+
 struct sighting {
     uint64_t client, position;
 };
@@ -20,6 +22,7 @@ static const struct replaced *replaced_at(const struct service *service, uint64_
 }
 
 uint64_t maelstrom_seq_draw(struct node *node, const struct service *service, const struct request *request) {
+    assert(service->replaced.count == service->journal.count); /* each past state can be worked out */
     const struct sighting *last = node_table_find(&service->sightings, request->from);
     /* The token does not cover the client's requests that are still open. */
     uint64_t seen = last != NULL && last->position > request->token ? last->position : request->token;
@@ -31,6 +34,7 @@ uint64_t maelstrom_seq_draw(struct node *node, const struct service *service, co
     for (int64_t back = node_draw(node, 0, 0, newer); back > 0;) {
         back -= replaced_at(service, --position)->is_new_state;
     }
+    assert(position >= seen || seen > service->journal.count); /* the client has not seen a later state */
     return position;
 }
 

@@ -38,6 +38,7 @@ static void stop_leading(struct node *node, struct paxos *px) {
 }
 
 void px_become_follower(struct node *node, struct paxos *px, node_id leader) {
+    assert(px->role != PX_HALTED); /* only a restart tells a node what its disk holds */
     bool was_leader = px->role == PX_LEADER;
     px->role = PX_FOLLOWER;
     px->leader = leader;
@@ -46,6 +47,7 @@ void px_become_follower(struct node *node, struct paxos *px, node_id leader) {
     if (was_leader) {
         stop_leading(node, px);
     }
+    assert(px->waiters.count == 0 && px->queue_count == 0); /* another leader may fill their slots */
     px_arm_leader(node, px);
 }
 
@@ -55,7 +57,8 @@ void px_become_candidate(struct node *node, struct paxos *px) {
     px->leader = NODE_NONE;
     px->is_promising = false;
     px->ballot = ballot_after(node, px->highest > px->promised ? px->highest : px->promised);
-    assert((px->ballot - 1) % node_count(node) == px->self); /* Lamport 2.5: no two proposers share a number */
+    assert((px->ballot - 1) % node_count(node) == px->self);       /* Lamport 2.5: no two proposers share a number */
+    assert(px->ballot > px->promised && px->ballot > px->highest); /* a lower ballot is sure to be refused */
     px->known_decided = px->decided;
     px->reported = 0;
     node_table_clear(node, &px->reports);

@@ -2,10 +2,12 @@
  * the commands that it lacks. */
 #include "models/paxos/paxos.h"
 
+#include <assert.h>
 #include <string.h>
 
 void px_note_decided(struct node *node, struct paxos *px, uint64_t at) {
     struct px_slot *slot = px_slot_find(px, at);
+    assert(at > px->decided && !slot->is_decided); /* a slot is decided once */
     slot->is_decided = true;
     node_probe(node, PROBE_DECIDE, at, px->highest, slot->hash);
 }
@@ -27,6 +29,7 @@ void px_go_on_learning(struct node *node, struct paxos *px) {
         px->went_on_at = node_monotonic(node);
         px_apply(node, px);
     }
+    assert(px->applied == px->decided); /* reads rely on the replica having applied the whole decided prefix */
 }
 
 /* A leader proposes one value per slot, so a value that was accepted in its ballot is the decided one. */
@@ -59,6 +62,7 @@ void px_fetch(struct node *node, struct paxos *px) {
     if (px->decided >= px->known_decided) {
         return;
     }
+    assert(px->known_by != NODE_NONE && px->known_by != node_self(node));
     struct px_fetch fetch = {.ballot = px->highest, .from = px->decided + 1};
     px_send(node, 0, px->known_by, PX_FETCH, &fetch, sizeof fetch, 1);
     node_arm(node, PX_TIMER_FETCH, px_params(node)->heartbeat); /* the request or the reply may be lost */
@@ -81,6 +85,7 @@ void px_on_fetch(struct node *node, struct paxos *px, const struct message *mess
     const struct px_slot *slot;
     while (learn->count < SLOTS_A_MESSAGE && learn->first + learn->count <= px->decided &&
            (slot = px_slot_find(px, learn->first + learn->count)) != NULL) {
+        assert(slot->is_decided || px_has_bug(node, PX_BUG_P06)); /* Lamport 2.3: only a chosen value is learned */
         learn->commands[learn->count++] = slot->command;
         encoded += px_command_bytes(&slot->command);
     }

@@ -6,6 +6,8 @@
  * before it. A disk that loses acknowledged data looks the same, and Paxos does not survive one. */
 #include "models/paxos/paxos.h"
 
+#include <assert.h>
+
 struct record {
     uint64_t slot, ballot, decided;
     struct px_command command;
@@ -25,6 +27,8 @@ uint64_t px_last_slot(const struct paxos *px) {
 struct px_slot *px_store(struct node *node, struct paxos *px, uint64_t slot, uint64_t ballot,
                          const struct px_command *command) {
     struct px_slot *place = durable_log_make(node, &px->log, slot);
+    /* An acceptor never changes a slot that it knows to be decided. */
+    assert(px->role == PX_LEADER || (slot > px->decided && !place->is_decided));
     /* Until the snapshot is durable, a crash may leave older values in the slots that it covers. So the record does not
      * mark them as decided yet. */
     uint64_t decided = px->is_trim_due ? 0 : px->decided;

@@ -15,6 +15,7 @@ void px_raise_promise(struct node *node, struct paxos *px, uint64_t ballot) {
 void px_refuse(struct node *node, const struct paxos *px, node_id to, uint64_t ballot) {
     bool is_rival = px->role == PX_CANDIDATE && px->ballot > px->promised;
     struct px_refusal refusal = {.ballot = ballot, .promised = is_rival ? px->ballot : px->promised};
+    assert(refusal.promised > ballot); /* Lamport 2.2: only a higher ballot is a reason to refuse */
     px_send(node, px->promise_ticket, to, PX_REFUSAL, &refusal, sizeof refusal, 1);
 }
 
@@ -55,7 +56,8 @@ void px_on_prepare(struct node *node, struct paxos *px, const struct message *me
     }
     uint64_t before = px->promised;
     px_raise_promise(node, px, prepare->ballot);
-    assert(px->promised >= before); /* Lamport 2.2: a promise is never withdrawn */
+    assert(px->promised >= before);          /* Lamport 2.2: a promise is never withdrawn */
+    assert(px->promised == prepare->ballot); /* the reply promises exactly the ballot that was asked for */
     px_become_follower(node, px, NODE_NONE);
     send_promise(node, px, message->from, before);
 }
@@ -73,6 +75,7 @@ static void take_report(struct node *node, struct paxos *px, const struct px_rep
 }
 
 void px_promise_myself(struct node *node, struct paxos *px) {
+    assert(px->role == PX_CANDIDATE && !px->is_promising);
     if (px->ballot < px->promised) {
         px->defeats++;
         px_become_follower(node, px, NODE_NONE);
@@ -85,6 +88,8 @@ void px_promise_myself(struct node *node, struct paxos *px) {
                         &(struct px_report){at, px_reported_ballot(node, slot->ballot, px->promised), slot->command});
         }
     }
+    /* Lamport 2.2, P2c: the proposer is an acceptor of its own quorum, so what it has accepted counts too. */
+    assert(px_last_slot(px) <= px->decided || px->reported >= px_last_slot(px));
     px->is_promising = true;
     px_raise_promise(node, px, px->ballot);
     if (node_disk_done(node, px->promise_ticket)) {

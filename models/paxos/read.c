@@ -6,6 +6,8 @@
  * Reads share queries: those that arrive while one is in flight wait for the next one. */
 #include "models/paxos/paxos.h"
 
+#include <assert.h>
+
 static struct px_read *read_at(const struct paxos *px, uint32_t number) {
     return &px->reads[(px->read_head + number) % px->read_capacity];
 }
@@ -28,6 +30,8 @@ static void take_answer(struct node *node, struct paxos *px, size_t from, uint64
     if ((uint32_t)__builtin_popcountll(px->answers) < needed) {
         return;
     }
+    /* Charapko et al. 2019: the nodes that have replied include an acceptor of every decided slot. */
+    assert((uint32_t)__builtin_popcountll(px->answers) + px_quorum2(px_params(node), px->peer_count) > px->peer_count);
     px->is_asking = false;
     for (uint32_t i = 0; i < px->read_count; i++) {
         if (read_at(px, i)->question == px->question) {
@@ -57,6 +61,7 @@ void px_serve_reads(struct node *node, struct paxos *px) {
         if (!is_known || read->slot > px->applied) {
             return;
         }
+        assert(read->question <= px->question); /* the query began after the read had arrived */
         node_reply(node, &read->request, stored_get(&px->replica.values, read->request.key));
         px->read_head = (px->read_head + 1) % px->read_capacity;
         px->read_count--;

@@ -1,6 +1,8 @@
 /* Client requests: the leader serves them; other nodes redirect clients to the last known leader. */
 #include "models/paxos/paxos.h"
 
+#include <assert.h>
+
 static void enqueue(struct node *node, struct paxos *px, const struct request *request) {
     if (px->queue_count == px->queue_capacity) {
         uint32_t capacity = px->queue_capacity == 0 ? 64 : 2 * px->queue_capacity;
@@ -49,6 +51,7 @@ void px_on_request(struct node *node, struct paxos *px, const struct request *re
 void px_answer(struct node *node, struct paxos *px, uint64_t slot, struct reply reply) {
     struct px_waiter *waiter = node_table_find(&px->waiters, slot);
     if (waiter != NULL) {
+        assert(px->role == PX_LEADER); /* a former leader's slot may hold another client's command */
         node_reply(node, &waiter->request, reply);
         node_table_remove(node, &px->waiters, waiter);
     }

@@ -8,6 +8,8 @@
 
 #include "models/consensus/ballot.h"
 
+#include <assert.h>
+
 enum { PHASE_WAITS, PHASE_PREPARE, PHASE_ACCEPT }; /* PHASE_WAITS: the proposal waits for its next ballot */
 
 struct px_decree { /* this node's knowledge of a key, as acceptor and as learner */
@@ -65,6 +67,7 @@ void px_single_recover(struct node *node, struct paxos *px) {
 /* ---- Replies ---- */
 
 static void reply_with_decree(struct node *node, const struct px_decree *decree, const struct request *request) {
+    assert(decree->is_decided); /* Lamport 2.3: a value that is only accepted may still be replaced */
     const struct px_command *command = &decree->command;
     struct reply reply = {.status = REPLY_OK, .hint = NODE_NONE};
     if (request->kind == OP_READ) {
@@ -108,6 +111,7 @@ static void decide(struct node *node, struct paxos *px, struct px_decree *decree
 
 static void send_to_all(struct node *node, const struct paxos *px, disk_ticket ticket, uint32_t type,
                         const struct px_single *body) {
+    assert(type != PX_PREPARE || ticket == node_disk_last(node)); /* Lamport 2.5: no ballot is used twice */
     for (uint32_t i = 0; i < px->peer_count; i++) {
         node_send_after(node, ticket, node_peer(node, i),
                         (struct outgoing){.type = type,
@@ -149,6 +153,7 @@ static void begin(struct node *node, struct paxos *px, struct px_proposal *propo
     }
     struct px_decree *decree = decree_of(node, px, proposal->request.key);
     proposal->ballot = ballot_after(node, decree->highest > decree->promised ? decree->highest : decree->promised);
+    assert(proposal->ballot > decree->promised); /* Lamport 2.2: a promise is never withdrawn */
     proposal->phase = PHASE_PREPARE;
     proposal->answers = proposal->best = 0;
     decree->highest = decree->promised = proposal->ballot;
@@ -168,6 +173,10 @@ static struct px_proposal *find(const struct paxos *px, const struct px_single *
 
 static void propose(struct node *node, struct paxos *px, struct px_proposal *proposal) {
     const struct request *request = &proposal->request;
+    /* Lamport 2.2: one proposal per ballot, after a quorum has promised. */
+    assert(proposal->phase == PHASE_PREPARE &&
+           (uint32_t)__builtin_popcountll(proposal->answers) >= px_quorum1(px_params(node), px->peer_count));
+    assert(proposal->best != 0 || request->kind == OP_WRITE); /* a read only completes what it has found */
     if (proposal->best == 0) {
         proposal->command = (struct px_command){.session = request->session,
                                                 .sequence = request->sequence,
@@ -209,6 +218,7 @@ static void on_promise(struct node *node, struct paxos *px, node_id from, const 
         proposal->best = promise->other;
         proposal->command = promise->command;
     }
+    assert(proposal->best >= promise->other || px_has_bug(node, PX_BUG_P02)); /* Lamport 2.2, P2c */
     if (count_answer(node, proposal, from) < px_quorum1(px_params(node), px->peer_count)) {
         return;
     }
@@ -223,6 +233,10 @@ static void on_promise(struct node *node, struct paxos *px, node_id from, const 
 static void on_accepted(struct node *node, struct paxos *px, node_id from, const struct px_single *accepted) {
     struct px_proposal *proposal = find(px, accepted, PHASE_ACCEPT);
     if (proposal != NULL && count_answer(node, proposal, from) >= px_quorum2(px_params(node), px->peer_count)) {
+        /* Howard et al. 2016: every phase 1 quorum includes one of the acceptors. */
+        assert((uint32_t)__builtin_popcountll(proposal->answers) + px_quorum1(px_params(node), px->peer_count) >
+                   px->peer_count ||
+               px_has_bug(node, PX_BUG_DISJOINT_QUORUMS));
         struct px_single learn = {.ballot = proposal->ballot, .key = accepted->key, .command = proposal->command};
         send_to_all(node, px, 0, PX_LEARN, &learn);
         decide(node, px, decree_of(node, px, accepted->key), &learn.command);
@@ -248,6 +262,9 @@ static void on_refusal(struct node *node, struct paxos *px, const struct px_sing
 /* ---- The acceptor ---- */
 
 static void reply_to(struct node *node, disk_ticket ticket, node_id to, uint32_t type, struct px_single body) {
+    /* Lamport 2.5: an acceptor records its reply before it sends it. */
+    assert(type == PX_REFUSAL || ticket == node_disk_last(node));
+    assert(type != PX_REFUSAL || body.other > body.ballot); /* only a higher ballot is a reason to refuse */
     node_send_after(node, ticket, to,
                     (struct outgoing){.type = type,
                                       .encoded_bytes =
@@ -276,6 +293,8 @@ static void on_accept(struct node *node, struct px_decree *decree, node_id from,
         return;
     }
     decree->promised = px_promised_after(node, decree->promised, accept->ballot);
+    /* Lamport 2.2, P1a: an acceptor accepts only in the highest ballot that it has seen. */
+    assert(decree->promised == accept->ballot || px_has_bug(node, PX_BUG_P01) || px_has_bug(node, PX_BUG_P03));
     decree->accepted = accept->ballot;
     decree->command = accept->command;
     reply_to(node, save(node, decree), from, PX_ACCEPTED, reply);

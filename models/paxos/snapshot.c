@@ -25,6 +25,7 @@ void px_take_snapshot(struct node *node, struct paxos *px) {
     if (px->is_trim_due) {
         return; /* the previous snapshot is not finished yet */
     }
+    assert(px->snapshot == NULL || px->applied > px->snapshot->slot); /* snapshots only advance */
     size_t bytes;
     uint64_t value_bytes;
     void *image = stored_state_save(node, &px->replica, &bytes, &value_bytes);
@@ -49,6 +50,7 @@ void px_snapshot_progress(struct node *node, struct paxos *px) {
     if (px->snapshot->slot > trailing) {
         durable_log_drop(&px->log, px->snapshot->slot - trailing);
     }
+    assert(px->log.first <= px->snapshot->slot + 1); /* every slot is in the snapshot or in the log */
     durable_log_trim(node, &px->log);
 }
 
@@ -94,6 +96,7 @@ void px_on_snapshot(struct node *node, struct paxos *px, const struct message *m
     if (state->slot <= px->decided || !adopt(node, px, state, message->body_bytes)) {
         return;
     }
+    assert(px->log.first == px->applied + 1); /* older values of the slots that it covers are gone */
     save(node, px);
     px_go_on_learning(node, px);
     px_serve_reads(node, px);

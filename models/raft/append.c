@@ -87,6 +87,8 @@ void rf_hear_leader(struct node *node, struct raft *raft, uint64_t term, node_id
     if (term > raft->ballot.term || raft->role != RF_FOLLOWER || raft->leader != leader) {
         rf_become_follower(node, raft, term, leader);
     }
+    /* Raft 5.2: a candidate that hears from a leader of its term, or a later one, follows it. */
+    assert(raft->role == RF_FOLLOWER && raft->ballot.term == term);
     raft->leader_heard_at = node_monotonic(node);
     raft->has_heard_leader = true;
     rf_arm_election(node);
@@ -108,6 +110,8 @@ static void acknowledge(struct node *node, struct raft *raft, const struct messa
         }
     }
     assert(append->count == 0 || ticket == rf_ticket_at(raft, covered) || rf_has_bug(node, RF_BUG_R19));
+    assert(append->count > 0 || covered == 0 || node_disk_done(node, rf_ticket_at(raft, covered)) ||
+           rf_has_bug(node, RF_BUG_R19));
     send_reply(node, raft, message, ticket, (struct rf_append_reply){.is_success = true, .match_index = covered});
 }
 

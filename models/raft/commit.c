@@ -21,21 +21,13 @@ void rf_advance_commit(struct node *node, struct raft *raft) {
     }
 }
 
-/* Raft 5.3: a majority of the voters has the entry on disk. */
-static bool is_on_majority(const struct raft *raft, uint64_t index) {
-    uint64_t holders = 0;
-    for (uint32_t i = 0; i < raft->peer_count; i++) {
-        holders |= (uint64_t)(raft->peers[i].marks[RF_MARK_MATCH] >= index) << i;
-    }
-    return ballot_has_majority(holders, raft->members.voters);
-}
-
 void rf_commit_to(struct node *node, struct raft *raft, uint64_t index) {
     if (index <= raft->commit_index) {
         return;
     }
     assert(index <= rf_last_index(raft)); /* Raft figure 2: min(leaderCommit, index of last new entry) */
-    assert(raft->role != RF_LEADER || is_on_majority(raft, index));
+    /* Raft 5.3 and 6: a majority of the voters has the entry on disk, in each configuration. */
+    assert(raft->role != RF_LEADER || rf_is_on_majority(raft, RF_MARK_MATCH, index));
     /* Raft 5.4.2: a leader counts only entries of its own term. */
     assert(raft->role != RF_LEADER || rf_term_at(raft, index) == raft->ballot.term || rf_has_bug(node, RF_BUG_R01));
     raft->commit_index = index;

@@ -69,6 +69,8 @@ static void stop_leading(struct node *node, struct raft *raft) {
 }
 
 void rf_become_follower(struct node *node, struct raft *raft, uint64_t term, node_id leader) {
+    assert(term >= raft->ballot.term); /* Raft 5.1: terms only grow */
+    assert(raft->role != RF_HALTED);   /* only a restart tells a node what its disk holds */
     bool was_leader = raft->role == RF_LEADER;
     /* Raft figure 2: a vote lasts as long as its term. R03: a step-down within the term forgets it. */
     bool forgets_vote = rf_has_bug(node, RF_BUG_R03);
@@ -104,7 +106,9 @@ static void become_pre_candidate(struct node *node, struct raft *raft) {
 void rf_become_candidate(struct node *node, struct raft *raft, bool is_transfer) {
     /* Raft figure 4: only followers and candidates start elections. */
     assert(raft->role != RF_LEADER && raft->role != RF_HALTED);
+    assert(rf_may_campaign(raft)); /* dissertation 4.2.2: learners and removed servers do not stand */
     ballot_stand(node, &raft->ballot);
+    assert(raft->ballot.granted == 0); /* dissertation 9.6: pre-votes do not count as votes */
     raft->leader = NODE_NONE;
     set_role(node, raft, RF_CANDIDATE);
     node_probe(node, PROBE_VOTE, raft->ballot.voted_for, raft->ballot.term, 0);
@@ -114,6 +118,7 @@ void rf_become_candidate(struct node *node, struct raft *raft, bool is_transfer)
 }
 
 void rf_election_timeout(struct node *node, struct raft *raft) {
+    assert(raft->role != RF_LEADER); /* Raft 5.2: a leader has no election timeout */
     rf_arm_election(node);
     rf_release_reads(node, raft);
     if (!rf_may_campaign(raft) || raft->is_installing) {
@@ -148,6 +153,11 @@ void rf_become_leader(struct node *node, struct raft *raft) {
     /* Raft 5.2: only a candidate that voted for itself in this term, and has a majority of votes, becomes leader. */
     assert(raft->role == RF_CANDIDATE && raft->ballot.voted_for == node_self(node));
     assert(ballot_has_majority(raft->ballot.granted, raft->members.voters));
+    /* Raft 6: in joint consensus, the new voters alone cannot elect a leader. */
+    assert(raft->members.outgoing == 0 || ballot_has_majority(raft->ballot.granted, raft->members.outgoing));
+    /* A client of an earlier term would get the result of whichever entry now has its index. */
+    assert(raft->pending.count == 0);
+    assert(raft->change.joining == 0 && !raft->is_transferring); /* both end with the term in which they began */
     raft->leader = node_self(node);
     rf_release_reads(node, raft);
     node_cancel(node, RF_TIMER_ELECTION);

@@ -5,6 +5,8 @@
  * different version from the one that the client knows. Any node that serves reads keeps watches. */
 #include "models/raft/raft.h"
 
+#include <assert.h>
+
 static void arm(struct node *node, sim_time wait) {
     if (wait != SIM_NEVER) {
         node_arm(node, RF_TIMER_EXPIRY, wait);
@@ -16,6 +18,7 @@ void rf_begin_expiry(struct node *node, struct raft *raft) {
 }
 
 void rf_expire(struct node *node, struct raft *raft) {
+    assert(raft->role == RF_LEADER); /* only the leader's clock ends a lifetime */
     struct request operation;
     /* The default applies during a leadership transfer, when the log must not grow. */
     sim_time wait = rf_params(node)->heartbeat;

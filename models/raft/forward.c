@@ -6,9 +6,12 @@
  * when a heartbeat arrives, the follower sends it again, to the current leader. */
 #include "models/raft/raft.h"
 
+#include <assert.h>
+
 static const uint64_t not_known = UINT64_MAX; /* index of a read whose request to the leader is unanswered */
 
 static void send_read_index(struct node *node, struct raft *raft) {
+    assert(raft->role == RF_FOLLOWER && raft->leader != NODE_NONE);
     struct rf_read_index body = {.term = raft->ballot.term, .question = raft->question};
     raft->question_sent_at = node_monotonic(node);
     rf_send(node, raft, raft->leader,
@@ -34,6 +37,8 @@ static void ask_next(struct node *node, struct raft *raft) {
 static void serve(struct node *node, struct raft *raft) {
     const struct rf_waiter *waiter;
     while ((waiter = rf_queue_front(&raft->reads)) && waiter->index <= raft->applied_index) {
+        /* Dissertation 6.4: the leader has answered a request that was sent after the read arrived. */
+        assert(waiter->round != 0 && (waiter->round < raft->question || !raft->is_asking));
         rf_answer_read(node, raft, &waiter->request);
         rf_queue_pop(&raft->reads);
     }

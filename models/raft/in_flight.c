@@ -8,6 +8,8 @@
  * waits at the leader's own port would keep that port busy forever. */
 #include "models/raft/raft.h"
 
+#include <assert.h>
+
 enum { PACKET_BYTES = 1500 }; /* size of an Ethernet packet */
 
 static struct rf_sent *sent_at_place(const struct node *node, const struct rf_peer *peer, uint32_t place) {
@@ -15,6 +17,9 @@ static struct rf_sent *sent_at_place(const struct node *node, const struct rf_pe
 }
 
 void rf_add_in_flight(const struct node *node, struct rf_peer *peer, uint64_t last_index, uint32_t bytes) {
+    assert(peer->in_flight_count < (uint64_t)rf_params(node)->pipeline);
+    /* Replies retire messages from the oldest on. */
+    assert(peer->in_flight_count == 0 || sent_at_place(node, peer, peer->in_flight_count - 1)->last_index < last_index);
     *sent_at_place(node, peer, peer->in_flight_count++) =
         (struct rf_sent){.last_index = last_index, .at = rf_lease_clock(node), .is_long = bytes > PACKET_BYTES};
 }

@@ -51,6 +51,10 @@ static void note_append(struct node *node, struct raft *raft) {
 }
 
 void rf_log_append(struct node *node, struct raft *raft, const struct rf_entry *entry) {
+    /* Raft 5.3: only a leader creates entries, in its own term, and only followers copy them. */
+    assert(raft->role == RF_LEADER ? entry->term == raft->ballot.term : raft->role == RF_FOLLOWER);
+    assert(!raft->is_installing); /* a crash may still lose the snapshot that the entry would follow */
+    assert(!raft->is_transferring || entry->type != RF_ENTRY_OPERATION); /* dissertation 3.10 */
     node_disk_extra(node, entry->value_bytes);
     durable_log_append(node, &raft->log, entry, rf_entry_size(entry));
     note_append(node, raft);
@@ -62,10 +66,15 @@ void rf_log_truncate(struct node *node, struct raft *raft, uint64_t index) {
     durable_log_truncate(node, &raft->log, index);
     node_probe(node, PROBE_TRUNCATE, index, 0, 0);
     rf_members_truncate(node, raft, index);
+    /* Dissertation 4.1: a configuration goes with its entry. */
+    assert(raft->config_count == 1 || rf_newest_config(raft)->index <= rf_last_index(raft));
 }
 
 void rf_log_trim(struct node *node, struct raft *raft, uint64_t index) {
     assert(index <= raft->applied_index); /* Raft 7: a snapshot covers applied entries, and only those may be dropped */
+    assert(index <= raft->snapshot->position.index);
+    /* Dissertation 5.1: entries are dropped only when the snapshot is on disk. */
+    assert((!raft->is_save_due && node_disk_done(node, raft->snapshot_ticket)) || rf_has_bug(node, RF_BUG_R30));
     if (index >= raft->log.first) {
         raft->base_term = rf_term_at(raft, index);
         raft->base_ticket = rf_ticket_at(raft, index);

@@ -5,6 +5,8 @@
  * the log and restored with it; a snapshot holds the one that was in force at its index. */
 #include "models/raft/raft.h"
 
+#include <assert.h>
+
 static void take_newest(struct node *node, struct raft *raft) {
     raft->members = rf_newest_config(raft)->members;
     rf_publish_role(node, raft);
@@ -28,6 +30,7 @@ void rf_members_begin(struct node *node, struct raft *raft) {
 }
 
 void rf_members_push(struct node *node, struct raft *raft, uint64_t index, struct rf_members members) {
+    assert(raft->config_count == 1 || index > rf_newest_config(raft)->index); /* they are in the order of the log */
     add_config(node, raft, (struct rf_config){index, members});
     take_newest(node, raft);
 }

@@ -33,9 +33,13 @@ static void append_members(struct node *node, struct raft *raft, struct rf_membe
                              .value = (int64_t)members.outgoing,
                              .expected = (int64_t)members.learners};
     rf_log_append(node, raft, &entry);
+    /* Dissertation 4.1: a configuration is in force as soon as it is in the log. */
+    assert(raft->members.voters == members.voters && raft->members.outgoing == members.outgoing);
 }
 
 static void leave_joint(struct node *node, struct raft *raft) {
+    /* Raft 6: the new voters decide alone only when the joint configuration is committed. */
+    assert(rf_newest_config(raft)->index <= raft->commit_index || rf_has_bug(node, RF_BUG_R22));
     struct rf_members members = raft->members;
     members.outgoing = 0;
     append_members(node, raft, members);
@@ -48,6 +52,9 @@ static void append_change(struct node *node, struct raft *raft) {
     /* Dissertation 4.1: only one change at a time, and only one server per change, or majorities might not overlap. */
     assert(rf_newest_config(raft)->index <= raft->commit_index);
     assert(rf_params(node)->membership == RF_JOINT || __builtin_popcountll(members.voters ^ raft->members.voters) <= 1);
+    assert(raft->members.outgoing == 0); /* Raft 6: no change begins during joint consensus */
+    /* Ongaro, raft-dev, 2015: the leader has committed an entry of its own term. */
+    assert(raft->commit_index >= raft->term_start_index || rf_has_bug(node, RF_BUG_R11));
     raft->change = (struct rf_change){0};
     if (rf_params(node)->membership == RF_JOINT && members.voters != raft->members.voters) {
         members.outgoing = raft->members.voters;

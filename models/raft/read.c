@@ -10,6 +10,7 @@
 #include <assert.h>
 
 void rf_answer_read(struct node *node, struct raft *raft, const struct request *request) {
+    assert(raft->role == RF_LEADER || (raft->role == RF_FOLLOWER && rf_params(node)->follower_reads));
     struct reply reply = stored_reply_to_read(node, &raft->store, request);
     if (request->version != 0 && request->version == reply.version) {
         stored_watch(node, &raft->watches, request);
@@ -54,6 +55,8 @@ static bool is_current(const struct node *node, const struct raft *raft) {
 static void finish_read(struct node *node, struct raft *raft, const struct rf_waiter *waiter) {
     /* Dissertation 6.4, step 3: the state is at least as new as the read index. */
     assert(waiter->index <= raft->applied_index || rf_has_bug(node, RF_BUG_R12));
+    /* Step 1: the read index covers all that earlier leaders have committed. */
+    assert(waiter->index >= raft->term_start_index || rf_has_bug(node, RF_BUG_R13));
     if (waiter->question > 0) {
         rf_answer_read_index(node, raft, waiter);
     } else {
@@ -65,6 +68,7 @@ void rf_read(struct node *node, struct raft *raft, struct rf_waiter waiter) {
     waiter.index = read_index(node, raft);
     waiter.round = raft->round + 1;
     bool has_lease = rf_params(node)->reads == RF_READS_LEASE && is_current(node, raft) && holds_lease(node, raft);
+    assert(!has_lease || !raft->is_lease_void || rf_has_bug(node, RF_BUG_R15)); /* dissertation 6.4.1 */
     /* R12: any node that believes it is leader replies. */
     if (has_lease || rf_has_bug(node, RF_BUG_R12)) {
         finish_read(node, raft, &waiter);
@@ -99,6 +103,8 @@ void rf_serve_reads(struct node *node, struct raft *raft) {
     struct rf_waiter *waiter;
     while ((waiter = rf_queue_front(&raft->reads)) && waiter->round <= raft->confirmed_round &&
            waiter->index <= raft->applied_index) {
+        /* Dissertation 6.4: a majority has acknowledged a round that began after the read arrived. */
+        assert(waiter->round <= raft->round && rf_is_on_majority(raft, RF_MARK_ROUND, waiter->round));
         finish_read(node, raft, waiter);
         rf_queue_pop(&raft->reads);
     }

@@ -29,6 +29,15 @@ uint64_t rf_majority_mark(struct raft *raft, enum rf_mark mark) {
     return reached;
 }
 
+bool rf_is_on_majority(const struct raft *raft, enum rf_mark mark, uint64_t value) {
+    uint64_t holders = 0;
+    for (uint32_t i = 0; i < raft->peer_count; i++) {
+        holders |= (uint64_t)(raft->peers[i].marks[mark] >= value) << i;
+    }
+    return ballot_has_majority(holders, raft->members.voters) &&
+           (raft->members.outgoing == 0 || ballot_has_majority(holders, raft->members.outgoing));
+}
+
 /* The last entry that may be sent: the newest one, since followers write while the leader does (dissertation
  * 10.2.1), or the last one on the leader's own disk. */
 static uint64_t last_to_send(const struct node *node, const struct raft *raft) {
@@ -42,6 +51,9 @@ static bool may_send_entries(const struct node *node, const struct raft *raft, c
 
 /* Sends `count` entries after prev_index. Returns the size on the wire. */
 static uint32_t send_entries(struct node *node, struct raft *raft, uint32_t to, uint64_t prev_index, uint64_t count) {
+    assert(raft->role == RF_LEADER); /* Raft 5.3: entries flow only from the leader */
+    /* The entries are still in the log, and so is the term of the one before them. */
+    assert(count == 0 || (prev_index + 1 >= raft->log.first && prev_index + count < raft->log.first + raft->log.count));
     struct rf_append *append = raft->outbox;
     *append = (struct rf_append){.term = raft->ballot.term,
                                  .prev_index = prev_index,
@@ -71,6 +83,7 @@ static uint32_t send_entries(struct node *node, struct raft *raft, uint32_t to, 
 /* A follower that is receiving a snapshot only needs to hear that its leader is alive. */
 static void send_append(struct node *node, struct raft *raft, uint32_t to) {
     struct rf_peer *peer = &raft->peers[to];
+    assert(!peer->is_probing || peer->in_flight_count == 0); /* no entries are sent until the logs are known to match */
     if (rf_needs_snapshot(raft, peer)) {
         rf_ship_snapshot(node, raft, to);
         send_entries(node, raft, to, 0, 0);
@@ -232,6 +245,8 @@ static void back_off(struct node *node, struct raft *raft, uint32_t to, const st
         return;
     }
     peer->next_index = index_to_try(raft, reply, peer->marks[RF_MARK_MATCH]);
+    /* Raft 5.3: after a refusal the leader goes back, but never over entries that are known to match. */
+    assert(peer->next_index <= reply->prev_index && peer->next_index > peer->marks[RF_MARK_MATCH]);
     peer->in_flight_count = 0;
     peer->is_probing = true;
     send_append(node, raft, to);

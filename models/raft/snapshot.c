@@ -7,6 +7,7 @@
  * snapshot is durable. A few entries before it stay in memory, for followers that lag only a little. */
 #include "models/raft/raft.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- The image ---- */
@@ -97,6 +98,7 @@ void rf_take_snapshot(struct node *node, struct raft *raft) {
     if (raft->is_trim_due || raft->is_save_due || raft->is_installing) {
         return; /* the previous snapshot is not finished yet */
     }
+    assert(raft->snapshot == NULL || raft->applied_index > raft->snapshot->position.index); /* snapshots only advance */
     struct rf_snapshot *snapshot = rf_image_of_state(node, raft);
     snapshot->position = position_of(raft);
     rf_release_snapshot(node, raft->snapshot);

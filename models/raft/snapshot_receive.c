@@ -1,6 +1,7 @@
 /* InstallSnapshot, the follower's side (Raft 7, figure 13). */
 #include "models/raft/raft.h"
 
+#include <assert.h>
 #include <string.h>
 
 static void send_reply(struct node *node, const struct raft *raft, node_id to, disk_ticket ticket,
@@ -45,6 +46,8 @@ static bool keeps_log(const struct node *node, const struct raft *raft, const st
 }
 
 static void install(struct node *node, struct raft *raft, struct rf_snapshot *snapshot) {
+    /* Raft 7: a snapshot never takes the state machine back. */
+    assert(snapshot->position.index > raft->applied_index);
     bool is_kept = keeps_log(node, raft, &snapshot->position);
     uint64_t covered = raft->snapshot ? raft->snapshot->position.index : 0;
     uint64_t first = raft->log.first > covered ? raft->log.first : covered + 1;
@@ -58,6 +61,8 @@ static void install(struct node *node, struct raft *raft, struct rf_snapshot *sn
     rf_adopt_snapshot(node, raft, snapshot);
     node_probe(node, PROBE_COMMIT, raft->commit_index, raft->ballot.term, 0);
     rf_members_reset(node, raft, &snapshot->position);
+    /* Figure 13: the log continues the snapshot, without a gap. */
+    assert(raft->log.first <= raft->commit_index + 1 && raft->commit_index <= rf_last_index(raft));
     raft->owes_install_reply = true;
     if (is_kept) {
         rf_save_snapshot(node, raft, rf_ticket_at(raft, snapshot->position.index));

@@ -6,6 +6,7 @@
  * A transfer that has begun is completed, even when there is a newer snapshot. */
 #include "models/raft/raft.h"
 
+#include <assert.h>
 #include <string.h>
 
 bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer) {
@@ -32,6 +33,7 @@ static void send_chunk(struct node *node, struct raft *raft, uint32_t to) {
     uint64_t count = chunk_count(node, snapshot), whole = rf_image_bytes(snapshot);
     uint64_t offset = part(whole, peer->chunk, count);
     uint64_t bytes = part(whole, peer->chunk + 1, count) - offset;
+    assert(peer->chunk < count && offset + bytes <= whole);
     struct rf_install *install = node_alloc(node, sizeof *install + bytes);
     *install = (struct rf_install){.term = raft->ballot.term,
                                    .snapshot_index = snapshot->position.index,

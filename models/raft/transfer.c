@@ -7,6 +7,8 @@
  * (with R15, it does). */
 #include "models/raft/raft.h"
 
+#include <assert.h>
+
 /* The voter in the request that has the longest matching log. */
 static uint32_t best_successor(const struct node *node, const struct raft *raft, const struct admin_request *request) {
     uint32_t best = raft->peer_count;
@@ -44,6 +46,7 @@ void rf_go_on_with_transfer(struct node *node, struct raft *raft) {
     if (!raft->is_transferring || raft->peers[raft->successor].marks[RF_MARK_MATCH] < rf_last_index(raft)) {
         return;
     }
+    assert(raft->role == RF_LEADER && raft->successor != raft->self); /* a transfer ends when its leader steps down */
     raft->is_lease_void = true;
     struct rf_timeout_now now = {.term = raft->ballot.term};
     rf_send(node, raft, node_peer(node, raft->successor),

@@ -39,6 +39,8 @@ void rf_on_pre_vote(struct node *node, struct raft *raft, const struct message *
         return; /* the candidate believes that this is the removed machine of the same name */
     }
     bool is_granted = asked->term > raft->ballot.term && !rf_hears_leader(node, raft) && has_all(node, raft, asked);
+    /* Dissertation 9.6: a node that could not win the election gets no pre-vote. */
+    assert(!is_granted || asked->last_term >= rf_last_term(raft) || rf_has_bug(node, RF_BUG_R16));
     struct rf_vote_reply reply = {.term = is_granted ? asked->term : raft->ballot.term, .is_granted = is_granted};
     rf_send(node, raft, message->from, vote_reply_message(RF_PRE_VOTE_REPLY, &reply));
 }
@@ -87,6 +89,8 @@ void rf_on_vote(struct node *node, struct raft *raft, const struct message *mess
     assert(!is_granted || raft->ballot.voted_for == message->from); /* Raft 5.2: one vote per term */
     assert(!is_granted || rf_has_bug(node, RF_BUG_R16) ||           /* Raft 5.4.1 */
            ballot_is_up_to_date(asked->last_term, asked->last_index, rf_last_term(raft), rf_last_index(raft)));
+    assert(!is_granted || asked->term == raft->ballot.term); /* Raft 5.1: requests of earlier terms are refused */
+    assert(!is_granted || (raft->role != RF_LEADER && raft->role != RF_CANDIDATE)); /* they voted for themselves */
     struct rf_vote_reply reply = {.term = raft->ballot.term, .is_granted = is_granted};
     struct outgoing answer = vote_reply_message(RF_VOTE_REPLY, &reply);
     /* Raft 5.1: term and vote are on stable storage before the reply. R02: the reply goes first. */
@@ -98,6 +102,7 @@ void rf_on_vote(struct node *node, struct raft *raft, const struct message *mess
 }
 
 static void count_vote(struct node *node, struct raft *raft, size_t voter) {
+    assert(voter != raft->self || node_disk_done(node, raft->ballot.ticket)); /* a vote counts once it is durable */
     raft->ballot.granted |= UINT64_C(1) << voter;
     if (rf_has_majority_of_votes(raft)) {
         rf_become_leader(node, raft);

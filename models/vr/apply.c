@@ -1,6 +1,8 @@
 /* Execution: committed operations change the state, in the order of the log, each one once. */
 #include "models/vr/vr.h"
 
+#include <assert.h>
+
 uint64_t vr_operation_hash(const struct vr_operation *operation) {
     uint64_t hash = probe_hash(probe_hash(0, operation->session), operation->sequence);
     hash = probe_hash(probe_hash(hash, operation->key), (uint64_t)operation->value);
@@ -49,4 +51,5 @@ void vr_commit_to(struct node *node, struct vr *vr, uint64_t commit) {
             vr_take_checkpoint(node, vr);
         }
     }
+    assert(vr->commit <= vr->op && vr->log.first <= vr->commit + 1); /* only executed operations leave the log */
 }

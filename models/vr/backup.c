@@ -2,9 +2,13 @@
  * committed. */
 #include "models/vr/vr.h"
 
+#include <assert.h>
+
 enum { MOST_AHEAD = 1 << 16 }; /* operations further ahead are fetched later */
 
 void vr_send_prepare_ok(struct node *node, const struct vr *vr, uint64_t op, sim_time sent_at) {
+    assert(vr->status == VR_NORMAL); /* 4.2: a replica that changes views prepares nothing more for the old one */
+    assert(op <= vr->op || vr_has_bug(node, VR_BUG_GAPS)); /* 4.1: it has this operation and all earlier ones */
     struct vr_prepare_ok ok = {.view = vr->view, .op = op, .sent_at = sent_at};
     vr_send(node, node_peer(node, vr_primary(&vr->config, vr->view)), VR_PREPARE_OK, &ok, sizeof ok, 2);
 }

@@ -4,6 +4,7 @@
  * All replicas take checkpoints at the same op-numbers, so that their states can be compared (PROBE_SNAPSHOT). */
 #include "models/vr/vr.h"
 
+#include <assert.h>
 #include <string.h>
 
 size_t vr_checkpoint_bytes(const struct vr_checkpoint *checkpoint) {
@@ -15,6 +16,7 @@ static void publish(struct node *node, const struct vr *vr) {
 }
 
 void vr_take_checkpoint(struct node *node, struct vr *vr) {
+    assert(vr->checkpoint == NULL || vr->commit > vr->checkpoint->op); /* checkpoints only advance */
     uint64_t trailing = (uint64_t)vr_params(node)->checkpoint_trailing, value_bytes;
     size_t bytes;
     void *image = stored_state_save(node, &vr->replica, &bytes, &value_bytes);

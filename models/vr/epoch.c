@@ -8,6 +8,8 @@
 
 #include "models/consensus/ballot.h"
 
+#include <assert.h>
+
 enum { LEAST_MEMBERS = 3 };
 
 uint64_t vr_epoch_of(uint64_t view) {
@@ -89,6 +91,7 @@ static struct vr_log *closed_epoch(struct node *node, const struct vr *vr) {
 
 /* Replaced members keep the state until enough new ones have it (7.1.2). */
 void vr_epoch_timeout(struct node *node, struct vr *vr) {
+    assert(vr->status == VR_TRANSITIONING || vr->status == VR_OUTSIDE);
     if (vr->status == VR_TRANSITIONING) {
         vr_send_log_to(node, vr, VR_EPOCH_CLOSED, closed_epoch(node, vr), vr->next.old_members);
     } else if (!ballot_has_majority(vr->epoch_started, vr->config.members)) {
@@ -126,6 +129,7 @@ void vr_on_epoch_closed(struct node *node, struct vr *vr, const struct message *
 }
 
 static void begin_epoch(struct node *node, struct vr *vr) {
+    assert(vr->next.epoch > vr->config.epoch); /* epoch-numbers only grow */
     bool was_member = vr->status == VR_TRANSITIONING;
     vr_leave(node, vr, VR_OUTSIDE);
     vr->config = vr->next;
@@ -161,6 +165,7 @@ void vr_move_on(struct node *node, struct vr *vr) {
 /* ---- Operators ---- */
 
 static void log_operation(struct node *node, struct vr *vr, struct vr_operation operation) {
+    assert(!vr_is_closing(vr)); /* 7.1: a reconfiguration is the last operation of its epoch */
     operation.view = vr->view;
     vr_store(node, vr, vr->op + 1, &operation);
     vr_go_on(node, vr);

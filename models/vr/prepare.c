@@ -5,7 +5,11 @@
 
 #include "models/consensus/ballot.h"
 
+#include <assert.h>
+
 static void send_prepare(struct node *node, struct vr *vr, uint64_t first, uint64_t last) {
+    assert(first > vr->commit && last <= vr->op); /* 4.1: it is in the primary's log, and not yet committed */
+    assert(first <= last && last - first < (uint64_t)vr_params(node)->batch);
     struct vr_prepare *prepare = vr->outbox;
     *prepare =
         (struct vr_prepare){.view = vr->view, .commit = vr->commit, .sent_at = node_monotonic(node), .first = first};
@@ -41,6 +45,14 @@ static void prepare_waiting(struct node *node, struct vr *vr) {
     }
 }
 
+static bool is_on_majority(const struct vr *vr, uint64_t op) {
+    uint64_t holders = 0;
+    for (uint32_t i = 0; i < vr->peer_count; i++) {
+        holders |= (uint64_t)((i == vr->self ? vr->op : vr->acked[i]) >= op) << i;
+    }
+    return ballot_has_majority(holders, vr->config.members);
+}
+
 /* f backups have sent PREPAREOK: with the primary, a majority has the operation and all earlier ones. */
 static void count(struct node *node, struct vr *vr) {
     uint64_t ops[VR_MOST_NODES];
@@ -51,10 +63,12 @@ static void count(struct node *node, struct vr *vr) {
         }
     }
     uint64_t common = vr_has_bug(node, VR_BUG_EARLY_COMMIT) ? vr->op : ballot_majority_value(ops, members);
+    assert(common <= vr->commit || is_on_majority(vr, common) || vr_has_bug(node, VR_BUG_EARLY_COMMIT)); /* 4.1 */
     vr_commit_to(node, vr, common);
 }
 
 void vr_go_on(struct node *node, struct vr *vr) {
+    assert(vr->status == VR_NORMAL); /* 4.1: requests are processed only in the status normal */
     uint64_t before;
     do {
         before = vr->commit + vr->prepared;
@@ -80,6 +94,7 @@ void vr_heartbeat(struct node *node, struct vr *vr) {
         vr_epoch_timeout(node, vr);
         return;
     }
+    assert(vr_is_primary(vr)); /* backups take a heartbeat as proof that the primary is alive */
     if (vr->prepared > vr->commit) {
         send_prepare(node, vr, vr->commit + 1, batch_end(node, vr->commit, vr->prepared));
         return;

@@ -8,10 +8,12 @@
  * counts such votes. */
 #include "models/vr/vr.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Repeated until all have replied: messages may be lost, and some replicas may be in a view change. */
 void vr_ask_for_recovery(struct node *node, struct vr *vr) {
+    assert(vr->status == VR_RECOVERING);
     struct vr_recovery recovery = {.nonce = vr->crashes[vr->self]};
     vr_send_to(node, UINT64_MAX, VR_RECOVERY, &recovery, sizeof recovery, VR_HEADER_BYTES + VR_NUMBER_BYTES);
     node_arm(node, VR_TIMER_RECOVERY, vr_params(node)->heartbeat);
@@ -90,6 +92,10 @@ void vr_on_recovery_response(struct node *node, struct vr *vr, const struct mess
     if (state == NULL) {
         return;
     }
+    assert(vr->op == 0 && vr->view == 0); /* 4.3: a recovering replica has taken no part in the protocol */
+    /* 4.3: every majority that it may have been part of has a member that has replied. */
+    assert(2 * __builtin_popcountll(vr_valid_votes(node, vr) & state->config.members) >=
+           __builtin_popcountll(state->config.members));
     vr->view = state->view;
     vr->config = vr->next = state->config;
     vr_adopt(node, vr, state, true);

@@ -1,6 +1,8 @@
 /* Clients: the primary serves them, and other replicas redirect them to it. */
 #include "models/vr/vr.h"
 
+#include <assert.h>
+
 /* An operation without a session is identified by its place in the log. */
 static uint64_t key_of(uint64_t op, uint64_t session, uint64_t sequence) {
     return sequence == 0 ? probe_hash(0, op) : probe_hash(probe_hash(1, session), sequence);
@@ -42,6 +44,7 @@ static void log_request(struct node *node, struct vr *vr, const struct request *
                                      .value_bytes = request->kind == OP_READ ? 0 : request->value_bytes,
                                      .kind = request->kind};
     vr_store(node, vr, vr->op + 1, &operation);
+    assert(vr->op == durable_log_last(&vr->log)); /* the primary's log has no gaps */
     vr_slot_at(vr, vr->op)->received_at = node_monotonic(node);
     wait(expect(node, vr, vr->op), request);
 }
@@ -85,6 +88,7 @@ void vr_answer(struct node *node, struct vr *vr, uint64_t op, const struct vr_op
                struct reply reply) {
     struct vr_waiter *waiter = node_table_find(&vr->waiters, key_of(op, operation->session, operation->sequence));
     if (waiter != NULL) {
+        assert(vr->status == VR_NORMAL); /* clients are released when their view ends */
         reply_to(node, waiter, reply);
         node_table_remove(node, &vr->waiters, waiter);
     }

@@ -52,7 +52,9 @@ void vr_wait_for_primary(struct node *node) {
 }
 
 void vr_become_normal(struct node *node, struct vr *vr) {
-    assert(vr->status != VR_NORMAL && vr->view > vr->normal_view); /* a view begins only once */
+    assert(vr->status != VR_NORMAL && vr->view > vr->normal_view);         /* a view begins only once */
+    assert(vr_is_member(vr) && vr_epoch_of(vr->view) == vr->config.epoch); /* 7: a view belongs to one group */
+    assert(vr->waiters.count == 0); /* an operation of an earlier view may have left the log */
     leave_status(node, vr);
     vr->status = VR_NORMAL;
     vr->normal_view = vr->view;
@@ -75,6 +77,7 @@ void vr_become_normal(struct node *node, struct vr *vr) {
 
 void vr_become_changing(struct node *node, struct vr *vr, uint64_t view) {
     assert(vr->status != VR_RECOVERING && view > vr->view); /* view numbers only grow */
+    assert(vr_is_member(vr));                               /* 7: only the replicas of an epoch change its views */
     bool was_primary = vr_is_primary(vr);
     leave_status(node, vr);
     vr->status = VR_VIEW_CHANGE;

@@ -5,13 +5,16 @@
  * replicas might have an operation. */
 #include "models/vr/vr.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- Logs in messages ---- */
 
 struct vr_log *vr_pack(struct node *node, const struct vr *vr, uint64_t after, uint64_t last) {
+    assert(vr->status != VR_RECOVERING); /* 4.3: its empty log would pass for its state */
     const struct vr_checkpoint *checkpoint = after + 1 < vr->log.first ? vr->checkpoint : NULL;
     uint64_t base = checkpoint != NULL ? checkpoint->op : after, count = last > base ? last - base : 0;
+    assert(base + 1 >= vr->log.first && last <= vr->op); /* 5.1: the checkpoint covers what has left the log */
     size_t checkpoint_bytes = checkpoint != NULL ? vr_checkpoint_bytes(checkpoint) : 0;
     struct vr_log *log = node_alloc(node, sizeof *log + count * sizeof(struct vr_operation) + checkpoint_bytes);
     log->view = vr->view;
@@ -89,6 +92,7 @@ bool vr_adopt(struct node *node, struct vr *vr, const struct vr_log *log, bool i
     if (is_whole && last >= vr->commit) {
         vr_truncate(node, vr, last);
     }
+    assert(vr->op >= last); /* 4.2: the replica has every operation of the log that it adopts */
     vr_commit_to(node, vr, log->commit);
     return true;
 }

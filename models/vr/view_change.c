@@ -4,6 +4,8 @@
 
 #include "models/consensus/ballot.h"
 
+#include <assert.h>
+
 static void take_part(struct node *node, struct vr *vr, uint64_t view) {
     vr_become_changing(node, vr, view);
     vr->changing = UINT64_C(1) << vr->self;
@@ -12,6 +14,7 @@ static void take_part(struct node *node, struct vr *vr, uint64_t view) {
 
 /* Called when the primary is silent, or the next view has not begun in time. */
 void vr_view_timeout(struct node *node, struct vr *vr) {
+    assert(vr->status >= VR_VIEW_CHANGE); /* only a replica that takes part waits for a primary */
     take_part(node, vr, vr->view + 1);
     vr_vote(node, vr);
 }
@@ -45,6 +48,8 @@ void vr_vote(struct node *node, struct vr *vr) {
         node_arm(node, VR_TIMER_LEASE, vr->lease_until - now);
         return;
     }
+    /* 4.2: a replica that has voted accepts nothing more in an earlier view. */
+    assert(vr->status == VR_VIEW_CHANGE && vr->normal_view < vr->view);
     node_id next = node_peer(node, vr_primary(&vr->config, vr->view));
     vr->has_voted = true;
     node_probe(node, PROBE_VOTE, next, vr->view, 0);
@@ -75,12 +80,19 @@ void vr_start_view(struct node *node, struct vr *vr) {
     if (vr->status != VR_VIEW_CHANGE || !has_own || !ballot_has_majority(votes, vr->config.members)) {
         return;
     }
+    assert(vr_primary(&vr->config, vr->view) == vr->self); /* 4.2: a view has one primary */
     uint32_t best = vr->self;
     uint64_t highest = 0, lowest = vr->commit; /* commit-numbers */
     for (uint32_t i = 0; i < vr->peer_count; i++) {
         const struct vr_log *log = (votes >> i & 1) != 0 ? vr->votes[i] : NULL;
         if (log != NULL) {
+            assert(log->view == vr->view); /* votes for an earlier view do not count */
             best = is_better(log, vr->votes[best]) && !vr_has_bug(node, VR_BUG_OWN_LOG) ? i : best;
+            /* 4.2: the log with the latest normal view wins, and among those the longest. */
+            assert(log->normal_view <= vr->votes[best]->normal_view || vr_has_bug(node, VR_BUG_OWN_LOG));
+            assert(log->normal_view != vr->votes[best]->normal_view ||
+                   log->base + log->count <= vr->votes[best]->base + vr->votes[best]->count ||
+                   vr_has_bug(node, VR_BUG_OWN_LOG));
             highest = log->commit > highest ? log->commit : highest;
             lowest = log->commit < lowest ? log->commit : lowest;
         }

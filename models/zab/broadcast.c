@@ -5,12 +5,14 @@
 #include <assert.h>
 
 void zb_propose(struct node *node, struct zab *zab, const struct zb_txn *given) {
-    assert(zab->is_established); /* phase 3 begins when a quorum has the history */
+    assert(zab->is_established);                /* phase 3 begins when a quorum has the history */
+    assert(zab->committed >= zab->epoch_start); /* primary integrity: the earlier epochs are delivered first */
     struct zb_txn txn = *given;
     txn.zxid = zab->epoch << 32 | (zb_last(zab) + 1 - zab->epoch_start);
     zb_append(node, zab, &txn);
     zb_entry_at(zab, zb_last(zab))->proposed_at = node_monotonic(node);
     zb_write(node, zab);
+    assert(zab->written == zb_last(zab)); /* the leader's own acknowledgement comes from its disk, too */
     for (uint32_t i = 0; i < zab->voter_count; i++) {
         if (i != zab->self && zab->peers[i].stage >= ZB_SYNCHRONIZED) {
             zb_send_txns(node, zab, i, ZB_PROPOSAL, zb_last(zab), zb_last(zab));
@@ -55,6 +57,9 @@ void zb_commit_to(struct node *node, struct zab *zab, uint64_t index) {
 void zb_count_acks(struct node *node, struct zab *zab) {
     durable_log_advance(node, &zab->log);
     zab->peers[zab->self].acked = zab->log.durable;
+    /* Phase 3: the leader counts itself only for what is on its disk. */
+    assert(zab->peers[zab->self].acked < zab->log.first ||
+           node_disk_done(node, durable_log_ticket(&zab->log, zab->peers[zab->self].acked)));
     uint64_t before = zab->committed, index = before;
     while (index < zb_last(zab) && count_holders(zab, index + 1) >= zb_quorum(zab)) {
         index++;

@@ -6,6 +6,8 @@
  * successor's commits: a sync needs no quorum. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 static void finish_sync(struct node *node, struct zab *zab, uint32_t peer, uint64_t tag) {
     if (peer == zab->self) {
         zb_answer(node, zab, tag, (struct reply){.status = REPLY_OK});
@@ -49,6 +51,7 @@ void zb_on_sync(struct node *node, struct zab *zab, const struct message *messag
 void zb_answer_syncs(struct node *node, struct zab *zab) {
     while (zab->sync_head < zab->sync_count && zab->syncs[zab->sync_head].index <= zab->committed) {
         struct zb_asked asked = zab->syncs[zab->sync_head++];
+        assert(asked.index <= zab->applied); /* the read that follows sees all that was proposed before the sync */
         finish_sync(node, zab, asked.peer, asked.tag);
     }
     if (zab->sync_head == zab->sync_count) {

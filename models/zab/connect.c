@@ -4,6 +4,8 @@
  */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 enum { MOST_REFUSALS = 5 };
 
 /* Streams are numbered by the clock, which continues across restarts: so a late message never matches a newer
@@ -24,6 +26,7 @@ static void send_connect(struct node *node, node_id to, uint32_t type, struct zb
 
 /* An attempt without a reply is repeated after a ping's time. */
 void zb_connect(struct node *node, struct zab *zab) {
+    assert(zab->state == ZB_FOLLOWING && zab->peers[zab->self].stage == ZB_CONNECTED);
     if (zb_params(node)->connect_retry == 0) {
         open_stream(node, zab);
         return;

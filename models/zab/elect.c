@@ -3,6 +3,8 @@
  * lead.c and follow.c make sure that an epoch never has two leaders. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 /* If two histories are equally recent, the server with the higher number wins. */
 static bool is_better(const struct zb_vote *vote, const struct zb_vote *than) {
     if (vote->epoch != than->epoch) {
@@ -78,6 +80,7 @@ void zb_choose(struct node *node, struct zab *zab) {
     if (zab->state != ZB_LOOKING) {
         return;
     }
+    assert(has_majority(zab)); /* a vote that changes during the wait ends it */
     if (zab->vote.leader == zab->self) {
         zb_become_leading(node, zab);
     } else {
@@ -88,6 +91,8 @@ void zb_choose(struct node *node, struct zab *zab) {
 /* ---- Voting ---- */
 
 static void vote_for(struct node *node, struct zab *zab, struct zb_vote vote) {
+    struct zb_vote own = own_vote(zab);
+    assert(!is_better(&own, &vote)); /* no server votes for an older history than its own */
     zab->vote = vote;
     node_cancel(node, ZB_TIMER_CHOICE);
     zb_notify_all(node, zab);

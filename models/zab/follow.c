@@ -13,6 +13,7 @@ static void acknowledge_epoch(struct node *node, struct zab *zab, bool is_first)
     struct zb_history history = {
         .epoch = zab->epochs.current, .zxid = zb_last_zxid(zab), .is_first = is_first, .is_unusable = zab->is_unusable};
     assert(!is_first || node_disk_done(node, zab->epochs_ticket)); /* phase 1: a promise survives a crash */
+    assert(zab->epochs.accepted == zab->epoch);                    /* the promise is for this leader's epoch */
     zab->peers[zab->self].stage = ZB_PROMISED;
     zb_send(node, zab, zab->leader, ZB_ACK_EPOCH, &history, sizeof history, ZB_HEADER_BYTES + 2 * ZB_NUMBER_BYTES);
 }
@@ -69,11 +70,19 @@ void zb_begin_to_join(struct node *node, struct zab *zab) {
     zab->join_ticket = node_disk_last(node);
 }
 
+static bool has_durable_history(const struct node *node, const struct zab *zab) {
+    uint64_t last = zab->state == ZB_LEADING ? zab->epoch_start : zab->peers[zab->self].acked;
+    return !zab->is_snapshot_unwritten &&
+           (last < zab->log.first || node_disk_done(node, durable_log_ticket(&zab->log, last)));
+}
+
 bool zb_join(struct node *node, struct zab *zab) {
     struct zb_peer *own = &zab->peers[zab->self];
     if (own->stage != ZB_SYNCHRONIZED || !node_disk_done(node, zab->join_ticket)) {
         return false;
     }
+    /* Phase 2: a server that claims an epoch has its history, even after a crash. */
+    assert(has_durable_history(node, zab) || zb_has_bug(node, ZB_BUG_Z01));
     if (zab->epochs.current != zab->epoch) {
         zb_write_epochs(node, zab, zab->epochs.accepted, zab->epoch);
         zab->join_ticket = zab->epochs_ticket;
@@ -81,6 +90,8 @@ bool zb_join(struct node *node, struct zab *zab) {
             return false;
         }
     }
+    /* Phase 2: the epoch is on disk before NEWLEADER is acknowledged. */
+    assert(zab->epochs.current == zab->epoch && node_disk_done(node, zab->epochs_ticket));
     own->stage = ZB_JOINED;
     return true;
 }

@@ -12,6 +12,14 @@ static uint32_t count_voters(const struct zab *zab, enum zb_stage stage) {
     return count;
 }
 
+static uint32_t count_promises(const struct zab *zab) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < zab->voter_count; i++) {
+        count += zab->peers[i].has_promised;
+    }
+    return count;
+}
+
 /* ---- Discovery ---- */
 
 static void send_epoch(struct node *node, struct zab *zab, uint32_t peer) {
@@ -23,6 +31,7 @@ static void send_epoch(struct node *node, struct zab *zab, uint32_t peer) {
  * its own promise is missing. So if it fails to find a majority, it has promised nothing, and can follow the next
  * leader. */
 static void choose_epoch(struct node *node, struct zab *zab) {
+    assert(2 * count_voters(zab, ZB_CONNECTED) > zab->voter_count); /* phase 1: a majority has named its epochs */
     for (uint32_t i = 0; i < zab->voter_count; i++) {
         const struct zb_peer *peer = &zab->peers[i];
         if (peer->stage >= ZB_CONNECTED && peer->accepted_epoch >= zab->epoch) {
@@ -77,6 +86,8 @@ void zb_on_ack_epoch(struct node *node, struct zab *zab, const struct message *m
 /* ---- Synchronization ---- */
 
 static void begin_to_synchronize(struct node *node, struct zab *zab) {
+    /* Phase 1: with the leader itself, a majority has promised this epoch. */
+    assert(zab->epochs.accepted == zab->epoch && count_promises(zab) + 1 > zab->voter_count / 2);
     zab->is_elected = true;
     zb_begin_to_join(node, zab);
     for (uint32_t i = 0; i < zab->peer_count; i++) {
@@ -96,6 +107,7 @@ static void establish(struct node *node, struct zab *zab) {
     /* The leader is part of that majority: it has promised its own epoch, and its history is synchronized. */
     assert(zab->epochs.accepted == zab->epoch && zab->epochs.current == zab->epoch);
     assert(2 * count_voters(zab, ZB_JOINED) > zab->voter_count);
+    assert(zb_last(zab) == zab->epoch_start); /* its history is the one that it was elected for */
     zab->is_established = true;
     zb_publish(node, zab, ROLE_LEADER, zab->epoch);
     zb_commit_to(node, zab, zab->epoch_start);
@@ -126,14 +138,6 @@ void zb_on_ack(struct node *node, struct zab *zab, const struct message *message
 }
 
 /* ---- Progress ---- */
-
-static uint32_t count_promises(const struct zab *zab) {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < zab->voter_count; i++) {
-        count += zab->peers[i].has_promised;
-    }
-    return count;
-}
 
 void zb_go_on_leading(struct node *node, struct zab *zab) {
     if (zab->state != ZB_LEADING) {

@@ -3,9 +3,13 @@
  * 2012). Later proposals follow on the same stream. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 enum { TXNS_A_MESSAGE = 64 };
 
 void zb_send_txns(struct node *node, struct zab *zab, uint32_t peer, uint32_t type, uint64_t first, uint64_t last) {
+    assert(zb_is_voter(zab, peer) || last <= zab->committed);        /* observers get only committed transactions */
+    assert(first >= zab->log.first || zb_has_bug(node, ZB_BUG_Z03)); /* older ones come in a snapshot */
     uint64_t most = last + 1 - first < TXNS_A_MESSAGE ? last + 1 - first : TXNS_A_MESSAGE;
     struct zb_proposal *proposal = node_alloc(node, sizeof *proposal + most * sizeof(struct zb_txn));
     while (first <= last) {
@@ -44,6 +48,8 @@ static uint64_t find_common(struct node *node, struct zab *zab, uint32_t peer) {
 
 /* Observers get only committed transactions. */
 void zb_synchronize(struct node *node, struct zab *zab, uint32_t peer) {
+    /* Phase 2 follows phase 1, for the leader and for this learner. */
+    assert(zab->is_elected && zab->peers[peer].stage == ZB_PROMISED);
     uint64_t common = find_common(node, zab, peer), last = zb_is_voter(zab, peer) ? zb_last(zab) : zab->committed;
     zb_send_txns(node, zab, peer, ZB_PROPOSAL, common + 1, last);
     zb_send_mark(node, zab, peer, ZB_NEW_LEADER, zab->epoch << 32);

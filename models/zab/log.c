@@ -50,6 +50,7 @@ static void publish_last(struct node *node, const struct zab *zab) {
 }
 
 void zb_append(struct node *node, struct zab *zab, const struct zb_txn *txn) {
+    assert(zab->is_established || zab->state == ZB_FOLLOWING); /* a history does not grow during an election */
     struct zb_entry *entry = durable_log_make(node, &zab->log, zb_last(zab) + 1);
     entry->txn = *txn;
     publish_last(node, zab);
@@ -67,6 +68,7 @@ void zb_truncate(struct node *node, struct zab *zab, uint64_t last) {
 }
 
 void zb_drop(struct zab *zab, uint64_t index) {
+    assert(index <= zab->applied); /* only a snapshot of applied transactions replaces them */
     if (index >= zab->log.first) {
         zab->zxid_before = zb_zxid_at(zab, index);
         durable_log_drop(&zab->log, index);
@@ -101,6 +103,8 @@ void zb_write(struct node *node, struct zab *zab) {
 void zb_write_epochs(struct node *node, struct zab *zab, uint64_t accepted, uint64_t current) {
     /* Phase 1: a voter never follows a leader with an older epoch than it has promised. */
     assert(accepted >= zab->epochs.accepted || !zb_is_voter(zab, zab->self));
+    assert(current == zab->epochs.current ||
+           current == accepted); /* phase 2: it joins only the epoch that it promised */
     zab->epochs = (struct zb_epochs){.accepted = accepted, .current = current};
     zab->epochs_ticket = node_record_put(node, ZB_RECORD_EPOCHS, &zab->epochs, sizeof zab->epochs);
 }
@@ -143,4 +147,6 @@ void zb_recover(struct node *node, struct zab *zab) {
         zb_adopt_snapshot(node, zab, snapshot, bytes);
     }
     read_log(node, zab);
+    /* The log continues the snapshot, and none of it counts as committed before a leader says so. */
+    assert(zab->committed + 1 == zab->log.first && zab->applied == zab->committed);
 }

@@ -6,6 +6,8 @@
  * bit in the next level. So finding a neighbour takes few steps, however many keys in between were deleted. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 enum { KEY_BITS = 64, WORD_BITS = 6 };
 
 struct word { /* 64 keys or words with the same prefix */
@@ -82,6 +84,7 @@ uint64_t zb_lower(const struct zab *zab, uint64_t below, uint64_t above) {
             word = node_table_find(&zab->order[level], found);
             found = found << WORD_BITS | highest_bit(word->bits);
         }
+        assert(found < below);
         return found > above ? found : 0;
     }
     return 0;

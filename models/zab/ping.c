@@ -2,6 +2,8 @@
  * new one, and so does a leader that does not hear from a majority; ZooKeeper's sync limit applies to both. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 static void send_ping(struct node *node, struct zab *zab, uint32_t peer) {
     uint64_t count = zab->state == ZB_FOLLOWING ? zab->touched.count : 0;
     size_t bytes = sizeof(struct zb_ping) + count * sizeof(uint64_t);
@@ -75,6 +77,7 @@ void zb_hear_leader(struct node *node, const struct zab *zab) {
 }
 
 void zb_leader_timeout(struct node *node, struct zab *zab) {
+    assert(zab->state == ZB_FOLLOWING);
     zb_become_looking(node, zab);
 }
 

@@ -5,6 +5,8 @@
  * which has applied everything that any client has seen. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 static node_id leader_hint(const struct node *node, const struct zab *zab) {
     return zb_serves(zab) && zab->leader != zab->self ? node_peer(node, zab->leader) : NODE_NONE;
 }
@@ -31,6 +33,8 @@ static struct reply read_state(const struct zab *zab, const struct request *requ
 }
 
 void zb_answer_read(struct node *node, struct zab *zab, const struct request *request) {
+    assert(zb_serves(zab)); /* a server without a leader may be arbitrarily far behind */
+    assert(zab->applied <= zab->committed || zb_has_bug(node, ZB_BUG_Z03)); /* a read sees only committed data */
     struct reply reply = read_state(zab, request);
     reply.token = zb_zxid_at(zab, zab->applied);
     if (request->kind == OP_READ && request->version != 0 && request->version == reply.version) {

@@ -1,6 +1,8 @@
 /* The states of a server, and the changes between them. Only the become functions set a state. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
+
 bool zb_is_voter(const struct zab *zab, uint32_t peer) {
     return peer < zab->voter_count;
 }
@@ -39,6 +41,7 @@ static void leave(struct node *node, struct zab *zab) {
 }
 
 void zb_become_looking(struct node *node, struct zab *zab) {
+    assert(zab->state != ZB_HALTED); /* only a restart tells a server what its disk holds */
     leave(node, zab);
     zab->state = ZB_LOOKING;
     zab->leader = zab->peer_count;
@@ -54,6 +57,8 @@ void zb_become_looking(struct node *node, struct zab *zab) {
 }
 
 void zb_become_following(struct node *node, struct zab *zab, uint32_t leader) {
+    assert(zab->state == ZB_LOOKING && leader != zab->self); /* each leader comes from an election */
+    assert(zb_is_voter(zab, leader));                        /* an observer never leads */
     leave(node, zab);
     zab->state = ZB_FOLLOWING;
     zab->leader = leader;
@@ -64,6 +69,8 @@ void zb_become_following(struct node *node, struct zab *zab, uint32_t leader) {
 }
 
 void zb_become_leading(struct node *node, struct zab *zab) {
+    assert(zab->state == ZB_LOOKING && zb_is_voter(zab, zab->self));
+    assert(zab->waiters.count == 0); /* the clients of an earlier leader were released */
     leave(node, zab);
     zab->state = ZB_LEADING;
     zab->leader = zab->self;

@@ -7,6 +7,7 @@
  * learner synchronizes again. */
 #include "models/zab/zab.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MOST_KEPT = 1 << 16 }; /* unacknowledged messages */
@@ -38,6 +39,7 @@ static void clear(struct node *node, struct zb_stream *stream) {
 
 void zb_stream_open(struct node *node, struct zab *zab, uint32_t peer, uint64_t id) {
     struct zb_stream *stream = &zab->peers[peer].stream;
+    assert(id > stream->newest); /* a late message never matches a newer stream */
     clear(node, stream);
     stream->id = stream->newest = id;
     zab->peers[peer].heard = node_monotonic(node);
@@ -93,6 +95,7 @@ void zb_send(struct node *node, struct zab *zab, uint32_t peer, uint32_t type, v
         return;
     }
     make_room(node, stream);
+    assert(stream->sent - stream->acknowledged < stream->capacity); /* no unacknowledged message is overwritten */
     struct zb_head *head = body;
     *head = (struct zb_head){.stream = stream->id, .number = ++stream->sent, .received = stream->received};
     struct zb_parcel parcel = {node_alloc(node, body_bytes), body_bytes, type, encoded_bytes};
@@ -119,6 +122,7 @@ void zb_on_again(struct node *node, struct zab *zab, const struct message *messa
     const struct zb_stream *stream = &zab->peers[peer].stream;
     for (uint64_t number = again->first; number <= again->last && stream->id == again->stream; number++) {
         if (number > stream->acknowledged && number <= stream->sent) {
+            assert(((const struct zb_head *)kept_at(stream, number)->body)->number == number);
             send_parcel(node, peer, kept_at(stream, number));
         }
     }
@@ -147,6 +151,7 @@ void zb_repair(struct node *node, struct zab *zab) {
             next = number < next ? number : next;
         }
         if (stream->id != 0 && next != UINT64_MAX) {
+            assert(next > stream->received + 1); /* a message waits only while an earlier one is missing */
             struct zb_again again = {.stream = stream->id, .first = stream->received + 1, .last = next - 1};
             node_send(node, node_peer(node, i),
                       (struct outgoing){.type = ZB_AGAIN,
@@ -183,6 +188,7 @@ static void deliver_early(struct node *node, struct zab *zab, node_id from, stru
         struct zb_parcel parcel = next->parcel;
         node_table_remove(node, &stream->early, next);
         stream->received++;
+        assert(((const struct zb_head *)parcel.body)->number == stream->received); /* Zab needs them in order */
         handlers[parcel.type](node, zab,
                               &(struct message){.from = from,
                                                 .type = parcel.type,
