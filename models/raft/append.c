@@ -8,8 +8,12 @@ static void send_reply(struct node *node, struct raft *raft, const struct messag
     const struct rf_append *append = message->body;
     reply.term = raft->ballot.term;
     reply.prev_index = append->prev_index;
-    reply.round = append->round;
-    reply.sent_at = append->sent_at;
+    /* The sender may lead again by now, with rounds that count from 1. So a refusal of an earlier term confirms neither
+     * a round nor a lease. */
+    if (append->term == raft->ballot.term) {
+        reply.round = append->round;
+        reply.sent_at = append->sent_at;
+    }
     rf_send_after(node, raft, ticket, message->from,
                   (struct outgoing){.type = RF_APPEND_REPLY,
                                     .encoded_bytes = RF_HEADER_BYTES + 7 * RF_NUMBER_BYTES,

@@ -582,6 +582,52 @@ START_TEST(restarted_follower_does_not_break_a_lease) {
 }
 END_TEST
 
+/* The first node leads twice. A heartbeat of its first term, with a high round, arrives again in its second one, and is
+ * refused. Then the node is cut off, and must not take that refusal for an acknowledgement of its new rounds. */
+START_TEST(refusal_of_an_earlier_term_confirms_no_read) {
+    static const struct selector first = {.kind = SELECT_NODE, .index = 0}, second = {.kind = SELECT_NODE, .index = 1};
+    const struct selector_group one = {&first, 1}, two = {&second, 1};
+    const sim_time tenth = SIM_SECOND / 10;
+    const struct fault_config faults[] = {
+        {.name = "lead", .kind = FAULT_TRANSFER_LEADER, .at = 10 * tenth, .length = 5 * tenth, .targets = one},
+        {.name = "copy",
+         .kind = FAULT_DEGRADE,
+         .at = 100 * tenth,
+         .length = tenth,
+         .targets = one,
+         .to = two,
+         .duplicate = 1,
+         .replay_after = dist_constant(20 * tenth)},
+        {.name = "away", .kind = FAULT_TRANSFER_LEADER, .at = 102 * tenth, .length = 5 * tenth, .targets = two},
+        {.name = "back", .kind = FAULT_TRANSFER_LEADER, .at = 110 * tenth, .length = 5 * tenth, .targets = one},
+        {.name = "cut",
+         .kind = FAULT_PARTITION,
+         .form = PARTITION_ISOLATE,
+         .at = 125 * tenth,
+         .length = SIM_NEVER,
+         .groups = &one,
+         .group_count = 1},
+    };
+    struct rf_params params = raft_defaults();
+    params.reads = RF_READS_INDEX;
+    params.check_quorum = false;
+    struct test_cluster *test = cluster_make(&(struct test_options){.model = &rf_model,
+                                                                    .params = &params,
+                                                                    .latency_ns = latency,
+                                                                    .sync_ns = sync_time,
+                                                                    .faults = faults,
+                                                                    .fault_count = sizeof faults / sizeof faults[0]});
+    cluster_begin(test);
+    cluster_run_until(test, 125 * tenth);
+    ck_assert_uint_eq(cluster_current_leader(test), 0);
+    ck_assert_uint_ne(cluster_run_until_other_leader(test, 0, 140 * tenth), NODE_NONE);
+    int64_t value;
+    time_of(test, write_of(1, 7, 1), &value);
+    ck_assert_ptr_null(cluster_call(test, 0, 0, read_of(1, 2), cluster_now(test) + SIM_SECOND));
+    end(test);
+}
+END_TEST
+
 /* ---- Its own description ---- */
 
 static uint64_t last_of(const struct test_cluster *test, enum probe_kind kind, node_id node) {
@@ -668,7 +714,7 @@ static Suite *make_suite(void) {
               (const TTest *const[]){
                   lease_read_needs_no_round, read_index_needs_a_round_but_no_disk, read_by_log_costs_as_much_as_a_write,
                   reads_that_arrive_during_a_round_share_the_next, slow_disks_of_followers_do_not_delay_reads,
-                  restarted_follower_does_not_break_a_lease, NULL});
+                  restarted_follower_does_not_break_a_lease, refusal_of_an_earlier_term_confirms_no_read, NULL});
     add_cases(suite, "views",
               (const TTest *const[]){inspected_state_agrees_with_the_probes, same_seed_gives_the_same_run,
                                      parameters_that_contradict_each_other_are_refused, NULL});
