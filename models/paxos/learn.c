@@ -117,7 +117,10 @@ void px_on_learn(struct node *node, struct paxos *px, const struct message *mess
     }
     px->highest = learn->ballot > px->highest ? learn->ballot : px->highest;
     uint64_t before = px->decided;
-    for (uint64_t i = 0; i < learn->count; i++) {
+    /* A leader learns only the slots from before its own. In a later one, a higher ballot may have decided something
+     * else than it has proposed there, and it would report its own proposal as decided. */
+    uint64_t last = px->role == PX_LEADER ? px->known_decided : UINT64_MAX;
+    for (uint64_t i = 0; i < learn->count && learn->first + i <= last; i++) {
         const struct px_slot *slot = px_slot_find(px, learn->first + i);
         if (learn->first + i > px->decided && (slot == NULL || !slot->is_decided)) {
             learn_slot(node, px, learn->first + i, learn->ballot, &learn->commands[i]);

@@ -97,6 +97,9 @@ void px_on_snapshot(struct node *node, struct paxos *px, const struct message *m
         return;
     }
     assert(px->log.first == px->applied + 1); /* older values of the slots that it covers are gone */
+    if (px->role == PX_LEADER && state->slot > px->known_decided) { /* another leader has filled its slots */
+        px_become_follower(node, px, NODE_NONE);
+    }
     save(node, px);
     px_go_on_learning(node, px);
     px_serve_reads(node, px);

@@ -129,6 +129,82 @@ START_TEST(a_lagging_node_gets_a_snapshot) {
 }
 END_TEST
 
+/* The second node fetches a slot, becomes leader, and is cut off with a write in slot 2. The first node decides another
+ * write there. Then a late copy of the fetch brings that decision to the second node, as commands or as a snapshot. */
+START_TEST(a_deposed_leader_does_not_take_a_fetched_decision_for_its_own) {
+    static const struct selector first = {.kind = SELECT_NODE, .index = 0}, second = {.kind = SELECT_NODE, .index = 1};
+    const struct selector_group one = {&first, 1}, two = {&second, 1};
+    const struct fault_config faults[] = {
+        {.name = "lag",
+         .kind = FAULT_PARTITION,
+         .form = PARTITION_ISOLATE,
+         .at = 1000 * MS,
+         .length = 100 * MS,
+         .groups = &two,
+         .group_count = 1},
+        {.name = "copy",
+         .kind = FAULT_DEGRADE,
+         .at = 1100 * MS,
+         .length = 200 * MS,
+         .targets = two,
+         .to = one,
+         .duplicate = 1,
+         .replay_after = dist_constant(SIM_SECOND)},
+        {.name = "lead",
+         .kind = FAULT_FIRE_TIMER,
+         .at = 1500 * MS,
+         .length = 10 * MS,
+         .targets = two,
+         .timer = "leader"},
+        {.name = "cut",
+         .kind = FAULT_PARTITION,
+         .form = PARTITION_ISOLATE,
+         .at = 1700 * MS,
+         .length = 300 * MS,
+         .groups = &two,
+         .group_count = 1},
+        {.name = "depose",
+         .kind = FAULT_FIRE_TIMER,
+         .at = 1800 * MS,
+         .length = 10 * MS,
+         .targets = one,
+         .timer = "leader"},
+        {.name = "quiet",
+         .kind = FAULT_DROP_MESSAGES,
+         .at = 1980 * MS,
+         .length = 500 * MS,
+         .message = "paxos.accept",
+         .probability = 1},
+    };
+    struct px_params params = defaults();
+    params.leader_timeout[0] = params.leader_timeout[1] = 2 * SIM_SECOND;
+    params.lease = false;
+    params.snapshot_every = 3 * _i;
+    params.snapshot_trailing = 0;
+    struct test_cluster *test = cluster_make(&(struct test_options){.model = &px_model,
+                                                                    .params = &params,
+                                                                    .latency_ns = hop,
+                                                                    .sync_ns = sync_time,
+                                                                    .faults = faults,
+                                                                    .fault_count = sizeof faults / sizeof faults[0]});
+    cluster_begin(test);
+    cluster_run_until(test, 1000 * MS);
+    write_one(test, 0, 1, 1);
+    cluster_run_until(test, 1700 * MS);
+    ck_assert_uint_eq(cluster_current_leader(test), 1);
+    uint64_t lost = cluster_ask(test, 1, 1, (struct request){.kind = OP_WRITE, .key = 6, .value = 9});
+    cluster_run_until(test, 1870 * MS);
+    write_one(test, 0, 2, 2);
+    write_one(test, 0, 3, 3);
+    cluster_run_until(test, 2400 * MS);
+    uint64_t late = cluster_ask(test, 1, 1, (struct request){.kind = OP_WRITE, .key = 7, .value = 9});
+    cluster_run_until(test, 3 * SIM_SECOND);
+    ck_assert_int_eq(cluster_reply_to(test, lost)->reply.status, REPLY_UNKNOWN);
+    ck_assert_int_ne(cluster_reply_to(test, late)->reply.status, REPLY_OK);
+    end(test);
+}
+END_TEST
+
 START_TEST(a_lease_saves_a_read_its_round) {
     struct px_params params = defaults();
     params.reads = PX_READS_LEASE;
@@ -193,6 +269,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_retry_is_done_once);
     tcase_add_test(tests, a_successor_decides_what_was_only_accepted);
     tcase_add_test(tests, a_lagging_node_gets_a_snapshot);
+    tcase_add_loop_test(tests, a_deposed_leader_does_not_take_a_fetched_decision_for_its_own, 0, 2);
     tcase_add_test(tests, a_lease_saves_a_read_its_round);
     tcase_add_test(tests, any_node_reads_with_a_quorum);
     tcase_add_test(tests, small_quorums_for_writes_take_large_ones_for_leaders);
