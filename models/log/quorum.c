@@ -335,6 +335,17 @@ void lg_quorum_start(struct node *node, struct lg_node *lg) {
     commit_image(node, lg);
 }
 
+/* A damaged disk may name partitions or brokers that do not exist. */
+static bool is_whole(const struct lg_node *lg, const struct lg_image *image, uint32_t count) {
+    for (uint32_t p = 0; p < count; p++) {
+        const struct lg_lead *lead = &image->leads[p];
+        if ((lead->leader != LG_NOBODY && lead->leader >= lg->brokers) || lead->last_leader >= lg->brokers) {
+            return false;
+        }
+    }
+    return image->count == count;
+}
+
 void lg_quorum_recover(struct node *node, struct lg_node *lg) {
     struct lg_quorum *quorum = &lg->quorum;
     boot(node, quorum);
@@ -345,7 +356,7 @@ void lg_quorum_recover(struct node *node, struct lg_node *lg) {
         quorum->voted_for = term->voted_for;
     }
     const struct lg_image *image = node_record_get(node, LG_RECORD_IMAGE, &bytes);
-    if (image != NULL && bytes == image_bytes(quorum->image)) {
+    if (image != NULL && bytes == image_bytes(quorum->image) && is_whole(lg, image, quorum->image->count)) {
         memcpy(quorum->image, image, bytes);
     }
     /* The broker may have replied to a controller just before the crash, and that controller relies on the reply. */

@@ -133,6 +133,33 @@ START_TEST(a_dead_leader_costs_a_producer_one_timeout) {
 }
 END_TEST
 
+/* In each of 200 rounds, a byte changes in every broker's image. Then all brokers restart. */
+START_TEST(brokers_ignore_garbled_images) {
+    static const struct selector brokers[] = {
+        {.kind = SELECT_NODE, .index = 0}, {.kind = SELECT_NODE, .index = 1}, {.kind = SELECT_NODE, .index = 2}};
+    const struct fault_config garble = {.name = "garble",
+                                        .kind = FAULT_CORRUPT_DISK,
+                                        .schedule = FAULT_EVERY,
+                                        .at = 600 * MS,
+                                        .every = MS,
+                                        .count = 200,
+                                        .records = 2,
+                                        .targets = {brokers, LOG_LAB_BROKERS}};
+    struct lg_params params = log_lab_params();
+    struct test_cluster *test = log_lab_begin(&params, 1, &garble);
+    log_lab_pass(test, 500 * MS);
+    for (node_id broker = 0; broker < LOG_LAB_BROKERS; broker++) {
+        cluster_crash(test->cluster, broker);
+        cluster_restart(test->cluster, broker);
+    }
+    log_lab_pass(test, 3 * SIM_SECOND);
+    log_lab_send_time(test, 0, 7);
+    uint32_t count;
+    ck_assert_int_eq(log_lab_drain(test, 0, 1, &count), 7);
+    log_lab_end(test);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("log");
     TCase *tests = tcase_create("log");
@@ -145,6 +172,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, acks_all_waits_for_the_next_leader);
     tcase_add_test(tests, too_few_replicas_take_no_message);
     tcase_add_test(tests, a_dead_leader_costs_a_producer_one_timeout);
+    tcase_add_test(tests, brokers_ignore_garbled_images);
     suite_add_tcase(suite, tests);
     return suite;
 }
