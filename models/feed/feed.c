@@ -138,6 +138,12 @@ static const struct message_type messages[] = {{NULL, NULL}};
 static const char *const timers[] = {"again", NULL};
 static const char *const no_names[] = {NULL};
 static const char *const promises[] = {"cap", "backfill", "acknowledge", NULL};
+
+/* A store that does not remember its replies answers a repeated request as if it were new. */
+static const struct companion companions[] = {
+    {FEED_POSTS, "fanout=push", "memory", "persist=always copies=0 wait=0 most_keys=0 remember=false restart_delay=0s"},
+    {.model = NULL},
+};
 static const struct model_metric metrics[] = {
     {"delivery.time", "Time from posting until a batch of followers has the post."},
     {"last.time", "Time from posting until the last follower has the post."},
@@ -191,6 +197,7 @@ const struct model feed_model = {
     .check_params = feed_check_params,
     .claim_stands = feed_claim_stands,
     .promises = promises,
+    .companions = companions,
     .start = start,
     .request = on_request,
     .reply = on_reply,

@@ -99,8 +99,8 @@ const struct parameter leader_parameters[] = {
     {.name = NULL},
 };
 
-const char *const leader_promises[] = {
-    "replication", "copies", "semi_sync_timeout", "reads", "failover", "fencing", "fence_after", "level", NULL};
+const char *const leader_promises[] = {"replication", "copies", "semi_sync_timeout", "reads", "failover", "fencing",
+                                       "fence_after", "level",  "failover_failure",  NULL};
 
 /* Returns the largest number of nodes that can be outside a majority. */
 static size_t missing_of_majority(size_t nodes) {

@@ -119,7 +119,9 @@ enum selector_kind {
     SELECT_MINORITY,  /* the largest possible minority of a system's nodes, chosen at random */
     SELECT_MAJORITY,  /* the smallest possible majority of a system's nodes, chosen at random */
     SELECT_RANDOM,    /* `index` distinct random nodes */
-    SELECT_ALL        /* every node */
+    SELECT_ALL,       /* every node */
+    SELECT_SENDER,    /* of the message that the fault has waited for */
+    SELECT_RECEIVER
 };
 
 struct selector {
@@ -174,6 +176,13 @@ struct selector_group {
 
 enum fault_schedule { FAULT_ONCE, FAULT_EVERY, FAULT_RANDOM };
 
+/* An occurrence that is due waits until a message of this type arrives anywhere. */
+struct fault_trigger {
+    const char *message; /* NULL: the fault waits for no message */
+    sim_time within;     /* the occurrence is dropped if it has waited longer; 0: never */
+    sim_time delay;      /* from the arrival to the start */
+};
+
 struct fault_config {
     const char *name; /* unique name; the reader calls unnamed partitions "partition-1" and so on */
     enum fault_kind kind;
@@ -193,6 +202,7 @@ struct fault_config {
      * its targets completes such a step, and then strikes that node alone. */
     const bool *after_steps;
     const char *after_text; /* as it was written: "order: write db.orders" */
+    struct fault_trigger on;
 
     enum partition_form form;
     /* For PARTITION_GROUPS. ISOLATE only uses groups[0], and ONE_WAY cuts messages from groups[0] to groups[1]. */

@@ -157,8 +157,9 @@ static void begin(struct cluster *cluster, uint32_t fault, uint64_t number) {
 
 /* Flags of events. */
 enum {
-    IS_LAST = 1, /* all other events due at this instant have happened */
-    IS_AIMED = 2 /* the node in the upper half of `word` has completed the step that the fault has waited for */
+    IS_LAST = 1,     /* all other events due at this instant have happened */
+    IS_AIMED = 2,    /* the node in the upper half of `word` has completed the step that the fault has waited for */
+    IS_TRIGGERED = 4 /* the message that the fault has waited for has arrived */
 };
 
 /* ---- Faults that wait for a step ---- */
@@ -177,7 +178,8 @@ bool cluster_step_ended(struct cluster *cluster, node_id node, uint32_t step) {
     bool strikes = false;
     for (uint32_t i = 0; cluster->waiting_faults > 0 && i < cluster->config->fault_count; i++) {
         struct fault_state *state = &cluster->fault_states[i];
-        if (state->is_waiting && cluster->config->faults[i].after_steps[step] && is_target(cluster, i, node)) {
+        const bool *steps = cluster->config->faults[i].after_steps;
+        if (state->is_waiting && steps != NULL && steps[step] && is_target(cluster, i, node)) {
             state->is_waiting = false;
             cluster->waiting_faults--;
             world_schedule(
@@ -191,7 +193,7 @@ bool cluster_step_ended(struct cluster *cluster, node_id node, uint32_t step) {
 }
 
 /* If an earlier occurrence still waits, the two become one. */
-static void wait_for_step(struct cluster *cluster, struct fault_state *state) {
+static void start_waiting(struct cluster *cluster, struct fault_state *state) {
     if (!state->is_waiting) {
         state->is_waiting = true;
         state->due = world_now(cluster->world);
@@ -206,6 +208,41 @@ static void begin_aimed(struct cluster *cluster, uint32_t fault, node_id node) {
     begin_occurrence(cluster, active, number, NODE_NONE);
 }
 
+/* ---- Faults that wait for a message ---- */
+
+void faults_see_arrival(struct cluster *cluster, const struct packet *packet, node_id to) {
+    sim_time now = world_now(cluster->world);
+    for (uint32_t i = 0; i < cluster->config->fault_count; i++) {
+        struct fault_state *state = &cluster->fault_states[i];
+        const struct fault_trigger *on = &cluster->config->faults[i].on;
+        if (!state->is_waiting || on->message == NULL || state->is_triggered) {
+            continue;
+        }
+        bool is_over = on->within > 0 && now - state->due > on->within;
+        if (!is_over && strcmp(on->message, cluster->type_names[packet->type]) != 0) {
+            continue;
+        }
+        state->is_waiting = false;
+        cluster->waiting_faults--;
+        if (!is_over) {
+            state->is_triggered = true;
+            state->ends[0] = packet->from;
+            state->ends[1] = to;
+            world_schedule(
+                cluster->world, time_add(now, on->delay),
+                (struct event){.kind = EVENT_FAULT_START, .flags = IS_TRIGGERED, .node = NODE_NONE, .word = i});
+        }
+    }
+}
+
+static void begin_triggered(struct cluster *cluster, uint32_t fault) {
+    struct fault_state *state = &cluster->fault_states[fault];
+    assert(state->is_triggered && state->started > 0);
+    state->is_triggered = false;
+    memcpy(cluster->trigger_ends, state->ends, sizeof state->ends);
+    begin(cluster, fault, state->started - 1);
+}
+
 /* ---- Events ---- */
 
 /* If an event is due at the instant a fault begins, the event happens first. For example, a node that sends a request
@@ -215,13 +252,17 @@ void fault_begin(struct cluster *cluster, const struct event *event) {
         begin_aimed(cluster, (uint32_t)event->word, (node_id)(event->word >> 32));
         return;
     }
-    if (event->flags != IS_LAST) {
+    if ((event->flags & IS_LAST) == 0) {
         struct event again = *event;
-        again.flags = IS_LAST;
+        again.flags |= IS_LAST;
         world_schedule(cluster->world, world_now(cluster->world), again);
         return;
     }
     uint32_t fault = (uint32_t)event->word;
+    if ((event->flags & IS_TRIGGERED) != 0) {
+        begin_triggered(cluster, fault);
+        return;
+    }
     const struct fault_config *config = &cluster->config->faults[fault];
     struct fault_state *state = &cluster->fault_states[fault];
     if (event->small != state->redraws) {
@@ -231,7 +272,10 @@ void fault_begin(struct cluster *cluster, const struct event *event) {
     uint32_t most = config->most == 0 ? 1 : config->most;
     if (config->schedule != FAULT_RANDOM || state->active < most) {
         if (config->after_steps != NULL) {
-            wait_for_step(cluster, state);
+            start_waiting(cluster, state);
+        } else if (config->on.message != NULL) {
+            start_waiting(cluster, state);
+            state->due = world_now(cluster->world); /* each occurrence has the whole of `within` */
         } else {
             begin(cluster, fault, number);
         }

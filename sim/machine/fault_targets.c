@@ -68,6 +68,14 @@ static void select_one(struct cluster *cluster, const struct selector *selector,
     case SELECT_RANDOM:
         select_drawn(cluster, selector->system, selector->index, fault_hash, use, members);
         return;
+    case SELECT_SENDER:
+    case SELECT_RECEIVER: {
+        node_id end = cluster->trigger_ends[selector->kind == SELECT_RECEIVER];
+        if (end < cluster->node_count) { /* a single client is never a target */
+            members[end] = 1;
+        }
+        return;
+    }
     default:
         break;
     }

@@ -301,8 +301,11 @@ struct fault_state {
     sim_time since;   /* start of the gap before `next`, if `every` is drawn */
     uint32_t active;  /* occurrences in progress */
     uint16_t redraws; /* how often the fault's schedule was redrawn; events from an older schedule are ignored */
-    bool is_waiting;  /* its latest occurrence waits for a step */
+    bool is_waiting;  /* its latest occurrence waits for a step or a message */
     sim_time due;     /* since when */
+    /* The message has arrived, and the fault's delay is not over yet. `ends` are its sender and its receiver. */
+    bool is_triggered;
+    node_id ends[2];
 };
 
 /* Requests that a process has received but not replied to (process.c). They are in order of arrival, except that the
@@ -383,7 +386,8 @@ struct cluster {
     uint32_t replaced_count, replaced_capacity;
     sim_time measured_from; /* time of the last reset of the metrics */
     struct fault_state *fault_states;
-    uint32_t waiting_faults; /* faults that wait for a step */
+    uint32_t waiting_faults; /* faults that wait for a step or a message */
+    node_id trigger_ends[2]; /* `ends` of the fault that is beginning, for its targets */
     struct active_fault *active;
     uint32_t active_count, active_capacity;
     bool *acts_at_client;    /* by system */
@@ -624,6 +628,8 @@ bool partition_cuts(const struct active_fault *fault, node_id from, node_id to);
 void faults_init(struct cluster *cluster);
 void fault_begin(struct cluster *cluster, const struct event *event);
 void fault_finish(struct cluster *cluster, const struct event *event);
+/* Starts the faults that wait for a message of this type. */
+void faults_see_arrival(struct cluster *cluster, const struct packet *packet, node_id to);
 /* fault_schedule.c */
 void faults_start(struct cluster *cluster);
 void faults_redraw(struct cluster *cluster);

@@ -431,6 +431,9 @@ void net_deliver(struct cluster *cluster, const struct event *event) {
     if (cluster->has_message_observer && !is_near) {
         tell_of_message(cluster, NEWS_DELIVERED, packet, to, world_now(cluster->world));
     }
+    if (cluster->waiting_faults > 0) {
+        faults_see_arrival(cluster, packet, to);
+    }
     if (packet->type == cluster->cancel_type) {
         core_cancelled(&cluster->nodes[to], packet->from, packet->body[0]);
         packet_release(cluster, packet);

@@ -40,9 +40,10 @@ void story_fault(const struct run *run, const struct fault_occurrence *occurrenc
     } else {
         snprintf(text, size, "%.*s%s%s", (int)(gap - story), story, hit, gap + strlen("{}"));
     }
-    if (fault->after_text != NULL) {
+    const char *awaited = fault->on.message != NULL ? fault->on.message : fault->after_text;
+    if (awaited != NULL) {
         size_t used = strlen(text);
-        snprintf(text + used, size - used, " after \"%s\"", fault->after_text);
+        snprintf(text + used, size - used, " after \"%s\"", awaited);
     }
 }
 

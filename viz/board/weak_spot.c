@@ -187,7 +187,7 @@ static void name_fault(const struct scenario *own, cJSON *fault, uint32_t *numbe
 static struct variant draw_variant(const struct hunt *hunt, uint64_t seed) {
     const struct scenario *own = hunt->scenario;
     const struct swarm_options options = {
-        .models = hunt->order->models, .scenario = own->resolved, .scenario_path = own->path};
+        .models = hunt->order->models, .scenario = own->resolved, .scenario_path = own->path, .has_no_triggers = true};
     struct text errors = {0};
     struct scenario *drawn = swarm_draw(&options, seed, &errors);
     cJSON *tree = drawn != NULL ? cJSON_Parse(drawn->resolved) : NULL;

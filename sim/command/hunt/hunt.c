@@ -370,8 +370,10 @@ static enum exit_status fail_operand(const char *operand) {
 
 static enum exit_status hunt_operand(const char *operand, const struct arguments *arguments,
                                      const struct hunt_options *options) {
-    struct swarm_options swarm = {
-        .models = built_in_models(), .model = find_model(operand), .goes_beyond = arguments->beyond};
+    struct swarm_options swarm = {.models = built_in_models(),
+                                  .model = find_model(operand),
+                                  .goes_beyond = arguments->beyond,
+                                  .starts = swarm_shipped};
     if (swarm.model != NULL) {
         for (uint32_t i = 0; i < arguments->set_count; i++) {
             arguments->sets[i] = setting_of_model(arguments->sets[i]);

@@ -488,6 +488,9 @@ static void report_idle_faults(const struct run *run, const struct report_style 
         if (fault->after_text != NULL && !has_begun(run, i)) {
             fprintf(to, "  note: the fault %s never struck: no target completed \"%s\" while it waited\n", fault->name,
                     fault->after_text);
+        } else if (fault->on.message != NULL && !has_begun(run, i)) {
+            fprintf(to, "  note: the fault %s never struck: no message \"%s\" arrived in time\n", fault->name,
+                    fault->on.message);
         }
     }
 }

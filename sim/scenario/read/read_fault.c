@@ -40,6 +40,27 @@ const struct object_type random_faults_type = {.name = "random-faults",
                                                .fields = random_fields,
                                                .is_whole = true};
 
+static const struct field trigger_fields[] = {
+    {.name = "message",
+     .type = FIELD_TEXT,
+     .offset = offsetof(struct fault_config, on.message),
+     .is_required = true,
+     .meaning = "Message type, such as \"request\" or \"raft.append\""},
+    {.name = "within",
+     .type = FIELD_DURATION,
+     .offset = offsetof(struct fault_config, on.within),
+     .low = 1e-9,
+     .high = -1,
+     .meaning = "If no such message arrives in this time, the fault does not start. Default: no limit"},
+    {.name = "delay",
+     .type = FIELD_DURATION,
+     .offset = offsetof(struct fault_config, on.delay),
+     .meaning = "Time from the arrival to the start of the fault. Default: 0"},
+    {.name = NULL}};
+
+const struct object_type trigger_type = {
+    .name = "trigger", .what = "an object with \"message\"", .fields = trigger_fields, .is_whole = true};
+
 /* Reads a fixed time into `fixed`, or a distribution of such times into `drawn`. */
 static bool read_time(struct reader *reader, const cJSON *item, double least, sim_time *fixed,
                       const struct dist **drawn) {
@@ -87,7 +108,7 @@ static const struct field fault_fields[] = {
     {.name = "at",
      .type = FIELD_DURATION,
      .offset = offsetof(struct fault_config, at),
-     .meaning = "The (first) start. Optional with \"every\", \"random\" or \"after\", which then start at 0"},
+     .meaning = "The (first) start. Optional with \"every\", \"random\", \"after\" or \"on\", which then start at 0"},
     {.name = "for",
      .type = FIELD_CUSTOM,
      .read = read_length,
@@ -122,6 +143,11 @@ static const struct field fault_fields[] = {
      .meaning = "For crash, kill-process and pause of a service: a step such as \"write db.orders\", or \"order: write "
                 "db.orders\" for one handler. Each start waits until a target completes that step, and strikes that "
                 "node alone, before its next step"},
+    {.name = "on",
+     .type = FIELD_OBJECT,
+     .object = &trigger_type,
+     .meaning = "Each start waits until a message of this type arrives anywhere. The targets \"sender\" and "
+                "\"receiver\" are then the nodes at its ends"},
     {.name = "each",
      .type = FIELD_FLAG,
      .offset = offsetof(struct fault_config, is_each),
@@ -149,7 +175,8 @@ static void check_schedule(struct reader *reader, const cJSON *item, struct faul
     if (fault->drawn_every != NULL && only_every[0] != NULL) {
         reader_fail(reader, only_every[0], "found \"jitter\" with a random \"every\"; expected one of them");
     }
-    if (at == NULL && fault->schedule == FAULT_ONCE && json_get(item, "after") == NULL) {
+    if (at == NULL && fault->schedule == FAULT_ONCE && json_get(item, "after") == NULL &&
+        json_get(item, "on") == NULL) {
         reader_fail(reader, item,
                     "\"at\" is missing; expected when the fault starts (\"at\", \"every\" or \"random\")");
     }
@@ -188,10 +215,23 @@ static void check_model(struct reader *reader, const cJSON *item, enum fault_kin
                 fault_kind_name(kind));
 }
 
+static void check_trigger(struct reader *reader, const cJSON *item, const struct fault_config *fault) {
+    const cJSON *on = json_get(item, "on");
+    size_t mark = reader_enter(reader, "on");
+    if (fault->after_text != NULL) {
+        reader_fail(reader, on, "found both \"on\" and \"after\"; expected one of them");
+    }
+    reader_enter(reader, "message");
+    reader_message(reader, json_get(on, "message"), false, fault->on.message);
+    reader_leave(reader, mark);
+}
+
 static void read_fault(struct reader *reader, const struct object_type *type, const cJSON *item,
                        struct fault_config *fault) {
     fault->length = SIM_NEVER;
+    reader->has_trigger = cJSON_IsObject(item) && json_get(item, "on") != NULL;
     const struct field *kind = reader_object(reader, type, item, fault);
+    reader->has_trigger = false;
     if (!cJSON_IsObject(item)) {
         return;
     }
@@ -203,7 +243,9 @@ static void read_fault(struct reader *reader, const struct object_type *type, co
     if (kind != NULL) {
         check_each(reader, item, fault);
     }
-    if (kind != NULL && fault->after_text != NULL) {
+    if (fault->on.message != NULL) {
+        check_trigger(reader, item, fault);
+    } else if (kind != NULL && fault->after_text != NULL) {
         read_aim(reader, json_get(item, "after"), fault);
     }
 }

@@ -164,6 +164,10 @@ static bool read_name(struct reader *reader, const cJSON *item, struct selector 
     if (read_role(name, to)) {
         return to->kind != SELECT_LEADER || check_leader(reader, item, UINT32_MAX);
     }
+    if (reader->has_trigger && (strcmp(name, "sender") == 0 || strcmp(name, "receiver") == 0)) {
+        to->kind = strcmp(name, "sender") == 0 ? SELECT_SENDER : SELECT_RECEIVER;
+        return true;
+    }
     uint32_t system = find_system(reader, name, strlen(name));
     if (system != UINT32_MAX) {
         *to = (struct selector){SELECT_SYSTEM, system, system};

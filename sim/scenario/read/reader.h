@@ -21,6 +21,7 @@ struct reader {
     struct design_reader *design;  /* NULL: no system is a service */
     /* Set while a challenge's options are tested; the rest of the scenario is valid and unchanged. */
     bool tries_options;
+    bool has_trigger; /* while a fault with "on" is read: "sender" and "receiver" are targets */
 };
 
 /* ---- The reader's position, and problems there ---- */
@@ -183,10 +184,10 @@ bool read_targets(struct reader *reader, const cJSON *item, uint32_t allowed, st
 extern const struct object_type dist_type, network_type, path_type, link_type, message_path_type, regions_type,
     system_type, use_type, policy_type, breaker_type, disk_type, periodic_sync_type, clock_type, queue_type,
     workload_type, arrivals_type, keys_type, retries_type, phase_type, fault_type, partition_type, one_way_type,
-    random_faults_type, expectation_type, bounds_type, target_type, scenario_type, mix_type, prices_type, inputs_type,
-    graph_type, followers_type, limit_type, objective_type, chance_type, challenge_type, challenge_choice_type,
-    challenge_option_type, challenge_design_type, challenge_drawing_type, challenge_rule_type, step_type, table_type,
-    pods_type, guess_type;
+    trigger_type, random_faults_type, expectation_type, bounds_type, target_type, scenario_type, mix_type, prices_type,
+    inputs_type, graph_type, followers_type, limit_type, objective_type, chance_type, challenge_type,
+    challenge_choice_type, challenge_option_type, challenge_design_type, challenge_drawing_type, challenge_rule_type,
+    step_type, table_type, pods_type, guess_type;
 extern const struct object_type *const scenario_object_types[]; /* all object types; ends with NULL */
 /* The object type of the field's value, or of the values in it; NULL: none. */
 const struct object_type *field_part(const struct field *field);

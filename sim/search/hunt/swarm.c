@@ -83,7 +83,7 @@ bool swarm_is_set(const struct swarm *swarm, const char *parameter) {
 
 /* ---- The scenario ---- */
 
-static void add_seed(const struct swarm *swarm) {
+void swarm_add_seed(const struct swarm *swarm) {
     char text[32];
     snprintf(text, sizeof text, "%" PRIu64, swarm->seed);
     cJSON_DeleteItemFromObjectCaseSensitive(swarm->root, "seed");
@@ -238,7 +238,7 @@ static void draw_fault_schedule(struct swarm *swarm, const struct scenario *draf
     if (swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_LULL) && swarm->minority_outage > 0) {
         swarm_draw_minority_outage(swarm);
     }
-    swarm->loses_node = swarm->loses_node && !swarm->has_lone_duration && /* the failure may not be noticed in time */
+    swarm->loses_node = swarm->loses_node && !swarm->has_odd_value && /* the failure may not be noticed in time */
                         swarm_claims_what_needs(swarm, draft, CHECK_NEEDS_LOSS);
     if (swarm->loses_node) {
         swarm_draw_loss(swarm);
@@ -259,9 +259,10 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
         swarm_take_scenario(swarm, given);
     }
     struct scenario *draft = read_drawn(swarm, errors), *scenario = NULL;
-    bool is_refitted = draft != NULL && options->model != NULL && swarm_fit_claim(swarm, draft);
+    bool is_refitted =
+        draft != NULL && options->model != NULL && (swarm_fit_value(swarm, draft) || swarm_fit_claim(swarm, draft));
     if (draft != NULL && !is_refitted && swarm_is_at_edge(swarm, draft) && swarm_has_claim(swarm, draft)) {
-        add_seed(swarm);
+        swarm_add_seed(swarm);
         draw_fault_schedule(swarm, draft);
         swarm_add_expectations(swarm, draft, given);
         scenario = read_drawn(swarm, errors);
@@ -272,27 +273,44 @@ static struct scenario *attempt(struct swarm *swarm, struct text *errors) {
     return scenario;
 }
 
-struct scenario *swarm_draw(const struct swarm_options *options, uint64_t seed, struct text *errors) {
-    struct swarm swarm = {.options = options, .seed = seed};
-    struct swarm_options front;
-    swarm_choose_front(&swarm, &front);
-    swarm_choose_edge(&swarm); /* chosen only once; parameters that do not fit the boundary are drawn again */
-    swarm_choose_claim(&swarm);
+struct scenario *swarm_complete(struct swarm *swarm, struct text *errors) {
     size_t before = errors->length;
     struct scenario *scenario = NULL;
-    while (scenario == NULL && swarm.attempt < SWARM_MOST_ATTEMPTS) {
-        bool was_fitted = swarm.fitted != NULL;
-        swarm.edge = swarm_keeps_presets(&swarm) ? NULL : swarm.edge;
+    while (scenario == NULL && swarm->attempt < SWARM_MOST_ATTEMPTS) {
+        bool was_fitted = swarm->fitted != NULL;
+        swarm->edge = swarm_keeps_presets(swarm) ? NULL : swarm->edge;
+        swarm->tried = swarm_keeps_presets(swarm) ? NULL : swarm->tried;
         errors->length = before;
-        scenario = attempt(&swarm, errors);
-        if (was_fitted || swarm.fitted == NULL) { /* otherwise repeat the same draws with the fitted parameters */
-            cJSON_Delete(swarm.fitted);
-            swarm.fitted = NULL;
-            swarm.attempt++;
+        scenario = attempt(swarm, errors);
+        if (was_fitted || swarm->fitted == NULL) { /* otherwise repeat the same draws with the fitted parameters */
+            cJSON_Delete(swarm->fitted);
+            swarm->fitted = NULL;
+            swarm->attempt++;
         }
     }
     if (scenario != NULL) {
         errors->length = before;
     }
     return scenario;
+}
+
+bool swarm_is_plain(const struct swarm_options *options) {
+    return options->model != NULL && options->boundary == NULL &&
+           (options->goals == NULL || strcmp(options->goals, "[]") == 0);
+}
+
+struct scenario *swarm_draw(const struct swarm_options *options, uint64_t seed, struct text *errors) {
+    struct scenario *started = swarm_draw_from_start(options, seed);
+    if (started != NULL) {
+        return started;
+    }
+    struct swarm swarm = {.options = options, .seed = seed};
+    struct swarm_options front;
+    swarm_choose_value(&swarm);
+    if (swarm.tried == NULL) {
+        swarm_choose_front(&swarm, &front);
+        swarm_choose_edge(&swarm); /* chosen only once; parameters that do not fit the boundary are drawn again */
+        swarm_choose_claim(&swarm);
+    }
+    return swarm_complete(&swarm, errors);
 }

@@ -4,7 +4,8 @@
  * and a mix of faults in which some kinds are off and some are heavy: a run with all kinds at once hides bugs that a
  * run with only a few reveals (Groce et al., Swarm Testing, ISSTA 2012). Besides single faults there are fault bursts,
  * whose faults follow each other within the time of an election. Half of the seeds test one claim, with parameters
- * under which the claim applies; some approach one of its boundaries without crossing it.
+ * under which the claim applies; some approach one of its boundaries without crossing it. Every tenth seed tries the
+ * next choice or end of a parameter (swarm_values.h), and another tenth starts from a shipped scenario.
  *
  * Faults come in the first part of the run, the storm; in some seeds a minority of nodes stays faulty after it, while
  * nothing else happens. Then all faults have ended, and the system must make progress. In other seeds clients stop
@@ -15,6 +16,16 @@
 #define SIM_SEARCH_HUNT_SWARM_H
 
 #include "sim/scenario/scenario.h"
+
+/* A scenario from which some seeds of a model start. */
+struct swarm_start {
+    const char *model;  /* NULL ends a list */
+    const char *system; /* the system that has this model */
+    const char *text;
+};
+
+/* The shipped scenarios that are small enough, with light loads; the script embed_starts makes them. */
+extern const struct swarm_start swarm_shipped[];
 
 struct swarm_options {
     const struct model_list *models;
@@ -29,6 +40,8 @@ struct swarm_options {
     const char *goals; /* an array of further expectations, as in scenarios; NULL: none */
     bool goes_beyond;  /* also draws faults under which the models claim nothing, and clocks that drift beyond their
                           bound */
+    const struct swarm_start *starts; /* NULL: none */
+    bool has_no_triggers;             /* no fault waits for a message */
 };
 
 /* The scenario of a seed; its text is in `resolved`. Returns NULL with messages if the options cannot produce a valid

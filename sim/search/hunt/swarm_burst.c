@@ -137,7 +137,7 @@ void swarm_draw_minority_outage(struct swarm *swarm) {
         struct draw draw = swarm_topic(swarm, name);
         uint64_t which = draw_below(&draw, 5);
         enum fault_kind kind = which == 0 ? FAULT_CRASH : which == 1 ? FAULT_PAUSE : FAULT_PARTITION;
-        if (!swarm_is_allowed(swarm, kind)) {
+        if (!swarm_is_allowed(swarm, kind) || (i > 0 && swarm->systems[i].nodes < 3)) {
             continue;
         }
         snprintf(node, sizeof node, "%s/%d", swarm->systems[i].name,

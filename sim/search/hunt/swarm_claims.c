@@ -11,24 +11,32 @@
 
 /* ---- Allowed faults, and expectations ---- */
 
-/* The fault kinds in a list of names, as bits; UINT32_MAX means no limit. */
-static uint32_t kinds_named(const char *names) {
-    uint32_t named = strcmp(names, "*") == 0 ? UINT32_MAX : 0;
-    for (uint32_t i = 0; i < fault_hunted_count(); i++) {
-        enum fault_kind kind = fault_hunted(i);
-        named |= fault_is_named(names, kind) ? 1u << kind : 0;
-    }
-    return named;
+static bool is_word(const char *name, const char *word, size_t length) {
+    return name != NULL && name[0] == word[0] && strncmp(name, word, length) == 0 && name[length] == '\0';
 }
 
-/* The kinds of faults that a claim tolerates. */
-uint32_t swarm_kinds_borne(const struct claim *claim) {
-    uint32_t borne = kinds_named(claim->faults);
-    for (uint32_t i = 0; i < fault_hunted_count(); i++) {
-        enum fault_kind kind = fault_hunted(i);
-        borne |= fault_is_borne(claim->faults, kind) ? 1u << kind : 0;
+/* The hunted fault kinds in a list of names, as bits; UINT32_MAX means no limit. Each seed reads hundreds of such
+ * lists, so this goes through the list only once. */
+static uint32_t kinds_of(const char *names, bool with_milder) {
+    uint32_t kinds = strcmp(names, "*") == 0 ? UINT32_MAX : 0;
+    const char *word;
+    size_t length;
+    while ((word = swarm_next_setting(&names, &length)) != NULL) {
+        for (uint32_t kind = 0; kind < FAULT_KIND_COUNT; kind++) {
+            const struct fault_description *row = &fault_kinds[kind];
+            bool is_it = is_word(row->name, word, length) || (with_milder && is_word(row->milder_than, word, length));
+            kinds |= is_it && !row->is_never_hunted ? 1u << kind : 0;
+        }
     }
-    return borne;
+    return kinds;
+}
+
+static uint32_t kinds_named(const char *names) {
+    return kinds_of(names, false);
+}
+
+uint32_t swarm_kinds_borne(const struct claim *claim) {
+    return kinds_of(claim->faults, true);
 }
 
 /* `draft` is the scenario without faults: its systems have the parameters that were drawn. */
@@ -40,9 +48,13 @@ static bool stands(const struct scenario *draft, uint32_t system, const struct c
 /* The faults under which a system makes at least one claim. */
 static uint32_t faults_of_claims(const struct scenario *draft, uint32_t system) {
     uint32_t any = 0;
+    const char *last = "";
     for (const struct claim *claim = draft->systems[system].model->claims; claim != NULL && claim->check != NULL;
          claim++) {
-        any |= stands(draft, system, claim) ? swarm_kinds_borne(claim) : 0;
+        if (strcmp(claim->faults, last) != 0 && stands(draft, system, claim)) { /* most claims have the same list */
+            any |= swarm_kinds_borne(claim);
+            last = claim->faults;
+        }
     }
     return any;
 }
@@ -207,7 +219,7 @@ static bool claims_too_little(const struct scenario *draft) {
 
 /* The user's settings may void the chosen claim in every draw. */
 bool swarm_has_claim(struct swarm *swarm, const struct scenario *draft) {
-    bool is_hopeful = swarm->attempt < SWARM_MOST_ATTEMPTS / 2 && swarm->options->model != NULL;
+    bool is_hopeful = swarm->attempt < SWARM_MOST_ATTEMPTS / 2 && swarm->options->model != NULL && swarm->tried == NULL;
     swarm->wanted = is_hopeful ? swarm->wanted : NULL;
     return swarm->wanted != NULL ? stands(draft, 0, swarm->wanted)
                                  : !is_hopeful || swarm->options->boundary != NULL || !claims_too_little(draft);
@@ -258,7 +270,7 @@ static uint32_t kinds_understood(const struct scenario *draft) {
 
 void swarm_find_limits(struct swarm *swarm, const struct scenario *draft) {
     double least = 1e9;
-    swarm->allowed = UINT32_MAX;
+    swarm->allowed = ~swarm->forbidden;
     for (uint32_t i = 0; i < swarm->system_count; i++) {
         double bound = drift_bound(&draft->systems[i]);
         uint32_t tolerated = tolerated_by(swarm, draft, i);
@@ -293,8 +305,7 @@ static void add_checks_of_design(const cJSON *given, cJSON *expect) {
     }
 }
 
-/* What the scenario's author expects of a check that is not about a design. */
-static const cJSON *find_given(const cJSON *given, const char *name) {
+const cJSON *swarm_find_given(const cJSON *given, const char *name) {
     const cJSON *item, *found = NULL;
     cJSON_ArrayForEach(item, given) {
         const cJSON *check = json_get(item, "check");
@@ -306,7 +317,7 @@ static const cJSON *find_given(const cJSON *given, const char *name) {
 
 bool swarm_expects_what_needs(const cJSON *expected, enum check_need need) {
     for (const struct check *check = checks; check->name != NULL; check++) {
-        if (check->needs == need && find_given(expected, check->name) != NULL) {
+        if (check->needs == need && swarm_find_given(expected, check->name) != NULL) {
             return true;
         }
     }
@@ -319,7 +330,7 @@ bool swarm_has_to_end(const struct check *check) {
 
 /* Whether this seed's run leaves the check something to judge. */
 static bool has_room(const struct swarm *swarm, const struct check *check) {
-    if (swarm->has_lone_duration && swarm_has_to_end(check)) {
+    if (swarm->has_odd_value && swarm_has_to_end(check)) {
         return false;
     }
     switch (check->needs) {
@@ -349,10 +360,12 @@ void swarm_add_expectations(const struct swarm *swarm, const struct scenario *dr
     cJSON *expect = cJSON_CreateArray();
     for (const struct check *row = checks; row->name != NULL; row++) {
         const char *name = row->name;
-        const cJSON *own = find_given(given, name);
+        const cJSON *own = swarm_find_given(given, name);
         bool is_violated = expects_violation(own);
         bool is_wanted = boundary != NULL ? strcmp(name, boundary->check) == 0 : claims(swarm, draft, name);
-        bool must_ask = row->is_timely && swarm->options->model == NULL;
+        /* Some claims have conditions on the clients, which only the author of a start has considered. */
+        bool must_ask = swarm->options->model == NULL &&
+                        (row->is_timely || (swarm->is_from_start && row->evidence != CHECK_PROBES));
         is_wanted = is_up_to_author ? own != NULL
                                     : is_violated || (is_wanted && has_room(swarm, row) && (own != NULL || !must_ask));
         if (is_wanted) {

@@ -61,7 +61,7 @@ static void draw_count(const struct swarm *swarm, struct draw *draw, const struc
     double high = preset > 0 ? preset : parameter->high < small ? parameter->high : small;
     uint64_t drawn = draw_below(draw, 4), which = is_hunted && swarm->is_small ? 1 : drawn;
     if (which == 1 && preset > 0) {
-        value = low;
+        value = is_hunted && parameter->low == 0 && swarm_chance(draw, 0.3) ? 0 : low;
     } else if ((which == 1 || which == 2) && high > low) {
         value = (double)(int64_t)swarm_log_uniform(draw, low, high + 1);
     } else if (which == 3 && preset > 0 && preset < small && swarm_chance(draw, 0.5)) {
@@ -96,11 +96,22 @@ static void draw_share(struct draw *draw, const struct parameter *parameter, boo
     }
 }
 
+/* Real numbers are mostly factors, such as a weight or a bound on the load. */
+static void draw_real(struct draw *draw, const struct parameter *parameter, bool is_hunted, cJSON *params) {
+    double factor = (double)draw_between(draw, 5, 16) / 4;
+    bool is_allowed = factor >= parameter->low && (factor <= parameter->high || parameter->high <= parameter->low);
+    if (is_hunted && is_allowed && swarm_chance(draw, 0.2)) {
+        cJSON_AddNumberToObject(params, parameter->name, factor);
+    }
+}
+
 /* A margin for clock drift is only tested if clocks may drift a lot. */
 static void draw_drift_bound(struct swarm *swarm, const struct parameter *parameter, cJSON *params) {
     struct draw draw = swarm_topic(swarm, "drift bound");
     double preset = atof(parameter->preset), high = parameter->high, bound = preset;
-    if (swarm->edge != NULL) {
+    if (swarm->tried == parameter) {
+        bound = swarm->tried_value;
+    } else if (swarm->edge != NULL) {
         bound = swarm_round(swarm_log_uniform(&draw, high / 4, high));
     } else if (preset > 0 && swarm_chance(&draw, 0.5)) {
         bound = swarm_round(swarm_log_uniform(&draw, preset, high));
@@ -140,8 +151,9 @@ static void draw_parameter(const struct swarm *swarm, const struct parameter *pa
     case PARAM_SHARE:
         draw_share(&draw, parameter, is_hunted, params);
         break;
-    default:
-        break; /* real numbers mean something different in each model: keep the default */
+    case PARAM_REAL:
+        draw_real(&draw, parameter, is_hunted, params);
+        break;
     }
 }
 
@@ -166,8 +178,10 @@ static void draw_lone_duration(struct swarm *swarm, const struct model *model, c
     sim_time drawn = 0;
     const struct check *wanted = swarm->wanted != NULL ? check_find(swarm->wanted->check) : NULL;
     bool is_fitting = wanted != NULL && swarm_has_to_end(wanted);
-    swarm->has_lone_duration = false;
-    if (!swarm_chance(&draw, 0.2) || is_fitting || swarm->edge != NULL || swarm->options->boundary != NULL) {
+    swarm->has_odd_value =
+        swarm->tried != NULL && swarm->tried->type != PARAM_CHOICE && swarm->tried->type != PARAM_FLAG;
+    if (!swarm_chance(&draw, 0.2) || is_fitting || swarm->tried != NULL || swarm->edge != NULL ||
+        swarm->options->boundary != NULL) {
         return;
     }
     for (const struct parameter *each = model->parameters; each != NULL && each->name != NULL; each++) {
@@ -182,13 +196,15 @@ static void draw_lone_duration(struct swarm *swarm, const struct model *model, c
     double length = (double)drawn *
                     (swarm_chance(&draw, 0.7) ? swarm_log_uniform(&draw, 0.005, 0.5) : swarm_log_uniform(&draw, 2, 10));
     length = length < low ? low : high > 0 && length > high ? high : length;
-    json_set_time(params, chosen->name, (sim_time)swarm_round(length < 1e6 ? 1e6 : length));
-    swarm->has_lone_duration = true;
+    const double shortest = 5e6; /* the duration may be a period, and then decides how long the run takes */
+    length = length < shortest ? ((double)drawn < shortest ? (double)drawn : shortest) : length;
+    json_set_time(params, chosen->name, (sim_time)swarm_round(length));
+    swarm->has_odd_value = true;
 }
 
 /* Only the user switches on deliberate bugs, and the user's settings apply to the hunted model, not to its
  * dependencies. Dependencies keep their claims, because the claims of the hunted model rely on them. */
-static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
+static cJSON *draw_parameters(struct swarm *swarm, const struct model *model, uint32_t nodes) {
     bool is_hunted = model == swarm->options->model;
     cJSON *params = cJSON_CreateObject();
     struct draw promises = swarm_topic(swarm, "promises");
@@ -199,7 +215,8 @@ static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
          parameter != NULL && parameter->name != NULL && !swarm_keeps_presets(swarm); parameter++) {
         bool is_kept = strcmp(parameter->name, "bug") == 0 ||
                        (is_promise(model, parameter) && (keeps_promises || !swarm_chance(&promises, share)));
-        if (is_kept || (is_hunted && swarm_is_set(swarm, parameter->name))) {
+        bool may_count_nodes = !is_hunted && nodes == 1 && parameter->type == PARAM_COUNT;
+        if (is_kept || may_count_nodes || (is_hunted && swarm_is_set(swarm, parameter->name))) {
             continue;
         }
         if (strcmp(parameter->name, SWARM_DRIFT_PARAMETER) == 0) {
@@ -216,6 +233,7 @@ static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
         cJSON_DeleteItemFromObjectCaseSensitive(params, item->string);
         cJSON_AddItemToObject(params, item->string, cJSON_Duplicate(item, true));
     }
+    swarm_keep_in_ranges(model, params);
     return params;
 }
 
@@ -259,16 +277,26 @@ static void draw_patience(const struct swarm *swarm, cJSON *disk) {
     }
 }
 
-static cJSON *draw_system(struct swarm *swarm, cJSON *systems, const char *name, const struct model *model) {
+/* A dependency mostly has a single node. It can still be slow, away or unsure of an outcome, but its heartbeats do not
+ * take most of the run's time. */
+static uint32_t draw_size(const struct swarm *swarm, struct draw *draw, const struct swarm_system *system) {
     static const uint32_t sizes[] = {3, 3, 3, 3, 5, 5, 5, 5, 4, 7};
+    bool is_hunted = system == swarm->systems || (swarm->behind != NULL && system->model == swarm->behind->model);
+    if (system->model->is_single) {
+        return 1;
+    }
+    return is_hunted ? sizes[draw_below(draw, sizeof sizes / sizeof sizes[0])] : swarm_chance(draw, 0.8) ? 1 : 3;
+}
+
+static cJSON *draw_system(struct swarm *swarm, cJSON *systems, const char *name, const struct model *model) {
     struct swarm_system *drawn = &swarm->systems[swarm->system_count++];
     *drawn = (struct swarm_system){.name = name, .model = model};
     struct draw draw = topic_of_system(swarm, "machines");
-    drawn->nodes = model->is_single ? 1 : sizes[draw_below(&draw, sizeof sizes / sizeof sizes[0])];
+    drawn->nodes = draw_size(swarm, &draw, drawn);
     cJSON *system = cJSON_AddObjectToObject(systems, drawn->name);
     cJSON_AddStringToObject(system, "model", model->name);
     cJSON_AddNumberToObject(system, "nodes", drawn->nodes);
-    cJSON_AddItemToObject(system, "params", draw_parameters(swarm, model));
+    cJSON_AddItemToObject(system, "params", draw_parameters(swarm, model, drawn->nodes));
     cJSON *disk = cJSON_AddObjectToObject(system, "disk"), *sync = cJSON_AddObjectToObject(disk, "sync");
     draw_patience(swarm, disk);
     sim_time sync_mean = swarm_time(&draw, 0.5 * swarm->scale, 20 * swarm->scale);

@@ -18,6 +18,11 @@ static void add_line(struct text *out, const char *label, const cJSON *item) {
 void swarm_describe(const struct scenario *scenario, struct text *out) {
     cJSON *root = cJSON_Parse(scenario->resolved);
     const cJSON *item;
+    static const char started[] = "Started from "; /* embed_starts writes such titles */
+    const char *title = cJSON_GetStringValue(json_get(root, "title"));
+    if (title != NULL && strncmp(title, started, strlen(started)) == 0) {
+        text_add(out, "  %-8s %s\n", "from", title + strlen(started));
+    }
     text_add(out, "  %-8s %.3g s\n", "lasts", (double)scenario->duration / 1e9);
     cJSON_ArrayForEach(item, json_get(root, "systems")) {
         add_line(out, item->string, item);

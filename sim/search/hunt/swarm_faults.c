@@ -18,17 +18,23 @@ static void draw_one_way(struct swarm_plan *plan, cJSON *one_way) {
     cJSON_AddItemToObject(one_way, "to", is_mute ? other : one);
 }
 
-/* Two nodes that do not hear each other, while all others hear both. Often one is the leader. */
+/* One node and some others do not hear each other, while the rest hear them all. Often that node is the leader. */
 static void draw_link(struct swarm_plan *plan, const struct swarm_system *system, cJSON *groups) {
-    int64_t one = draw_between(&plan->draw, 1, system->nodes), other = draw_between(&plan->draw, 1, system->nodes - 1);
+    char name[96];
+    int64_t nodes = system->nodes, one = draw_between(&plan->draw, 1, nodes);
+    int64_t first = draw_between(&plan->draw, 0, nodes - 2);
+    int64_t count = swarm_chance(&plan->draw, 0.4) ? 1 : draw_between(&plan->draw, 1, nodes - 2);
     bool is_leader = system->model->has_leader && swarm_chance(&plan->draw, 0.6);
-    for (int i = 0; i < 2; i++) {
-        char name[96];
-        snprintf(name, sizeof name, "%s/%d", system->name, (int)(i == 0 ? one : other + (other >= one)));
-        cJSON *group = cJSON_CreateArray();
-        cJSON_AddItemToArray(group, cJSON_CreateString(i == 0 && is_leader ? "leader" : name));
-        cJSON_AddItemToArray(groups, group);
+    cJSON *alone = cJSON_CreateArray(), *others = cJSON_CreateArray();
+    snprintf(name, sizeof name, "%s/%d", system->name, (int)one);
+    cJSON_AddItemToArray(alone, cJSON_CreateString(is_leader ? "leader" : name));
+    for (int64_t i = 0; i < count; i++) {
+        int64_t other = (first + i) % (nodes - 1) + 1;
+        snprintf(name, sizeof name, "%s/%d", system->name, (int)(other + (other >= one)));
+        cJSON_AddItemToArray(others, cJSON_CreateString(name));
     }
+    cJSON_AddItemToArray(groups, alone);
+    cJSON_AddItemToArray(groups, others);
 }
 
 static void draw_partition(struct swarm_plan *plan) {
@@ -39,7 +45,7 @@ static void draw_partition(struct swarm_plan *plan) {
         return;
     }
     cJSON *partition = cJSON_AddObjectToObject(plan->fault, fault_kind_name(plan->kind));
-    const struct swarm_system *system = &plan->swarm->systems[draw_below(&plan->draw, plan->swarm->system_count)];
+    const struct swarm_system *system = swarm_draw_system(plan->swarm, &plan->draw);
     if (which >= 6 && which < 8 && system->nodes > 2) {
         draw_link(plan, system, cJSON_AddArrayToObject(partition, "groups"));
     } else if (which < 8) {
@@ -84,17 +90,6 @@ static void draw_degrade(struct swarm_plan *plan, cJSON *what) {
     }
 }
 
-static const char *draw_message_type(struct swarm_plan *plan) {
-    const struct swarm *swarm = plan->swarm;
-    const struct model *model = swarm->systems[draw_below(&plan->draw, swarm->system_count)].model;
-    uint64_t count = 0;
-    while (model->messages != NULL && model->messages[count].name != NULL) {
-        count++;
-    }
-    uint64_t which = draw_below(&plan->draw, count + 2);
-    return which < count ? model->messages[which].name : which == count ? "request" : "reply";
-}
-
 /* A drift that a boundary requires is at least half of the largest drift, in either direction; otherwise two clocks
  * often hardly differ. */
 static int64_t draw_drift(struct swarm_plan *plan) {
@@ -116,7 +111,7 @@ static void draw_argument(struct swarm_plan *plan, const struct fault_argument *
         cJSON_AddItemToObject(what, key, swarm_draw_target(plan));
         break;
     case ARGUMENT_MESSAGE:
-        cJSON_AddStringToObject(what, key, draw_message_type(plan));
+        cJSON_AddStringToObject(what, key, swarm_draw_message_type(plan->swarm, draw));
         break;
     case ARGUMENT_TIMER: /* only used by a fault kind that hunts do not draw */
         break;
@@ -261,7 +256,7 @@ static void add_repair(const struct swarm *swarm, cJSON *faults) {
 void swarm_draw_faults(struct swarm *swarm) {
     cJSON *faults = cJSON_AddArrayToObject(swarm->root, "faults");
     if (swarm->options->boundary == NULL) {
-        swarm_draw_sequence(swarm, faults);
+        swarm_draw_sequences(swarm, faults);
     }
     for (uint32_t i = 0; i < fault_hunted_count(); i++) {
         enum fault_kind kind = fault_hunted(i);

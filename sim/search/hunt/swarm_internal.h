@@ -28,8 +28,13 @@ struct swarm {
     uint64_t no_edges;           /* bit set of the boundaries whose claim is void with these parameters */
     /* The claim to test: parameters are drawn until it applies. NULL: all claims that apply are judged. */
     const struct claim *wanted;
-    cJSON *fitted;          /* parameters that replace drawn ones, so that the claim applies; NULL: none */
-    bool has_lone_duration; /* one duration is out of proportion to the others, so timeouts prove nothing */
+    cJSON *fitted;      /* parameters that replace drawn ones, so that the claim applies; NULL: none */
+    bool has_odd_value; /* one value is out of proportion to the others, so timeouts prove nothing */
+    /* The parameter whose turn it is, or NULL; and the choice, or the end of its range, that this seed tries. */
+    const struct parameter *tried;
+    double tried_value;
+    bool is_from_start; /* the hunted scenario is one of the options' starts */
+    uint32_t forbidden; /* kinds of faults under which a dependency of that scenario may lose data */
     cJSON *root;
     struct swarm_system systems[SWARM_MOST_SYSTEMS];
     uint32_t system_count;
@@ -50,6 +55,22 @@ struct swarm {
     uint32_t forced;          /* allowed kinds that every run has */
     double drift_ppm;         /* largest clock drift */
 };
+
+/* Draws all that is still open; NULL with messages if no attempt gives a valid scenario. */
+struct scenario *swarm_complete(struct swarm *swarm, struct text *errors);
+void swarm_add_seed(const struct swarm *swarm);
+
+/* True if a model is hunted for its claims alone: not at a boundary, and without goals that depend on the load. */
+bool swarm_is_plain(const struct swarm_options *options);
+/* The scenario of a seed that begins with one of the options' starts; NULL for other seeds. */
+struct scenario *swarm_draw_from_start(const struct swarm_options *options, uint64_t seed);
+
+void swarm_choose_value(struct swarm *swarm); /* called once per seed */
+/* Sets `fitted` to the value that this seed tries, or to the nearest that the model accepts. Returns true if the
+ * scenario must be drawn again: with `fitted`, or with other parameters if that is NULL. */
+bool swarm_fit_value(struct swarm *swarm, const struct scenario *draft);
+/* Moves the drawn durations of a system into the ranges that hunts keep to. */
+void swarm_keep_in_ranges(const struct model *model, cJSON *params);
 
 /* The draws of a topic: they depend on the seed and the topic alone. */
 struct draw swarm_topic(const struct swarm *swarm, const char *topic);
@@ -89,6 +110,8 @@ bool swarm_has_to_end(const struct check *check);
 bool swarm_claims_what_needs(const struct swarm *swarm, const struct scenario *draft, enum check_need need);
 bool swarm_expects_what_needs(const cJSON *expected, enum check_need need);
 double swarm_preset_drift_bound(const struct model *model);
+/* What the scenario's author expects of a check that is not about a design; or NULL. */
+const cJSON *swarm_find_given(const cJSON *given, const char *name);
 /* Determines which faults and how much drift are allowed. */
 void swarm_find_limits(struct swarm *swarm, const struct scenario *draft);
 void swarm_add_expectations(const struct swarm *swarm, const struct scenario *draft, const cJSON *given);
@@ -161,6 +184,8 @@ bool swarm_is_allowed(const struct swarm *swarm, uint32_t kind);
 bool swarm_is_forced(const struct swarm *swarm, uint32_t kind);
 bool swarm_has_leader(const struct swarm *swarm);
 
+const struct swarm_system *swarm_draw_system(const struct swarm *swarm, struct draw *draw);
+const char *swarm_draw_message_type(const struct swarm *swarm, struct draw *draw);
 void swarm_draw_node(const struct swarm *swarm, struct draw *draw, char *name, size_t size); /* "store/2" */
 cJSON *swarm_random_nodes(struct swarm_plan *plan, uint32_t most);                           /* {"random": 2} */
 cJSON *swarm_draw_target(struct swarm_plan *plan);
@@ -168,7 +193,7 @@ void swarm_draw_what(struct swarm_plan *plan); /* adds the kind and its argument
 /* The time between two occurrences of a fault. */
 sim_time swarm_draw_gap(const struct swarm *swarm, struct draw *draw, enum swarm_weight weight);
 void swarm_draw_bursts(struct swarm *swarm, cJSON *faults);
-void swarm_draw_sequence(struct swarm *swarm, cJSON *faults);   /* before all others */
+void swarm_draw_sequences(struct swarm *swarm, cJSON *faults);  /* before all others */
 void swarm_draw_last_fault(struct swarm *swarm, cJSON *faults); /* while clients stop */
 
 #endif

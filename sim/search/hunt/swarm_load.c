@@ -67,7 +67,7 @@ static void draw_bulk(struct swarm *swarm, cJSON *workload, int64_t *keys) {
 static void draw_mix(struct swarm *swarm, struct draw *draw, cJSON *workload) {
     static const double mixes[][OP_KIND_COUNT] = {
         /* read, write, cas, increment, append */
-        {0.5, 0.5, 0, 0, 0},       {0.25, 0, 0, 0.75, 0}, {0.2, 0.4, 0.4, 0, 0}, {0.3, 0, 0, 0, 0.7},
+        {0.5, 0.5, 0, 0, 0},       {0.25, 0, 0, 0.75, 0}, {0.2, 0.4, 0.4, 0, 0}, {0.5, 0, 0, 0, 0.5},
         {0.2, 0.4, 0.2, 0.1, 0.1}, {0.8, 0.2, 0, 0, 0},   {0.97, 0.03, 0, 0, 0},
     };
     uint32_t known = swarm->options->model->operations;
@@ -122,13 +122,14 @@ static double steps_of(const struct model *model) {
 
 /* The load stays below what a system can serve one operation at a time. The backlog of the faults must clear after
  * them; otherwise a lack of progress would prove nothing. Runs that do not judge this may have more load. Ids are
- * requested faster, so that several fall into one tick of a clock. */
-static void draw_arrivals(struct swarm *swarm, struct draw *draw, double clients, cJSON *workload) {
+ * requested faster, so that several fall into one tick of a clock. Returns the operations per second. */
+static double draw_arrivals(struct swarm *swarm, struct draw *draw, double clients, cJSON *workload) {
     cJSON *arrivals = cJSON_AddObjectToObject(workload, "arrivals");
     const struct model *model = swarm->options->model;
     double served = 0.3 / (swarm->operation_s * steps_of(model)), most = served < 120 ? served : 120;
     most *= swarm->stops_clients_early ? 4 : 1;
     most = (model->operations & (1u << OP_ID | OPERATIONS_ON_KEYS)) == 1u << OP_ID ? 1000 : most;
+    most = swarm->is_patient && most > 20 ? 20 : most; /* these runs are ten times as long as others */
     double rate = swarm_log_uniform(draw, swarm->edge != NULL ? most / 2 : most / 4, most);
     struct draw quiet = swarm_topic(swarm, "quiet");
     if (swarm->is_patient && cJSON_HasObjectItem(workload, "consumers") && swarm_chance(&quiet, 0.5)) {
@@ -143,6 +144,27 @@ static void draw_arrivals(struct swarm *swarm, struct draw *draw, double clients
         char text[32];
         snprintf(text, sizeof text, rate < 2 ? "%.1g/s" : "%.0f/s", rate < 2 ? rate : swarm_round(rate));
         cJSON_AddStringToObject(arrivals, "poisson", text);
+    }
+    return rate;
+}
+
+/* An append without a reply may take effect at any later time, and each order of such appends gives another value; so
+ * does each order of appends and increments. A checker can try the orders of only a few. So there are enough keys for
+ * each to get only a few of these operations during the faults. */
+static void spread_over_keys(const struct swarm *swarm, double rate, cJSON *workload) {
+    const double most_per_key = 8;
+    const cJSON *mix = json_get(workload, "mix"), *appends = json_get(mix, "append");
+    const cJSON *increments = json_get(mix, "increment"), *keys = json_get(workload, "keys");
+    if (appends == NULL || keys == NULL) {
+        return;
+    }
+    double share = appends->valuedouble + (increments != NULL ? increments->valuedouble : 0);
+    double operations = rate * (double)swarm->faults_end / 1e9 + cJSON_GetArraySize(json_get(workload, "besides"));
+    double needed = (double)(int64_t)(share * operations / most_per_key);
+    if (needed > json_get(keys->child, "count")->valuedouble) {
+        cJSON *spread = cJSON_CreateObject();
+        cJSON_AddNumberToObject(cJSON_AddObjectToObject(spread, "uniform"), "count", needed);
+        cJSON_ReplaceItemInObjectCaseSensitive(workload, "keys", spread);
     }
 }
 
@@ -262,8 +284,11 @@ static bool draw_limited(const struct swarm *swarm, cJSON *workload) {
     for (const struct parameter *parameter = model->parameters; parameter->name != NULL; parameter++) {
         if (strcmp(parameter->name, names[0]) == 0 || strcmp(parameter->name, names[1]) == 0) {
             const cJSON *given = cJSON_GetObjectItemCaseSensitive(params, parameter->name);
-            cJSON_AddItemToObject(limit, parameter->name,
-                                  given != NULL ? cJSON_Duplicate(given, true) : cJSON_Parse(parameter->preset));
+            const char *set = swarm_setting(swarm, parameter->name);
+            cJSON *value = set == NULL && given != NULL
+                               ? cJSON_Duplicate(given, true)
+                               : cJSON_ParseWithOpts(set != NULL ? set : parameter->preset, NULL, true);
+            cJSON_AddItemToObject(limit, parameter->name, value != NULL ? value : cJSON_CreateString(set));
         }
     }
     cJSON_AddStringToObject(workload, "kind", "requests");
@@ -341,7 +366,7 @@ void swarm_draw_workload(struct swarm *swarm) {
         draw_mix(swarm, &draw, workload);
         draw_versions(swarm, workload);
     }
-    draw_arrivals(swarm, &draw, clients, workload);
+    spread_over_keys(swarm, draw_arrivals(swarm, &draw, clients, workload), workload);
     double shortest = swarm->options->model->home != NULL ? 1500 : 300; /* several systems take several rounds */
     json_set_time(workload, "deadline", swarm_time(&draw, shortest * swarm->scale, 3000 * swarm->scale));
     /* A consumer that gives up before an empty queue replies may lose the messages that come next. To detect stuck

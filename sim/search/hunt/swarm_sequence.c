@@ -1,173 +1,162 @@
 /* Faults that only break something in a certain order, close together, and on one node. Random faults hardly ever
  * coincide like this.
  *
- * Each sequence is one that broke real systems: a leader that is paused, isolated and resumed; messages that arrive
- * just before a timeout, and then none; a machine whose disk, power and clock fail in turn; old messages that reach
- * later leaders. */
+ * Each sequence is of a kind that broke real systems: a leader that is paused, isolated and resumed; messages that
+ * arrive just before a timeout, and then none; a machine whose disk, power and clock fail in turn; old messages that
+ * reach later leaders or other members; a leader that never learns that its successor has taken over. */
 #include "sim/format/json.h"
-#include "sim/scenario/common_name.h"
-#include "sim/scenario/like.h"
-#include "sim/search/hunt/swarm_internal.h"
+#include "sim/search/hunt/swarm_steps.h"
 
 #include <stdio.h>
-#include <string.h>
 
-struct sequence {
-    struct swarm *swarm;
-    struct draw draw;
-    cJSON *faults;
-    const char *node;       /* target of the whole sequence */
-    sim_time begins, every; /* start of the first occurrence; time from one to the next */
-    sim_time timeout;       /* the system's shortest timeout to suspect a node or to end a lease */
-    int64_t count;
-    uint32_t steps;
+/* The nodes of a sequence. `first` to `third` are different nodes of one system, if it has that many. */
+struct cast {
+    char first[96], second[96], third[96];
+    const char *main; /* mostly the leader, otherwise `first` */
 };
 
-/* ---- The shortest timeout ---- */
-
-static sim_time shorter(const cJSON *value, sim_time than) {
-    sim_time time = 0;
-    const cJSON *first = cJSON_IsArray(value) ? value->child : value;
-    return json_read_time(first, &time) && time > 0 && time < than ? time : than;
-}
-
-/* The shortest lease or timeout among the parameters: drawn values, or else defaults. */
-static sim_time shortest_timeout(const struct swarm *swarm) {
-    sim_time shortest = SIM_NEVER;
-    const cJSON *systems = cJSON_GetObjectItemCaseSensitive(swarm->root, "systems");
-    for (uint32_t i = 0; i < swarm->system_count; i++) {
-        cJSON *system = cJSON_Duplicate(json_get(systems, swarm->systems[i].name), true);
-        like_write_out(system);
-        const cJSON *params = json_get(system, "params");
-        for (const struct parameter *parameter = swarm->systems[i].model->parameters;
-             parameter != NULL && parameter->name != NULL; parameter++) {
-            bool counts = strstr(parameter->name, "timeout") != NULL || strstr(parameter->name, "lease") != NULL;
-            const cJSON *given = common_name_given(params, swarm->systems[i].model->name, parameter->name);
-            cJSON *preset = counts && given == NULL ? cJSON_Parse(parameter->preset) : NULL;
-            shortest = counts ? shorter(given != NULL ? given : preset, shortest) : shortest;
-            cJSON_Delete(preset);
-        }
-        cJSON_Delete(system);
-    }
-    return shortest < SIM_NEVER ? shortest : (sim_time)(150 * swarm->scale) * SIM_MILLISECOND;
-}
-
-/* A random duration between `low` and `high` times the timeout, rounded. */
-static sim_time share(struct sequence *sequence, double low, double high) {
-    double timeout_ms = (double)sequence->timeout / 1e6;
-    return swarm_time(&sequence->draw, low * timeout_ms, high * timeout_ms);
-}
-
-/* ---- Steps ---- */
-
-/* Adds a fault that begins `after` the start of the sequence. A `length` of 0 means an instant. The caller adds its
- * kind. */
-static cJSON *add_step(struct sequence *sequence, sim_time after, sim_time length) {
-    char name[40];
-    sim_time begins = sequence->begins + after;
-    cJSON *fault = cJSON_CreateObject();
-    snprintf(name, sizeof name, "sequence-%u", ++sequence->steps);
-    cJSON_AddStringToObject(fault, "name", name);
-    json_set_time(fault, "at", begins);
-    json_set_time(fault, "every", sequence->every);
-    cJSON_AddNumberToObject(fault, "count", (double)sequence->count);
-    if (length > 0) {
-        json_set_time(fault, "for", length);
-    }
-    cJSON_AddItemToArray(sequence->faults, fault);
-    return fault;
-}
-
-static void strike(struct sequence *sequence, enum fault_kind kind, sim_time after, sim_time length) {
-    cJSON_AddStringToObject(add_step(sequence, after, length), fault_kind_name(kind), sequence->node);
-}
-
-static cJSON *add_what(struct sequence *sequence, enum fault_kind kind, sim_time after, sim_time length) {
-    return cJSON_AddObjectToObject(add_step(sequence, after, length), fault_kind_name(kind));
-}
-
 /* The node is isolated before another one takes over, and resumes while it is isolated. */
-static void sleep_and_cut(struct sequence *sequence) {
-    sim_time sleeps = share(sequence, 1, 6), later = share(sequence, 0.05, 0.5);
-    strike(sequence, FAULT_PAUSE, 0, sleeps);
-    cJSON_AddStringToObject(add_what(sequence, FAULT_PARTITION, later, sleeps + share(sequence, 0.5, 4)), "isolate",
-                            sequence->node);
+static void sleep_and_cut(struct sequence *sequence, const struct cast *cast) {
+    sim_time sleeps = sequence_time(sequence, 1, 6), later = sequence_time(sequence, 0.05, 0.5);
+    sequence_strike(sequence, FAULT_PAUSE, cast->main, 0, sleeps);
+    sequence_cut_both_ways(sequence, cast->main, "all", later, sleeps + sequence_time(sequence, 0.5, 4));
 }
 
-static void add_ends(cJSON *link, const char *from, const char *to) {
-    cJSON_AddStringToObject(link, "from", from);
-    cJSON_AddStringToObject(link, "to", to);
+/* Messages arrive almost too late, and then not at all. The two faults have directions of their own. */
+static void delay_and_cut(struct sequence *sequence, const struct cast *cast) {
+    sim_time slow = sequence_time(sequence, 2, 6);
+    bool is_too_late = swarm_chance(&sequence->draw, 0.3);
+    sim_time by = is_too_late ? sequence_time(sequence, 1, 3) : sequence_time(sequence, 0.6, 0.99);
+    sequence_delay(sequence, cast->main, "all", 0, slow, by);
+    sequence_cut(sequence, cast->main, "all", slow, sequence_time(sequence, 1, 5));
 }
 
-/* Messages from the node, or to it, arrive almost too late, and then not at all. */
-static void delay_and_mute(struct sequence *sequence) {
-    bool is_mute = swarm_chance(&sequence->draw, 0.6);
-    const char *from = is_mute ? sequence->node : "all", *to = is_mute ? "all" : sequence->node;
-    sim_time slow = share(sequence, 2, 6);
-    cJSON *link = add_what(sequence, FAULT_DEGRADE, 0, slow);
-    add_ends(link, from, to);
-    json_set_time(link, "delay", share(sequence, 0.6, 0.99));
-    cJSON *partition = add_what(sequence, FAULT_PARTITION, slow, share(sequence, 1, 5));
-    add_ends(cJSON_AddObjectToObject(partition, "one-way"), from, to);
+/* Each occurrence strikes the same machine, whether it leads or not. */
+static void fail_in_turn(struct sequence *sequence, const struct cast *cast) {
+    sim_time stalls = sequence_time(sequence, 0.3, 2), down = sequence_time(sequence, 0.05, 2);
+    sequence_strike(sequence, FAULT_STALL_DISK, cast->first, 0, stalls);
+    sequence_strike(sequence, FAULT_CRASH, cast->first, stalls / 2, down);
+    sim_time back = stalls / 2 + down + sequence_time(sequence, 0.01, 0.5), by = sequence_time(sequence, 0.5, 10);
+    cJSON *jump = sequence_add_kind(sequence, FAULT_CLOCK_JUMP, back, 0);
+    cJSON_AddStringToObject(jump, "of", cast->first);
+    json_set_time(jump, "by", swarm_chance(&sequence->draw, 0.5) ? by : -by);
 }
 
-static void fail_in_turn(struct sequence *sequence) {
-    sim_time stalls = share(sequence, 0.3, 2), down = share(sequence, 0.05, 2);
-    strike(sequence, FAULT_STALL_DISK, 0, stalls);
-    strike(sequence, FAULT_CRASH, stalls / 2, down);
-    cJSON *jump = add_what(sequence, FAULT_CLOCK_JUMP, stalls / 2 + down + share(sequence, 0.01, 0.5), 0);
-    cJSON_AddStringToObject(jump, "of", sequence->node);
-    json_set_time(jump, "by", (swarm_chance(&sequence->draw, 0.5) ? 1 : -1) * share(sequence, 0.5, 10));
+static void add_replays(struct sequence *sequence, sim_time length) {
+    cJSON *link = sequence_add_kind(sequence, FAULT_DEGRADE, 0, length);
+    cJSON_AddNumberToObject(link, "duplicate", (double)draw_between(&sequence->draw, 2, 6) / 20);
+    sequence->trails = sequence_time(sequence, 1, 8);
+    json_set_time(link, "replay_after", sequence->trails);
 }
 
 /* Duplicate messages arrive after one, two or more leader changes. */
-static void replay_and_hand_over(struct sequence *sequence) {
-    sim_time next = share(sequence, 1, 3);
-    cJSON *link = add_what(sequence, FAULT_DEGRADE, 0, 3 * next);
-    cJSON_AddNumberToObject(link, "duplicate", (double)draw_between(&sequence->draw, 2, 6) / 20);
-    json_set_time(link, "replay_after", share(sequence, 1, 8));
+static void replay_and_hand_over(struct sequence *sequence, const struct cast *cast) {
+    sim_time next = sequence_time(sequence, 1, 3);
+    (void)cast;
+    add_replays(sequence, 3 * next);
     for (int i = 1; i <= 3; i++) {
-        cJSON_AddStringToObject(add_step(sequence, i * next, next / 2), fault_kind_name(FAULT_TRANSFER_LEADER),
-                                "followers");
+        sequence_strike(sequence, FAULT_TRANSFER_LEADER, "followers", i * next, next / 2);
     }
 }
 
-/* ---- Choosing a sequence and its times ---- */
+/* Messages that were sent among the old members arrive among the new ones. Two nodes leave, and then return. */
+static void delay_across_change(struct sequence *sequence, const struct cast *cast) {
+    sim_time step = sequence_time(sequence, 1, 3), soon = sequence_moment(sequence);
+    if (swarm_chance(&sequence->draw, 0.3)) {
+        add_replays(sequence, 2 * step);
+    } else {
+        const char *node = swarm_chance(&sequence->draw, 0.5) ? cast->main : cast->second;
+        sequence_delay(sequence, node, "all", 0, 2 * step, sequence_time(sequence, 0.5, 5));
+    }
+    sequence_strike(sequence, FAULT_MEMBER_REMOVE, cast->second, soon, step);
+    if (swarm_chance(&sequence->draw, 0.5)) {
+        sequence_strike(sequence, FAULT_MEMBER_REMOVE, cast->third, soon + step, step);
+        sequence_strike(sequence, FAULT_MEMBER_ADD, cast->third, soon + 3 * step, step);
+    }
+    sequence_strike(sequence, FAULT_MEMBER_ADD, cast->second, soon + 2 * step, step);
+}
 
-static const struct {
-    void (*add)(struct sequence *sequence);
-    uint32_t kinds;     /* bits 1 << enum fault_kind: faults of the sequence */
-    double lasts;       /* longest duration, in timeouts */
-    bool is_of_machine; /* each occurrence strikes the same node, whether it leads or not */
-} sequences[] = {
-    {sleep_and_cut, 1u << FAULT_PAUSE | 1u << FAULT_PARTITION, 10.5, false},
-    {delay_and_mute, 1u << FAULT_DEGRADE | 1u << FAULT_PARTITION, 11, false},
-    {fail_in_turn, 1u << FAULT_STALL_DISK | 1u << FAULT_CRASH | 1u << FAULT_CLOCK_JUMP, 3.5, true},
-    {replay_and_hand_over, 1u << FAULT_DEGRADE | 1u << FAULT_TRANSFER_LEADER, 10.5, false},
+/* The leader is cut off before it learns whether its successor has taken over. */
+static void hand_over_and_cut(struct sequence *sequence, const struct cast *cast) {
+    sim_time soon = sequence_moment(sequence) / 4;
+    (void)cast;
+    sequence_strike(sequence, FAULT_TRANSFER_LEADER, "followers", 0, soon + 1);
+    sequence_cut(sequence, "leader", "all", soon, sequence_time(sequence, 0.5, 4));
+}
+
+/* Two nodes disagree about who is alive, and a third, which hears both, forgets what it has told them. */
+static void cut_link_and_restart(struct sequence *sequence, const struct cast *cast) {
+    sim_time before = sequence_time(sequence, 1, 4), after = sequence_time(sequence, 1, 3);
+    sequence_cut_both_ways(sequence, cast->main, cast->second, 0, before + after);
+    sequence_strike(sequence, FAULT_CRASH, cast->third, before, sequence_moment(sequence));
+    if (swarm_chance(&sequence->draw, 0.5)) {
+        sequence_cut(sequence, cast->main, cast->third, before, after);
+    }
+}
+
+/* Causes elections and repairs, at which other faults can be aimed. */
+static void unseat(struct sequence *sequence, const struct cast *cast) {
+    sequence_cut_both_ways(sequence, cast->main, "all", 0, sequence_time(sequence, 1.5, 5));
+}
+
+/* ---- Choosing sequences ---- */
+
+static const struct pattern {
+    void (*add)(struct sequence *sequence, const struct cast *cast);
+    uint32_t kinds; /* bits 1 << enum fault_kind: faults of the sequence */
+    bool needs_leader, needs_three;
+} patterns[] = {
+    {sleep_and_cut, 1u << FAULT_PAUSE | 1u << FAULT_PARTITION, false, false},
+    {delay_and_cut, 1u << FAULT_DEGRADE | 1u << FAULT_PARTITION, false, false},
+    {fail_in_turn, 1u << FAULT_STALL_DISK | 1u << FAULT_CRASH | 1u << FAULT_CLOCK_JUMP, false, false},
+    {replay_and_hand_over, 1u << FAULT_DEGRADE | 1u << FAULT_TRANSFER_LEADER, false, false},
+    {delay_across_change, 1u << FAULT_DEGRADE | 1u << FAULT_MEMBER_ADD | 1u << FAULT_MEMBER_REMOVE, false, true},
+    {hand_over_and_cut, 1u << FAULT_TRANSFER_LEADER | 1u << FAULT_PARTITION, true, false},
+    {cut_link_and_restart, 1u << FAULT_PARTITION | 1u << FAULT_CRASH, false, true},
 };
 
-void swarm_draw_sequence(struct swarm *swarm, cJSON *faults) {
-    const double chance = 0.35;
-    char node[96];
-    struct sequence sequence = {.swarm = swarm, .draw = swarm_topic(swarm, "sequence"), .faults = faults, .node = node};
-    bool is_drawn = swarm_chance(&sequence.draw, chance);
-    uint64_t which = draw_below(&sequence.draw, sizeof sequences / sizeof sequences[0]);
-    swarm->is_focused = false;
-    if (!is_drawn || (sequences[which].kinds & ~swarm->allowed) != 0) {
-        return;
+static const struct pattern provocation = {unseat, 1u << FAULT_PARTITION, false, false};
+
+static bool is_possible(const struct swarm *swarm, const struct swarm_system *system, const struct pattern *pattern) {
+    return (pattern->kinds & ~swarm->allowed) == 0 && (!pattern->needs_leader || swarm_has_leader(swarm)) &&
+           (!pattern->needs_three || system->nodes >= 3);
+}
+
+static void draw_cast(struct sequence *sequence, const struct swarm_system *system, struct cast *cast) {
+    uint32_t first = (uint32_t)draw_below(&sequence->draw, system->nodes);
+    uint32_t step = swarm_chance(&sequence->draw, 0.5) ? 1 : system->nodes - 1;
+    snprintf(cast->first, sizeof cast->first, "%s/%u", system->name, first + 1);
+    snprintf(cast->second, sizeof cast->second, "%s/%u", system->name, (first + step) % system->nodes + 1);
+    snprintf(cast->third, sizeof cast->third, "%s/%u", system->name, (first + 2 * step) % system->nodes + 1);
+    cast->main = system->model->has_leader && swarm_chance(&sequence->draw, 0.8) ? "leader" : cast->first;
+}
+
+static bool draw_pattern(struct swarm *swarm, bool provokes, cJSON *faults) {
+    struct sequence sequence = sequence_begin(swarm, "sequence");
+    const struct swarm_system *system = swarm_draw_system(swarm, &sequence.draw);
+    const struct pattern *chosen = provokes && is_possible(swarm, system, &provocation) ? &provocation : NULL;
+    uint64_t count = 0;
+    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0] && !provokes; i++) {
+        bool is_taken = is_possible(swarm, system, &patterns[i]) && draw_below(&sequence.draw, ++count) == 0;
+        chosen = is_taken ? &patterns[i] : chosen;
     }
-    swarm_draw_node(swarm, &sequence.draw, node, sizeof node);
-    if (swarm_has_leader(swarm) && !sequences[which].is_of_machine && swarm_chance(&sequence.draw, 0.8)) {
-        snprintf(node, sizeof node, "leader");
+    if (chosen == NULL) {
+        return false;
     }
-    sequence.timeout = shortest_timeout(swarm);
-    /* The factor leaves a margin for rounding. */
-    sim_time lasts = (sim_time)(1.1 * sequences[which].lasts * (double)sequence.timeout);
-    sequence.every = lasts + swarm_draw_gap(swarm, &sequence.draw, SWARM_LIGHT);
-    sequence.begins = SWARM_FAULTS_BEGIN + (sim_time)draw_below(&sequence.draw, (uint64_t)sequence.every);
-    if (sequence.begins + lasts <= swarm->faults_end) {
-        sequence.count = (swarm->faults_end - sequence.begins - lasts) / sequence.every + 1;
-        sequences[which].add(&sequence);
-        swarm->is_focused = swarm_chance(&sequence.draw, 0.8);
+    struct cast cast;
+    draw_cast(&sequence, system, &cast);
+    chosen->add(&sequence, &cast);
+    return sequence_finish(&sequence, faults);
+}
+
+void swarm_draw_sequences(struct swarm *swarm, cJSON *faults) {
+    static const char *const aimed[] = {"aimed-1", "aimed-2", "aimed-3"};
+    struct draw draw = swarm_topic(swarm, "sequences");
+    bool aims = swarm_chance(&draw, 0.35) && swarm->allowed != 0 && !swarm->options->has_no_triggers;
+    bool has_pattern = swarm_chance(&draw, 0.35), provokes = aims && !has_pattern && swarm_chance(&draw, 0.5);
+    swarm->is_focused = (has_pattern || provokes) && draw_pattern(swarm, provokes, faults) && swarm_chance(&draw, 0.7);
+    int64_t count = aims ? draw_between(&draw, 1, sizeof aimed / sizeof aimed[0]) : 0;
+    for (int64_t i = 0; i < count; i++) {
+        swarm_draw_aimed(swarm, aimed[i], faults);
     }
 }

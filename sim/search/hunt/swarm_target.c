@@ -35,9 +35,26 @@ bool swarm_is_forced(const struct swarm *swarm, uint32_t kind) {
     return (swarm->forced & 1u << kind) != 0;
 }
 
+/* A hunted model gets about half of the faults, however many dependencies it has. */
+const struct swarm_system *swarm_draw_system(const struct swarm *swarm, struct draw *draw) {
+    bool is_hunted = swarm->options->model != NULL && swarm->system_count > 2 && swarm_chance(draw, 0.4);
+    return &swarm->systems[is_hunted ? 0 : draw_below(draw, swarm->system_count)];
+}
+
+/* Each type has the same chance, so the rare messages of elections and repairs are chosen as often as the rest. */
+const char *swarm_draw_message_type(const struct swarm *swarm, struct draw *draw) {
+    const struct model *model = swarm_draw_system(swarm, draw)->model;
+    uint64_t count = 0;
+    while (model->messages != NULL && model->messages[count].name != NULL) {
+        count++;
+    }
+    uint64_t which = draw_below(draw, count + 2);
+    return which < count ? model->messages[which].name : which == count ? "request" : "reply";
+}
+
 /* Draws one named node, which all occurrences of a fault strike. */
 void swarm_draw_node(const struct swarm *swarm, struct draw *draw, char *name, size_t size) {
-    const struct swarm_system *system = &swarm->systems[draw_below(draw, swarm->system_count)];
+    const struct swarm_system *system = swarm_draw_system(swarm, draw);
     snprintf(name, size, "%s/%d", system->name, (int)draw_between(draw, 1, system->nodes));
 }
 

@@ -41,10 +41,12 @@ const struct model *swarm_find_used(const struct swarm_options *options, const s
     const struct model *best = NULL;
     for (uint32_t i = 0; i < options->models->count; i++) {
         const struct model *model = options->models->models[i];
-        uint32_t rank = rank_of(model);
         bool runs_anywhere = model->check_system == NULL; /* others need something from the user */
-        if (runs_anywhere && !needs_others(model) && (needed & ~model->operations) == 0 &&
-            (best == NULL || rank > highest)) {
+        if (!runs_anywhere || needs_others(model) || (needed & ~model->operations) != 0) {
+            continue;
+        }
+        uint32_t rank = rank_of(model);
+        if (best == NULL || rank > highest) {
             best = model;
             highest = rank;
         }

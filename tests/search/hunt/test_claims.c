@@ -106,7 +106,7 @@ static const struct hunt_result *hunt(const struct model *model, const struct de
                                       const struct boundary *boundary, uint64_t first, uint64_t last) {
     static struct hunt_result result;
     const struct model_list models = {.models = model_registry, .count = model_registry_count};
-    struct swarm_options swarm = {.models = &models, .model = model, .boundary = boundary};
+    struct swarm_options swarm = {.models = &models, .model = model, .boundary = boundary, .starts = swarm_shipped};
     swarm.params = design != NULL ? design->params : NULL;
     while (design != NULL && swarm.param_count < MOST_PARAMS && design->params[swarm.param_count] != NULL) {
         swarm.param_count++;
@@ -137,7 +137,7 @@ START_TEST(a_model_is_not_accused_within_its_claims) {
     expect_no_accusation(model, result);
     ck_assert_uint_eq(result->totals.runs, seeds());
     /* A claim needs evidence: a run without a verdict has not tested anything. */
-    ck_assert_msg(count_claims(model) == 0 || result->totals.inconclusive <= seeds() / 5,
+    ck_assert_msg(count_claims(model) == 0 || result->totals.inconclusive <= 2 + seeds() / 30,
                   "%s: %llu of %llu runs inconclusive", model->name, (unsigned long long)result->totals.inconclusive,
                   (unsigned long long)seeds());
 }

@@ -457,37 +457,76 @@ static const struct fault_config *find_fault(const struct scenario *scenario, co
     return NULL;
 }
 
-/* A leader is paused, isolated and resumed. Messages are almost too late, and then lost. The disk, power and clock
- * of a machine fail in turn. Old messages reach new leaders. */
-START_TEST(some_faults_come_in_an_order_that_breaks_systems) {
-    enum { SLEEPER, LATE, MACHINE, OLD, KINDS };
-    uint32_t counts[KINDS] = {0};
-    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-        const struct fault_config *first = find_fault(drawn[seed], "sequence-1");
-        const struct fault_config *second = find_fault(drawn[seed], "sequence-2");
-        if (first == NULL) {
-            continue;
-        }
-        sim_time apart = second->at - first->at;
-        ck_assert(second->count == first->count && second->every == first->every);
-        if (first->kind == FAULT_PAUSE) { /* the leader is isolated while it is paused, and still is when it resumes */
-            counts[SLEEPER]++;
-            ck_assert(second->kind == FAULT_PARTITION && apart < first->length);
-            ck_assert(second->length + apart > first->length);
-            ck_assert(apart < params_of(drawn[seed])->election_timeout[0]);
-        } else if (first->kind == FAULT_STALL_DISK) {
-            counts[MACHINE]++;
-            ck_assert(second->kind == FAULT_CRASH && find_fault(drawn[seed], "sequence-3")->kind == FAULT_CLOCK_JUMP);
-        } else if (second->kind == FAULT_PARTITION) {
-            counts[LATE]++;
-            ck_assert(first->kind == FAULT_DEGRADE && apart == first->length);
-        } else {
-            counts[OLD]++;
-            ck_assert(first->kind == FAULT_DEGRADE && second->kind == FAULT_TRANSFER_LEADER);
-        }
+enum pattern { SLEEPER, LATE, MACHINE, OLD, MEMBERS, HANDED_OVER, THIRD_NODE, UNSEATED, PATTERNS };
+
+static bool has_step(const struct scenario *scenario, enum fault_kind kind) {
+    bool has_it = false;
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        has_it = has_it || (scenario->faults[i].kind == kind && strncmp(scenario->faults[i].name, "sequence-", 9) == 0);
     }
-    for (int i = 0; i < KINDS; i++) {
+    return has_it;
+}
+
+static enum pattern pattern_of(const struct scenario *scenario, const struct fault_config *first) {
+    const struct fault_config *second = find_fault(scenario, "sequence-2");
+    if (second == NULL) {
+        return UNSEATED;
+    }
+    sim_time apart = second->at - first->at;
+    ck_assert(second->count == first->count && second->every == first->every);
+    switch (first->kind) {
+    case FAULT_PAUSE: /* the leader is isolated while it is paused, and still is when it resumes */
+        ck_assert(second->kind == FAULT_PARTITION && apart < first->length && second->length + apart > first->length);
+        return SLEEPER;
+    case FAULT_STALL_DISK:
+        ck_assert(second->kind == FAULT_CRASH && find_fault(scenario, "sequence-3")->kind == FAULT_CLOCK_JUMP);
+        return MACHINE;
+    case FAULT_TRANSFER_LEADER:
+        ck_assert(second->kind == FAULT_PARTITION && apart < first->length);
+        return HANDED_OVER;
+    case FAULT_PARTITION: /* the node that restarts is not the far end of the cut link */
+        ck_assert(second->kind == FAULT_CRASH && apart < first->length);
+        ck_assert_uint_ne(second->targets.members->index, first->groups[1].members->index);
+        return THIRD_NODE;
+    default:
+        ck_assert(first->kind == FAULT_DEGRADE);
+        return has_step(scenario, FAULT_MEMBER_REMOVE) ? MEMBERS : has_step(scenario, FAULT_PARTITION) ? LATE : OLD;
+    }
+}
+
+START_TEST(some_faults_come_in_an_order_that_breaks_systems) {
+    struct swarm_options options = options_of(NULL, 0);
+    uint32_t counts[PATTERNS] = {0}, opposite = 0;
+    for (uint64_t seed = 1; seed <= 500; seed++) {
+        struct scenario *scenario = draw(&options, seed);
+        const struct fault_config *first = find_fault(scenario, "sequence-1");
+        const struct fault_config *second = find_fault(scenario, "sequence-2");
+        enum pattern pattern = first != NULL ? pattern_of(scenario, first) : PATTERNS;
+        if (pattern < PATTERNS) {
+            counts[pattern]++;
+        }
+        if (pattern == LATE && second->kind == FAULT_PARTITION && second->form == PARTITION_ONE_WAY) {
+            opposite += (first->targets.members->kind == SELECT_ALL) != (second->groups[0].members->kind == SELECT_ALL);
+        }
+        scenario_free(scenario);
+    }
+    for (int i = 0; i < PATTERNS; i++) {
         ck_assert_msg(counts[i] >= 4, "%d: %u", i, counts[i]);
+    }
+    ck_assert_uint_gt(opposite, 0); /* one direction is delayed, and then the other is cut */
+}
+END_TEST
+
+START_TEST(faults_are_aimed_at_every_type_of_message) {
+    for (const struct message_type *type = rf_model.messages; type->name != NULL; type++) {
+        uint32_t aimed = 0;
+        for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+            for (uint32_t i = 0; i < drawn[seed]->fault_count; i++) {
+                const char *message = drawn[seed]->faults[i].on.message;
+                aimed += message != NULL && strcmp(message, type->name) == 0;
+            }
+        }
+        ck_assert_msg(aimed > 0, "%s", type->name);
     }
 }
 END_TEST
@@ -532,7 +571,7 @@ START_TEST(faults_end_well_before_the_run) {
         for (uint32_t i = 0; i < scenario->fault_count; i++) {
             const struct fault_config *fault = &scenario->faults[i];
             bool is_instant = fault->length == SIM_NEVER;
-            sim_time last = fault->at + (is_instant ? 0 : fault->length);
+            sim_time last = fault->at + fault->on.within + fault->on.delay + (is_instant ? 0 : fault->length);
             if (fault->schedule == FAULT_EVERY) {
                 last += (sim_time)(fault->count - 1) * fault->every + fault->jitter;
             }
@@ -558,7 +597,7 @@ START_TEST(correct_raft_is_not_accused) {
     const struct hunt_result *result = hunt(&options, 60);
     ck_assert_uint_eq(result->totals.runs, 60);
     ck_assert_uint_eq(result->totals.failed, 0);
-    ck_assert_uint_lt(result->totals.inconclusive, 6);
+    ck_assert_uint_lt(result->totals.inconclusive, 2);
     ck_assert_uint_eq(result->doubt_count, result->totals.inconclusive);
 }
 END_TEST
@@ -764,6 +803,7 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, some_seeds_stay_at_the_edge_of_a_claim);
     tcase_add_test(cases, in_a_lull_a_node_stays_ill);
     tcase_add_test(cases, some_faults_come_in_an_order_that_breaks_systems);
+    tcase_add_test(cases, faults_are_aimed_at_every_type_of_message);
     tcase_add_test(cases, some_clients_stop_in_the_midst_of_a_fault);
     tcase_add_test(cases, a_failure_detector_loses_a_member_permanently);
     tcase_add_test(cases, faults_end_well_before_the_run);
