@@ -142,6 +142,7 @@ static const char *const promises[] = {"cap", "backfill", "acknowledge", NULL};
 /* A store that does not remember its replies answers a repeated request as if it were new. */
 static const struct companion companions[] = {
     {FEED_POSTS, "fanout=push", "memory", "persist=always copies=0 wait=0 most_keys=0 remember=false restart_delay=0s"},
+    {FEED_JOBS, "fanout=push", "queue", "visibility=5s prefetch=0 max_deliveries=0 length=100000"},
     {.model = NULL},
 };
 static const struct model_metric metrics[] = {

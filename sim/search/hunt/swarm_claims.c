@@ -333,6 +333,11 @@ static bool has_room(const struct swarm *swarm, const struct check *check) {
     if (swarm->has_odd_value && swarm_has_to_end(check)) {
         return false;
     }
+    /* All deletions write the same value, so the search for one order of all operations cannot tell which was read. */
+    bool has_deletions = json_get(json_get(json_get(swarm->root, "workload"), "mix"), "delete") != NULL;
+    if (has_deletions && swarm->options->model != NULL && strcmp(check->name, "sequential") == 0) {
+        return false;
+    }
     switch (check->needs) {
     case CHECK_NEEDS_SILENCE:
         return !check->is_timely || !swarm->is_overloaded;

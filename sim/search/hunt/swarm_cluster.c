@@ -202,9 +202,14 @@ static void draw_lone_duration(struct swarm *swarm, const struct model *model, c
     swarm->has_odd_value = true;
 }
 
+/* False for the hunted model, also if clients call a system in front of it. */
+static bool is_dependency(const struct swarm *swarm, const struct model *model) {
+    return model != swarm->options->model && (swarm->behind == NULL || model != swarm->behind->model);
+}
+
 /* Only the user switches on deliberate bugs, and the user's settings apply to the hunted model, not to its
  * dependencies. Dependencies keep their claims, because the claims of the hunted model rely on them. */
-static cJSON *draw_parameters(struct swarm *swarm, const struct model *model, uint32_t nodes) {
+static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
     bool is_hunted = model == swarm->options->model;
     cJSON *params = cJSON_CreateObject();
     struct draw promises = swarm_topic(swarm, "promises");
@@ -215,7 +220,7 @@ static cJSON *draw_parameters(struct swarm *swarm, const struct model *model, ui
          parameter != NULL && parameter->name != NULL && !swarm_keeps_presets(swarm); parameter++) {
         bool is_kept = strcmp(parameter->name, "bug") == 0 ||
                        (is_promise(model, parameter) && (keeps_promises || !swarm_chance(&promises, share)));
-        bool may_count_nodes = !is_hunted && nodes == 1 && parameter->type == PARAM_COUNT;
+        bool may_count_nodes = is_dependency(swarm, model) && parameter->type == PARAM_COUNT;
         if (is_kept || may_count_nodes || (is_hunted && swarm_is_set(swarm, parameter->name))) {
             continue;
         }
@@ -277,26 +282,42 @@ static void draw_patience(const struct swarm *swarm, cJSON *disk) {
     }
 }
 
+/* Whether the model's defaults fit a single node. */
+static bool may_be_alone(const struct swarm *swarm, const struct model *model) {
+    struct text text = {0}, errors = {0};
+    text_add(&text, "{\"title\": \"t\", \"duration\": \"1s\", \"systems\": {\"s\": {\"model\": \"%s\", \"nodes\": 1}}}",
+             model->name);
+    struct scenario *alone = scenario_parse(text.bytes, text.length, "alone.json",
+                                            &(struct scenario_options){.models = swarm->options->models}, &errors);
+    bool is_valid = alone != NULL;
+    scenario_free(alone);
+    text_free(&text);
+    text_free(&errors);
+    return is_valid;
+}
+
 /* A dependency mostly has a single node. It can still be slow, away or unsure of an outcome, but its heartbeats do not
  * take most of the run's time. */
-static uint32_t draw_size(const struct swarm *swarm, struct draw *draw, const struct swarm_system *system) {
+static uint32_t draw_size(const struct swarm *swarm, struct draw *draw, const struct model *model) {
     static const uint32_t sizes[] = {3, 3, 3, 3, 5, 5, 5, 5, 4, 7};
-    bool is_hunted = system == swarm->systems || (swarm->behind != NULL && system->model == swarm->behind->model);
-    if (system->model->is_single) {
+    if (model->is_single) {
         return 1;
     }
-    return is_hunted ? sizes[draw_below(draw, sizeof sizes / sizeof sizes[0])] : swarm_chance(draw, 0.8) ? 1 : 3;
+    if (is_dependency(swarm, model)) {
+        return swarm_chance(draw, 0.8) && may_be_alone(swarm, model) ? 1 : 3;
+    }
+    return sizes[draw_below(draw, sizeof sizes / sizeof sizes[0])];
 }
 
 static cJSON *draw_system(struct swarm *swarm, cJSON *systems, const char *name, const struct model *model) {
     struct swarm_system *drawn = &swarm->systems[swarm->system_count++];
     *drawn = (struct swarm_system){.name = name, .model = model};
     struct draw draw = topic_of_system(swarm, "machines");
-    drawn->nodes = draw_size(swarm, &draw, drawn);
+    drawn->nodes = draw_size(swarm, &draw, model);
     cJSON *system = cJSON_AddObjectToObject(systems, drawn->name);
     cJSON_AddStringToObject(system, "model", model->name);
     cJSON_AddNumberToObject(system, "nodes", drawn->nodes);
-    cJSON_AddItemToObject(system, "params", draw_parameters(swarm, model, drawn->nodes));
+    cJSON_AddItemToObject(system, "params", draw_parameters(swarm, model));
     cJSON *disk = cJSON_AddObjectToObject(system, "disk"), *sync = cJSON_AddObjectToObject(disk, "sync");
     draw_patience(swarm, disk);
     sim_time sync_mean = swarm_time(&draw, 0.5 * swarm->scale, 20 * swarm->scale);

@@ -374,6 +374,8 @@ void swarm_draw_workload(struct swarm *swarm) {
     bool waits = swarm->is_patient && cJSON_HasObjectItem(workload, "consumers");
     if (waits) {
         json_set_time(workload, "deadline", LONGEST_POLL);
+        /* Clients that wait for each reply may all be waiting while the system recovers. */
+        swarm->is_rare = swarm->is_rare || json_get(json_get(workload, "arrivals"), "closed") != NULL;
     }
     uint64_t first = swarm->options->model->has_leader ? 0 : 1;
     const char *route = routes[first + draw_below(&draw, 4 - first)];
