@@ -210,6 +210,8 @@ static const struct model_use uses[] = {
     {.name = NULL},
 };
 
+static const struct companion companions[] = {{LEADER_USE_LEASE, "failover=lease", "raft", NULL}, {.model = NULL}};
+
 const struct model leader_model = {
     .abi = SPACELIKE_ABI,
     .name = "leader",
@@ -230,6 +232,7 @@ const struct model leader_model = {
     .check_params = leader_check_params,
     .claim_stands = leader_claim_stands,
     .promises = leader_promises,
+    .companions = companions,
     .boundaries = leader_boundaries,
     .start = start,
     .recover = recover,

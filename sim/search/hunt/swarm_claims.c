@@ -338,7 +338,8 @@ static bool has_room(const struct swarm *swarm, const struct check *check) {
     if (has_deletions && swarm->options->model != NULL && strcmp(check->name, "sequential") == 0) {
         return false;
     }
-    switch (check->needs) {
+    /* The final values of counters come from a leader, too. */
+    switch (strcmp(check->name, "exactly-once") == 0 ? CHECK_NEEDS_OFFICE : check->needs) {
     case CHECK_NEEDS_SILENCE:
         return !check->is_timely || !swarm->is_overloaded;
     case CHECK_NEEDS_RECOVERY:

@@ -208,7 +208,8 @@ static bool is_dependency(const struct swarm *swarm, const struct model *model) 
 }
 
 /* Only the user switches on deliberate bugs, and the user's settings apply to the hunted model, not to its
- * dependencies. Dependencies keep their claims, because the claims of the hunted model rely on them. */
+ * dependencies. Dependencies keep their claims, because the claims of the hunted model rely on them, and their
+ * counts, which may not fit their few nodes. */
 static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
     bool is_hunted = model == swarm->options->model;
     cJSON *params = cJSON_CreateObject();
@@ -220,11 +221,12 @@ static cJSON *draw_parameters(struct swarm *swarm, const struct model *model) {
          parameter != NULL && parameter->name != NULL && !swarm_keeps_presets(swarm); parameter++) {
         bool is_kept = strcmp(parameter->name, "bug") == 0 ||
                        (is_promise(model, parameter) && (keeps_promises || !swarm_chance(&promises, share)));
-        bool may_count_nodes = is_dependency(swarm, model) && parameter->type == PARAM_COUNT;
+        bool is_drift = strcmp(parameter->name, SWARM_DRIFT_PARAMETER) == 0;
+        bool may_count_nodes = is_dependency(swarm, model) && parameter->type == PARAM_COUNT && !is_drift;
         if (is_kept || may_count_nodes || (is_hunted && swarm_is_set(swarm, parameter->name))) {
             continue;
         }
-        if (strcmp(parameter->name, SWARM_DRIFT_PARAMETER) == 0) {
+        if (is_drift) {
             draw_drift_bound(swarm, parameter, params);
         } else {
             draw_parameter(swarm, parameter, is_hunted, params);

@@ -149,16 +149,16 @@ static double draw_arrivals(struct swarm *swarm, struct draw *draw, double clien
 }
 
 /* An append without a reply may take effect at any later time, and each order of such appends gives another value; so
- * does each order of appends and increments. A checker can try the orders of only a few. So there are enough keys for
- * each to get only a few of these operations during the faults. */
+ * does each order of appends and other changes. A checker can try the orders of only a few. So there are enough keys
+ * for each to get only a few changes during the faults. */
 static void spread_over_keys(const struct swarm *swarm, double rate, cJSON *workload) {
     const double most_per_key = 8;
     const cJSON *mix = json_get(workload, "mix"), *appends = json_get(mix, "append");
-    const cJSON *increments = json_get(mix, "increment"), *keys = json_get(workload, "keys");
+    const cJSON *reads = json_get(mix, "read"), *keys = json_get(workload, "keys");
     if (appends == NULL || keys == NULL) {
         return;
     }
-    double share = appends->valuedouble + (increments != NULL ? increments->valuedouble : 0);
+    double share = 1 - (reads != NULL ? reads->valuedouble : 0);
     double operations = rate * (double)swarm->faults_end / 1e9 + cJSON_GetArraySize(json_get(workload, "besides"));
     double needed = (double)(int64_t)(share * operations / most_per_key);
     if (needed > json_get(keys->child, "count")->valuedouble) {

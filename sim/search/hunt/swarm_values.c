@@ -14,6 +14,7 @@
 enum { LOWER, UPPER };
 
 static const char slow[] = "a run would take too long";
+static const char unused[] = "it scales consumers, which only a design has";
 static const char large[] = "a run would need too much memory";
 
 /* Where hunts stop short of the end of a range. Durations are in seconds. */
@@ -26,6 +27,10 @@ static const struct limit {
     {"leader", "failover_repair", UPPER, 1, "without a leader at the end, nobody can tell whether writes were lost"},
     {"balancer", "table", UPPER, 65537, slow},
     {"gossip", "fanout", UPPER, 10, slow},
+    {"ids", "epoch", UPPER, 2e9, "no duration can be much longer"},
+    {"service", "least", UPPER, 0, unused},
+    {"service", "load", UPPER, 0, unused},
+    {"service", "cpu", UPPER, 0, unused},
     {"log", "partitions", UPPER, 64, slow},
     {"log", "topics", UPPER, 16, slow},
     {"storage", "rows", UPPER, 10000, slow},

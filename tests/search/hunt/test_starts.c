@@ -27,7 +27,10 @@ START_TEST(every_start_is_a_valid_scenario) {
         struct text errors = {0};
         struct scenario *scenario = scenario_parse(start->text, strlen(start->text), "start.json",
                                                    &(struct scenario_options){.models = MODELS}, &errors);
-        ck_assert_msg(scenario != NULL || is_lacking(start->model), "%.80s: %.300s", start->text, errors.bytes);
+        bool needs_its_bug =
+            scenario == NULL && strstr(errors.bytes, "(bug \"") != NULL; /* and is used if that is set */
+        ck_assert_msg(scenario != NULL || needs_its_bug || is_lacking(start->model), "%.80s: %.300s", start->text,
+                      errors.bytes);
         ck_assert_ptr_null(strstr(start->text, "\"bug\""));
         scenario_free(scenario);
         text_free(&errors);

@@ -69,8 +69,11 @@ static uint32_t list_exceptions(const struct model *model, const struct paramete
     for (uint32_t i = 0;
          is_listed(parameter) && (parameter->type == PARAM_FLAG ? i < 2 : parameter->choices[i] != NULL); i++) {
         if ((seen->choices >> i & 1) == 0) {
-            text_add(list, "%s %s, choice %u: NEVER DRAWN\n", model->name, parameter->name, i + 1);
-            missing++;
+            bool is_refused = strcmp(model->name, "application") == 0 && parameter->type == PARAM_CHOICE &&
+                              strcmp(parameter->choices[i], "none") == 0;
+            text_add(list, "%s %s, choice %u: %s\n", model->name, parameter->name, i + 1,
+                     is_refused ? "the model refuses it" : "NEVER DRAWN");
+            missing += !is_refused;
         }
     }
     for (int i = 0; !is_listed(parameter) && i < 2; i++) {
