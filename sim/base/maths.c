@@ -126,7 +126,7 @@ static double exp_of_sum(double x, double low) {
     if (x < -746) {
         return 0;
     }
-    int steps = (int)(x * (STEPS * 0x1.71547652b82fep+0) + (x < 0 ? -0.5 : 0.5));
+    int steps = (int)(x * (STEPS * 0x1.71547652b82fep+0) + __builtin_copysign(0.5, x)); /* without a branch */
     double high = x - steps * (LN2_HIGH / STEPS); /* exact: the product is exact, and the subtraction cancels */
     double correction = steps * (LN2_LOW / STEPS) - low;
     double r = high - correction;

@@ -29,6 +29,16 @@ uint32_t *number_map_add(struct number_map *map, struct arena *arena, uint64_t k
     return &slot->number;
 }
 
+uint32_t number_map_find(const struct number_map *map, uint64_t key) {
+    return map->count > 0 ? slot_of(map, key)->number : 0;
+}
+
+void number_map_fetch(const struct number_map *map, uint64_t key) {
+    if (map->count > 0) {
+        __builtin_prefetch(&map->slots[(uint32_t)hash_mix(key) & (map->capacity - 1)]);
+    }
+}
+
 uint32_t number_map_take(struct number_map *map, uint64_t key) {
     struct number_slot *slot = map->count > 0 ? slot_of(map, key) : NULL;
     if (slot == NULL || slot->number == 0) {

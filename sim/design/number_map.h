@@ -14,6 +14,8 @@ struct number_map {
 
 /* The place of the key's number. For a new key it holds 0, and the caller must set it. */
 uint32_t *number_map_add(struct number_map *map, struct arena *arena, uint64_t key);
-uint32_t number_map_take(struct number_map *map, uint64_t key); /* removes the key; 0: it was not there */
+uint32_t number_map_find(const struct number_map *map, uint64_t key); /* 0: the key is not there */
+void number_map_fetch(const struct number_map *map, uint64_t key);    /* into the cache */
+uint32_t number_map_take(struct number_map *map, uint64_t key);       /* removes the key; 0: it was not there */
 
 #endif

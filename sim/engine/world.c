@@ -368,7 +368,7 @@ static bool take_event(struct world *world, uint32_t slot, struct event *event) 
 
 enum {
     FETCHED_AT_ONCE = 64,
-    NEAR_SLOTS = 4096 /* with fewer slots, all event data is already in a fast cache */
+    NEAR_SLOTS = 2048 /* with fewer pending events, all their data is already in a fast cache */
 };
 
 static uint32_t least(uint32_t a, uint32_t b) {
@@ -435,11 +435,13 @@ uint64_t world_run(struct world *world, sim_time until, uint64_t most) {
     world->is_interrupted = false;
     struct queue_entry entry;
     while (executed < most && !world->is_stopped && !world->is_interrupted && queue_pop(&world->queue, until, &entry)) {
-        if (world->queue.row_at > world->queue.row_near && world->slot_count > NEAR_SLOTS) {
-            fetch_ahead(world);
-        }
-        if (world->queue.row_at < world->queue.row_end) {
-            fetch_next(world);
+        if (world->slot_count - world->free_count > NEAR_SLOTS) {
+            if (world->queue.row_at > world->queue.row_near) {
+                fetch_ahead(world);
+            }
+            if (world->queue.row_at < world->queue.row_end) {
+                fetch_next(world);
+            }
         }
         struct event event;
         if (take_event(world, queue_entry_slot(&entry), &event)) {

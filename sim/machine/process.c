@@ -27,7 +27,7 @@ static const sim_time longest_wait = 300 * SIM_SECOND;
 enum { FEW_CALLS = 1024 };
 
 /* Few buckets are in use, so that a processor can predict that a search ends at once. */
-enum { BUCKETS_PER_CALL = 8 };
+enum { BUCKETS_PER_CALL = 8, LEAST_ROOM = 128 };
 
 static uint32_t *bucket_of(const struct open_calls *calls, node_id from, uint64_t call) {
     return &calls->buckets[hash_mix(call + from * DRAW_GOLDEN) & (calls->bucket_count - 1)];
@@ -52,12 +52,20 @@ static void remove_call(struct open_calls *calls, uint32_t *link) {
     }
 }
 
-static SELDOM void make_room(struct cluster *cluster) {
+/* The buckets also become fewer after a burst, so that those in use stay in the cache. */
+static bool has_fitting_buckets(const struct open_calls *calls) {
+    uint32_t room = calls->bucket_count / BUCKETS_PER_CALL;
+    return calls->count < room && (room <= LEAST_ROOM || calls->count >= room / 16);
+}
+
+static SELDOM void fit_buckets(struct cluster *cluster) {
     struct open_calls *calls = &cluster->calls;
+    uint32_t room = calls->bucket_count / BUCKETS_PER_CALL;
+    room = room == 0 ? 8 : calls->count >= room ? 2 * room : room / 4;
     calls->entries =
-        arena_array_reserve(cluster->arena, calls->entries, calls->count, &calls->capacity, sizeof *calls->entries);
+        arena_array_reserve(cluster->arena, calls->entries, room - 1, &calls->capacity, sizeof *calls->entries);
     arena_free(cluster->arena, calls->buckets, calls->bucket_count * sizeof *calls->buckets);
-    calls->bucket_count = calls->capacity * BUCKETS_PER_CALL;
+    calls->bucket_count = room * BUCKETS_PER_CALL;
     calls->buckets = arena_alloc(cluster->arena, calls->bucket_count * sizeof *calls->buckets);
     for (uint32_t i = 0; i < calls->count; i++) {
         uint32_t *bucket = bucket_of(calls, calls->entries[i].from, calls->entries[i].call);
@@ -99,8 +107,8 @@ void process_accept(struct node *node, const struct packet *request) {
     if (calls->count >= calls->most) {
         forget_old(cluster);
     }
-    if (calls->count == calls->capacity) {
-        make_room(cluster);
+    if (!has_fitting_buckets(calls)) {
+        fit_buckets(cluster);
     }
     const struct request *asked = (const struct request *)(const void *)request->body;
     uint32_t *link = link_to(calls, request->from, asked->call);

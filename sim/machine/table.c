@@ -7,7 +7,11 @@
 #include <string.h>
 
 /* Searches in a sparse index end at once, which a processor can predict. A large index is denser, to save memory. */
-enum { FIRST_ENTRIES = 16, SPARSE_ENTRIES = 4096, SPARSE_PLACES = 4, DENSE_PLACES = 2 };
+enum { FIRST_ENTRIES = 16, FIRST_PLACES = 64, MOST_SPARSE = 8192 };
+
+/* After a burst, a few entries would be scattered over a large index, and each search would miss the cache. So an index
+ * shrinks to a quarter when fewer than one in 64 places are taken. */
+enum { NEVER_SHRINKS = 512, SHRINKS_BELOW = 64 };
 
 /* Half the latency of hash_mix. Nothing depends on the order of places. */
 static uint32_t table_hash(uint64_t key) {
@@ -54,14 +58,27 @@ void *node_table_find(const struct node_table *table, uint64_t key) {
     return place == 0 ? NULL : entry_at(table, number_in(table, place));
 }
 
-static SELDOM void grow(struct node *node, struct node_table *table) {
-    table->capacity = table->capacity == 0 ? FIRST_ENTRIES : 2 * table->capacity;
-    table->entries = node_resize(node, table->entries, (size_t)table->capacity * table->entry_bytes);
-    node_free(node, table->places);
-    table->place_count = table->capacity * (table->capacity <= SPARSE_ENTRIES ? SPARSE_PLACES : DENSE_PLACES);
-    table->places = node_alloc(node, table->place_count * sizeof *table->places);
-    for (uint32_t i = 0; i < table->count; i++) {
-        *place_of(table, key_at(table, i)) = place_for(table, key_at(table, i), i);
+/* The size of the index for one more entry. */
+static uint32_t places_needed(const struct node_table *table) {
+    uint32_t places = table->place_count;
+    if (table->count >= places / (places <= MOST_SPARSE ? 4 : 2)) {
+        return places == 0 ? FIRST_PLACES : 2 * places;
+    }
+    return places > NEVER_SHRINKS && table->count < places / SHRINKS_BELOW ? places / 4 : places;
+}
+
+static SELDOM void make_room(struct node *node, struct node_table *table) {
+    if (table->count == table->capacity) {
+        table->capacity = table->capacity == 0 ? FIRST_ENTRIES : 2 * table->capacity;
+        table->entries = node_resize(node, table->entries, (size_t)table->capacity * table->entry_bytes);
+    }
+    if (places_needed(table) != table->place_count) {
+        table->place_count = places_needed(table);
+        node_free(node, table->places);
+        table->places = node_alloc(node, table->place_count * sizeof *table->places);
+        for (uint32_t i = 0; i < table->count; i++) {
+            *place_of(table, key_at(table, i)) = place_for(table, key_at(table, i), i);
+        }
     }
 }
 
@@ -71,8 +88,8 @@ void *node_table_add(struct node *node, struct node_table *table, uint64_t key, 
         return entry_at(table, number_in(table, *place));
     }
     table->entry_bytes = (uint32_t)entry_bytes;
-    if (place == NULL || table->count == table->capacity) {
-        grow(node, table);
+    if (place == NULL || table->count == table->capacity || places_needed(table) != table->place_count) {
+        make_room(node, table);
         place = place_of(table, key);
     }
     void *entry = entry_at(table, table->count);

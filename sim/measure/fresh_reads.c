@@ -33,6 +33,21 @@ static bool is_spare(const struct fresh_reads *reads, const struct history *judg
     return next == 0 && !is_first && read->result == 0;
 }
 
+void fresh_reads_fetch(const struct fresh_reads *reads, const struct evidence *evidence, const struct history *judged,
+                       const struct operation *operations, uint32_t count) {
+    for (uint32_t i = 0; i < count; i++) {
+        number_map_fetch(&reads->newest[evidence_keeper_of(evidence, operations[i].workload)], operations[i].key);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t newest =
+            number_map_find(&reads->newest[evidence_keeper_of(evidence, operations[i].workload)], operations[i].key);
+        if (newest != 0) {
+            __builtin_prefetch(&judged->operations[newest - 1].value);
+            __builtin_prefetch(&judged->operations[newest - 1].workload);
+        }
+    }
+}
+
 /* A read that took no time could have missed a write that comes after it in the history. */
 bool fresh_reads_take(struct fresh_reads *reads, const struct evidence *evidence, const struct history *judged,
                       const struct operation *operation) {

@@ -19,6 +19,10 @@ struct fresh_reads {
 /* Whether reads can be left out in a run with these workloads. */
 bool fresh_reads_can_be_found(const struct evidence *evidence);
 
+/* Brings into the cache what fresh_reads_take will need for these operations, so that the waits for memory overlap. */
+void fresh_reads_fetch(const struct fresh_reads *reads, const struct evidence *evidence, const struct history *judged,
+                       const struct operation *operations, uint32_t count);
+
 /* Takes each judged operation, once it is final, in the order of invocation. True if the history `judged` can do
  * without it. Otherwise the caller must append it there. */
 bool fresh_reads_take(struct fresh_reads *reads, const struct evidence *evidence, const struct history *judged,

@@ -7,7 +7,7 @@
 
 /* Values up to LINEAR have a bucket each. Above that, each doubling is divided into HALF buckets of equal width, and a
  * value counts as the middle of its bucket. MODEL_METRICS_ERROR bounds the resulting error. */
-enum { LINEAR = 256, HALF = LINEAR / 2, BITS = 8, SIDE = LINEAR + (64 - BITS) * HALF };
+enum { BITS = 10, LINEAR = 1 << BITS, HALF = LINEAR / 2, SIDE = LINEAR + (64 - BITS) * HALF };
 
 struct model_metrics_slice {
     sim_time from; /* the window boundary after which the slice begins */
@@ -115,7 +115,7 @@ static void settle(const struct model_metrics_samples *samples, struct model_met
 
 /* ---- Exact samples of a lean run ---- */
 
-enum { LEAST_MERGED = 1 << 14 };
+enum { LEAST_MERGED = 1 << 9 };
 
 static sim_time earlier_border(sim_time best, sim_time border, sim_time at) {
     return border > at && border < best ? border : best;

@@ -12,8 +12,8 @@
 #include "sim/measure/evidence.h"
 #include "sim/measure/traffic.h"
 
-enum { MODEL_METRICS_EXACT = 1 << 19, MODEL_METRICS_STATISTICS = 8 };
-#define MODEL_METRICS_ERROR (1.0 / 256)
+enum { MODEL_METRICS_EXACT = 1 << 20, MODEL_METRICS_STATISTICS = 8 };
+#define MODEL_METRICS_ERROR (1.0 / 1024)
 
 struct model_metrics_sample {
     int64_t value;

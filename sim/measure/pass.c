@@ -13,6 +13,8 @@
 /* No read is left out before the judged history is this long. Shorter ones also get their consistency level. */
 enum { SHORT_HISTORY = 1 << 16 };
 
+enum { FETCHED = 64 }; /* operations whose keys are fetched into the cache together */
+
 /* ---- Beginning ---- */
 
 static struct pass *make(const struct measures *measures, struct interval time) {
@@ -124,6 +126,13 @@ static void take_operation(struct pass *pass, const struct measures *measures, c
     }
 }
 
+/* Fetches for the operations from the next one on. */
+static void fetch_operations(const struct pass *pass, const struct measures *measures) {
+    uint32_t left = load_count(measures->load) - pass->operations;
+    fresh_reads_fetch(&pass->fresh_reads, &measures->evidence, load_judged(measures->load),
+                      load_numbered(measures->load, pass->operations), left < FETCHED ? left : FETCHED);
+}
+
 static void take_operations(struct pass *pass, const struct measures *measures, sim_time before) {
     const struct history *all = pass->is_complete && !pass->releases ? measures_all_operations(measures) : NULL;
     for (uint32_t count = all != NULL ? all->count : load_count(measures->load); pass->operations < count;
@@ -132,6 +141,9 @@ static void take_operations(struct pass *pass, const struct measures *measures, 
             all != NULL ? &all->operations[pass->operations] : load_numbered(measures->load, pass->operations);
         if (operation->invoked >= before || (!pass->is_complete && !load_is_final(measures->load, pass->operations))) {
             break;
+        }
+        if (pass->leaves_out_reads && pass->operations % FETCHED == 0) {
+            fetch_operations(pass, measures);
         }
         if (reaches(pass, operation->invoked, operation->completed)) {
             take_operation(pass, measures, operation);

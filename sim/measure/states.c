@@ -299,7 +299,8 @@ struct states *states_watch(struct cluster *cluster) {
     }
     cluster_observe(cluster, (struct cluster_observer){.context = states,
                                                        .probe = on_probe,
-                                                       .ignored_probes = 1u << PROBE_APPEND | 1u << PROBE_PROPOSE,
+                                                       .ignored_probes = 1u << PROBE_APPEND | 1u << PROBE_PROPOSE |
+                                                                         1u << PROBE_MEASURE,
                                                        .crashed = on_crashed,
                                                        .booted = on_booted,
                                                        .fault = on_fault});

@@ -13,6 +13,7 @@
 #include <string.h>
 
 enum { CHUNK = 100000 }; /* events between two calls of the progress function */
+enum { PIECE = 4000 };   /* events that are measured together, while their operations are still in the cache */
 
 /* ---- Watching ---- */
 
@@ -188,7 +189,11 @@ struct run *run_prepare(const struct scenario *scenario, const struct run_option
         run->invariants[s] = invariants_new(arena, scenario->systems[s].first_node, scenario->systems[s].nodes,
                                             name_of_node, run->cluster);
     }
-    cluster_observe(run->cluster, (struct cluster_observer){.context = run, .probe = on_probe, .crashed = on_crash});
+    cluster_observe(run->cluster,
+                    (struct cluster_observer){.context = run,
+                                              .probe = on_probe,
+                                              .ignored_probes = options->keep_samples ? 0 : 1u << PROBE_MEASURE,
+                                              .crashed = on_crash});
     if (scenario->design != NULL) {
         journal_new(run->cluster, scenario->design)->keeps_steps = options->keep_probes;
     }
@@ -275,16 +280,24 @@ void run_restore(struct run *run, const struct snapshot *snapshot) {
     world_restore(run->world, snapshot); /* this also restores the run itself, which is stored in the world */
 }
 
+static struct so_far advance_chunk(struct run *run, sim_time until) {
+    bool follows = run->options.is_lean || (run->options.progress != NULL && !run->was_saved);
+    struct so_far so_far = {0, 0, NAN, NAN, NAN};
+    bool is_full = true;
+    for (uint32_t done = 0; done < CHUNK && is_full; done += PIECE) {
+        is_full = run_advance(run, until, PIECE) == PIECE;
+        so_far = follows ? measures_follow(run->measures) : so_far;
+    }
+    return so_far;
+}
+
 void run_until(struct run *run, sim_time until) {
     while (world_now(run->world) < until && !world_is_stopped(run->world)) {
         slow_run_begin(run);
-        run_advance(run, until, CHUNK);
+        struct so_far so_far = advance_chunk(run, until);
         slow_run_end(run);
-        struct run_progress progress = {
-            world_now(run->world), run->scenario->duration, world_events(run->world), {0, 0, NAN, NAN, NAN}};
-        if (run->options.is_lean || (run->options.progress != NULL && !run->was_saved)) {
-            progress.so_far = measures_follow(run->measures);
-        }
+        struct run_progress progress = {world_now(run->world), run->scenario->duration, world_events(run->world),
+                                        so_far};
         if (run->options.progress != NULL && !run->options.progress(run->options.progress_context, &progress)) {
             run->was_stopped = true;
             return;

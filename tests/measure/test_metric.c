@@ -288,7 +288,7 @@ START_TEST(of_very_many_samples_only_quantiles_may_be_off) {
     interval = (struct interval){0, border.at};
     ck_assert(ask("ring.delay.time.count", &filter, &value) && value == BORDER);
     /* Allows extra space for the edges of the two windows. */
-    ck_assert_uint_lt(samples.systems[0][0].count, MODEL_METRICS_EXACT + 4 * 2048);
+    ck_assert_uint_lt(samples.systems[0][0].count, MODEL_METRICS_EXACT + 4 * 8192);
     arena_free_all(&samples_arena);
 }
 END_TEST
