@@ -241,6 +241,7 @@ void cluster_change(struct cluster *cluster, const struct cluster_config *config
 
 void cluster_redraw(struct cluster *cluster) {
     faults_redraw(cluster);
+    net_redraw(cluster);
 }
 
 /* ---- Inspection ---- */

@@ -182,7 +182,11 @@ static const struct dist *service_of(const struct node *node, const struct input
 static sim_time draw_service(struct node *node, const struct input *input) {
     struct cores *cores = node->cores;
     const struct dist *dist = service_of(node, input);
-    struct draw draw = draw_at(world_key(node->cluster->world, cores->draw_key), cores->draws++);
+    uint64_t number = cores->draws++;
+    struct draw draw = {0};
+    if (dist->kind != DIST_CONSTANT) {
+        draw = draw_at(world_key(node->cluster->world, cores->draw_key), number);
+    }
     sim_time service = input->kind == INPUT_WORK ? input->takes : dist_draw(dist, &draw);
     if (cores->slow != 1.0 && service > 0) {
         service = time_of((double)service * cores->slow);

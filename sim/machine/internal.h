@@ -255,8 +255,8 @@ struct port {
 struct link {
     uint64_t key; /* from << 32 | to; UINT64_MAX: an empty slot */
     const struct path_config *path;
-    uint64_t name; /* hash from which the link's draw keys are derived; only the key for latencies is stored */
     uint64_t latency_key;
+    uint32_t drawn, drawn_number; /* the latency of the message with this number, drawn in advance; number 0: none */
     sim_time busy_until, last_delivery;
     struct connection *connection; /* TCP connection; NULL: none needed so far */
     uint32_t messages;
@@ -590,7 +590,8 @@ static inline const struct path_config *path_of(const struct cluster *cluster, c
 }
 
 /* net.c */
-void net_change(struct cluster *cluster);                                  /* the network's configuration has changed */
+void net_change(struct cluster *cluster); /* the network's configuration has changed */
+void net_redraw(struct cluster *cluster); /* forgets the latencies that were drawn in advance */
 void net_send(struct cluster *cluster, node_id to, struct packet *packet); /* takes one reference */
 void net_leave(struct cluster *cluster, const struct event *event);
 void net_deliver(struct cluster *cluster, const struct event *event);

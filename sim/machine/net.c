@@ -81,6 +81,11 @@ static void grow_links(struct cluster *cluster, struct sender *sender) {
     arena_free(cluster->arena, old.links, old.places * sizeof *old.links);
 }
 
+/* A link's draws depend on this. Each direction is a separate link, so the sender's name is mixed first. */
+static uint64_t link_name(const struct cluster *cluster, node_id from, node_id to) {
+    return hash_add(hash_mix(cluster->name_hashes[from]), cluster->name_hashes[to]);
+}
+
 static SELDOM struct link *link_new(struct cluster *cluster, node_id from, node_id to) {
     struct sender *sender = &cluster->net.senders[from];
     if (sender->count >= sender->places - sender->places / 5) { /* small tables may fill up completely */
@@ -88,12 +93,10 @@ static SELDOM struct link *link_new(struct cluster *cluster, node_id from, node_
     }
     struct link *link = link_place(sender, to);
     sender->count++;
-    /* Each direction is a separate link, so the hash is asymmetric: the sender's name is mixed first. */
-    uint64_t name = hash_add(hash_mix(cluster->name_hashes[from]), cluster->name_hashes[to]);
-    *link = (struct link){.key = (uint64_t)from << 32 | to,
-                          .path = path_resolve(cluster, from, to),
-                          .name = name,
-                          .latency_key = draw_key(world_seed(cluster->world), DRAW_LATENCY, name)};
+    *link =
+        (struct link){.key = (uint64_t)from << 32 | to,
+                      .path = path_resolve(cluster, from, to),
+                      .latency_key = draw_key(world_seed(cluster->world), DRAW_LATENCY, link_name(cluster, from, to))};
     return link;
 }
 
@@ -122,6 +125,14 @@ bool net_has_link(const struct cluster *cluster, node_id from, node_id to) {
     return link != NULL && (node_id)link->key == to;
 }
 
+void net_redraw(struct cluster *cluster) {
+    for (node_id from = 0; from < cluster->endpoint_count; from++) {
+        for (uint32_t i = 0; i < cluster->net.senders[from].places; i++) {
+            cluster->net.senders[from].links[i].drawn_number = 0;
+        }
+    }
+}
+
 /* Messages in flight arrive as planned. Links keep the messages that they are sending, and their draw counters. */
 void net_change(struct cluster *cluster) {
     paths_init(cluster);
@@ -134,6 +145,7 @@ void net_change(struct cluster *cluster) {
             }
         }
     }
+    net_redraw(cluster);
 }
 
 /* ---- Sending ---- */
@@ -157,8 +169,8 @@ static bool happens(const struct cluster *cluster, const struct link *link, enum
     if (chance <= 0) {
         return false;
     }
-    struct draw draw =
-        draw_at(world_key(cluster->world, draw_key(world_seed(cluster->world), what, link->name)), number);
+    uint64_t name = link_name(cluster, (node_id)(link->key >> 32), (node_id)link->key);
+    struct draw draw = draw_at(world_key(cluster->world, draw_key(world_seed(cluster->world), what, name)), number);
     return draw_unit(&draw) < chance;
 }
 
@@ -216,15 +228,35 @@ static inline void schedule_delivery(struct cluster *cluster, sim_time at, node_
                                   .payload = packet});
 }
 
+static inline sim_time draw_latency(const struct cluster *cluster, const struct link *link,
+                                    const struct path_config *path, uint64_t number) {
+    struct draw draw = draw_at(world_key(cluster->world, link->latency_key), number);
+    return dist_draw(&path->latency, &draw);
+}
+
+/* A draw is a long chain of arithmetic, and the event queue would wait for it. So a link that is in use draws the
+ * latency of its next message in advance, while the processor goes on with other work. */
+static inline sim_time latency_of(const struct cluster *cluster, struct link *link, const struct path_config *path,
+                                  uint64_t number) {
+    enum { IN_USE = 8 }; /* messages */
+    if (path->latency.kind == DIST_CONSTANT) {
+        return dist_draw(&path->latency, &(struct draw){0});
+    }
+    if (path != link->path || number < IN_USE || number >= UINT32_MAX) {
+        return draw_latency(cluster, link, path, number);
+    }
+    sim_time latency = link->drawn_number == number ? link->drawn : draw_latency(cluster, link, path, number);
+    sim_time next = draw_latency(cluster, link, path, number + 1);
+    link->drawn = (uint32_t)next;
+    link->drawn_number = next <= UINT32_MAX ? (uint32_t)number + 1 : 0;
+    return latency;
+}
+
 /* A replayed message ignores the order of its link and delays no other message, because it is an old copy that arrives
  * late. */
 static sim_time arrival(const struct cluster *cluster, struct link *link, const struct path_config *path, sim_time left,
                         sim_time delay, sim_time replay_after, bool is_first, uint64_t number) {
-    struct draw draw = {0};
-    if (path->latency.kind != DIST_CONSTANT) {
-        draw = draw_at(world_key(cluster->world, link->latency_key), is_first ? number : ~number);
-    }
-    sim_time at = time_add(time_add(left, dist_draw(&path->latency, &draw)), delay);
+    sim_time at = time_add(time_add(left, latency_of(cluster, link, path, is_first ? number : ~number)), delay);
     if (replay_after > 0) {
         return time_add(at, replay_after);
     }
@@ -264,8 +296,7 @@ bool net_loses(struct cluster *cluster, struct link *link, const struct path_con
                                   is_lost && !happens(cluster, link, DRAW_LOSS, number, path->loss), false);
         }
     }
-    struct draw draw = draw_at(world_key(cluster->world, link->latency_key), number);
-    sim_time at = time_add(time_add(world_now(cluster->world), dist_draw(&path->latency, &draw)), worse.delay);
+    sim_time at = time_add(time_add(world_now(cluster->world), latency_of(cluster, link, path, number)), worse.delay);
     *arrives = is_lost ? SIM_NEVER : at;
     if (cluster->has_message_observer) {
         tell_of_message(cluster, NEWS_SENT, packet, to, *arrives);
