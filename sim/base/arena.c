@@ -20,9 +20,10 @@ static size_t class_bytes(unsigned class) {
     return ((class - 4) % 2 == 0 ? (size_t)96 : (size_t)128) << power;
 }
 
-static unsigned class_of(size_t bytes) {
-    if (bytes <= 64) {
-        return bytes == 0 ? 0 : (unsigned)((bytes - 1) / 16);
+static inline unsigned class_of(size_t bytes) {
+    static const uint8_t by_sixteen[] = {0, 0, 1, 2, 3, 4, 4, 5, 5, 6, 6, 6, 6, 7, 7, 7, 7};
+    if (bytes <= 256) {
+        return by_sixteen[(bytes + 15) / 16];
     }
     /* 2^power < bytes <= 2^(power+1). */
     unsigned power = 63u - (unsigned)__builtin_clzll((unsigned long long)(bytes - 1));
@@ -99,10 +100,18 @@ void *arena_alloc(struct arena *arena, size_t bytes) {
     return memory != NULL ? memset(memory, 0, bytes) : take_new(arena, class, bytes);
 }
 
+/* An array of a few megabytes with room to grow. With large pages, much of that room would take memory. */
+static void *fill_slowly(void *block, size_t bytes) {
+    if (bytes >= LARGE_BLOCK && bytes < (size_t)32 * LARGE_BLOCK) {
+        range_prefer_small_pages(block, class_bytes(class_of(bytes)));
+    }
+    return block;
+}
+
 void *arena_take(struct arena *arena, size_t bytes) {
     unsigned class = class_of(bytes);
     void *memory = take_free(arena, class);
-    return memory != NULL ? memory : take_new(arena, class, bytes);
+    return memory != NULL ? memory : fill_slowly(take_new(arena, class, bytes), bytes);
 }
 
 void arena_free(struct arena *arena, void *memory, size_t bytes) {
@@ -160,7 +169,7 @@ static void clear_sparingly(uint8_t *memory, size_t bytes) {
     }
 }
 
-void *arena_grow(struct arena *arena, void *memory, size_t old_bytes, size_t new_bytes) {
+static void *grow(struct arena *arena, void *memory, size_t old_bytes, size_t new_bytes, bool fills_slowly) {
     if (memory != NULL && new_bytes >= old_bytes && class_of(old_bytes) == class_of(new_bytes)) {
         memset((uint8_t *)memory + old_bytes, 0, new_bytes - old_bytes);
         return memory;
@@ -178,10 +187,15 @@ void *arena_grow(struct arena *arena, void *memory, size_t old_bytes, size_t new
         clear_sparingly(moved + kept, new_bytes - kept);
     } else {
         moved = take_new(arena, class_of(new_bytes), new_bytes);
+        moved = fills_slowly ? fill_slowly(moved, new_bytes) : moved;
     }
     memcpy(moved, memory, kept);
     arena_free(arena, memory, old_bytes);
     return moved;
+}
+
+void *arena_grow(struct arena *arena, void *memory, size_t old_bytes, size_t new_bytes) {
+    return grow(arena, memory, old_bytes, new_bytes, false);
 }
 
 void *arena_array_reserve(struct arena *arena, void *array, uint32_t count, uint32_t *capacity, size_t element) {
@@ -199,7 +213,7 @@ void *arena_array_reserve(struct arena *arena, void *array, uint32_t count, uint
     if (wanted <= count) {
         die(arena, (size_t)count * element);
     }
-    array = arena_grow(arena, array, *capacity * element, wanted * element);
+    array = grow(arena, array, *capacity * element, wanted * element, true);
     *capacity = (uint32_t)wanted;
     return array;
 }

@@ -50,7 +50,8 @@ void arena_free(struct arena *arena, void *memory, size_t bytes);
 /* Changes the size of memory (NULL has size 0), and moves it if necessary. Bytes beyond the old size are zero. */
 void *arena_grow(struct arena *arena, void *memory, size_t old_bytes, size_t new_bytes);
 
-/* Makes room for element `count` of an array of `capacity` elements by doubling. Returns the array. */
+/* Makes room for element `count` of an array of `capacity` elements by doubling. Returns the array. A large array that
+ * is read at random is faster with arena_grow, which leaves it on large pages. */
 void *arena_array_reserve(struct arena *arena, void *array, uint32_t count, uint32_t *capacity, size_t element);
 
 char *arena_text(struct arena *arena, const char *text); /* a copy */

@@ -35,6 +35,10 @@ static double sample_normal(double mean, double deviation, struct draw *draw) {
     return 0;
 }
 
+static inline double sample_lognormal(const struct dist *dist, struct draw *draw) {
+    return dist->a * maths_exp(dist->b * ziggurat_normal(draw));
+}
+
 /* A gamma sample of scale 1 and shape >= 1: Marsaglia and Tsang, A simple method for generating gamma variables,
  * 2000. */
 static double sample_gamma_from_one(double shape, struct draw *draw) {
@@ -87,7 +91,7 @@ static double sample(const struct dist *dist, struct draw *draw) {
     case DIST_NORMAL:
         return sample_normal(dist->a, dist->b, draw);
     case DIST_LOGNORMAL:
-        return dist->a * maths_exp(dist->b * ziggurat_normal(draw));
+        return sample_lognormal(dist, draw);
     case DIST_EXPONENTIAL:
         return dist->a * ziggurat_exponential(draw);
     case DIST_PARETO:
@@ -118,8 +122,11 @@ static int64_t round_half_up(double x) {
     return ((int64_t)(x + x) + 1) >> 1; /* adding 0.5 first would round 0.49999999999999994 up */
 }
 
+/* The two most frequent kinds take a short path. */
 int64_t dist_draw(const struct dist *dist, struct draw *draw) {
-    return round_half_up(dist->kind == DIST_CONSTANT ? dist->a : sample(dist, draw));
+    return round_half_up(dist->kind == DIST_CONSTANT    ? dist->a
+                         : dist->kind == DIST_LOGNORMAL ? sample_lognormal(dist, draw)
+                                                        : sample(dist, draw));
 }
 
 static double mean_of_normal(double mean, double deviation) {

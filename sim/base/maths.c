@@ -3,6 +3,7 @@
  * et al., Handbook of Floating-Point Arithmetic, 2nd edition, chapters 4 and 10; the split of ln 2 is fdlibm's. */
 #include "sim/base/maths.h"
 
+#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 
@@ -117,14 +118,9 @@ static const double step_low[STEPS] = {
 
 /* e^(x + low) for a `low` that is small compared with 1. */
 static double exp_of_sum(double x, double low) {
-    if (x != x) {
-        return x;
-    }
-    if (x > 710) {
-        return MATHS_INFINITY;
-    }
-    if (x < -746) {
-        return 0;
+    bool is_moderate = __builtin_fabs(x) < 700;
+    if (!is_moderate && !(x <= 710 && x >= -746)) {
+        return x != x ? x : x > 0 ? MATHS_INFINITY : 0;
     }
     int steps = (int)(x * (STEPS * 0x1.71547652b82fep+0) + __builtin_copysign(0.5, x)); /* without a branch */
     double high = x - steps * (LN2_HIGH / STEPS); /* exact: the product is exact, and the subtraction cancels */
@@ -137,6 +133,9 @@ static double exp_of_sum(double x, double low) {
     double grown = r + (square * sum + correction);
     int step = steps & (STEPS - 1), exponent = (steps - step) / STEPS;
     double value = step_high[step] + (step_low[step] + step_high[step] * grown);
+    if (is_moderate) {
+        return value * power_of_two(exponent);
+    }
     /* Scales in two steps, because 2^exponent alone may be out of range; only the last product can round. */
     int half = exponent / 2;
     return value * power_of_two(half) * power_of_two(exponent - half);

@@ -113,11 +113,25 @@ void range_prefer_large_pages(struct range range) {
 #endif
 }
 
-void range_discard(void *memory, size_t bytes) {
+/* For the whole pages among these bytes. */
+static void advise(void *memory, size_t bytes, int advice) {
     size_t before = -(uintptr_t)memory % RANGE_PAGE;
     if (bytes >= before + RANGE_PAGE) {
-        madvise((uint8_t *)memory + before, (bytes - before) / RANGE_PAGE * RANGE_PAGE, MADV_DONTNEED);
+        madvise((uint8_t *)memory + before, (bytes - before) / RANGE_PAGE * RANGE_PAGE, advice);
     }
+}
+
+void range_prefer_small_pages(void *memory, size_t bytes) {
+#ifdef MADV_NOHUGEPAGE
+    advise(memory, bytes, MADV_NOHUGEPAGE);
+#else
+    (void)memory;
+    (void)bytes;
+#endif
+}
+
+void range_discard(void *memory, size_t bytes) {
+    advise(memory, bytes, MADV_DONTNEED);
 }
 
 size_t range_map(const char *name, struct range range, size_t end) {

@@ -35,6 +35,7 @@ bool range_is_worth_clearing(size_t used);
 
 /* Call it if much of the range will be used: a few large pages are cheaper than many small ones. */
 void range_prefer_large_pages(struct range range);
+void range_prefer_small_pages(void *memory, size_t bytes); /* undoes that for a part of a range */
 
 /* Tells the system that these bytes are no longer needed, so that it can take their pages back. They stay accessible,
  * but their content is undefined. */

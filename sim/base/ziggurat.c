@@ -279,21 +279,31 @@ static double normal_tail(struct draw *draw) {
     }
 }
 
-double ziggurat_normal(struct draw *draw) {
-    for (;;) {
-        uint64_t bits = draw_u64(draw);
+/* The next bit after those of the layer; no branch to mispredict. */
+static inline double sign_of(uint64_t bits) {
+    return (double)((int64_t)(bits / ZIGGURAT_LAYERS % 2) * 2 - 1);
+}
+
+/* Continues the draw when the first point, from these bits, may lie above the curve. */
+static __attribute__((noinline)) double normal_at_edge(struct draw *draw, uint64_t bits) {
+    for (;; bits = draw_u64(draw)) {
         uint32_t layer = bits % ZIGGURAT_LAYERS;
-        double sign =
-            (double)((int64_t)(bits / ZIGGURAT_LAYERS % 2) * 2 - 1); /* the next bit; no branch to mispredict */
         double x = place(bits, normal_x[layer]);
         if (x < normal_x[layer + 1]) {
-            return sign * x;
+            return sign_of(bits) * x;
         }
         if (layer == 0) {
-            return sign * normal_tail(draw);
+            return sign_of(bits) * normal_tail(draw);
         }
         if (is_below(normal_y, layer, maths_exp(-0.5 * x * x), draw)) {
-            return sign * x;
+            return sign_of(bits) * x;
         }
     }
+}
+
+double ziggurat_normal(struct draw *draw) {
+    uint64_t bits = draw_u64(draw);
+    uint32_t layer = bits % ZIGGURAT_LAYERS;
+    double x = place(bits, normal_x[layer]);
+    return x < normal_x[layer + 1] ? sign_of(bits) * x : normal_at_edge(draw, bits);
 }

@@ -526,8 +526,8 @@ void call_begin(struct calls *calls, uint32_t slot, sim_time deadline, node_id f
     call->failed = NODE_NONE;
     call->asked = first;
     if (first == NODE_NONE) {
-        struct draw draw = draw_at(world_key(calls->world, caller->route_key), caller->route_draws++);
-        call->asked = route_first(&caller->route, routed_key(calls, call), &draw);
+        call->asked = route_first(&caller->route, routed_key(calls, call), world_key(calls->world, caller->route_key),
+                                  caller->route_draws++);
     }
     link_call(calls, slot);
     limits_note_call(caller->limits, caller->policy);

@@ -51,10 +51,15 @@ static void learn_server(struct route *route, struct arena *arena, uint64_t key,
 
 /* ---- Routes ---- */
 
-node_id route_first(struct route *route, uint64_t key, struct draw *draw) {
+static node_id draw_node(const struct route *route, uint64_t chance, uint64_t number) {
+    struct draw draw = draw_at(chance, number);
+    return route->first + (node_id)draw_below(&draw, route->count);
+}
+
+node_id route_first(struct route *route, uint64_t key, uint64_t chance, uint64_t number) {
     switch (route->kind) {
     case ROUTE_RANDOM:
-        return route->first + (node_id)draw_below(draw, route->count);
+        return route->count == 1 ? route->first : draw_node(route, chance, number);
     case ROUTE_KEY:
         return server_of(route, key);
     case ROUTE_ROUND_ROBIN:

@@ -26,8 +26,8 @@ struct route {
 void route_init(struct route *route, const struct cluster *cluster, enum route_kind kind, uint32_t system,
                 node_id endpoint, uint32_t index);
 
-/* The first node to call for a new operation on this key. */
-node_id route_first(struct route *route, uint64_t key, struct draw *draw);
+/* The first node to call for a new operation on this key. A random one comes from draw_at(chance, number). */
+node_id route_first(struct route *route, uint64_t key, uint64_t chance, uint64_t number);
 node_id route_again(const struct route *route, node_id asked);            /* for a retry after `asked` */
 node_id route_redirect(struct route *route, node_id asked, node_id hint); /* after a redirect */
 /* `key`: the operation's key. The arena holds what a route by "key" learns. */

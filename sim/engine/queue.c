@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-enum { MOST_IN_HEAP = 64 };
+enum { MOST_IN_HEAP = 64, MOST_MOVED = 24 };
 
 void queue_init(struct queue *queue, struct arena *arena, bool only_heap) {
     *queue = (struct queue){.horizon = UINT64_MAX, .most_in_heap = only_heap ? UINT32_MAX : MOST_IN_HEAP};
@@ -10,7 +10,7 @@ void queue_init(struct queue *queue, struct arena *arena, bool only_heap) {
 }
 
 /* Called when the heap has too many entries: moves them onto the ladder, with the rest of the row. */
-static void relieve(struct queue *queue) {
+static __attribute__((noinline)) void relieve(struct queue *queue) {
     struct heap *heap = &queue->heap;
     if (heap->count <= queue->row_end - queue->row_at) {
         return; /* moving a long row back pays off only once there are as many new entries as the row holds */
@@ -56,13 +56,29 @@ static bool extend_row(struct queue *queue, struct queue_entry entry) {
     return true;
 }
 
+/* Most events schedule another one for very soon. It goes near the front of the row, where the entries that have left
+ * make room. Moving a few entries there costs less than the heap. */
+static inline bool insert_in_row(struct queue *queue, struct queue_entry entry) {
+    struct queue_entry *at = queue->row + queue->row_at, *end = queue->row + queue->row_end;
+    if (end - at > MOST_MOVED && entry_is_before(&at[MOST_MOVED], &entry)) {
+        return false;
+    }
+    queue->row_at--;
+    for (; at < end && entry_is_before(at, &entry); at++) {
+        at[-1] = *at;
+    }
+    at[-1] = entry;
+    return true;
+}
+
 void queue_push(struct queue *queue, sim_time time, uint64_t sequence, uint32_t slot) {
     struct queue_entry entry = {time, sequence << QUEUE_SLOT_BITS | slot};
     if ((uint64_t)time >= queue->horizon) {
         ladder_push(&queue->ladder, entry);
         return;
     }
-    if (queue->row_at < queue->row_end && extend_row(queue, entry)) {
+    if ((queue->row_at < queue->row_end && extend_row(queue, entry)) ||
+        (queue->row_at > 0 && insert_in_row(queue, entry))) {
         return;
     }
     heap_push(&queue->heap, entry);
@@ -72,7 +88,7 @@ void queue_push(struct queue *queue, sim_time time, uint64_t sequence, uint32_t 
 }
 
 /* Called when the row and the heap are empty: takes the next row from the ladder. False if the ladder is empty, too. */
-static bool refill(struct queue *queue) {
+static __attribute__((noinline)) bool refill(struct queue *queue) {
     if (queue->horizon == UINT64_MAX) {
         return false;
     }
@@ -87,7 +103,7 @@ static bool refill(struct queue *queue) {
 }
 
 /* Returns the first entry of the row if it comes before `in_heap`, which is the heap's first entry or NULL. */
-static const struct queue_entry *first_in_row(struct queue *queue, const struct queue_entry *in_heap) {
+static inline const struct queue_entry *first_in_row(struct queue *queue, const struct queue_entry *in_heap) {
     if (queue->row_at == queue->row_end && (in_heap != NULL || !refill(queue))) {
         return NULL;
     }

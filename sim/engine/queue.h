@@ -4,7 +4,8 @@
  * two entries means comparing two pairs of words. The slot identifies the event; the queue does not look at it.
  *
  * A small queue is just a heap. In a large queue, only the entries before the horizon are kept in order: in a sorted
- * row, and in a heap for entries added since. The others wait on a ladder, in buckets of time, until they are needed.
+ * row, and in a heap for added entries that find no room near its front. The others wait on a ladder, in buckets of
+ * time, until they are needed.
  *
  * Ties: entries of equal time leave in the order of their sequences, which is the order in which they were scheduled.
  * With a salt other than 0, sequences are scrambled by a bijection of their 40 bits, so that ties leave in a different

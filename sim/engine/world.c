@@ -163,8 +163,9 @@ static uint32_t slot_take(struct world *world) {
         die_of("more than 16,777,215 events are pending");
     }
     if (world->slot_count >= world->slot_capacity) {
-        world->slots = arena_array_reserve(&world->state, world->slots, world->slot_count, &world->slot_capacity,
-                                           sizeof *world->slots);
+        size_t bytes = world->slot_capacity * sizeof *world->slots;
+        world->slot_capacity = world->slot_capacity == 0 ? 8 : 2 * world->slot_capacity;
+        world->slots = arena_grow(&world->state, world->slots, bytes, world->slot_capacity * sizeof *world->slots);
     }
     return world->slot_count++;
 }

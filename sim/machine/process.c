@@ -30,7 +30,8 @@ enum { FEW_CALLS = 1024 };
 enum { BUCKETS_PER_CALL = 8, LEAST_ROOM = 128 };
 
 static uint32_t *bucket_of(const struct open_calls *calls, node_id from, uint64_t call) {
-    return &calls->buckets[hash_mix(call + from * DRAW_GOLDEN) & (calls->bucket_count - 1)];
+    uint64_t hash = (call + ((uint64_t)from << 16)) * DRAW_GOLDEN >> 32;
+    return &calls->buckets[hash * calls->bucket_count >> 32];
 }
 
 /* The link that holds the call's number plus 1, or the 0 that ends its bucket. */

@@ -183,16 +183,17 @@ void model_metrics_begin(struct model_metrics_samples *samples, struct arena *ar
                          const struct cluster_config *config) {
     *samples = (struct model_metrics_samples){.arena = arena, .config = config};
     samples->systems = arena_alloc(arena, config->system_count * sizeof *samples->systems);
+    samples->counts = arena_alloc(arena, config->system_count * sizeof *samples->counts);
     for (uint32_t i = 0; i < config->system_count; i++) {
-        samples->systems[i] =
-            arena_alloc(arena, model_metrics_count(config->systems[i].model) * sizeof *samples->systems[i]);
+        samples->counts[i] = model_metrics_count(config->systems[i].model);
+        samples->systems[i] = arena_alloc(arena, samples->counts[i] * sizeof *samples->systems[i]);
     }
 }
 
 void model_metrics_add(struct model_metrics_samples *samples, uint32_t system, uint32_t metric, node_id node,
                        sim_time at, int64_t value) {
     const struct system_config *config = &samples->config->systems[system];
-    if (metric >= model_metrics_count(config->model)) {
+    if (metric >= samples->counts[system]) {
         return; /* the model has no metric of this number */
     }
     struct model_metrics_series *series = &samples->systems[system][metric];
@@ -225,7 +226,7 @@ static int compare_samples(const void *left, const void *right) {
 void model_metrics_finish(struct model_metrics_samples *samples) {
     for (uint32_t s = 0; s < samples->config->system_count; s++) {
         const struct system_config *system = &samples->config->systems[s];
-        for (uint32_t m = 0; m < model_metrics_count(system->model); m++) {
+        for (uint32_t m = 0; m < samples->counts[s]; m++) {
             struct model_metrics_series *series = &samples->systems[s][m];
             if (series->slice != NULL) {
                 close_slice(samples->arena, series, system);

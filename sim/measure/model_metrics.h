@@ -50,6 +50,7 @@ struct model_metrics_samples {
     sim_time warmup;                       /* the end of the warm-up is also a window boundary */
     const struct measures_config *lean;    /* of a lean run, which has no other windows than it names; else NULL */
     struct model_metrics_series **systems; /* by system, then by number of the metric */
+    uint32_t *counts;                      /* by system: how many metrics it has */
 };
 
 void model_metrics_begin(struct model_metrics_samples *samples, struct arena *arena,

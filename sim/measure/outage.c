@@ -14,15 +14,34 @@ static bool is_calm(const struct intervals *calm, sim_time at) {
     return window_has(&(struct window){NULL, calm->items, calm->count}, at);
 }
 
+/* The times of successes, unsorted. Of a row of successes that lie closer together than an outage is long, only the
+ * first and the last are listed, because no outage can begin or end between them. */
+static uint32_t list_successes(const struct waits *waits, sim_time outage_after, struct sort_entry *successes) {
+    uint32_t count = 0, row = 0; /* where the present row begins; it has one or two entries */
+    for (uint32_t i = 0; i < waits->count; i++) {
+        if (!waits->items[i].is_ok) {
+            continue;
+        }
+        uint64_t at = (uint64_t)waits->items[i].completed;
+        uint64_t first = count > 0 && successes[row].key < at ? successes[row].key : at;
+        uint64_t last = count > 0 && successes[count - 1].key > at ? successes[count - 1].key : at;
+        if (count > 0 && last - first < (uint64_t)outage_after) {
+            successes[row].key = first;
+            successes[row + 1] = (struct sort_entry){last, 0};
+            count = row + 2;
+        } else {
+            row = count;
+            successes[count++] = (struct sort_entry){at, 0};
+        }
+    }
+    return count;
+}
+
 /* A calm period begins and ends with a success. */
 static struct intervals find_calm(const struct waits *waits, sim_time outage_after) {
     struct sort_entry *successes = memory_resize(NULL, 2 * (size_t)waits->count, sizeof *successes);
     struct intervals calm = {0};
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < waits->count; i++) {
-        successes[count] = (struct sort_entry){(uint64_t)waits->items[i].completed, 0};
-        count += waits->items[i].is_ok;
-    }
+    uint32_t count = list_successes(waits, outage_after, successes);
     sort_entries(successes, successes + count, count);
     for (uint32_t first = 0, i = 0; i < count; i++) {
         sim_time at = (sim_time)successes[i].key;

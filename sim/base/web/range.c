@@ -118,6 +118,11 @@ void range_prefer_large_pages(struct range range) {
     (void)range;
 }
 
+void range_prefer_small_pages(void *memory, size_t bytes) {
+    (void)memory;
+    (void)bytes;
+}
+
 void range_discard(void *memory, size_t bytes) {
     (void)memory;
     (void)bytes;
