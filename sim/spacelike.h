@@ -957,7 +957,7 @@ struct run_plan {
  *   abilities      has_leader, has_versions, has_lifetimes, has_groups, has_fences, is_spread, is_single,
  *                  has_small_values, has_bounds, has_offsets, starts_empty, notices_closed
  *   other systems  uses, check_use, check_used, companions, home
- *   views          inspect, peek, siblings, holds, member, writes, id_text, usage
+ *   views          inspect, peek, siblings, holds, member, writes, id_text, usage, looks_in
  *   exploration    digest, ignores, has_equal_nodes
  *
  * C++ initialises members in the order of their declaration, so their order must not change: add new ones at the
@@ -1105,6 +1105,9 @@ struct model {
      * the process exits. Requests still arrive meanwhile. NULL: a node of a model with a leader exits at once; any
      * other node refuses new requests, and exits when it has replied to the earlier ones. */
     bool (*stop)(struct node *node, void *state);
+    /* Only for speed: the table in which this node will look up the key of most requests. The entry is brought into
+     * the processor's cache while a request travels. The handler may be NULL. */
+    const struct node_table *(*looks_in)(const void *state);
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

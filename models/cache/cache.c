@@ -159,6 +159,10 @@ static bool peek(const void *state, uint64_t key, int64_t *value) {
     return dirty != NULL;
 }
 
+static const struct node_table *looks_in(const void *state) {
+    return &((const struct cache *)state)->held.entries;
+}
+
 /* ---- Description ---- */
 
 static const struct message_type messages[] = {
@@ -217,5 +221,6 @@ const struct model cache_model = {
     .timer = on_timer,
     .inspect = inspect,
     .peek = peek,
+    .looks_in = looks_in,
     .uses = uses,
 };

@@ -369,11 +369,15 @@ static bool take_event(struct world *world, uint32_t slot, struct event *event) 
 
 enum {
     FETCHED_AT_ONCE = 64,
-    NEAR_SLOTS = 2048 /* with fewer pending events, all their data is already in a fast cache */
+    NEAR_SLOTS = 2048 /* with fewer pending events, the data of their nodes is in a fast cache */
 };
 
 static uint32_t least(uint32_t a, uint32_t b) {
     return a < b ? a : b;
+}
+
+static bool has_many_events(const struct world *world) {
+    return world->slot_count - world->free_count > NEAR_SLOTS;
 }
 
 void world_on_fetch(struct world *world, world_fetcher fetcher, void *context) {
@@ -386,6 +390,7 @@ void world_on_fetch(struct world *world, world_fetcher fetcher, void *context) {
 static void fetch_ahead(struct world *world) {
     struct queue *queue = &world->queue;
     const struct queue_entry *row = queue->row;
+    world_fetcher fetcher = has_many_events(world) ? world->fetcher : NULL;
     uint32_t at = queue->row_at, middle = least(at + FETCHED_AT_ONCE, queue->row_end),
              end = least(middle + FETCHED_AT_ONCE, queue->row_end);
     for (uint32_t i = queue->row_near == 0 ? at : middle; i < end; i++) {
@@ -394,12 +399,12 @@ static void fetch_ahead(struct world *world) {
     for (uint32_t i = at; i < middle; i++) {
         const struct event *event = &world->slots[queue_entry_slot(&row[i])];
         __builtin_prefetch(event->payload);
-        if (world->fetcher != NULL) {
-            world->fetcher(world->fetcher_context, event->node, false);
+        if (fetcher != NULL) {
+            fetcher(world->fetcher_context, event->node, false);
         }
     }
-    for (uint32_t i = at; i < middle && world->fetcher != NULL; i++) {
-        world->fetcher(world->fetcher_context, world->slots[queue_entry_slot(&row[i])].node, true);
+    for (uint32_t i = at; i < middle && fetcher != NULL; i++) {
+        fetcher(world->fetcher_context, world->slots[queue_entry_slot(&row[i])].node, true);
     }
     queue->row_near = middle;
 }
@@ -436,13 +441,11 @@ uint64_t world_run(struct world *world, sim_time until, uint64_t most) {
     world->is_interrupted = false;
     struct queue_entry entry;
     while (executed < most && !world->is_stopped && !world->is_interrupted && queue_pop(&world->queue, until, &entry)) {
-        if (world->slot_count - world->free_count > NEAR_SLOTS) {
-            if (world->queue.row_at > world->queue.row_near) {
-                fetch_ahead(world);
-            }
-            if (world->queue.row_at < world->queue.row_end) {
-                fetch_next(world);
-            }
+        if (world->queue.row_at > world->queue.row_near) {
+            fetch_ahead(world);
+        }
+        if (has_many_events(world) && world->queue.row_at < world->queue.row_end) {
+            fetch_next(world);
         }
         struct event event;
         if (take_event(world, queue_entry_slot(&entry), &event)) {

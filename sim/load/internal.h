@@ -41,7 +41,8 @@ struct invocation {
 struct consumer;
 
 struct client {
-    struct timer arrival; /* for a consumer: its next step */
+    struct timer arrival;      /* for a consumer: its next step */
+    struct consumer *consumer; /* NULL: the client is not a consumer */
     struct caller caller;
     uint64_t arrival_key, operation_key, arrivals, draws;
     uint32_t workload;
@@ -49,10 +50,9 @@ struct client {
     struct seen {
         uint64_t key;
         int64_t value;
-    } seen[SEEN_KEYS];         /* the last value that the client saw for each key, which its cas expects */
-    uint32_t *versions;        /* versions of the keys in `seen`; NULL: not compared */
-    uint32_t trials;           /* staleness workload: number of writes planned so far */
-    struct consumer *consumer; /* NULL: the client is not a consumer */
+    } seen[SEEN_KEYS];  /* the last value that the client saw for each key, which its cas expects */
+    uint32_t *versions; /* versions of the keys in `seen`; NULL: not compared */
+    uint32_t trials;    /* staleness workload: number of writes planned so far */
 };
 
 struct workload_state {

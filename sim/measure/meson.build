@@ -60,5 +60,5 @@ measure_lib = static_library('measure',
     'window_edges.c',
     'windows.c',
   ],
-  include_directories: root_includes)
+  c_args: path_args, include_directories: root_includes)
 measure = declare_dependency(link_with: measure_lib, dependencies: designs)

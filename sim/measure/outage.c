@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-enum { BATCH = 4096 }; /* operations that are forgotten together, at least */
+enum { BATCH = 1024 }; /* operations that are forgotten together, at least */
 
 /* ---- Keeping what matters ---- */
 
