@@ -58,6 +58,48 @@ START_TEST(the_more_particular_path_wins) {
 }
 END_TEST
 
+/* Sends pings over a link with a random latency, and chooses another future before ping `turn`. Returns how long the
+ * last one took. */
+static sim_time last_latency(uint64_t pings, uint64_t turn) {
+    lab_prepare(&lab, 2, 0);
+    lab.network.base.latency = (struct dist){.kind = DIST_UNIFORM, .a = 1e6, .b = 2e6};
+    lab_start(&lab, 1);
+    for (uint64_t i = 0; i < pings; i++) {
+        if (i == turn) {
+            world_choose_future(lab.world, 5);
+            cluster_redraw(lab.cluster);
+        }
+        lab_ping(&lab, 0, 1, i, 10);
+    }
+    lab_run(&lab, SIM_SECOND);
+    return lab_when(&lab, SAW_PING, 1, pings - 1);
+}
+
+START_TEST(a_busy_link_follows_a_new_future_at_once) {
+    sim_time unchanged = last_latency(30, 30);
+    lab_free(&lab);
+    sim_time from_start = last_latency(30, 0);
+    lab_free(&lab);
+    ck_assert_int_ne(from_start, unchanged);
+    ck_assert_int_eq(last_latency(30, 29), from_start);
+}
+END_TEST
+
+START_TEST(a_busy_link_follows_a_new_latency_at_once) {
+    ck_assert_int_le(last_latency(30, 30), 2 * MS);
+    static struct network_config network;
+    static struct cluster_config config;
+    network = lab.network;
+    network.base.latency = (struct dist){.kind = DIST_UNIFORM, .a = 10e6, .b = 20e6};
+    config = lab.config;
+    config.network = &network;
+    cluster_change(lab.cluster, &config);
+    lab_ping(&lab, 0, 1, 30, 10);
+    lab_run(&lab, 2 * SIM_SECOND);
+    ck_assert_int_ge(lab_when(&lab, SAW_PING, 1, 30), SIM_SECOND + 10 * MS);
+}
+END_TEST
+
 START_TEST(messages_queue_for_bandwidth) {
     lab_prepare(&lab, 3, 0);
     lab.network.base.bits_per_second = 8e6; /* a kilobyte a millisecond */
@@ -705,6 +747,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, the_more_particular_path_wins);
     tcase_add_test(tcase, observers_are_told_what_becomes_of_each_copy);
     tcase_add_test(tcase, a_cut_is_seen_while_it_lasts);
+    tcase_add_test(tcase, a_busy_link_follows_a_new_future_at_once);
+    tcase_add_test(tcase, a_busy_link_follows_a_new_latency_at_once);
     tcase_add_test(tcase, messages_queue_for_bandwidth);
     tcase_add_test(tcase, messages_that_arrive_together_come_in_one_after_the_other);
     tcase_add_test(tcase, what_waits_for_the_port_is_gone_with_its_sender);

@@ -73,6 +73,26 @@ START_TEST(what_was_removed_is_gone_and_the_rest_is_found) {
 }
 END_TEST
 
+/* The newest three keys stay, as the requests in progress do at a server. */
+START_TEST(after_a_burst_the_index_shrinks_and_finds_the_same) {
+    enum { BURST = 20000, STAYING = 3 };
+    for (uint64_t key = 0; key < BURST; key++) {
+        add(key)->value = -(int64_t)key;
+    }
+    for (uint64_t key = 0; key < BURST + 100; key++) {
+        if (key + STAYING >= BURST) {
+            add(key + STAYING)->value = -(int64_t)(key + STAYING);
+        }
+        struct thing *thing = node_table_find(&table, key);
+        ck_assert(thing != NULL && thing->value == -(int64_t)key);
+        node_table_remove(lab.nodes[0], &table, thing);
+        ck_assert_ptr_null(node_table_find(&table, key));
+    }
+    ck_assert_uint_eq(table.count, STAYING);
+    ck_assert_uint_le(table.place_count, 512);
+}
+END_TEST
+
 START_TEST(a_session_answers_retries_until_they_are_settled) {
     struct client_session *session = node_table_add(lab.nodes[0], &table, 9, sizeof *session);
     int64_t value = 0;
@@ -240,6 +260,7 @@ static Suite *make_suite(void) {
     tcase_add_checked_fixture(tcase, set_up, tear_down);
     tcase_add_test(tcase, entries_keep_the_order_in_which_they_came);
     tcase_add_test(tcase, what_was_removed_is_gone_and_the_rest_is_found);
+    tcase_add_test(tcase, after_a_burst_the_index_shrinks_and_finds_the_same);
     tcase_add_test(tcase, a_session_answers_retries_until_they_are_settled);
     tcase_add_loop_test(tcase, a_wake_queue_visits_the_due_entries_once_in_the_order_of_the_table, 0, 2);
     tcase_add_test(tcase, a_list_knows_the_greatest_element_before_its_end);
