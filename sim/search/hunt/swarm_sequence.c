@@ -94,9 +94,16 @@ static void cut_link_and_restart(struct sequence *sequence, const struct cast *c
     }
 }
 
-/* Causes elections and repairs, at which other faults can be aimed. */
+/* Causes elections and repairs, at which other faults can be aimed. They overlap if messages are slow meanwhile. */
 static void unseat(struct sequence *sequence, const struct cast *cast) {
-    sequence_cut_both_ways(sequence, cast->main, "all", 0, sequence_time(sequence, 1.5, 5));
+    sim_time length = sequence_time(sequence, 1.5, 5);
+    sequence_cut_both_ways(sequence, cast->main, "all", 0, length);
+    if (swarm_is_allowed(sequence->swarm, FAULT_DEGRADE) && swarm_chance(&sequence->draw, 0.5)) {
+        cJSON *delay = cJSON_AddObjectToObject(sequence_add_kind(sequence, FAULT_DEGRADE, 0, length), "delay");
+        sim_time mean = sequence_time(sequence, 0.1, 0.6);
+        json_set_time(cJSON_AddObjectToObject(delay, "exponential"), "mean", mean);
+        sequence->trails = 5 * mean;
+    }
 }
 
 /* ---- Choosing sequences ---- */
@@ -154,7 +161,7 @@ void swarm_draw_sequences(struct swarm *swarm, cJSON *faults) {
     struct draw draw = swarm_topic(swarm, "sequences");
     bool aims = swarm_chance(&draw, 0.35) && swarm->allowed != 0 && !swarm->options->has_no_triggers;
     bool has_pattern = swarm_chance(&draw, 0.35), provokes = aims && !has_pattern && swarm_chance(&draw, 0.5);
-    swarm->is_focused = (has_pattern || provokes) && draw_pattern(swarm, provokes, faults) && swarm_chance(&draw, 0.7);
+    swarm->is_focused = (has_pattern || provokes) && draw_pattern(swarm, provokes, faults) && swarm_chance(&draw, 0.6);
     int64_t count = aims ? draw_between(&draw, 1, sizeof aimed / sizeof aimed[0]) : 0;
     for (int64_t i = 0; i < count; i++) {
         swarm_draw_aimed(swarm, aimed[i], faults);

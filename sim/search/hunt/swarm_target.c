@@ -43,9 +43,11 @@ const struct swarm_system *swarm_draw_system(const struct swarm *swarm, struct d
 
 /* Each type has the same chance, so the rare messages of elections and repairs are chosen as often as the rest. */
 const char *swarm_draw_message_type(const struct swarm *swarm, struct draw *draw) {
-    const struct model *model = swarm_draw_system(swarm, draw)->model;
+    const struct swarm_system *system = swarm_draw_system(swarm, draw);
+    const struct model *model = system->model;
+    bool has_peers = system->nodes > 1 || system == swarm->systems; /* a lone dependency only answers requests */
     uint64_t count = 0;
-    while (model->messages != NULL && model->messages[count].name != NULL) {
+    while (has_peers && model->messages != NULL && model->messages[count].name != NULL) {
         count++;
     }
     uint64_t which = draw_below(draw, count + 2);

@@ -469,7 +469,7 @@ static bool has_step(const struct scenario *scenario, enum fault_kind kind) {
 
 static enum pattern pattern_of(const struct scenario *scenario, const struct fault_config *first) {
     const struct fault_config *second = find_fault(scenario, "sequence-2");
-    if (second == NULL) {
+    if (second == NULL || (first->kind == FAULT_PARTITION && second->kind == FAULT_DEGRADE)) {
         return UNSEATED;
     }
     sim_time apart = second->at - first->at;
