@@ -161,7 +161,8 @@ void swarm_draw_sequences(struct swarm *swarm, cJSON *faults) {
     struct draw draw = swarm_topic(swarm, "sequences");
     bool aims = swarm_chance(&draw, 0.35) && swarm->allowed != 0 && !swarm->options->has_no_triggers;
     bool has_pattern = swarm_chance(&draw, 0.35), provokes = aims && !has_pattern && swarm_chance(&draw, 0.5);
-    swarm->is_focused = (has_pattern || provokes) && draw_pattern(swarm, provokes, faults) && swarm_chance(&draw, 0.6);
+    bool is_drawn = (has_pattern || provokes) && draw_pattern(swarm, provokes, faults);
+    swarm->is_focused = is_drawn && has_pattern && swarm_chance(&draw, 0.6);
     int64_t count = aims ? draw_between(&draw, 1, sizeof aimed / sizeof aimed[0]) : 0;
     for (int64_t i = 0; i < count; i++) {
         swarm_draw_aimed(swarm, aimed[i], faults);
