@@ -1,7 +1,8 @@
 /* Collects the samples of model metrics during a run. */
 #include "sim/measure/model_metrics.h"
 
-#include "sim/base/compare.h"
+#include "sim/base/memory.h"
+#include "sim/base/sort.h"
 
 #include <stdlib.h>
 
@@ -217,9 +218,29 @@ void model_metrics_add(struct model_metrics_samples *samples, uint32_t system, u
     series->items[series->count++] = (struct model_metrics_sample){value, at, node, 1};
 }
 
-static int compare_samples(const void *left, const void *right) {
-    const struct model_metrics_sample *a = left, *b = right;
-    return compare_then(compare_signed(a->value, b->value), compare_signed(a->at, b->at));
+/* By value, then by time. The samples are moved in place, one cycle of the new order after the other. */
+static void sort_samples(struct model_metrics_sample *items, uint32_t count) {
+    struct sort_entry *order = memory_resize(NULL, 2 * (size_t)count, sizeof *order);
+    bool is_by_time = true;
+    for (uint32_t i = 0; i < count; i++) {
+        order[i] = (struct sort_entry){sort_key_of(items[i].at), i};
+        is_by_time = is_by_time && (i == 0 || items[i - 1].at <= items[i].at);
+    }
+    if (!is_by_time) {
+        sort_entries(order, order + count, count);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        order[i].key = sort_key_of(items[order[i].what].value);
+    }
+    sort_entries(order, order + count, count);
+    for (uint32_t first = 0; first < count; first++) {
+        const struct model_metrics_sample kept = items[first];
+        for (uint64_t to = first, from = order[to].what; from != to; to = from, from = order[to].what) {
+            items[to] = from == first ? kept : items[from];
+            order[to].what = to;
+        }
+    }
+    free(order);
 }
 
 /* The samples of the newest instant stay exact, because the run may end right before them. */
@@ -237,9 +258,7 @@ void model_metrics_finish(struct model_metrics_samples *samples) {
                 series->items[series->count++] = series->closed[i];
             }
             series->closed_count = 0;
-            if (series->count > 0) {
-                qsort(series->items, series->count, sizeof *series->items, compare_samples);
-            }
+            sort_samples(series->items, series->count);
         }
     }
 }

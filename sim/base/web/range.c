@@ -6,9 +6,11 @@
 #include "sim/base/range.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { MOST_GAPS = 256, WASM_PAGE = 1 << 16, STEP = 1 << 18 };
 
@@ -134,4 +136,31 @@ size_t range_map(const char *name, struct range range, size_t end) {
     wanted = wanted < range.bytes ? wanted : range.bytes;
     mark(range.base + range.mapped, wanted - range.mapped, 0);
     return wanted;
+}
+
+/* ---- Memory for malloc ---- */
+
+/* Replaces the C library's sbrk, which grows the memory in small steps. JavaScript engines collect garbage at each
+ * step, and that took a sixth of a long run. */
+void *sbrk(intptr_t more) {
+    enum { LEAST_SPARE = 8 << 20 };
+    static size_t at, end, given; /* in pages: what is left of the last step, and all that malloc has */
+    assert(more >= 0 && more % WASM_PAGE == 0);
+    size_t pages = (size_t)more / WASM_PAGE;
+    if (at == end) {
+        at = end = __builtin_wasm_memory_size(0);
+    }
+    for (size_t spare = LEAST_SPARE / WASM_PAGE + given / 4; pages > end - at; spare = 0) {
+        size_t before = __builtin_wasm_memory_grow(0, pages + spare);
+        if (before != SIZE_MAX) {
+            at = before == end ? at : before;
+            end = before + pages + spare;
+        } else if (spare == 0) {
+            errno = ENOMEM;
+            return (void *)-1;
+        }
+    }
+    at += pages;
+    given += pages;
+    return (void *)((at - pages) * WASM_PAGE);
 }
