@@ -7,11 +7,13 @@ import random
 import re
 import subprocess
 from collections.abc import Iterator
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
+from typing import Any
 
+from assertions import serving_assertions
 from mistakes import Mistake, mistakes_of
-from syntax import Function
+from syntax import Function, Span
 
 HUNK = re.compile(r"^@@ -\S+ \+(\d+)(?:,(\d+))? @@")
 NO_CODE = re.compile(r"\s*($|/?\*|//|#)")
@@ -57,18 +59,26 @@ def changed_lines(root: Path, revision: str) -> dict[str, set[int]]:
     return {name: lines for name, lines in changed.items() if not name.startswith("tests/")}
 
 
+@cache
+def spans_of_assertions(folder: Path) -> dict[str, list[Span]]:
+    texts = {path.name: path.read_text(encoding="utf-8") for path in sorted(folder.glob("*.c"))}
+    return serving_assertions(texts) if any("assert(" in text for text in texts.values()) else {}
+
+
 class Source:
     """A file. Its functions are read when the first mistake is drawn from it."""
 
     def __init__(self, root: Path, name: str) -> None:
-        self.name, self.text = name, (root / name).read_text(encoding="utf-8")
+        self.name, self.path, self.text = name, root / name, (root / name).read_text(encoding="utf-8")
 
     def code_lines(self) -> list[int]:
         return [number for number, line in enumerate(self.text.splitlines(), 1) if not NO_CODE.match(line)]
 
     @cached_property
     def functions(self) -> list[tuple[Function, list[Mistake]]]:
-        return list(mistakes_of(self.name, self.text))
+        spans = spans_of_assertions(self.path.parent).get(self.path.name, [])
+        return [(function, [mistake for mistake in found if not any(start <= mistake.start < end for start, end in spans)])
+                for function, found in mistakes_of(self.name, self.text)]
 
     def mistakes_at(self, line: int) -> list[Mistake]:
         return [mistake for _, found in self.functions for mistake in found if mistake.line == line]
@@ -118,6 +128,16 @@ def places_under(root: Path, folder: str) -> tuple[dict[str, Source], list[Place
     if not sources:
         raise UserError(f"{folder}: no C sources there")
     return sources, [(name, line) for name, source in sources.items() for line in source.code_lines()]
+
+
+def found_again(root: Path, rows: list[dict[str, Any]]) -> Iterator[Mistake]:
+    """The mistakes of an earlier report that are still possible. Of equal ones in a function, it takes the nearest."""
+    sources = {name: Source(root, name) for name in {row["file"] for row in rows} if (root / name).is_file()}
+    for row in rows:
+        functions = sources[row["file"]].functions if row["file"] in sources else []
+        same = [mistake for _, found in functions for mistake in found
+                if mistake.key() == (row["file"], row["function"], row["before"], row["after"])]
+        yield from sorted(same, key=lambda mistake: abs(mistake.line - row["line"]))[:1]
 
 
 def shares(count: int, sizes: list[int]) -> list[int]:

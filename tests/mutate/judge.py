@@ -6,15 +6,18 @@ import json
 import os
 import sys
 import threading
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
 from scratch import CORES
-from suite import Test, end_session, run, running
+from suite import LAST, Outcome, Test, end_session, run, running
 
-# A test counts as hanging after this many times its usual duration, plus these seconds.
-TIMEOUT_FACTOR, TIMEOUT_EXTRA = 5, 20
+# A process counts as hanging after this many times the processor time of its whole test, plus these seconds.
+HANG_FACTOR, HANG_EXTRA = 10, 2
+FIRST_LIMIT = 8  # processor seconds, as long as it is not known what a test takes
+FEW = 4  # the most suspects that are tried one by one
 
 
 def say(text: str) -> None:
@@ -24,11 +27,11 @@ def say(text: str) -> None:
 class Findings:
     """Mistakes are identified by their numbers, tests by their names."""
 
-    def __init__(self, path: Path, count: int) -> None:
-        self.count, self.lock = count, threading.Lock()
-        self.noticed: dict[int, str] = {}  # the test that noticed a mistake
-        self.unnoticed: dict[str, set[int]] = {}  # by test: the mistakes with which it ran and passed
-        self.plain: dict[str, dict[str, Any]] = {}  # the outcome of a test without mistakes
+    def __init__(self, path: Path, files: list[str]) -> None:
+        """`files`: that of each mistake."""
+        self.files, self.count, self.lock = files, len(files), threading.Lock()
+        self.noticed: dict[int, dict[str, Any]] = {}  # the test that noticed a mistake, and its failure
+        self.finished: dict[str, dict[str, Any]] = {}  # by test: the mistakes that it reached, and what it cost
         if path.exists():
             for line in path.read_text(encoding="utf-8").splitlines():
                 if line.endswith("}"):  # an interruption can truncate the last line
@@ -38,11 +41,9 @@ class Findings:
 
     def learn(self, fact: dict[str, Any]) -> None:
         if "noticed" in fact:
-            self.noticed.setdefault(fact["noticed"], fact["test"])
-        elif "unnoticed" in fact:
-            self.unnoticed.setdefault(fact["test"], set()).update(fact["unnoticed"])
+            self.noticed.setdefault(fact["noticed"], fact)
         else:
-            self.plain[fact["test"]] = fact
+            self.finished[fact["test"]] = fact
 
     def add(self, **fact: object) -> None:
         with self.lock:
@@ -55,50 +56,70 @@ class Findings:
 
     def tests_with(self, number: int, what: str) -> list[str]:
         """`what`: executed or differing."""
-        return sorted(name for name, fact in self.plain.items() if number in fact[what])
+        return sorted(name for name, fact in self.finished.items() if number in fact[what])
 
 
-def judge_test(test: Test, findings: Findings) -> None:
-    """Runs a test with all mistakes that no test has noticed yet. If it fails, runs it with each half of them, and so on."""
-    if not findings.left():
-        return
-    if test.name not in findings.plain:
-        outcome = run(test, [], findings.count, test.timeout)
-        findings.add(test=test.name, **vars(outcome))
-        if outcome.failures and outcome.executed:
-            say(f"{test.name} fails without any mistake, which is ignored: {'; '.join(outcome.failures)}")
-    plain = findings.plain[test.name]
-    known = set(plain["failures"])
-    groups = [sorted(set(plain["differing"]) - findings.unnoticed.get(test.name, set()))]
+def judge_test(test: Test, findings: Findings, numbers: list[int]) -> None:
+    """Runs a test with all these mistakes at once; usually it passes, and that is all. If it fails, runs it without
+    mistakes, then with each half of those that it has reached, and so on."""
+    outcomes: list[Outcome] = []
+
+    def attempt(on: list[int], limit: float, known: set[str] | None) -> Outcome:
+        outcomes.append(run(test, on, findings.count, limit, known))
+        return outcomes[-1]
+
+    groups: list[list[int]] = []
+    if attempt(numbers, FIRST_LIMIT, set()).failures:
+        plain = attempt([], test.timeout, None)
+        groups, known = [[number for number in numbers if number in plain.differing]], set(plain.failures)
+        if known and groups[0]:
+            say(f"{test.name} fails without any mistake, which is ignored: {'; '.join(plain.failures)}")
+        if not known and len(groups[0]) > 1 and outcomes[0].seconds < FIRST_LIMIT:
+            groups = split(groups[0], outcomes[0])
     while groups:
         group = [number for number in groups.pop() if number not in findings.noticed]
         if not group:
             continue
-        outcome = run(test, group, findings.count, plain["seconds"] * TIMEOUT_FACTOR + TIMEOUT_EXTRA, known)
-        if known.issuperset(outcome.failures):
+        outcome = attempt(group, plain.seconds * HANG_FACTOR + HANG_EXTRA, known)
+        failures = [failure for failure in outcome.failures if failure not in known]
+        if not failures:
             # One mistake can prevent the code of another from running. The other one is then tried again.
-            seen = [number for number in group if number in outcome.differing] or group
-            findings.add(test=test.name, unnoticed=seen)
-            groups.append([number for number in group if number not in seen])
+            unseen = [number for number in group if number not in outcome.differing]
+            groups += [unseen] if unseen != group else []
         elif len(group) == 1:
-            findings.add(test=test.name, noticed=group[0])
+            findings.add(test=test.name, noticed=group[0], failure=failures[0])
         else:
-            groups += [group[::2], group[1::2]]  # separates neighbours, which are likely to interfere
+            groups += split(group, outcome)
+    findings.add(test=test.name, runs=len(outcomes), seconds=round(sum(outcome.seconds for outcome in outcomes), 2),
+                 executed=sorted({number for outcome in outcomes for number in outcome.executed}),
+                 differing=sorted({number for outcome in outcomes for number in outcome.differing}))
 
 
-def judge(tests: list[Test], findings: Findings) -> None:
+def split(group: list[int], failed: Outcome) -> list[list[int]]:
+    """Smaller groups, to be tried from the last. Only a mistake that has made a difference can have caused a failure."""
+    suspects = [number for number in group if number in failed.differing] or group
+    others = [number for number in group if number not in suspects]
+    # Taking every other one separates neighbours, which are likely to interfere.
+    return [others, *([[number] for number in suspects] if len(suspects) <= FEW else [suspects[::2], suspects[1::2]])]
+
+
+def judge(tests: list[Test], findings: Findings, build: Callable[[list[str]], None]) -> None:
     done = 0
 
     def one(test: Test) -> None:
         nonlocal done
-        judge_test(test, findings)
+        numbers = sorted(number for number in findings.left() if test.is_for(findings.files[number]))
+        if numbers and test.name not in findings.finished:
+            build(test.targets)
+            judge_test(test, findings, numbers)
         done += 1
-        if done % 10 == 0 or done == len(tests):
+        if done % 50 == 0 or done == len(tests):
             say(f"{done} of {len(tests)} tests: {len(findings.noticed)} of {findings.count} mistakes noticed so far")
 
     with ThreadPoolExecutor(CORES) as pool:
         try:
-            list(pool.map(one, tests))
+            list(pool.map(one, [test for test in tests if test.name != LAST]))
+            list(pool.map(one, [test for test in tests if test.name == LAST]))
         except KeyboardInterrupt:
             findings.lock.acquire()  # tests that fail because they are killed must not count as findings
             for session in list(running):

@@ -10,12 +10,11 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from syntax import TOKEN, Expression, Function, functions_of
+from syntax import TOKEN, Expression, Function, Span, functions_of
 
 NEIGHBOURS = {"<": "<=", "<=": "<", ">": ">=", ">=": ">"}
 OPPOSITES = {"==": "!=", "!=": "=="}
 SUMS = {"+": "-", "-": "+", "+=": "-=", "-=": "+="}
-Span = tuple[int, int]  # offsets of its start and end
 LARGEST_WRONG = 16  # people rarely get a larger constant wrong by one
 # Matches the text before the divisor of a midpoint. A binary search finds the same result if it divides by 3.
 MIDDLE = re.compile(r"= (\w+) \+ \(\w+ - \1\) / $")
@@ -195,6 +194,9 @@ class Finder:
         if kind is None or ("struct" in kind and "*" not in kind):
             return
         before = [name for its, name, at in self.function.variables if its == kind and at < node.start and name != node.sign]
+        earlier = [(name, at) for _, name, at in self.function.variables if at < node.start]
+        if earlier and re.fullmatch(r"\w+ = [^;]*", self.text[earlier[-1][1]:node.start]):
+            before = [name for name in before if name != earlier[-1][0]]  # compilers warn of a variable in its own initializer
         for other in dict.fromkeys(before):
             self.replace("wrong variable", node, other, f"({node.sign}) != ({other})")
 

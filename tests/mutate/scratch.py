@@ -7,6 +7,7 @@ import os
 import shlex
 import shutil
 import subprocess
+import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from itertools import islice
@@ -23,7 +24,9 @@ class Scratch:
     def __init__(self, root: Path, folder: Path) -> None:
         self.root, self.folder = root, folder
         self.copy, self.build = folder / "copy", folder / "copy" / "build"
-        self.header = folder / "mutant.h"
+        self.header = self.copy / "mutant.h"
+        self.built: set[str] = set()
+        self.building = threading.Lock()
         self.commands: dict[str, dict[str, str]] = {}
 
     def make_copy(self) -> None:
@@ -34,7 +37,10 @@ class Scratch:
         for name in files_of(self.root):
             (self.copy / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy2(self.root / name, self.copy / name, follow_symlinks=False)
-        self.run("meson", "setup", "-Dtests=true", str(self.build), str(self.copy))
+        if shutil.which("mold"):
+            os.environ.setdefault("CC_LD", "mold")
+        # With more optimisation, the build takes longer than the tests save.
+        self.run("meson", "setup", "-Dtests=true", "-Doptimization=1", str(self.build), str(self.copy))
         for command in json.loads((self.build / "compile_commands.json").read_text(encoding="utf-8")):
             name = os.path.relpath(os.path.join(command["directory"], command["file"]), self.copy)
             self.commands[name] = command
@@ -47,24 +53,25 @@ class Scratch:
         if done.returncode != 0:
             raise UserError(f"{command[0]} failed:\n{done.stdout[-4000:]}")
 
-    def compiles(self, name: str, mistakes: list[Mistake], *options: str) -> bool:
-        """Whether a source with these mistakes compiles without a warning."""
+    def compiles(self, name: str, mistakes: list[Mistake]) -> bool:
+        """Whether a source with these mistakes passes the compiler's checks of syntax and types without a warning."""
         original = (self.root / name).read_text(encoding="utf-8")
-        (self.copy / name).write_text(plant(original, enumerate(mistakes), self.header), encoding="utf-8")
+        (self.copy / name).write_text(plant(original, enumerate(mistakes)), encoding="utf-8")
         words = shlex.split(self.commands[name]["command"])
         words[words.index("-o") + 1] = words[words.index("-MF") + 1] = os.devnull
-        done = subprocess.run([*words, "-Werror", *options], cwd=self.commands[name]["directory"], capture_output=True, check=False)
+        done = subprocess.run([*words, "-Werror", "-fsyntax-only"], cwd=self.commands[name]["directory"], capture_output=True,
+                              env={**os.environ, "CCACHE_DISABLE": "1"}, check=False)
         (self.copy / name).write_text(original, encoding="utf-8")
         return done.returncode == 0
 
-    def fitting(self, name: str, known: list[Mistake], new: list[Mistake], *options: str) -> list[Mistake]:
+    def fitting(self, name: str, known: list[Mistake], new: list[Mistake]) -> list[Mistake]:
         """Returns the new mistakes that compile together with the known ones. If not all do, tries each half."""
-        if not new or self.compiles(name, known + new, *options):
+        if not new or self.compiles(name, known + new):
             return new
         if len(new) == 1:
             return []
-        first = self.fitting(name, known, new[:len(new) // 2], *options)
-        return first + self.fitting(name, known + first, new[len(new) // 2:], *options)
+        first = self.fitting(name, known, new[:len(new) // 2])
+        return first + self.fitting(name, known + first, new[len(new) // 2:])
 
     def choose(self, draws: Iterator[Mistake], count: int) -> list[Mistake]:
         """Returns the first `count` drawn mistakes that compile."""
@@ -73,9 +80,7 @@ class Scratch:
 
         def try_file(one: tuple[str, list[Mistake]]) -> list[Mistake]:
             name, new = one
-            known = chosen.get(name, [])
-            # Without optimization, most errors show up in a fraction of the time.
-            return self.fitting(name, known, self.fitting(name, known, new, "-fsyntax-only"))
+            return self.fitting(name, chosen.get(name, []), new)
 
         with ThreadPoolExecutor(CORES) as pool:
             while (missing := count - sum(map(len, chosen.values()))) > 0:
@@ -94,9 +99,12 @@ class Scratch:
         write_header(self.header, len(mistakes))
         for name in {mistake.file for mistake in mistakes}:
             mine = [(number, mistake) for number, mistake in enumerate(mistakes) if mistake.file == name]
-            text = plant((self.root / name).read_text(encoding="utf-8"), mine, self.header)
+            text = plant((self.root / name).read_text(encoding="utf-8"), mine)
             (self.copy / name).write_text(text, encoding="utf-8")
 
     def compile(self, targets: list[str]) -> None:
-        """Without targets, builds everything."""
-        self.run("ninja", "-C", str(self.build), *targets)
+        """Each test is built when its turn comes, because many are never needed. Without targets, builds everything."""
+        with self.building:
+            if not targets or not self.built.issuperset(targets):
+                self.run("ninja", "-C", str(self.build), f"-j{CORES}", *targets)
+                self.built.update(targets)

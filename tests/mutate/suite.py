@@ -1,23 +1,43 @@
-"""Runs tests of the quick suite with some mistakes switched on, and records which of the mistakes they execute."""
+"""Runs tests of the quick suite with some mistakes switched on, and records which of the mistakes they execute.
+
+The tests run as `tests/run --rewrite` runs them. So a case that only compares with a stored hash or output passes."""
 
 from __future__ import annotations
 
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
 import tempfile
 import threading
-import time
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent.parent))
 import count  # noqa: E402  (the reader of TAP that tests/run uses)
 
 running: set[int] = set()  # process sessions of the tests that run now
+
+# The tests that are tried on mistakes in models, each with the folder for which it is worth its time. Those that notice
+# the most for their cost come first. The other tests use a model only as an example, if at all.
+MODEL_TESTS = [
+    ("models-rpc-", "models/rpc/"),
+    ("models-service-|fuzz-service$", "models/service/"),
+    ("models-(program|server)_", "models/program/"),
+    ("models-libraft_", "models/libraft/"),
+    ("command-base-plugin$", "models/templates/"),
+    ("models-(.*-)?test_(?!inputs)|load-test_ycsb$", "models/"),
+    ("models-(at_rest|costs|counters|facts|recoveries)$", "models/"),
+    ("scenarios$", "models/"),
+    ("search-hunt-(test_claims|found_bugs)$", "models/"),
+    ("models-|runs-stored_runs$|search-explore-(explore_counts|test_explore)$|command-run-(operators|transactions)$", "models/"),
+    ("search-hunt-broken_rules$", "models/"),
+]
+# This test rewrites figures that another test reads, so it runs after all others.
+LAST = "study-real"
 
 
 @dataclass
@@ -29,11 +49,21 @@ class Test:
     timeout: float  # seconds
     targets: list[str]  # build files that the test needs
 
+    def rank(self) -> int:
+        """Its row in MODEL_TESTS, or one more than the last."""
+        name = self.name.partition(":")[0]
+        return next((row for row, (pattern, _) in enumerate(MODEL_TESTS) if re.match(pattern, name)), len(MODEL_TESTS))
+
+    def is_for(self, file: str) -> bool:
+        if not file.startswith("models/") or self.name == LAST:
+            return True
+        return self.rank() < len(MODEL_TESTS) and file.startswith(MODEL_TESTS[self.rank()][1])
+
 
 @dataclass
 class Outcome:
     failures: list[str]  # names of failed cases, and what else went wrong
-    seconds: float
+    seconds: float  # of a processor
     executed: list[int]  # mistakes whose code ran
     differing: list[int]  # mistakes that changed a value, or would have if switched on
 
@@ -51,6 +81,25 @@ def tests_of(build: Path, known_seconds: dict[str, float]) -> list[Test]:
     # If the durations are unknown: unit tests first, then scripts, which run the whole product.
     programs = str(build / "tests")
     return sorted(found, key=lambda test: known_seconds.get(test.name, 1 if test.command[0].startswith(programs) else 10))
+
+
+def parts_of(test: Test, copy: Path, program: Path) -> list[Test]:
+    """Splits a long test by scenario or by model, so that only the part that fails has to run again."""
+    def printed(*arguments: str) -> str:
+        return subprocess.run([program, *arguments], cwd=copy, capture_output=True, text=True, check=True).stdout
+
+    def models() -> list[str]:
+        return [model["name"] for model in json.loads(printed("models", "--json")) if model["name"] != "program"]
+
+    if test.name == "scenarios":
+        paths = sorted(printed("test", "scenarios", "--list").splitlines(), key=lambda path: "/practice/" in path)
+        return [replace(test, name=f"{test.name}:{path}", command=[str(program), "test", path, "--jobs", "1"], folder=str(copy))
+                for path in dict.fromkeys(line.split()[0] for line in paths)]
+    if test.name == "search-hunt-test_claims":
+        return [replace(test, name=f"{test.name}:{model}", environment={**test.environment, "CLAIMS_MODEL": model}) for model in models()]
+    if test.name in ("models-parameters", "models-at_rest"):
+        return [replace(test, name=f"{test.name}:{model}", command=[*test.command, model]) for model in models()]
+    return [test]
 
 
 def earlier_seconds(root: Path) -> dict[str, float]:
@@ -73,24 +122,24 @@ def end_session(session: int) -> None:
 
 
 def run(test: Test, on: Iterable[int], mistakes: int, limit: float, known: set[str] | None = None) -> Outcome:
-    """Runs a test until it ends or `limit` seconds have passed. If `known` failures are given, any other failure also
-    ends it."""
+    """Runs a test. Each of its processes may use `limit` seconds of a processor, however busy the machine is. If `known`
+    failures are given, any other failure also ends it."""
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:  # killed tests leave files behind
         os.chmod(folder, 0o755)  # some tests read their files as another user
         marks = Path(folder, "marks")
         marks.write_bytes(bytes(mistakes * 2))
-        environment = {**os.environ, "CK_DEFAULT_TIMEOUT": "60", **test.environment, "TMPDIR": folder,
+        environment = {**os.environ, "CK_DEFAULT_TIMEOUT": "300", **test.environment, "TMPDIR": folder, "SPACELIKE_REWRITE": "1",
                        "MUTANT_ON": ",".join(map(str, on)), "MUTANT_MARKS": str(marks)}
-        environment.pop("SPACELIKE_REWRITE", None)
-        began = time.monotonic()
-        process = subprocess.Popen(test.command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
+        # Only the soft limit: hunts take the SIGKILL of the hard one for a lack of memory, and go on.
+        limited = ["sh", "-c", f'ulimit -c 0; ulimit -S -t {round(limit)}; exec "$@"', "sh", *test.command]
+        process = subprocess.Popen(limited, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
                                    text=True, errors="replace", env=environment, cwd=test.folder, start_new_session=True)
         running.add(process.pid)
         try:  # if a mistake uses up all memory, the kernel kills this test and nothing else
             Path(f"/proc/{process.pid}/oom_score_adj").write_text("1000", encoding="utf-8")
         except OSError:
             pass
-        timer = threading.Timer(limit, end_session, [process.pid])
+        timer = threading.Timer(test.timeout, end_session, [process.pid])
         timer.start()
         lines = []
         assert process.stdout is not None
@@ -99,14 +148,15 @@ def run(test: Test, on: Iterable[int], mistakes: int, limit: float, known: set[s
             if known is not None and line.startswith("not ok") and set(count.judge_tap(line, count.Counts())[0]) - known:
                 break
         else:
-            process.wait()
+            os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOWAIT)
         timer.cancel()
         end_session(process.pid)
         running.discard(process.pid)
-        status = process.wait()
+        _, ending, usage = os.wait4(process.pid, 0)
+        status = process.returncode = os.waitstatus_to_exitcode(ending)
         process.stdout.close()
         bad, wrong = count.judge_tap("".join(lines), count.Counts())
         seen = marks.read_bytes()
         executed, differing = ([number for number in range(mistakes) if seen[number * 2 + which]] for which in (0, 1))
         failures = bad + ([wrong] if wrong else []) + ([f"status {status}"] if status else [])
-        return Outcome(failures, time.monotonic() - began, executed, differing)
+        return Outcome(failures, usage.ru_utime + usage.ru_stime, executed, differing)

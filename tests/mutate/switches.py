@@ -72,8 +72,9 @@ def write_header(path: Path, count: int) -> None:
     path.write_text(HEADER.replace("@COUNT@", str(max(count, 1))), encoding="utf-8")
 
 
-def plant(text: str, mistakes: Iterable[tuple[int, Mistake]], header: Path) -> str:
-    """The source with a switch for each of its numbered mistakes."""
+def plant(text: str, mistakes: Iterable[tuple[int, Mistake]]) -> str:
+    """The source with a switch for each of its numbered mistakes. It includes mutant.h without a path, so that ccache
+    recognises it in another copy."""
     numbered = sorted(mistakes, key=lambda one: (one[1].start, -one[1].end, one[1].opening[0] != "{", one[0]))
     if not numbered:
         return text
@@ -86,7 +87,7 @@ def plant(text: str, mistakes: Iterable[tuple[int, Mistake]], header: Path) -> s
     first = max(function.start for function in functions_of(text) if function.start <= numbered[0][1].start)
     line_start = text.rfind("\n", 0, first) + 1
     line = text.count("\n", 0, line_start) + 1
-    pieces.append((line_start, 0, 0, f'#include "{header}"\n#line {line}\n'))
+    pieces.append((line_start, 0, 0, f'#include "mutant.h"\n#line {line}\n'))
     done, at = [], 0
     for offset, _, _, piece in sorted(pieces):
         done += [text[at:offset], piece]

@@ -23,6 +23,7 @@ TYPE_WORDS = {"const", "static", "struct", "union", "enum", "unsigned", "signed"
               "double", "bool", "void", "volatile", "extern", "register"}
 KEYWORDS = {"return", "else", "case", "goto", "sizeof", "if", "for", "while", "do", "switch", "default", "break", "continue",
             "typedef", "inline"} | TYPE_WORDS
+Span = tuple[int, int]  # offsets of its start and end
 
 
 @dataclass(frozen=True)
