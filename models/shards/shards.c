@@ -188,6 +188,10 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
         shards_moves_wake(node, shards);
         shards_transactions_wake(node, shards);
         shards_lock_recoveries_wake(node, shards);
+        /* An earlier wake-up has replaced the one for the map. Without another one, a move would never be recorded. */
+        if (shards->wake_at == SIM_NEVER && shards->moves.count > 0 && shards->ask_map_at > node_monotonic(node)) {
+            shards_wake_at(node, shards, shards->ask_map_at);
+        }
     }
 }
 
