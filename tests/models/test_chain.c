@@ -147,6 +147,20 @@ START_TEST(a_node_that_comes_back_becomes_the_tail) {
 }
 END_TEST
 
+/* Only a new head begins a term. */
+START_TEST(a_node_that_joins_leaves_the_head_its_term) {
+    begin();
+    uint64_t term = cluster_term(chain, 1);
+    cluster_crash(chain->cluster, 3);
+    cluster_run_until(chain, SIM_SECOND);
+    cluster_restart(chain->cluster, 3);
+    cluster_run_until(chain, 2 * SIM_SECOND);
+    ck_assert_int_eq(cluster_number(chain, 3, "place"), 2);
+    ck_assert_int_eq(cluster_number(chain, 0, "epoch"), 3);
+    ck_assert_uint_eq(cluster_term(chain, 1), term);
+}
+END_TEST
+
 START_TEST(a_quick_restart_keeps_the_place) {
     begin();
     expect_reply(1, write_of(1, 7), 4 * MS, 3, 7);
@@ -468,6 +482,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_dead_head_is_replaced_by_its_successor);
     tcase_add_test(tests, a_dead_middle_is_bridged_and_nothing_is_lost);
     tcase_add_test(tests, a_node_that_comes_back_becomes_the_tail);
+    tcase_add_test(tests, a_node_that_joins_leaves_the_head_its_term);
     tcase_add_test(tests, a_quick_restart_keeps_the_place);
     tcase_add_test(tests, the_last_node_that_has_everything_is_never_removed);
     tcase_add_test(tests, a_restarted_master_goes_on_with_the_chain_that_it_had);

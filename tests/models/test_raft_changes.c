@@ -146,6 +146,23 @@ START_TEST(joint_consensus_takes_two_rounds) {
 }
 END_TEST
 
+/* Raft 6: the change goes on when the joint entry is committed, and not when an earlier write is. */
+START_TEST(commit_of_an_earlier_entry_does_not_end_joint_consensus) {
+    struct plan plan = plan_of(5);
+    plan.params.membership = RF_JOINT;
+    node_id leader = plan_leader(&plan);
+    plan_add(&plan, "remove", FAULT_MEMBER_REMOVE, plan_asked, SIM_SECOND, the_node(plan_follower(&plan)));
+    struct test_cluster *test = plan_begin(&plan);
+    cluster_run_until(test, plan_asked - 2 * plan_latency);
+    cluster_ask(test, 0, leader, write_of(7, 1));
+    cluster_run_until(test, plan_asked + round_time - 1);
+    ck_assert_int_eq(committed_at(test, leader, 2), plan_asked - plan_latency + round_time);
+    ck_assert_int_eq(cluster_number(test, leader, "last index"), 3);
+    ck_assert_int_eq(cluster_number(test, leader, "outgoing voters"), 31);
+    plan_end(test);
+}
+END_TEST
+
 /* A majority of the old voters is down. The new voters are all up, but must not decide alone. With bug R22, they do. */
 static sim_time joint_commit(enum rf_bug bug) {
     struct plan plan = plan_of(6);
@@ -431,6 +448,7 @@ static Suite *make_suite(void) {
                                leader_that_is_removed_does_not_count_itself, membership_survives_a_restart, NULL});
     add_cases(suite, "joint consensus",
               (const TTest *const[]){joint_consensus_takes_two_rounds, joint_consensus_needs_majorities_of_old_and_new,
+                                     commit_of_an_earlier_entry_does_not_end_joint_consensus,
                                      next_leader_leaves_joint_consensus, NULL});
     add_cases(
         suite, "learners and disruptive servers",
