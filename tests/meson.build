@@ -438,8 +438,10 @@ pictured = files('../scenarios/raft/leader-partition.json', '../scenarios/raft/v
   '../scenarios/raft/five-regions.json', '../scenarios/raft/rolling-restart.json', '../scenarios/station/md1.json')
 test('viz-scenarios', test_scenarios, args: pictured, protocol: 'tap', suite: 'quick', timeout: 240)
 # Scenarios in folders that are added later are included.
-test('viz-scenarios-all', test_scenarios, args: [scenarios_folder, '--all-pages', scenarios_folder / 'raft'], protocol: 'tap',
-  suite: 'full', timeout: 3600)
+foreach part : range(1, 5)
+  test('viz-scenarios-all-part@0@'.format(part), test_scenarios, protocol: 'tap', suite: 'full', timeout: 1200,
+    args: ['--part', '@0@/4'.format(part), '--all-pages', scenarios_folder / 'raft', scenarios_folder])
+endforeach
 
 # The event queue compared with its reference.
 test_queue_reference = executable('runs_test_queue_reference', 'runs/test_queue_reference.c',
@@ -596,8 +598,7 @@ test('docs-examples', find_program('docs/examples'), args: [spacelike, 'docs/tut
 test('docs-examples-all', find_program('docs/examples'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 1200)
 test('container', find_program('container'), protocol: 'tap', suite: 'full', timeout: 3600)
 
-# Tests the installed program without its sources. The full suite builds a copy of the sources, and deletes it
-# afterwards.
+# Tests the installed program without its sources.
 foreach which : ['quick', 'full']
   test('command-base-installed-' + which, find_program('command/base/installed'), args: [spacelike, which], protocol: 'tap', suite: which,
     timeout: which == 'quick' ? 300 : 3600)

@@ -1,7 +1,11 @@
 /* Draws the pictures and the report of each scenario that is named on the command line, or is in a folder named there.
- * With --all-pages, it draws both themes and both sizes; otherwise only one of each. */
+ *
+ * Options come first:
+ *   --all-pages FOLDER   for the scenarios in this folder, draws both themes in both sizes; otherwise each in one size
+ *   --part 2/4           only the second quarter of the scenarios, chosen by a hash of their names */
 #define _GNU_SOURCE /* nftw */
 #include "models/registry.h"
+#include "sim/base/hash.h"
 #include "sim/export/trace/choose.h"
 #include "tests/viz/made_facts.h"
 #include "viz/report/html.h"
@@ -13,7 +17,8 @@
 #include <string.h>
 
 static int tests, failures;
-static bool wants_all_pages;
+static const char *all_pages_folder;
+static unsigned part = 1, parts = 1;
 
 static void report_case(const char *path, const char *what, const struct text *problems) {
     tests++;
@@ -43,6 +48,7 @@ static void check_pictures(const char *path, const struct scenario *scenario, st
         double width, height;
         enum theme theme;
     } pages[] = {{1600, 900, THEME_LIGHT}, {800, 450, THEME_DARK}, {1600, 900, THEME_DARK}, {800, 450, THEME_LIGHT}};
+    bool wants_all_pages = all_pages_folder != NULL && strstr(path, all_pages_folder) == path;
     size_t page_count = wants_all_pages ? 4 : 2;
     struct facts *facts = facts_of_run(run);
     char label[96];
@@ -148,7 +154,7 @@ static int check_entry(const char *path, const struct stat *status, int type, st
     size_t length = strlen(path);
     bool is_scenario = length > 5 && strcmp(path + length - 5, ".json") == 0 &&
                        strcmp(path + place->base, "schema.json") != 0 && strcmp(path + place->base, "course.json") != 0;
-    if (type == FTW_F && is_scenario) {
+    if (type == FTW_F && is_scenario && hash_text(path + place->base) % parts == part - 1) {
         check_scenario(path);
     }
     return 0;
@@ -157,8 +163,13 @@ static int check_entry(const char *path, const struct stat *status, int type, st
 int main(int argc, char **argv) {
     enum { OPEN_FOLDERS = 16 };
     for (int i = 1; i < argc; i++) {
-        if (strcmp(argv[i], "--all-pages") == 0) {
-            wants_all_pages = true;
+        if (strcmp(argv[i], "--all-pages") == 0 && i + 1 < argc) {
+            all_pages_folder = argv[++i];
+        } else if (strcmp(argv[i], "--part") == 0 && i + 1 < argc) {
+            if (sscanf(argv[++i], "%u/%u", &part, &parts) != 2 || part == 0 || part > parts) {
+                printf("Bail out! --part %s: expected a part such as 2/4\n", argv[i]);
+                return 2;
+            }
         } else {
             nftw(argv[i], check_entry, OPEN_FOLDERS, FTW_PHYS);
         }
