@@ -409,7 +409,7 @@ test_claims = executable('search_test_claims', 'search/hunt/test_claims.c', depe
 test('search-hunt-test_claims', test_claims, protocol: 'tap', suite: 'quick', timeout: 300, priority: 10)
 test('search-hunt-test_claims-100', test_claims, protocol: 'tap', suite: 'strict', timeout: 600, priority: 10,
   env: {'CLAIMS_SEEDS': '100', 'CK_RUN_CASE': 'claims'})
-foreach kind : ['designs', 'boundaries']
+foreach kind : ['designs', 'boundaries', 'beyond']
   test('search-hunt-test_claims-' + kind, test_claims, protocol: 'tap', suite: 'full', timeout: 1200,
     env: {'CLAIMS_SEEDS': '200', 'CK_RUN_CASE': kind})
 endforeach

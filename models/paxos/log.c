@@ -9,11 +9,11 @@
 #include <assert.h>
 
 struct record {
-    uint64_t slot, ballot, decided;
+    /* The slot stands twice, so that a garbled one shows. A leader would fill the millions of slots before it. */
+    uint32_t slot, slot_again;
+    uint64_t ballot, decided;
     struct px_command command;
 };
-
-enum { MOST_AHEAD = 1 << 24 }; /* slots further ahead than this come from a corrupted disk */
 
 struct px_slot *px_slot_find(const struct paxos *px, uint64_t slot) {
     struct px_slot *found = durable_log_at(&px->log, slot);
@@ -32,7 +32,12 @@ struct px_slot *px_store(struct node *node, struct paxos *px, uint64_t slot, uin
     /* Until the snapshot is durable, a crash may leave older values in the slots that it covers. So the record does not
      * mark them as decided yet. */
     uint64_t decided = px->is_trim_due ? 0 : px->decided;
-    struct record record = {.slot = slot, .ballot = ballot, .decided = decided, .command = *command};
+    assert(slot <= UINT32_MAX);
+    struct record record = {.slot = (uint32_t)slot,
+                            .slot_again = (uint32_t)slot,
+                            .ballot = ballot,
+                            .decided = decided,
+                            .command = *command};
     place->ballot = ballot;
     place->command = *command;
     place->hash = px_command_hash(command);
@@ -43,8 +48,8 @@ struct px_slot *px_store(struct node *node, struct paxos *px, uint64_t slot, uin
 
 /* ---- Recovery ---- */
 
-static bool is_sound(const struct paxos *px, const struct record *record) {
-    return record->ballot != 0 && record->slot != 0 && record->slot < px->log.first + MOST_AHEAD;
+static bool is_sound(const struct record *record) {
+    return record->ballot != 0 && record->slot != 0 && record->slot == record->slot_again;
 }
 
 void px_recover(struct node *node, struct paxos *px) {
@@ -55,7 +60,7 @@ void px_recover(struct node *node, struct paxos *px) {
     uint64_t decided = px->decided;
     struct record record;
     px->log.next_record = node_log_first(node);
-    while (durable_log_read(node, &px->log, &record, sizeof record) == sizeof record && is_sound(px, &record)) {
+    while (durable_log_read(node, &px->log, &record, sizeof record) == sizeof record && is_sound(&record)) {
         px->highest = record.ballot > px->highest ? record.ballot : px->highest;
         decided = record.decided > decided ? record.decided : decided;
         if (record.slot >= px->log.first) {

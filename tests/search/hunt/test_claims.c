@@ -3,7 +3,7 @@
  *
  * The environment variable CLAIMS_SEEDS sets the number of seeds per hunt. Without it there are few, and only the
  * first boundary of each model is tried. CLAIMS_MODEL selects a single model, CLAIMS_PART=2/8 the second of every
- * eight, and CK_RUN_CASE one of "claims", "designs" and "boundaries". */
+ * eight, and CK_RUN_CASE one of "claims", "designs", "boundaries" and "beyond". */
 #include "tests/check_main.h"
 
 #include "models/registry.h"
@@ -102,11 +102,12 @@ static const struct model *model_of(const struct design *design) {
     return NULL;
 }
 
-static const struct hunt_result *hunt(const struct model *model, const struct design *design,
-                                      const struct boundary *boundary, uint64_t first, uint64_t last) {
+static const struct hunt_result *hunt(struct swarm_options swarm, const struct design *design, uint64_t first,
+                                      uint64_t last) {
     static struct hunt_result result;
     const struct model_list models = {.models = model_registry, .count = model_registry_count};
-    struct swarm_options swarm = {.models = &models, .model = model, .boundary = boundary, .starts = swarm_shipped};
+    swarm.models = &models;
+    swarm.starts = swarm_shipped;
     swarm.params = design != NULL ? design->params : NULL;
     while (design != NULL && swarm.param_count < MOST_PARAMS && design->params[swarm.param_count] != NULL) {
         swarm.param_count++;
@@ -133,7 +134,7 @@ static void expect_no_accusation(const struct model *model, const struct hunt_re
 
 START_TEST(a_model_is_not_accused_within_its_claims) {
     const struct model *model = model_registry[_i];
-    const struct hunt_result *result = hunt(model, NULL, NULL, 1, seeds());
+    const struct hunt_result *result = hunt((struct swarm_options){.model = model}, NULL, 1, seeds());
     expect_no_accusation(model, result);
     ck_assert_uint_eq(result->totals.runs, seeds());
     /* A claim needs evidence: a run without a verdict has not tested anything. */
@@ -147,7 +148,7 @@ START_TEST(a_model_is_not_accused_with_other_promises) {
     const struct design *design = &designs[_i];
     const struct model *model = model_of(design);
     ck_assert_ptr_nonnull(model);
-    const struct hunt_result *result = hunt(model, design, NULL, 1, seeds() / 2);
+    const struct hunt_result *result = hunt((struct swarm_options){.model = model}, design, 1, seeds() / 2);
     expect_no_accusation(model, result);
     ck_assert_uint_eq(result->totals.runs, seeds() / 2);
 }
@@ -172,7 +173,8 @@ START_TEST(a_claim_ends_where_its_model_says) {
         bool is_found = false;
         uint64_t first = 1;
         for (; first <= most && !is_found; first += step) {
-            is_found = has_found(hunt(model, NULL, boundary, first, first + step - 1), boundary->check);
+            const struct swarm_options swarm = {.model = model, .boundary = boundary};
+            is_found = has_found(hunt(swarm, NULL, first, first + step - 1), boundary->check);
         }
         ck_assert_msg(is_found, "%s: %s holds beyond its claim (%s, %s) for %llu seeds", model->name, boundary->check,
                       boundary->faults != NULL ? boundary->faults : "no further faults",
@@ -180,6 +182,20 @@ START_TEST(a_claim_ends_where_its_model_says) {
         if (!tries_all()) {
             break;
         }
+    }
+}
+END_TEST
+
+/* Garbled and lost disks may break any check. But the checks must report that: no assertion of the model may fail. */
+START_TEST(a_model_does_not_crash_beyond_its_claims) {
+    const struct model *model = model_registry[_i];
+    const struct hunt_result *result =
+        hunt((struct swarm_options){.model = model, .goes_beyond = true}, NULL, 1, seeds() / 2);
+    ck_assert_uint_eq(result->totals.runs, seeds() / 2);
+    for (uint32_t i = 0; i < result->finding_count; i++) {
+        const struct trial *trial = &result->findings[i].trial;
+        ck_assert_msg(!fingerprint_is_crash(&trial->fingerprint), "%s: seed %llu: %s", model->name,
+                      (unsigned long long)result->findings[i].seed, trial->detail);
     }
 }
 END_TEST
@@ -207,6 +223,11 @@ static bool is_model_tried(size_t index) {
     return is_tried(model_registry[index]);
 }
 
+/* The assertions of libraft are the library's own. */
+static bool is_own_model_tried(size_t index) {
+    return is_model_tried(index) && strcmp(model_registry[index]->name, "libraft") != 0;
+}
+
 static bool is_design_tried(size_t index) {
     const struct model *model = model_of(&designs[index]);
     return model == NULL || is_tried(model);
@@ -223,5 +244,6 @@ static Suite *make_suite(void) {
     add_case(suite, "designs", a_model_is_not_accused_with_other_promises, sizeof designs / sizeof designs[0],
              is_design_tried);
     add_case(suite, "boundaries", a_claim_ends_where_its_model_says, model_registry_count, has_boundaries);
+    add_case(suite, "beyond", a_model_does_not_crash_beyond_its_claims, model_registry_count, is_own_model_tried);
     return suite;
 }
