@@ -61,10 +61,12 @@ static uint32_t faults_of_claims(const struct scenario *draft, uint32_t system) 
 
 /* ---- Claims of the models ---- */
 
-/* A check of what clients see concerns the system that they call, not its dependencies. */
+/* A check of what clients see concerns the system that they call, not its dependencies. So does a check of timing: it
+ * judges all systems at once, and a dependency's stable leader says nothing about that of its user. */
 static bool is_about(const struct swarm *swarm, uint32_t system, const char *name) {
     const struct check *check = check_find(name);
-    return swarm->options->model == NULL || system == 0 || check == NULL || check->evidence == CHECK_PROBES;
+    return swarm->options->model == NULL || system == 0 || check == NULL ||
+           (check->evidence == CHECK_PROBES && !check->is_timely);
 }
 
 /* A claim that tolerates fewer faults than others is judged in some seeds, which omit the faults that it does not
