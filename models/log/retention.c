@@ -39,7 +39,8 @@ static void compact(struct node *node, struct lg_node *lg, struct lg_partition *
     const struct lg_record *first = lg_find(partition, partition->start);
     const struct lg_record *end = lg_find(partition, lg_stable_end(partition));
     const struct lg_record *dirty = lg_find(partition, partition->cleaned);
-    if (end <= dirty || end - dirty < dirty - first) {
+    /* A garbled disk can leave the stable end before the start. */
+    if (end <= dirty || end < first || end - dirty < dirty - first) {
         return;
     }
     struct node_table newest = {0};
