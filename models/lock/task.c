@@ -46,7 +46,8 @@ void lock_taken(struct node *node, struct lock_task *task, uint64_t token, sim_t
 }
 
 void lock_keep_later(struct node *node, struct lock_task *task) {
-    task->keep_at = node_monotonic(node) + lock_params(node)->ttl / KEEPS_A_LIFE;
+    sim_time wait = lock_params(node)->ttl / KEEPS_A_LIFE;
+    task->keep_at = node_monotonic(node) + (wait > 0 ? wait : 1); /* or time would stand still */
 }
 
 void lock_try_later(struct node *node, struct lock_task *task) {
