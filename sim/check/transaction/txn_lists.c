@@ -173,8 +173,10 @@ static void check_dirty_updates(struct list_orders *orders, value_id key) {
 /* ---- Edges ----------------------------------------------------------------------------------------------------------
  */
 
-static bool is_known_writer(const struct version *version) {
-    return version->writer != TXN_NONE && !version->is_ambiguous;
+/* Where dirty reads are allowed, a value that was read does not prove that its writer committed. */
+static bool is_known_writer(const struct txn_history *history, const struct version *version) {
+    return version->writer != TXN_NONE && !version->is_ambiguous &&
+           (history->options->level != LEVEL_READ_UNCOMMITTED || history->txns[version->writer].outcome == OUTCOME_OK);
 }
 
 struct key_readers {
@@ -228,7 +230,7 @@ static void find_unseen(const struct txn_history *history, value_id key, struct 
     unseen->count = 0;
     for (uint32_t v = history->first_of_key[key] - 1; v != TXN_NONE; v = history->versions[v].next_of_key) {
         const struct version *version = &history->versions[v];
-        if (version->value != VALUE_NIL && !version->is_read && is_known_writer(version)) {
+        if (version->value != VALUE_NIL && !version->is_read && is_known_writer(history, version)) {
             unseen->writers[unseen->count] = version->writer;
             unseen->values[unseen->count++] = version->value;
         }
@@ -240,7 +242,7 @@ static void link_after(struct list_orders *orders, value_id key, uint32_t versio
                        const struct successors *unseen) {
     struct txn_history *history = orders->history;
     uint32_t next = position;
-    while (next < orders->order_count[key] && !is_known_writer(&history->versions[orders->order[key][next]])) {
+    while (next < orders->order_count[key] && !is_known_writer(history, &history->versions[orders->order[key][next]])) {
         next++;
     }
     bool is_seen = next < orders->order_count[key];
@@ -249,7 +251,7 @@ static void link_after(struct list_orders *orders, value_id key, uint32_t versio
     const value_id *values = is_seen ? &after->value : unseen->values;
     uint32_t count = is_seen ? 1 : unseen->count;
     struct edge edge = {.kind = EDGE_WW, .key = key, .before = history->versions[version].value};
-    if (is_known_writer(&history->versions[version])) {
+    if (is_known_writer(history, &history->versions[version])) {
         graph_link_all(&history->graph, edge, &history->versions[version].writer, 1, writers, values, count);
     }
     uint32_t reader_count = 0;
@@ -258,7 +260,7 @@ static void link_after(struct list_orders *orders, value_id key, uint32_t versio
     }
     edge.kind = EDGE_RW;
     graph_link_all(&history->graph, edge, txns, reader_count, writers, values, count);
-    if (is_known_writer(&history->versions[version])) {
+    if (is_known_writer(history, &history->versions[version])) {
         edge = (struct edge){.kind = EDGE_WR,
                              .from = history->versions[version].writer,
                              .key = key,
