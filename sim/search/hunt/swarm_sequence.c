@@ -31,12 +31,14 @@ static void delay_and_cut(struct sequence *sequence, const struct cast *cast) {
     sequence_cut(sequence, cast->main, "all", slow, sequence_time(sequence, 1, 5));
 }
 
-/* Each occurrence strikes the same machine, whether it leads or not. */
+/* Each occurrence strikes the same machine, whether it leads or not. Its clock jumps while it is down, or soon after.
+ */
 static void fail_in_turn(struct sequence *sequence, const struct cast *cast) {
     sim_time stalls = sequence_time(sequence, 0.3, 2), down = sequence_time(sequence, 0.05, 2);
     sequence_strike(sequence, FAULT_STALL_DISK, cast->first, 0, stalls);
     sequence_strike(sequence, FAULT_CRASH, cast->first, stalls / 2, down);
     sim_time back = stalls / 2 + down + sequence_time(sequence, 0.01, 0.5), by = sequence_time(sequence, 0.5, 10);
+    back = swarm_chance(&sequence->draw, 0.5) ? stalls / 2 + down / 2 : back;
     cJSON *jump = sequence_add_kind(sequence, FAULT_CLOCK_JUMP, back, 0);
     cJSON_AddStringToObject(jump, "of", cast->first);
     json_set_time(jump, "by", swarm_chance(&sequence->draw, 0.5) ? by : -by);
@@ -76,10 +78,30 @@ static void delay_across_change(struct sequence *sequence, const struct cast *ca
     sequence_strike(sequence, FAULT_MEMBER_ADD, cast->second, soon + 2 * step, step);
 }
 
+static void add_link(cJSON *link, const char *from, const char *to) {
+    cJSON_AddStringToObject(link, "from", from);
+    cJSON_AddStringToObject(link, "to", to);
+}
+
+/* The successor gets the order to take over only after the leader has given up, and the leader hears no more of it. */
+static void hand_over_too_late(struct sequence *sequence, const char *successor) {
+    sim_time by = sequence_time(sequence, 1.1, 1.6);
+    cJSON *link = sequence_add_kind(sequence, FAULT_DEGRADE, 0, by);
+    add_link(link, "leader", successor);
+    json_set_time(link, "delay", by);
+    sequence_strike(sequence, FAULT_TRANSFER_LEADER, successor, by / 100, by / 10);
+    cJSON *cut = sequence_add_kind(sequence, FAULT_PARTITION, by, sequence_time(sequence, 1, 3));
+    add_link(cJSON_AddObjectToObject(cut, "one-way"), "all", "leader");
+    sequence_strike(sequence, FAULT_TRANSFER_LEADER, "followers", 4 * by, by / 10); /* so that it can happen again */
+}
+
 /* The leader is cut off before it learns whether its successor has taken over. */
 static void hand_over_and_cut(struct sequence *sequence, const struct cast *cast) {
     sim_time soon = sequence_moment(sequence) / 4;
-    (void)cast;
+    if (swarm_is_allowed(sequence->swarm, FAULT_DEGRADE) && swarm_chance(&sequence->draw, 0.5)) {
+        hand_over_too_late(sequence, cast->second);
+        return;
+    }
     sequence_strike(sequence, FAULT_TRANSFER_LEADER, "followers", 0, soon + 1);
     sequence_cut(sequence, "leader", "all", soon, sequence_time(sequence, 0.5, 4));
 }
