@@ -14,7 +14,8 @@ const struct payments_params *payments_params(const struct node *node) {
 /* ---- Handlers ---- */
 
 /* Unfinished orders from before a crash are recorded in the store. */
-static void find_work(struct node *node) {
+static void read_slots(struct node *node, struct payments *payments) {
+    payments->is_reading = true;
     struct operation_part reads[PAYMENTS_SLOTS];
     for (uint32_t i = 0; i < PAYMENTS_SLOTS; i++) {
         reads[i] =
@@ -27,10 +28,19 @@ static void find_work(struct node *node) {
     node_rpc(node, PAYMENTS_STORE, &question, FINDS_WORK);
 }
 
+void payments_find_work(struct node *node, struct payments *payments) {
+    if (payments->is_ready) {
+        payments->is_ready = false;
+        payments->known = payments->slots;
+        read_slots(node, payments);
+    }
+}
+
 static void on_work(struct node *node, struct payments *payments, const struct reply *reply) {
     struct operation_part found[PAYMENTS_SLOTS]; /* a copy, because adding parts may move the existing ones */
     uint32_t count = 0;
     const struct operation_part *parts = node_parts(node, reply->status == REPLY_OK ? reply->value : 0, &count);
+    payments->is_reading = false;
     if (count != PAYMENTS_SLOTS) {
         node_arm(node, PAYMENTS_TIMER_AGAIN, PAUSE);
         return;
@@ -38,15 +48,17 @@ static void on_work(struct node *node, struct payments *payments, const struct r
     memcpy(found, parts, sizeof found);
     payments->is_ready = true;
     for (uint32_t i = 0; i < PAYMENTS_SLOTS && payments_params(node)->unsure == PAYMENTS_REPEAT; i++) {
-        payments_resume(node, payments, found[i].value, i + 1);
+        if ((payments->known >> i & 1) == 0) {
+            payments_resume(node, payments, found[i].value, i + 1);
+        }
     }
 }
 
 static void start(struct node *node, void *state) {
     struct payments *payments = state;
-    payments->is_ready = payments_params(node)->guard != PAYMENTS_IDEMPOTENT;
-    if (!payments->is_ready) {
-        find_work(node);
+    payments->is_ready = true;
+    if (payments_params(node)->guard == PAYMENTS_IDEMPOTENT) {
+        payments_find_work(node, payments);
     }
 }
 
@@ -68,8 +80,8 @@ static void on_reply(struct node *node, void *state, const struct reply *reply) 
 static void on_timer(struct node *node, void *state, uint32_t timer) {
     struct payments *payments = state;
     (void)timer;
-    if (!payments->is_ready) {
-        find_work(node);
+    if (!payments->is_ready && !payments->is_reading) {
+        read_slots(node, payments);
     }
     payments_wake(node, payments);
     payments_arm(node, payments);

@@ -44,6 +44,7 @@ struct payments_task {
     enum payments_step step;
     bool is_refused;        /* the provider rejected it */
     uint32_t slot;          /* slot number, counted from 1; 0: no slot */
+    int64_t in_slot;        /* what the store has in its slot; 0: the order was claimed by another task */
     bool is_repeated;       /* the current step is a retry */
     sim_time pending_since; /* when another server was first seen working on it; 0: none */
 };
@@ -51,12 +52,16 @@ struct payments_task {
 struct payments {
     struct node_table tasks;
     uint64_t last_id;
-    uint64_t slots; /* bits of the slots in use */
-    bool is_ready;  /* the node has looked up its unfinished orders from before a crash */
+    uint64_t slots;  /* bits of the slots in use */
+    uint64_t known;  /* bits of the slots that were in use when the node began to look up its orders */
+    bool is_ready;   /* the node has looked up its unfinished orders from before a crash */
+    bool is_reading; /* it waits for the store's reply to that */
     struct retry_queue again[PAYMENTS_PROVIDER + 1]; /* tasks whose next step has to be repeated, by system */
 };
 
 const struct payments_params *payments_params(const struct node *node);
+/* Takes no new orders until it has looked up, and continued, those that the store has in its free slots. */
+void payments_find_work(struct node *node, struct payments *payments);
 
 /* ---- task.c ---- */
 void payments_begin(struct node *node, struct payments *payments, const struct request *request);

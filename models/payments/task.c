@@ -21,6 +21,17 @@ static uint64_t work_key(const struct node *node, uint32_t slot) {
     return PAYMENTS_WORK + node_index(node) * PAYMENTS_SLOTS + slot - 1;
 }
 
+/* Changes the task's slot. A request from before a crash may arrive when the slot has another order, which a second
+ * crash would then lose. So the request fails unless the slot still has what it expects. */
+static struct operation_part change_slot(const struct node *node, const struct payments_task *task, int64_t expected,
+                                         int64_t value) {
+    bool is_read_again = payments_params(node)->unsure == PAYMENTS_REPEAT;
+    return (struct operation_part){.kind = is_read_again ? OP_CAS : OP_WRITE,
+                                   .key = work_key(node, task->slot),
+                                   .expected = is_read_again ? expected : 0,
+                                   .value = value};
+}
+
 static int64_t claim_of(struct node *node, const struct payments_task *task) {
     return note_of(node, &task->request, task->name);
 }
@@ -53,7 +64,7 @@ static void claim(struct node *node, struct payments_task *task) {
     int64_t mine = claim_of(node, task);
     const struct operation_part parts[] = {
         {.kind = OP_CAS, .key = PAYMENTS_KEYS + order->key, .value = mine},
-        {.kind = OP_WRITE, .key = work_key(node, task->slot), .value = mine},
+        change_slot(node, task, 0, mine),
     };
     ask_together(node, task, parts, 2);
 }
@@ -71,9 +82,9 @@ static void note(struct node *node, struct payments_task *task) {
     const struct operation_part parts[] = {
         {.kind = OP_WRITE, .key = order->key, .value = amount},
         {.kind = OP_WRITE, .key = PAYMENTS_KEYS + order->key, .value = outcome},
-        {.kind = OP_WRITE, .key = task->slot != 0 ? work_key(node, task->slot) : 0},
+        change_slot(node, task, task->in_slot, 0),
     };
-    ask_together(node, task, parts, task->slot != 0 ? 3 : 2);
+    ask_together(node, task, parts, task->in_slot != 0 ? 3 : 2);
 }
 
 static void go(struct node *node, struct payments_task *task, enum payments_step step) {
@@ -157,7 +168,9 @@ void payments_resume(struct node *node, struct payments *payments, int64_t note,
     const struct operation_part *parts = node_parts(node, note, &count);
     if (count == 2) {
         struct request order = {.key = parts[0].key, .value = parts[0].value, .expected = parts[1].expected};
-        go(node, add(node, payments, &order, slot), PAYMENTS_CHARGE);
+        struct payments_task *task = add(node, payments, &order, slot);
+        task->in_slot = note;
+        go(node, task, PAYMENTS_CHARGE);
     }
 }
 
@@ -189,14 +202,18 @@ static void on_look(struct node *node, struct payments *payments, struct payment
     uint32_t count;
     const struct operation_part *parts = node_parts(node, found, &count);
     bool is_rash = payments_params(node)->bug == PAYMENTS_BUG_O03;
-    if (count == 0) {
-        go(node, task, is_rash ? PAYMENTS_CHARGE : PAYMENTS_CLAIM);
+    if (count == 0 && is_rash) {
+        go(node, task, PAYMENTS_CHARGE);
+    } else if (count == 0) { /* the order is free, so its slot was not: a claim from before a crash has arrived */
+        end(node, payments, task, REPLY_UNKNOWN, false);
+        payments_find_work(node, payments);
     } else if (parts[0].value != task->request.value) { /* another order with the same number */
         end(node, payments, task, REPLY_FAIL, false);
     } else if (parts[0].expected < 0) {
         end(node, payments, task, REPLY_OK, parts[0].expected == IS_DONE);
     } else if (task->slot != 0 &&
                found == claim_of(node, task)) { /* this node's claim succeeded, but the reply was lost */
+        task->in_slot = found;
         go(node, task, PAYMENTS_CHARGE);
     } else {
         on_pending(node, payments, task);
@@ -245,6 +262,7 @@ void payments_on_reply(struct node *node, struct payments *payments, struct paym
         break;
     case PAYMENTS_CLAIM:
         if (reply->value != 0) {
+            task->in_slot = is_idempotent ? claim_of(node, task) : 0;
             go(node, task, PAYMENTS_CHARGE);
         } else if (is_idempotent) {
             go(node, task, PAYMENTS_LOOK);
