@@ -425,6 +425,9 @@ bool cluster_holds(const struct cluster *cluster, node_id id, uint64_t topic, ui
     node_enter(node, "holds", NULL);
     bool is_held = node->system->model->holds(node->state, topic, group, message);
     node_leave(node);
+    /* After a restart, a replica applies its log only when a leader has said how much of it is committed. */
+    bool awaits_leader = node->role == ROLE_FOLLOWER || node->role == ROLE_CANDIDATE;
+    *is_known = is_held || !awaits_leader || cluster_leader(cluster, node->system_index) != NODE_NONE;
     return is_held;
 }
 
