@@ -13,7 +13,8 @@ const struct claim lg_claims[] = {
      NO_BUG "; or acks is not all, unclean_election or compaction is on, or retention is set; or consumers acknowledge "
             "before the work"},
     {"message-order", SPACELIKE_BENIGN_FAULTS,
-     NO_BUG "; or acks is not all, unclean_election or compaction is on, or idempotence is off and in_flight above 1"},
+     NO_BUG "; or acks is not all, unclean_election or compaction is on, retention is set, or idempotence is off and "
+            "in_flight above 1"},
     {"offsets", SPACELIKE_BENIGN_FAULTS, NO_BUG "; or unclean_election is on"},
     {"appended-once", SPACELIKE_BENIGN_FAULTS,
      NO_BUG "; or acks is not all, unclean_election is on or idempotence off; or clients retry"},
@@ -48,7 +49,8 @@ bool lg_claim_stands(const struct claim *claim, const void *given, size_t nodes)
         return keeps_all && params->retention == 0 && params->idempotence;
     }
     if (strcmp(claim->check, "message-order") == 0) {
-        return keeps_all && (params->idempotence || params->in_flight == 1);
+        /* A partition's new owner skips what has expired, while the expelled one may still handle it. */
+        return keeps_all && params->retention == 0 && (params->idempotence || params->in_flight == 1);
     }
     if (strcmp(claim->check, "appended-once") == 0) {
         return params->acks == LG_ACKS_ALL && !params->unclean_election && params->idempotence;
