@@ -69,7 +69,8 @@ void limiter_let_in(struct node *node, struct limiter *limiter, const struct req
         pass_on(node, request);
         return;
     }
-    assert(delay > 0 && limiter_rule_of(node).algorithm == LIMITER_LEAKY_BUCKET); /* the others never delay */
+    struct limiter_rule rule = limiter_rule_of(node);
+    assert(delay > 0 && rule.algorithm == LIMITER_LEAKY_BUCKET); /* the others never delay */
     if (limiter->turn_count == limiter->turn_capacity) {
         limiter->turn_capacity = limiter->turn_capacity > 0 ? 2 * limiter->turn_capacity : 16;
         limiter->turns = node_resize(node, limiter->turns, limiter->turn_capacity * sizeof *limiter->turns);

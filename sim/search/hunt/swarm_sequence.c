@@ -172,7 +172,7 @@ static bool draw_pattern(struct swarm *swarm, bool provokes, cJSON *faults) {
     if (chosen == NULL) {
         return false;
     }
-    struct cast cast;
+    struct cast cast = {0};
     draw_cast(&sequence, system, &cast);
     chosen->add(&sequence, &cast);
     return sequence_finish(&sequence, faults);
