@@ -6,10 +6,14 @@ a result that consists of such code, and its calls; and a function that only suc
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from syntax import ASSIGNMENTS, KEYWORDS, Function, Span, Token, functions_of, tokens_of
+
+# What ++ or -- changes, in tokens that are joined by spaces: a variable, or a member of one.
+STEP = re.compile(r"(?:\+\+|--) (\w+(?: (?:->|\.) \w+)*)|(\w+(?: (?:->|\.) \w+)*) (?:\+\+|--)")
 
 
 @dataclass(eq=False)
@@ -81,13 +85,21 @@ class Body:
     def is_needed(self, statement: Statement, names: set[str], checking: set[str]) -> bool:
         """`names`: what the statements mention that are known to be needed."""
         words = [token.text for token in statement.tokens]
-        if statement.has_block or words[0] in checking:
+        if words[0] in checking:
             return False
+        written = statement.local_written(self.function)
+        for ahead, behind in STEP.findall(" ".join(words)):
+            stepped = ahead or behind
+            if " " in stepped or stepped in names - written:
+                return True
+        if statement.has_block:  # a loop with an empty block does its work in its condition
+            return not any(statement in one.around for one in self.statements)
+        if len(words) > 3 and (words[1], words[3]) == ("=", "("):  # such a call rarely only computes a value
+            return True
         if words[0] in ("break", "continue"):
             return any(one.is_needed for one in [one for one in statement.around if one.tokens[0].text not in ("if", "else")][-1:])
         if words == ["return", ";"]:
             return any(one.is_needed for one in self.statements)
-        written = statement.local_written(self.function)
         return not written or not written.isdisjoint(names)
 
 
