@@ -58,6 +58,26 @@ START_TEST(a_write_goes_down_the_chain_and_the_tail_answers) {
 }
 END_TEST
 
+/* Both retries reach the head before their updates are committed. The tail answers only the first attempts. */
+START_TEST(the_head_answers_each_retry_that_waits) {
+    begin();
+    struct request writes[] = {write_of(1, 7), write_of(1, 8)};
+    writes[1].session++;
+    uint64_t calls[4];
+    for (uint32_t i = 0; i < 4; i++) {
+        calls[i] = cluster_ask(chain, i % 2, 1, writes[i % 2]);
+    }
+    cluster_run_until(chain, 200 * MS);
+    for (uint32_t i = 0; i < 4; i++) {
+        const struct test_reply *reply = cluster_reply_to(chain, calls[i]);
+        ck_assert_ptr_nonnull(reply);
+        ck_assert_int_eq(reply->reply.status, REPLY_OK);
+        ck_assert_uint_eq(reply->reply.from, i < 2 ? 3 : 1);
+        ck_assert_int_eq(reply->reply.value, writes[i % 2].value);
+    }
+}
+END_TEST
+
 START_TEST(each_node_syncs_before_it_passes_on) {
     options.sync_ns = 2 * MS;
     begin();
@@ -475,6 +495,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("steps");
     tcase_add_checked_fixture(tests, set_up, tear_down);
     tcase_add_test(tests, a_write_goes_down_the_chain_and_the_tail_answers);
+    tcase_add_test(tests, the_head_answers_each_retry_that_waits);
     tcase_add_test(tests, each_node_syncs_before_it_passes_on);
     tcase_add_test(tests, requests_are_passed_on_to_head_and_tail);
     tcase_add_test(tests, the_head_answers_a_retry_once_the_first_attempt_is_done);

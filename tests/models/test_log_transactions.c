@@ -162,6 +162,80 @@ START_TEST(markers_wait_until_the_decision_is_committed) {
 }
 END_TEST
 
+static struct fault_config dropping(const char *message, sim_time length) {
+    return (struct fault_config){
+        .name = "drop", .kind = FAULT_DROP_MESSAGES, .length = length, .message = message, .probability = 1};
+}
+
+/* Client 0 has 100 ms. Its application notices that after request_timeout at the latest. */
+static enum reply_status transact_in_vain(struct test_cluster *test, const struct operation_part *parts,
+                                          uint32_t count) {
+    struct request request = log_lab_operation(test, 0, OP_TRANSACTION);
+    request.value = cluster_parts_add(test->cluster, parts, count);
+    request.deadline = 100 * MS;
+    const struct test_reply *reply = cluster_call(test, 0, LOG_LAB_BROKERS, request, cluster_now(test) + 201 * MS);
+    ck_assert_ptr_nonnull(reply);
+    return reply->reply.status;
+}
+
+/* KIP-98: a producer that gives up aborts. Readers need not wait for transaction_timeout, which ends after 2.5 s. */
+START_TEST(a_transaction_that_runs_out_of_time_is_aborted) {
+    struct lg_params params = two_topics();
+    const struct fault_config drop = dropping("log.produce-reply", 800 * MS);
+    struct test_cluster *test = log_lab_begin(&params, 2, &drop);
+    const struct operation_part part = sent(1, 1);
+    ck_assert_int_eq(transact_in_vain(test, &part, 1), REPLY_FAIL);
+    cluster_run_until(test, 800 * MS);
+    log_lab_send_time(test, 1, 2);
+    struct operation_part parts[PARTS_MOST];
+    ck_assert_uint_eq(log_lab_receive(test, 1, 1, 1, parts), 1);
+    ck_assert_int_eq(parts[0].value, 2);
+    log_lab_end(test);
+}
+END_TEST
+
+/* A transaction acknowledges the first of two messages. The request to commit is lost, or its reply. Only the group's
+ * offset tells which message comes next. */
+START_TEST(after_an_unknown_outcome_a_consumer_goes_on_from_the_committed_offset) {
+    bool is_committed = _i == 1;
+    struct lg_params params = two_topics();
+    const struct fault_config drop = dropping(is_committed ? "log.end-reply" : "log.end", 60 * SIM_SECOND);
+    struct test_cluster *test = log_lab_begin(&params, 2, &drop);
+    log_lab_send_time(test, 1, 1);
+    log_lab_send_time(test, 1, 2);
+    struct operation_part parts[PARTS_MOST];
+    ck_assert_uint_eq(log_lab_receive(test, 0, 1, 1, parts), 1);
+    parts[0].kind = OP_ACKNOWLEDGE;
+    parts[1] = sent(2, 101);
+    ck_assert_int_eq(transact_in_vain(test, parts, 2), REPLY_UNKNOWN);
+    log_lab_pass(test, params.transaction_timeout + SIM_SECOND);
+    ck_assert_uint_eq(log_lab_receive(test, 0, 1, 1, parts), 1);
+    ck_assert_int_eq(parts[0].value, is_committed ? 2 : 1);
+    log_lab_end(test);
+}
+END_TEST
+
+/* The client has not got the reply, and asks again with the same number. */
+START_TEST(a_repeated_poll_gets_the_same_messages) {
+    struct lg_params params = two_topics();
+    struct test_cluster *test = log_lab_begin(&params, 2, NULL);
+    log_lab_send_time(test, 1, 1);
+    log_lab_send_time(test, 1, 2);
+    struct request poll = log_lab_operation(test, 0, OP_RECEIVE);
+    poll.value = poll.expected = 1; /* one message, for group 1 */
+    poll.deadline = SIM_SECOND;
+    for (int attempt = 0; attempt < 2; attempt++) {
+        const struct test_reply *reply = cluster_call(test, 0, LOG_LAB_BROKERS, poll, cluster_now(test) + SIM_SECOND);
+        ck_assert_ptr_nonnull(reply);
+        uint32_t count = 0;
+        const struct operation_part *parts = cluster_parts(test->cluster, reply->reply.value, &count);
+        ck_assert_uint_eq(count, 1);
+        ck_assert_int_eq(parts[0].value, 1);
+    }
+    log_lab_end(test);
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("transactions of a log");
     TCase *tests = tcase_create("transactions of a log");
@@ -170,6 +244,9 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, work_is_done_once_though_its_application_dies);
     tcase_add_test(tests, an_open_transaction_hides_what_follows_it);
     tcase_add_test(tests, markers_wait_until_the_decision_is_committed);
+    tcase_add_test(tests, a_transaction_that_runs_out_of_time_is_aborted);
+    tcase_add_loop_test(tests, after_an_unknown_outcome_a_consumer_goes_on_from_the_committed_offset, 0, 2);
+    tcase_add_test(tests, a_repeated_poll_gets_the_same_messages);
     suite_add_tcase(suite, tests);
     return suite;
 }
