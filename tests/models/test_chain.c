@@ -78,6 +78,24 @@ START_TEST(the_head_answers_each_retry_that_waits) {
 }
 END_TEST
 
+/* CR 3.3: until a new tail has caught up, its values are not those of a replica. */
+START_TEST(a_new_tail_is_a_replica_only_when_it_has_caught_up) {
+    begin();
+    expect_reply(1, write_of(1, 7), 4 * MS, 3, 7);
+    cluster_crash(chain->cluster, 3);
+    cluster_run_until(chain, SIM_SECOND);
+    cluster_restart(chain->cluster, 3);
+    while (cluster_number(chain, 3, "place") != 2) {
+        ck_assert(cluster_step(chain, 2 * SIM_SECOND));
+    }
+    int64_t value = 0;
+    ck_assert(!cluster_peek(chain->cluster, 3, 5, &value));
+    cluster_run_until(chain, 2 * SIM_SECOND);
+    ck_assert(cluster_peek(chain->cluster, 3, 5, &value));
+    ck_assert_int_eq(value, 7);
+}
+END_TEST
+
 START_TEST(each_node_syncs_before_it_passes_on) {
     options.sync_ns = 2 * MS;
     begin();
@@ -496,6 +514,7 @@ static Suite *make_suite(void) {
     tcase_add_checked_fixture(tests, set_up, tear_down);
     tcase_add_test(tests, a_write_goes_down_the_chain_and_the_tail_answers);
     tcase_add_test(tests, the_head_answers_each_retry_that_waits);
+    tcase_add_test(tests, a_new_tail_is_a_replica_only_when_it_has_caught_up);
     tcase_add_test(tests, each_node_syncs_before_it_passes_on);
     tcase_add_test(tests, requests_are_passed_on_to_head_and_tail);
     tcase_add_test(tests, the_head_answers_a_retry_once_the_first_attempt_is_done);

@@ -256,6 +256,21 @@ START_TEST(urgent_messages_overtake_the_others) {
 }
 END_TEST
 
+/* A message's hash picks one of a million shares. Not even the lowest is urgent. */
+START_TEST(without_an_urgent_share_no_message_overtakes) {
+    struct mq_params params = queue_lab_params();
+    struct queue_lab lab = begin(&params);
+    int64_t lowest = 2;
+    while (probe_hash(0, (uint64_t)lowest) % 1000000 != 0) {
+        lowest++;
+    }
+    queue_lab_send(&lab, 1, 0);
+    queue_lab_send(&lab, lowest, 0);
+    ck_assert_int_eq(queue_lab_next(&lab, 1, 0), 1);
+    queue_lab_end(&lab);
+}
+END_TEST
+
 START_TEST(past_its_length_a_queue_refuses_drops_or_buries) {
     static const int32_t ways[] = {MQ_FULL_REFUSE, MQ_FULL_DROP, MQ_FULL_DEAD_LETTER};
     for (uint32_t i = 0; i < 3; i++) {
@@ -370,6 +385,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, of_one_order_one_message_is_under_way);
     tcase_add_test(tests, a_delayed_message_is_not_delivered_before_its_time);
     tcase_add_test(tests, urgent_messages_overtake_the_others);
+    tcase_add_test(tests, without_an_urgent_share_no_message_overtakes);
     tcase_add_test(tests, past_its_length_a_queue_refuses_drops_or_buries);
     tcase_add_test(tests, a_sender_waits_for_room_and_the_oldest_goes_first);
     tcase_add_test(tests, a_retry_is_a_second_message_unless_senders_are_recognised);
