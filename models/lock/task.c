@@ -47,7 +47,7 @@ void lock_taken(struct node *node, struct lock_task *task, uint64_t token, sim_t
 
 void lock_keep_later(struct node *node, struct lock_task *task) {
     sim_time wait = lock_params(node)->ttl / KEEPS_A_LIFE;
-    task->keep_at = node_monotonic(node) + (wait > 0 ? wait : 1); /* or time would stand still */
+    task->keep_at = node_monotonic(node) + (wait > 0 ? wait : 1); /* or time would not advance */
 }
 
 void lock_try_later(struct node *node, struct lock_task *task) {
