@@ -20,6 +20,7 @@ struct gap {
 };
 static struct gap gaps[MOST_GAPS];
 static uint32_t gap_count;
+static size_t spare_at, spare_end, given; /* for sbrk, in pages: what is left of its last step, and all it gave */
 static uint32_t share = 128;           /* divisor for the sizes of ranges, so that several runs fit into a web page */
 static uint8_t untouched[RANGE_PAGES]; /* one per page: 1 if it was never handed out, or was cleared since */
 
@@ -144,23 +145,22 @@ size_t range_map(const char *name, struct range range, size_t end) {
  * step, and that took a sixth of a long run. */
 void *sbrk(intptr_t more) {
     enum { LEAST_SPARE = 8 << 20 };
-    static size_t at, end, given; /* in pages: what is left of the last step, and all that malloc has */
     assert(more >= 0 && more % WASM_PAGE == 0);
     size_t pages = (size_t)more / WASM_PAGE;
-    if (at == end) {
-        at = end = __builtin_wasm_memory_size(0);
+    if (spare_end == 0) {
+        spare_at = spare_end = __builtin_wasm_memory_size(0);
     }
-    for (size_t spare = LEAST_SPARE / WASM_PAGE + given / 4; pages > end - at; spare = 0) {
+    for (size_t spare = LEAST_SPARE / WASM_PAGE + given / 4; pages > spare_end - spare_at; spare = 0) {
         size_t before = __builtin_wasm_memory_grow(0, pages + spare);
         if (before != SIZE_MAX) {
-            at = before == end ? at : before;
-            end = before + pages + spare;
+            spare_at = before == spare_end ? spare_at : before;
+            spare_end = before + pages + spare;
         } else if (spare == 0) {
             errno = ENOMEM;
             return (void *)-1;
         }
     }
-    at += pages;
+    spare_at += pages;
     given += pages;
-    return (void *)((at - pages) * WASM_PAGE);
+    return (void *)((spare_at - pages) * WASM_PAGE);
 }
