@@ -14,6 +14,7 @@ static void send_reply(struct node *node, struct raft *raft, const struct messag
         reply.round = append->round;
         reply.sent_at = append->sent_at;
     }
+    reply.booted_at = raft->booted_at;
     rf_send_after(node, raft, ticket, message->from,
                   (struct outgoing){.type = RF_APPEND_REPLY,
                                     .encoded_bytes = RF_HEADER_BYTES + 7 * RF_NUMBER_BYTES,

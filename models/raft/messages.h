@@ -51,6 +51,7 @@ struct rf_append_reply {
     uint64_t conflict_term, conflict_index; /* in a refusal: hints for where the leader should retry (Raft 5.3) */
     uint64_t round;
     sim_time sent_at;
+    sim_time booted_at; /* tells the leader of a restart, as a new connection would; it takes no room on the wire */
 };
 
 /* A part of a snapshot's image (Raft 7, figure 13). */

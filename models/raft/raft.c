@@ -16,6 +16,7 @@ static void boot(struct node *node, struct raft *raft) {
     const struct rf_params *params = rf_params(node);
     ballot_begin(&raft->ballot, RF_RECORD_HARD_STATE);
     raft->leader = NODE_NONE;
+    raft->booted_at = node_monotonic(node);
     durable_log_begin(&raft->log, sizeof(struct rf_entry));
     raft->peer_count = (uint32_t)node_count(node);
     raft->self = (uint32_t)node_index(node);

@@ -60,6 +60,7 @@ uint64_t rf_state_hash(const struct raft *raft); /* independent of the order in 
 bool rf_needs_snapshot(const struct raft *raft, const struct rf_peer *peer);
 /* Begins a transfer, or sends a lost chunk again. */
 void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to);
+void rf_note_boot(const struct node *node, struct rf_peer *peer, sim_time booted_at);
 void rf_on_install_reply(struct node *node, struct raft *raft, const struct message *message);
 void rf_on_install(struct node *node, struct raft *raft, const struct message *message);
 /* Called once the snapshot has been handed to the disk. */

@@ -74,6 +74,15 @@ void rf_ship_snapshot(struct node *node, struct raft *raft, uint32_t to) {
     }
 }
 
+/* Chunks that were lost in a crash say nothing about the link, so the timeout must not stay doubled for them. */
+void rf_note_boot(const struct node *node, struct rf_peer *peer, sim_time booted_at) {
+    if (booted_at > peer->booted_at) {
+        peer->booted_at = booted_at;
+        peer->retransmit_timeout =
+            peer->shipped != NULL ? rf_params(node)->election_timeout[0] : peer->retransmit_timeout;
+    }
+}
+
 void rf_on_install_reply(struct node *node, struct raft *raft, const struct message *message) {
     const struct rf_install_reply *reply = message->body;
     if (reply->term > raft->ballot.term) {
