@@ -23,8 +23,8 @@ static bool digest_message(const struct node *node, const struct message *messag
         return true;
     }
     size_t words = message->body_bytes / sizeof(uint64_t);
-    if (message->type == RF_APPEND_REPLY) { /* the struct ends with the round and a time */
-        words -= counts_rounds(node) ? 1 : 2;
+    if (message->type == RF_APPEND_REPLY) { /* the struct ends with the round and two times */
+        words -= counts_rounds(node) ? 2 : 3;
     }
     *hash = probe_hash_words(0, message->body, words);
     return message->type != RF_INSTALL;

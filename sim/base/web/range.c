@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 enum { MOST_GAPS = 256, WASM_PAGE = 1 << 16, STEP = 1 << 18 };
 
@@ -140,6 +139,8 @@ size_t range_map(const char *name, struct range range, size_t end) {
 }
 
 /* ---- Memory for malloc ---- */
+
+void *sbrk(intptr_t more);
 
 /* Replaces the C library's sbrk, which grows the memory in small steps. JavaScript engines collect garbage at each
  * step, and that took a sixth of a long run. */

@@ -30,7 +30,7 @@ static const char *refusal_of(const struct system_config *system, const struct p
     char *params = malloc(system->model->params_bytes);
     memcpy(params, system->params, system->model->params_bytes);
     int64_t *numbers = (void *)(params + parameter->offset);
-    for (int i = 0; i <= (parameter->type == PARAM_DURATION_RANGE); i++) {
+    for (int i = 0; i < (parameter->type == PARAM_DURATION_RANGE ? 2 : 1); i++) {
         numbers[i] += step;
     }
     const char *refusal = system->model->check_params(params, system->nodes);
