@@ -17,6 +17,9 @@ static void add_config(struct node *node, struct raft *raft, struct rf_config co
         raft->config_capacity = raft->config_capacity ? 2 * raft->config_capacity : 4;
         raft->configs = node_resize(node, raft->configs, raft->config_capacity * sizeof *raft->configs);
     }
+    uint64_t nodes = ballot_first_nodes(raft->peer_count); /* a garbled entry may name nodes that do not exist */
+    config.members = (struct rf_members){config.members.voters & nodes, config.members.outgoing & nodes,
+                                         config.members.learners & nodes};
     raft->configs[raft->config_count++] = config;
 }
 
@@ -24,8 +27,7 @@ void rf_members_begin(struct node *node, struct raft *raft) {
     const struct rf_params *params = rf_params(node);
     uint64_t voters = ballot_first_nodes(params->voters > 0 ? (uint64_t)params->voters : raft->peer_count);
     uint64_t learners = ballot_first_nodes((uint64_t)params->voters + (uint64_t)params->learners) & ~voters;
-    uint64_t nodes = ballot_first_nodes(raft->peer_count);
-    add_config(node, raft, (struct rf_config){.members = {.voters = voters & nodes, .learners = learners & nodes}});
+    add_config(node, raft, (struct rf_config){.members = {.voters = voters, .learners = learners}});
     raft->members = raft->configs[0].members;
 }
 
