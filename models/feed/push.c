@@ -23,7 +23,7 @@ static bool is_reader(const struct node *node, const struct feed *feed, uint64_t
     return user != author && feed_has_timeline(node, feed, user);
 }
 
-/* The next follower who should get the post; 0: none. */
+/* The next follower that should get the post; 0: none. */
 static uint64_t next_reader(const struct node *node, const struct feed *feed, struct feed_task *task) {
     struct feed_job *job = task->job;
     uint64_t author = feed_number_user(&feed->numbers, job->received.value);

@@ -213,7 +213,11 @@ static bool judge_missed_messages(const struct check_question *question, struct 
 }
 
 static bool judge_progress(const struct check_question *question, struct check_result *result) {
-    struct progress_question asked = {question->cluster, question->history, question->workload, question->system, 0};
+    struct progress_question asked = {.cluster = question->cluster,
+                                      .history = question->history,
+                                      .workload = question->workload,
+                                      .system = question->system,
+                                      .worked_at = measures_worked_at(question->measures, question->system)};
     if (world_is_stopped(cluster_world(question->cluster))) {
         return false;
     }

@@ -132,6 +132,11 @@ bool measures_divergent(const struct measures *measures, sim_time patience, stru
     return lost_divergent_keys(&filter, lazy_key_histories(measures), &finals, patience, remains);
 }
 
+sim_time measures_worked_at(const struct measures *measures, uint32_t system) {
+    const struct recorder *recorder = measures->recorder;
+    return recorder->publishes[system] ? recorder->reached_at[system] : recorder->decided_at[system];
+}
+
 bool measures_has_backlog(const struct measures *measures, uint32_t system, sim_time patience) {
     struct tally_choice all = {.tally = lazy_tally(measures, NULL), .source = TALLY_CLIENTS};
     struct tally_counts counts = tally_count(&all);

@@ -182,6 +182,9 @@ static void on_probe(void *context, const struct probe *probe) {
     case PROBE_SNAPSHOT: /* everything up to the snapshot's index counts as applied */
         on_apply(recorder, probe);
         break;
+    case PROBE_DECIDE:
+        recorder->decided_at[cluster_system_of(recorder->cluster, probe->node)] = probe->at;
+        break;
     case PROBE_MEASURE:
         model_metrics_add(&recorder->model_metrics, cluster_system_of(recorder->cluster, probe->node),
                           (uint32_t)probe->a, probe->node, probe->at, (int64_t)probe->b);
@@ -272,10 +275,10 @@ struct recorder *recorder_new(struct cluster *cluster) {
     recorder->commits = arena_alloc(arena, systems * sizeof *recorder->commits);
     recorder->reached = arena_alloc(arena, systems * sizeof *recorder->reached);
     recorder->reached_at = arena_alloc(arena, systems * sizeof *recorder->reached_at);
+    recorder->decided_at = arena_alloc(arena, systems * sizeof *recorder->decided_at);
     cluster_observe(cluster, (struct cluster_observer){.context = recorder,
                                                        .probe = on_probe,
-                                                       .ignored_probes = 1u << PROBE_APPEND | 1u << PROBE_PROPOSE |
-                                                                         1u << PROBE_DECIDE,
+                                                       .ignored_probes = 1u << PROBE_APPEND | 1u << PROBE_PROPOSE,
                                                        .crashed = on_crashed,
                                                        .booted = on_booted,
                                                        .fault = on_fault});

@@ -52,6 +52,7 @@ struct recorder {
     bool *commits;        /* by system: a node has reported a commit index */
     uint64_t *reached;    /* by system: highest index that a node has ever applied */
     sim_time *reached_at; /* by system: when `reached` last grew */
+    sim_time *decided_at; /* by system: when a node last learned a decision */
     struct heal *heals;   /* in order of time */
     uint32_t heal_count, heal_capacity;
     uint32_t *pending; /* heals that have not converged */

@@ -138,6 +138,28 @@ START_TEST(progress_names_the_stuck_part) {
 }
 END_TEST
 
+static enum verdict judge_progress_of_work(int worked_ms) {
+    struct progress_question question = {
+        .cluster = lab.cluster, .history = &history, .worked_at = worked_ms * SIM_MILLISECOND};
+    return progress_check(&question).verdict;
+}
+
+/* Without faults, the bound ends at 10 s. */
+START_TEST(a_backlog_excuses_only_a_system_whose_clients_have_stopped) {
+    open_cluster(3);
+    lab_start(&lab, 1);
+    lab_run(&lab, 20 * SIM_SECOND);
+    for (int at_ms = 4000; at_ms <= 8000; at_ms += 1000) {
+        ask(at_ms, at_ms + 500, OUTCOME_INFO);
+    }
+    ck_assert_int_eq(judge_progress_of_work(8000), VERDICT_VIOLATED);
+    ck_assert_int_eq(judge_progress_of_work(8001), VERDICT_INCONCLUSIVE);
+    ask(8001, 8500, OUTCOME_INFO);
+    ck_assert_int_eq(judge_progress_of_work(20000), VERDICT_VIOLATED);
+    close_cluster();
+}
+END_TEST
+
 /* Two of seven periods do not count: in one a majority is down, in the other a different kind of fault is active. */
 START_TEST(leaders_are_judged_while_a_majority_is_well) {
     static const struct selector nodes[] = {{.kind = SELECT_NODE, .index = 0, .system = UINT32_MAX},
@@ -226,6 +248,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, rows_that_are_listed_in_turn_go_together);
     tcase_add_test(tests, every_variant_has_a_row);
     tcase_add_test(tests, progress_names_the_stuck_part);
+    tcase_add_test(tests, a_backlog_excuses_only_a_system_whose_clients_have_stopped);
     tcase_add_test(tests, leaders_are_judged_while_a_majority_is_well);
     tcase_add_test(tests, leaders_that_keep_changing_while_a_majority_is_well);
     tcase_add_test(tests, isolation_explains_one_anomaly_and_names_the_others);

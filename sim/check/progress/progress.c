@@ -24,6 +24,7 @@ bool progress_is_healed(const struct cluster *cluster, sim_time *since) {
 
 struct sight {
     uint64_t asked;      /* operations invoked within the bound that had time to succeed */
+    sim_time last_asked; /* when the last operation within the bound was invoked */
     sim_time first_good; /* first success after the faults; SIM_NEVER: none */
 };
 
@@ -39,6 +40,7 @@ static struct sight look(const struct progress_question *question, sim_time sinc
         }
         bool had_time = operation->completed != SIM_NEVER || until - operation->invoked >= PROGRESS_LEAST_CALM;
         sight.asked += operation->invoked >= since && had_time;
+        sight.last_asked = operation->invoked > sight.last_asked ? operation->invoked : sight.last_asked;
         if (operation->outcome == OUTCOME_OK && operation->completed < sight.first_good) {
             sight.first_good = operation->completed;
         }
@@ -179,6 +181,9 @@ struct check_result progress_check(const struct progress_question *question) {
     }
     if (sight.asked < PROGRESS_LEAST_ASKED) {
         return inconclusive(result, "clients sent too few requests after the last fault");
+    }
+    if (sight.last_asked + PROGRESS_LEAST_CALM <= since + bound && question->worked_at > sight.last_asked) {
+        return inconclusive(result, "the clients stopped while the system was still working off their backlog");
     }
     char from[VERDICT_TIME_BYTES], length[VERDICT_TIME_BYTES];
     result.verdict = VERDICT_VIOLATED;

@@ -18,9 +18,10 @@
 struct progress_question {
     const struct cluster *cluster;
     const struct history *history;
-    uint16_t workload; /* index */
-    uint32_t system;   /* system that the workload uses */
-    sim_time bound;    /* 0 means PROGRESS_BOUND; capped at the remaining time of the run */
+    uint16_t workload;  /* index */
+    uint32_t system;    /* system that the workload uses */
+    sim_time bound;     /* 0 means PROGRESS_BOUND; capped at the remaining time of the run */
+    sim_time worked_at; /* when the system last decided or applied something new; 0 if it reports neither */
 };
 
 /* True when no fault is active any more; `*since` is when the last one ended. */
@@ -28,8 +29,8 @@ bool progress_is_healed(const struct cluster *cluster, sim_time *since);
 
 /* Call it at the end of a run. Violated if no operation of the workload succeeded within the bound although one could
  * have: the detail says, for each node of the system, whether it is up and what its state is (`inspect`). Inconclusive
- * if a fault lasts to the end, if too little of the run is left after the last one, or if the workload sent no or too
- * few requests then. */
+ * if a fault lasts to the end, if too little of the run is left after the last one, if the workload sent no or too few
+ * requests then, or if it stopped sending them while the system was working off a backlog. */
 struct check_result progress_check(const struct progress_question *question);
 
 #endif
