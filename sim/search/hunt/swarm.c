@@ -81,6 +81,24 @@ bool swarm_is_set(const struct swarm *swarm, const char *parameter) {
     return swarm_setting(swarm, parameter) != NULL;
 }
 
+cJSON *swarm_parameter(const struct swarm *swarm, const char *name) {
+    const struct parameter *parameter = swarm->options->model->parameters;
+    while (parameter != NULL && parameter->name != NULL && strcmp(parameter->name, name) != 0) {
+        parameter++;
+    }
+    if (parameter == NULL || parameter->name == NULL) {
+        return NULL;
+    }
+    const cJSON *system = json_get(json_get(swarm->root, "systems"), swarm->systems[0].name);
+    const cJSON *drawn = json_get(json_get(system, "params"), name);
+    const char *set = swarm_setting(swarm, name);
+    if (set == NULL) {
+        return drawn != NULL ? cJSON_Duplicate(drawn, true) : cJSON_Parse(parameter->preset);
+    }
+    cJSON *value = cJSON_ParseWithOpts(set, NULL, true);
+    return value != NULL ? value : cJSON_CreateString(set);
+}
+
 /* ---- The scenario ---- */
 
 void swarm_add_seed(const struct swarm *swarm) {

@@ -255,6 +255,9 @@ static void add_repair(const struct swarm *swarm, cJSON *faults) {
 
 void swarm_draw_faults(struct swarm *swarm) {
     cJSON *faults = cJSON_AddArrayToObject(swarm->root, "faults");
+    if (swarm_draw_sequence_with_clients(swarm, faults)) {
+        return;
+    }
     if (swarm->options->boundary == NULL) {
         swarm_draw_sequences(swarm, faults);
     }

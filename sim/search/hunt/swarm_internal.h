@@ -79,6 +79,8 @@ struct draw swarm_topic(const struct swarm *swarm, const char *topic);
  * NULL: not set. */
 const char *swarm_setting(const struct swarm *swarm, const char *parameter);
 bool swarm_is_set(const struct swarm *swarm, const char *parameter);
+/* A parameter of the hunted system as it is set, drawn or preset; NULL if its model lacks it. The caller deletes it. */
+cJSON *swarm_parameter(const struct swarm *swarm, const char *name);
 /* The next setting in the space-separated list at `*at`; NULL when there are no more. */
 const char *swarm_next_setting(const char **at, size_t *length);
 
@@ -193,6 +195,9 @@ void swarm_draw_what(struct swarm_plan *plan); /* adds the kind and its argument
 /* The time between two occurrences of a fault. */
 sim_time swarm_draw_gap(const struct swarm *swarm, struct draw *draw, enum swarm_weight weight);
 void swarm_draw_bursts(struct swarm *swarm, cJSON *faults);
+/* In some of the seeds that have reads on a lease, or transactions, draws one sequence and the operations that meet it.
+ * Returns true if it did; the storm then has no other faults. */
+bool swarm_draw_sequence_with_clients(struct swarm *swarm, cJSON *faults);
 void swarm_draw_sequences(struct swarm *swarm, cJSON *faults);  /* before all others */
 void swarm_draw_last_fault(struct swarm *swarm, cJSON *faults); /* while clients stop */
 

@@ -120,13 +120,28 @@ static double steps_of(const struct model *model) {
     return most;
 }
 
+/* The mean time that an operation waits for lost messages. At worst, a round needs the reply of every node, and is
+ * repeated only at the next heartbeat; the operations of a batch share that wait. */
+static double wait_for_losses_s(const struct swarm *swarm) {
+    cJSON *batch = swarm_parameter(swarm, "batch"), *heartbeat = swarm_parameter(swarm, "heartbeat");
+    double loss = cJSON_GetNumberValue(json_get(json_get(swarm->root, "network"), "loss"));
+    sim_time period = 0;
+    bool is_known = cJSON_IsNumber(batch) && batch->valuedouble >= 1 && json_read_time(heartbeat, &period);
+    double wait_s = is_known ? loss * 2 * (swarm->systems[0].nodes - 1) * (double)period / 1e9 / batch->valuedouble : 0;
+    cJSON_Delete(batch);
+    cJSON_Delete(heartbeat);
+    return wait_s;
+}
+
 /* The load stays below what a system can serve one operation at a time. The backlog of the faults must clear after
  * them; otherwise a lack of progress would prove nothing. Runs that do not judge this may have more load. Ids are
  * requested faster, so that several fall into one tick of a clock. Returns the operations per second. */
 static double draw_arrivals(struct swarm *swarm, struct draw *draw, double clients, cJSON *workload) {
     cJSON *arrivals = cJSON_AddObjectToObject(workload, "arrivals");
     const struct model *model = swarm->options->model;
-    double served = 0.3 / (swarm->operation_s * steps_of(model)), most = served < 120 ? served : 120;
+    double takes_s = swarm->operation_s * steps_of(model),
+           waits_s = swarm->is_overloaded ? 0 : wait_for_losses_s(swarm);
+    double served = 0.3 / (waits_s > takes_s ? waits_s : takes_s), most = served < 120 ? served : 120;
     most *= swarm->stops_clients_early ? 4 : 1;
     most = (model->operations & (1u << OP_ID | OPERATIONS_ON_KEYS)) == 1u << OP_ID ? 1000 : most;
     most = swarm->is_patient && most > 20 ? 20 : most; /* these runs are ten times as long as others */
@@ -271,26 +286,13 @@ static bool draw_orders(const struct swarm *swarm, cJSON *workload) {
 
 /* The parameters "most" and "per" of a rate limiter define its limit. */
 static bool draw_limited(const struct swarm *swarm, cJSON *workload) {
-    static const char *const names[] = {"most", "per"};
     struct draw draw = swarm_topic(swarm, "limit");
-    const struct model *model = swarm->options->model;
-    if (check_claimed_by(model, "rate-limit") == NULL) {
+    if (check_claimed_by(swarm->options->model, "rate-limit") == NULL) {
         return false;
     }
-    const cJSON *systems = cJSON_GetObjectItemCaseSensitive(swarm->root, "systems");
-    const cJSON *params =
-        cJSON_GetObjectItemCaseSensitive(cJSON_GetObjectItemCaseSensitive(systems, swarm->systems[0].name), "params");
     cJSON *limit = cJSON_AddObjectToObject(workload, "limit");
-    for (const struct parameter *parameter = model->parameters; parameter->name != NULL; parameter++) {
-        if (strcmp(parameter->name, names[0]) == 0 || strcmp(parameter->name, names[1]) == 0) {
-            const cJSON *given = cJSON_GetObjectItemCaseSensitive(params, parameter->name);
-            const char *set = swarm_setting(swarm, parameter->name);
-            cJSON *value = set == NULL && given != NULL
-                               ? cJSON_Duplicate(given, true)
-                               : cJSON_ParseWithOpts(set != NULL ? set : parameter->preset, NULL, true);
-            cJSON_AddItemToObject(limit, parameter->name, value != NULL ? value : cJSON_CreateString(set));
-        }
-    }
+    cJSON_AddItemToObject(limit, "most", swarm_parameter(swarm, "most"));
+    cJSON_AddItemToObject(limit, "per", swarm_parameter(swarm, "per"));
     cJSON_AddStringToObject(workload, "kind", "requests");
     cJSON *keys = cJSON_AddObjectToObject(cJSON_AddObjectToObject(workload, "keys"), "uniform");
     cJSON_AddNumberToObject(keys, "count", (double)draw_between(&draw, 1, 3));

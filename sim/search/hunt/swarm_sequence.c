@@ -20,6 +20,12 @@ static void sleep_and_cut(struct sequence *sequence, const struct cast *cast) {
     sim_time sleeps = sequence_time(sequence, 1, 6), later = sequence_time(sequence, 0.05, 0.5);
     sequence_strike(sequence, FAULT_PAUSE, cast->main, 0, sleeps);
     sequence_cut_both_ways(sequence, cast->main, "all", later, sleeps + sequence_time(sequence, 0.5, 4));
+    sequence->climax = sleeps;
+}
+
+/* The node is held up in the middle of its work, until others have stopped waiting for it. */
+static void oversleep(struct sequence *sequence, const struct cast *cast) {
+    sequence_strike(sequence, FAULT_PAUSE, cast->main, 0, sequence_time(sequence, 1.1, 2.5));
 }
 
 /* Messages arrive almost too late, and then not at all. The two faults have directions of their own. */
@@ -29,6 +35,7 @@ static void delay_and_cut(struct sequence *sequence, const struct cast *cast) {
     sim_time by = is_too_late ? sequence_time(sequence, 1, 3) : sequence_time(sequence, 0.6, 0.99);
     sequence_delay(sequence, cast->main, "all", 0, slow, by);
     sequence_cut(sequence, cast->main, "all", slow, sequence_time(sequence, 1, 5));
+    sequence->climax = slow;
 }
 
 /* Each occurrence strikes the same machine, whether it leads or not. Its clock jumps while it is down, or soon after.
@@ -42,6 +49,14 @@ static void fail_in_turn(struct sequence *sequence, const struct cast *cast) {
     cJSON *jump = sequence_add_kind(sequence, FAULT_CLOCK_JUMP, back, 0);
     cJSON_AddStringToObject(jump, "of", cast->first);
     json_set_time(jump, "by", swarm_chance(&sequence->draw, 0.5) ? by : -by);
+}
+
+/* The node has done a part of its work, but cannot reach one of its dependencies for the rest, while others can. */
+static void hold_up(struct sequence *sequence, const struct cast *cast) {
+    uint32_t dependencies = sequence->swarm->system_count - 1;
+    const char *other =
+        dependencies > 0 ? sequence->swarm->systems[1 + draw_below(&sequence->draw, dependencies)].name : cast->second;
+    sequence_cut_both_ways(sequence, cast->main, other, 0, sequence_time(sequence, 1.1, 2.5));
 }
 
 static void add_replays(struct sequence *sequence, sim_time length) {
@@ -93,6 +108,7 @@ static void hand_over_too_late(struct sequence *sequence, const char *successor)
     cJSON *cut = sequence_add_kind(sequence, FAULT_PARTITION, by, sequence_time(sequence, 1, 3));
     add_link(cJSON_AddObjectToObject(cut, "one-way"), "all", "leader");
     sequence_strike(sequence, FAULT_TRANSFER_LEADER, "followers", 4 * by, by / 10); /* so that it can happen again */
+    sequence->climax = by;
 }
 
 /* The leader is cut off before it learns whether its successor has taken over. */
@@ -111,9 +127,16 @@ static void cut_link_and_restart(struct sequence *sequence, const struct cast *c
     sim_time before = sequence_time(sequence, 1, 4), after = sequence_time(sequence, 1, 3);
     sequence_cut_both_ways(sequence, cast->main, cast->second, 0, before + after);
     sequence_strike(sequence, FAULT_CRASH, cast->third, before, sequence_moment(sequence));
-    if (swarm_chance(&sequence->draw, 0.5)) {
+    if (sequence->aims_clients) { /* otherwise the third node soon hears of the lease again */
+        sequence_cut_both_ways(sequence, cast->main, cast->third, before, after);
+    } else if (swarm_chance(&sequence->draw, 0.5)) {
         sequence_cut(sequence, cast->main, cast->third, before, after);
     }
+    if (sequence->aims_clients && swarm_is_allowed(sequence->swarm, FAULT_TRANSFER_LEADER)) {
+        /* so that it can happen again */
+        sequence_strike(sequence, FAULT_TRANSFER_LEADER, cast->first, before + 2 * after, after / 10);
+    }
+    sequence->climax = before;
 }
 
 /* Causes elections and repairs, at which other faults can be aimed. They overlap if messages are slow meanwhile. */
@@ -130,21 +153,26 @@ static void unseat(struct sequence *sequence, const struct cast *cast) {
 
 /* ---- Choosing sequences ---- */
 
+/* A seed has at most one sequence, for one of these purposes. */
+enum purpose { HARMS = 1, PROVOKES = 2, TESTS_LEASES = 4, INTERRUPTS_WORK = 8 };
+
 static const struct pattern {
     void (*add)(struct sequence *sequence, const struct cast *cast);
+    uint32_t purposes;
     uint32_t kinds; /* bits 1 << enum fault_kind: faults of the sequence */
     bool needs_leader, needs_three;
 } patterns[] = {
-    {sleep_and_cut, 1u << FAULT_PAUSE | 1u << FAULT_PARTITION, false, false},
-    {delay_and_cut, 1u << FAULT_DEGRADE | 1u << FAULT_PARTITION, false, false},
-    {fail_in_turn, 1u << FAULT_STALL_DISK | 1u << FAULT_CRASH | 1u << FAULT_CLOCK_JUMP, false, false},
-    {replay_and_hand_over, 1u << FAULT_DEGRADE | 1u << FAULT_TRANSFER_LEADER, false, false},
-    {delay_across_change, 1u << FAULT_DEGRADE | 1u << FAULT_MEMBER_ADD | 1u << FAULT_MEMBER_REMOVE, false, true},
-    {hand_over_and_cut, 1u << FAULT_TRANSFER_LEADER | 1u << FAULT_PARTITION, true, false},
-    {cut_link_and_restart, 1u << FAULT_PARTITION | 1u << FAULT_CRASH, false, true},
+    {sleep_and_cut, HARMS | TESTS_LEASES, 1u << FAULT_PAUSE | 1u << FAULT_PARTITION, false, false},
+    {delay_and_cut, HARMS | TESTS_LEASES, 1u << FAULT_DEGRADE | 1u << FAULT_PARTITION, false, false},
+    {fail_in_turn, HARMS, 1u << FAULT_STALL_DISK | 1u << FAULT_CRASH | 1u << FAULT_CLOCK_JUMP, false, false},
+    {replay_and_hand_over, HARMS, 1u << FAULT_DEGRADE | 1u << FAULT_TRANSFER_LEADER, false, false},
+    {delay_across_change, HARMS, 1u << FAULT_DEGRADE | 1u << FAULT_MEMBER_ADD | 1u << FAULT_MEMBER_REMOVE, false, true},
+    {hand_over_and_cut, HARMS | TESTS_LEASES, 1u << FAULT_TRANSFER_LEADER | 1u << FAULT_PARTITION, true, false},
+    {cut_link_and_restart, HARMS | TESTS_LEASES, 1u << FAULT_PARTITION | 1u << FAULT_CRASH, false, true},
+    {unseat, PROVOKES, 1u << FAULT_PARTITION, false, false},
+    {hold_up, INTERRUPTS_WORK, 1u << FAULT_PARTITION, false, true},
+    {oversleep, INTERRUPTS_WORK, 1u << FAULT_PAUSE, false, false},
 };
-
-static const struct pattern provocation = {unseat, 1u << FAULT_PARTITION, false, false};
 
 static bool is_possible(const struct swarm *swarm, const struct swarm_system *system, const struct pattern *pattern) {
     return (pattern->kinds & ~swarm->allowed) == 0 && (!pattern->needs_leader || swarm_has_leader(swarm)) &&
@@ -160,14 +188,16 @@ static void draw_cast(struct sequence *sequence, const struct swarm_system *syst
     cast->main = system->model->has_leader && swarm_chance(&sequence->draw, 0.8) ? "leader" : cast->first;
 }
 
-static bool draw_pattern(struct swarm *swarm, bool provokes, cJSON *faults) {
-    struct sequence sequence = sequence_begin(swarm, "sequence");
-    const struct swarm_system *system = swarm_draw_system(swarm, &sequence.draw);
-    const struct pattern *chosen = provokes && is_possible(swarm, system, &provocation) ? &provocation : NULL;
+static bool draw_pattern(struct swarm *swarm, enum purpose purpose, cJSON *faults) {
+    bool aims_clients = purpose == TESTS_LEASES || purpose == INTERRUPTS_WORK;
+    struct sequence sequence =
+        aims_clients ? sequence_begin_with_clients(swarm, "sequence") : sequence_begin(swarm, "sequence");
+    const struct swarm_system *system = aims_clients ? &swarm->systems[0] : swarm_draw_system(swarm, &sequence.draw);
+    const struct pattern *chosen = NULL;
     uint64_t count = 0;
-    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0] && !provokes; i++) {
-        bool is_taken = is_possible(swarm, system, &patterns[i]) && draw_below(&sequence.draw, ++count) == 0;
-        chosen = is_taken ? &patterns[i] : chosen;
+    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
+        bool fits = (patterns[i].purposes & purpose) != 0 && is_possible(swarm, system, &patterns[i]);
+        chosen = fits && (purpose == PROVOKES || draw_below(&sequence.draw, ++count) == 0) ? &patterns[i] : chosen;
     }
     if (chosen == NULL) {
         return false;
@@ -178,12 +208,23 @@ static bool draw_pattern(struct swarm *swarm, bool provokes, cJSON *faults) {
     return sequence_finish(&sequence, faults);
 }
 
+bool swarm_draw_sequence_with_clients(struct swarm *swarm, cJSON *faults) {
+    struct draw draw = swarm_topic(swarm, "aimed clients");
+    if (!swarm_is_plain(swarm->options)) {
+        return false;
+    }
+    if (swarm_reads_by_lease(swarm) && swarm_chance(&draw, 0.35)) {
+        return draw_pattern(swarm, TESTS_LEASES, faults);
+    }
+    return swarm_has_transactions(swarm) && swarm_chance(&draw, 0.15) && draw_pattern(swarm, INTERRUPTS_WORK, faults);
+}
+
 void swarm_draw_sequences(struct swarm *swarm, cJSON *faults) {
     static const char *const aimed[] = {"aimed-1", "aimed-2", "aimed-3"};
     struct draw draw = swarm_topic(swarm, "sequences");
     bool aims = swarm_chance(&draw, 0.35) && swarm->allowed != 0 && !swarm->options->has_no_triggers;
     bool has_pattern = swarm_chance(&draw, 0.35), provokes = aims && !has_pattern && swarm_chance(&draw, 0.5);
-    bool is_drawn = (has_pattern || provokes) && draw_pattern(swarm, provokes, faults);
+    bool is_drawn = (has_pattern || provokes) && draw_pattern(swarm, provokes ? PROVOKES : HARMS, faults);
     swarm->is_focused = is_drawn && has_pattern && swarm_chance(&draw, 0.6);
     int64_t count = aims ? draw_between(&draw, 1, sizeof aimed / sizeof aimed[0]) : 0;
     for (int64_t i = 0; i < count; i++) {

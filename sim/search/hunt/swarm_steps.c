@@ -13,22 +13,25 @@
 /* A weighted choice among durations that are offered one after the other. */
 struct choice {
     struct draw *draw;
-    sim_time longest, chosen;
+    sim_time shortest, longest, chosen;
     uint64_t weights;
 };
 
 /* Offers all durations in a value, at any depth. */
 static void offer(struct choice *choice, const cJSON *value, uint64_t weight) {
-    const sim_time shortest = SIM_MILLISECOND / 10;
     const cJSON *item;
     sim_time time = 0;
-    if (json_read_time(value, &time) && time >= shortest && time <= choice->longest) {
+    if (json_read_time(value, &time) && time >= choice->shortest && time <= choice->longest) {
         choice->weights += weight;
         choice->chosen = draw_below(choice->draw, choice->weights) < weight ? time : choice->chosen;
     }
     cJSON_ArrayForEach(item, value) {
         offer(choice, item, weight);
     }
+}
+
+static bool is_timeout(const struct parameter *parameter) {
+    return strstr(parameter->name, "timeout") != NULL || strstr(parameter->name, "lease") != NULL;
 }
 
 /* Timeouts and leases weigh most, because a node acts on a guess when they end. */
@@ -39,18 +42,19 @@ static void offer_parameters(struct choice *choice, const struct model *model, c
             parameter->type != PARAM_DISTRIBUTION) {
             continue;
         }
-        bool is_timeout = strstr(parameter->name, "timeout") != NULL || strstr(parameter->name, "lease") != NULL;
         const cJSON *given = common_name_given(params, model->name, parameter->name);
         cJSON *preset = given == NULL ? cJSON_Parse(parameter->preset) : NULL;
-        offer(choice, given != NULL ? given : preset, !is_hunted ? 1 : is_timeout ? 20 : 10);
+        offer(choice, given != NULL ? given : preset, !is_hunted ? 1 : is_timeout(parameter) ? 20 : 10);
         cJSON_Delete(preset);
     }
 }
 
 /* One of the durations of the models, their disks, their calls and the network. */
 static sim_time draw_unit_of_time(const struct swarm *swarm, struct draw *draw) {
-    struct choice choice = {
-        .draw = draw, .longest = swarm->faults_end / 4, .chosen = (sim_time)(150 * swarm->scale) * SIM_MILLISECOND};
+    struct choice choice = {.draw = draw,
+                            .shortest = SIM_MILLISECOND / 10,
+                            .longest = swarm->faults_end / 4,
+                            .chosen = (sim_time)(150 * swarm->scale) * SIM_MILLISECOND};
     for (uint32_t i = 0; i < swarm->system_count; i++) {
         cJSON *system = cJSON_Duplicate(json_get(json_get(swarm->root, "systems"), swarm->systems[i].name), true);
         bool is_hunted = i == 0 || swarm->options->model == NULL;
@@ -68,6 +72,25 @@ static sim_time draw_unit_of_time(const struct swarm *swarm, struct draw *draw) 
 struct sequence sequence_begin(struct swarm *swarm, const char *name) {
     struct sequence sequence = {.swarm = swarm, .name = name, .draw = swarm_topic(swarm, name)};
     sequence.unit = draw_unit_of_time(swarm, &sequence.draw);
+    return sequence;
+}
+
+/* The unit must leave time for a write and a read. Of a range, only the shortest time counts, because a lease must end
+ * before it. */
+struct sequence sequence_begin_with_clients(struct swarm *swarm, const char *name) {
+    struct sequence sequence = sequence_begin(swarm, name);
+    struct choice choice = {.draw = &sequence.draw,
+                            .shortest = (sim_time)(2e9 * swarm->operation_s),
+                            .longest = swarm->faults_end / 4,
+                            .chosen = sequence.unit};
+    for (const struct parameter *parameter = swarm->options->model->parameters;
+         parameter != NULL && parameter->name != NULL; parameter++) {
+        cJSON *value = swarm_parameter(swarm, parameter->name);
+        offer(&choice, cJSON_IsArray(value) ? value->child : value, is_timeout(parameter) ? 20 : 1);
+        cJSON_Delete(value);
+    }
+    sequence.unit = choice.chosen;
+    sequence.aims_clients = true;
     return sequence;
 }
 
@@ -143,12 +166,7 @@ void sequence_delay(struct sequence *sequence, const char *node, const char *oth
 
 /* ---- Repetitions ---- */
 
-struct rhythm {
-    sim_time begins, every;
-    int64_t count;
-};
-
-static cJSON *write_step(const struct sequence *sequence, uint32_t index, const struct rhythm *rhythm) {
+static cJSON *write_step(const struct sequence *sequence, uint32_t index, const struct sequence_rhythm *rhythm) {
     char name[64];
     const struct sequence_step *step = &sequence->steps[index];
     cJSON *fault = cJSON_CreateObject();
@@ -182,13 +200,16 @@ bool sequence_finish(struct sequence *sequence, cJSON *faults) {
     }
     bool waits = sequence->message != NULL;
     sim_time gap = waits ? swarm_time(&sequence->draw, 40 * swarm->scale, 1500 * swarm->scale)
-                         : swarm_draw_gap(swarm, &sequence->draw, SWARM_LIGHT);
-    struct rhythm rhythm = {.every = (lasts + gap) / SIM_MILLISECOND * SIM_MILLISECOND + SIM_MILLISECOND};
+                         : swarm_draw_gap(swarm, &sequence->draw, sequence->aims_clients ? SWARM_HEAVY : SWARM_LIGHT);
+    struct sequence_rhythm rhythm = {.every = (lasts + gap) / SIM_MILLISECOND * SIM_MILLISECOND + SIM_MILLISECOND};
     sim_time room = swarm->faults_end - SWARM_FAULTS_BEGIN - lasts - sequence->trails - (waits ? rhythm.every : 0);
     if (room > 0) {
         sim_time offset = (sim_time)draw_below(&sequence->draw, (uint64_t)(room < rhythm.every ? room : rhythm.every));
         rhythm.begins = SWARM_FAULTS_BEGIN + offset;
         rhythm.count = (room - offset) / rhythm.every + 1;
+    }
+    if (room > 0 && sequence->aims_clients) {
+        sequence_aim_clients(sequence, &rhythm);
     }
     for (uint32_t i = 0; i < sequence->count; i++) {
         if (room > 0) {

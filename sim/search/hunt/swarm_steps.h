@@ -19,11 +19,20 @@ struct sequence {
     sim_time unit;       /* a duration of the scenario; the times of the steps are multiples of it */
     const char *message; /* the sequence starts when such a message arrives; NULL: at fixed times */
     sim_time trails;     /* how long the messages that it has delayed may be under way after its end */
+    sim_time climax;     /* from its start until the moment at which operations are most at risk */
+    bool aims_clients;   /* the clients' operations gather around that moment */
     struct sequence_step steps[SEQUENCE_MOST_STEPS];
     uint32_t count;
 };
 
+struct sequence_rhythm {
+    sim_time begins, every;
+    int64_t count;
+};
+
 struct sequence sequence_begin(struct swarm *swarm, const char *name);
+/* Like sequence_begin, but the unit is a time that the hunted system waits for, and the sequence aims the clients. */
+struct sequence sequence_begin_with_clients(struct swarm *swarm, const char *name);
 /* Adds the steps to `faults`, as often as they fit into the storm; false if they do not fit once. */
 bool sequence_finish(struct sequence *sequence, cJSON *faults);
 
@@ -42,6 +51,12 @@ void sequence_cut_both_ways(struct sequence *sequence, const char *node, const c
                             sim_time length);
 void sequence_delay(struct sequence *sequence, const char *node, const char *others, sim_time after, sim_time length,
                     sim_time by);
+
+/* Replaces the arrivals of the drawn workload with rushes around the climax (swarm_rush.c). */
+void sequence_aim_clients(struct sequence *sequence, const struct sequence_rhythm *rhythm);
+/* The seeds in which that may be done: the hunted system serves reads on a lease, or its clients run transactions. */
+bool swarm_reads_by_lease(const struct swarm *swarm);
+bool swarm_has_transactions(const struct swarm *swarm);
 
 /* Draws steps that start when a message arrives (swarm_aim.c). */
 void swarm_draw_aimed(struct swarm *swarm, const char *name, cJSON *faults);

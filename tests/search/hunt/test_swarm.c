@@ -147,6 +147,62 @@ START_TEST(a_model_without_operators_is_asked_for_no_members) {
 }
 END_TEST
 
+/* With 5% loss, a round among three nodes loses 0.2 of its four messages, and waits 10 ms for that on average. One
+ * operation at a time makes 100 a second, and a hunt that judges progress asks for 30% of that. */
+START_TEST(the_load_leaves_time_for_lost_messages) {
+    static const char *const single[] = {"batch=1", "heartbeat=50ms"};
+    struct swarm_options options = options_of(single, 2);
+    uint32_t lossy = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct scenario *scenario = draw(&options, seed);
+        if (strstr(scenario->resolved, "\"loss\": 0.05,") != NULL &&
+            strstr(scenario->resolved, "\"progress\"") != NULL && scenario->workloads[0].arrivals == ARRIVALS_POISSON) {
+            ck_assert_double_le(scenario->workloads[0].rate, 30);
+            lossy++;
+        }
+        scenario_free(scenario);
+    }
+    ck_assert_uint_ge(lossy, 3);
+}
+END_TEST
+
+/* Whether one of the sequence's steps begins or ends shortly before this time, or begins just after it. */
+static bool is_near_a_step(const struct scenario *scenario, sim_time time) {
+    const sim_time unit = params_of(scenario)->election_timeout[0];
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        const struct fault_config *step = &scenario->faults[i];
+        for (sim_time at = step->at; at < step->at + step->count * step->every; at += step->every) {
+            if (time >= at - 2 * unit && time <= at + step->length + unit) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+START_TEST(some_clients_of_a_lease_come_when_a_sequence_strikes) {
+    static const char *const lease[] = {"reads=lease"};
+    struct swarm_options options = options_of(lease, 1);
+    uint32_t aimed = 0, near = 0, operations = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct scenario *scenario = draw(&options, seed);
+        const struct workload_config *workload = &scenario->workloads[0];
+        bool is_aimed = workload->besides_count > 0 && workload->arrivals == ARRIVALS_POISSON && workload->rate == 2;
+        for (uint32_t i = 0; is_aimed && i < scenario->fault_count; i++) {
+            ck_assert(scenario->faults[i].every == 0 || strstr(scenario->faults[i].name, "sequence-") != NULL);
+        }
+        for (uint32_t i = 0; is_aimed && i < workload->besides_count; i++, operations++) {
+            near += is_near_a_step(scenario, workload->besides[i]);
+        }
+        aimed += is_aimed;
+        scenario_free(scenario);
+    }
+    ck_assert_uint_gt(aimed, SEEDS / 5);
+    ck_assert_uint_lt(aimed, SEEDS / 2);
+    ck_assert_uint_gt(near, operations * 95 / 100);
+}
+END_TEST
+
 /* ---- All that is drawn ----
  *
  * A seed always gives the same scenario, so that it can be tried again, and every possible choice is drawn sometimes.
@@ -801,6 +857,8 @@ static Suite *make_suite(void) {
     tcase_add_test(cases, volleys_of_faults_follow_each_other_closely);
     tcase_add_test(cases, narrow_claims_are_judged_without_the_faults_that_they_do_not_bear);
     tcase_add_test(cases, some_seeds_stay_at_the_edge_of_a_claim);
+    tcase_add_test(cases, the_load_leaves_time_for_lost_messages);
+    tcase_add_test(cases, some_clients_of_a_lease_come_when_a_sequence_strikes);
     tcase_add_test(cases, in_a_lull_a_node_stays_ill);
     tcase_add_test(cases, some_faults_come_in_an_order_that_breaks_systems);
     tcase_add_test(cases, faults_are_aimed_at_every_type_of_message);
