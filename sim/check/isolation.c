@@ -28,8 +28,9 @@ struct writer {
     const struct cluster *cluster;
     const struct history *history;
     struct text *out;
-    bool has_rows;     /* values are single written values, not lists */
-    int64_t *elements; /* elements of a list, the last one first */
+    bool has_rows;       /* values are single written values, not lists */
+    bool doubts_retries; /* a transaction with several attempts is written as one whose outcome is unknown */
+    int64_t *elements;   /* elements of a list, the last one first */
     uint32_t capacity;
 };
 
@@ -143,9 +144,11 @@ static void write_parts(struct writer *writer, const struct operation *operation
 static void write_event(struct writer *writer, const struct moment *event, uint32_t process) {
     static const char *const ends[] = {[OUTCOME_OK] = "ok", [OUTCOME_FAIL] = "fail", [OUTCOME_INFO] = "info"};
     const struct operation *operation = &writer->history->operations[event->operation];
-    bool is_done = event->is_end && operation->outcome == OUTCOME_OK;
-    text_add(writer->out, "{:type :%s, :process %u, :f :txn, :value ",
-             event->is_end ? ends[operation->outcome] : "invoke", process);
+    bool is_doubted = writer->doubts_retries && operation->attempts > 1 && operation->outcome == OUTCOME_OK;
+    enum outcome outcome = is_doubted ? OUTCOME_INFO : (enum outcome)operation->outcome;
+    bool is_done = event->is_end && outcome == OUTCOME_OK;
+    text_add(writer->out, "{:type :%s, :process %u, :f :txn, :value ", event->is_end ? ends[outcome] : "invoke",
+             process);
     write_parts(writer, operation, is_done);
     text_add(writer->out, ", :time %" PRId64 "}\n", event->at);
 }
@@ -167,10 +170,13 @@ static bool has_rows(const struct cluster *cluster, const struct history *histor
     return false;
 }
 
-void isolation_write(const struct cluster *cluster, const struct history *history, uint16_t workload,
-                     struct text *out) {
-    struct writer writer = {
-        .cluster = cluster, .history = history, .out = out, .has_rows = has_rows(cluster, history, workload)};
+static void write_history(const struct cluster *cluster, const struct history *history, uint16_t workload,
+                          bool doubts_retries, struct text *out) {
+    struct writer writer = {.cluster = cluster,
+                            .history = history,
+                            .out = out,
+                            .has_rows = has_rows(cluster, history, workload),
+                            .doubts_retries = doubts_retries};
     uint32_t count, clients = 0;
     struct moment *events = list_events(history, workload, &count);
     for (uint32_t i = 0; i < history->count; i++) {
@@ -191,6 +197,11 @@ void isolation_write(const struct cluster *cluster, const struct history *histor
     free(processes.next);
     free(processes.of);
     free(events);
+}
+
+void isolation_write(const struct cluster *cluster, const struct history *history, uint16_t workload,
+                     struct text *out) {
+    write_history(cluster, history, workload, false, out);
 }
 
 /* Describes the first anomaly, and names the others. */
@@ -217,7 +228,9 @@ bool isolation_judge(const struct cluster *cluster, const struct history *histor
     struct recorded recorded = {0};
     struct read_error error = {0};
     struct text written = {0};
-    isolation_write(cluster, history, workload, &written);
+    /* A dirty read may show an attempt that was rolled back. That says nothing about the order of the one that
+     * committed. */
+    write_history(cluster, history, workload, level == LEVEL_READ_UNCOMMITTED, &written);
     bool is_judged = written.length > 0 && recorded_read(&recorded, written.bytes, written.length, &error) &&
                      judge(&recorded, &options, judgement, &error);
     if (written.length == 0) {
