@@ -148,16 +148,16 @@ static const char *const timers[] = {"round", NULL};
 static const char *const no_names[] = {NULL};
 #define NO_BUG "bug is not none"
 
-/* A duplicated write counts as a new write. */
-#define NOTHING_REPEATED                                                                                               \
-    "partition pause slow-disk stall-disk full-disk clock-jump clock-drift slow-node drop-messages refuse crash "      \
-    "restart torn-write"
+/* A duplicated write counts as a new write. A node that restarts may have forgotten an update that it has returned,
+ * and then stamps a write with an earlier time. */
+#define NOTHING_REPEATED_OR_FORGOTTEN                                                                                  \
+    "partition pause slow-disk stall-disk full-disk clock-jump clock-drift slow-node drop-messages refuse"
 
 static const struct claim claims[] = {
     {"progress", SPACELIKE_BENIGN_FAULTS, NO_BUG},
     {"convergence", SPACELIKE_BENIGN_FAULTS,
      NO_BUG "; spreading is rumor; or fewer than about ten rounds follow the last write"},
-    {"no-returning-values", NOTHING_REPEATED, NO_BUG "; or the network duplicates messages"},
+    {"no-returning-values", NOTHING_REPEATED_OR_FORGOTTEN, NO_BUG "; or the network duplicates messages"},
     {NULL, NULL, NULL},
 };
 
