@@ -12,6 +12,7 @@
 /* ---- Ranges ---- */
 
 enum { LOWER, UPPER };
+#define SHORTEST_S 0.001 /* of a time that is not 0 */
 
 static const char slow[] = "a run would take too long";
 static const char unused[] = "it scales consumers, which only a design has";
@@ -53,15 +54,14 @@ static const struct limit *find_limit(const struct model *model, const struct pa
 }
 
 struct swarm_end swarm_end_of(const struct model *model, const struct parameter *parameter, bool is_upper) {
-    const double shortest_s = 0.001;
     const struct limit *limit = find_limit(model, parameter, is_upper ? UPPER : LOWER);
     struct swarm_end end = {.value = is_upper ? parameter->high : parameter->low, .exists = true};
     if (limit != NULL) {
         end = (struct swarm_end){limit->value, true, limit->why};
     } else if (is_upper && parameter->high <= parameter->low) {
         end = (struct swarm_end){.value = 1, .exists = parameter->type == PARAM_SHARE};
-    } else if (!is_upper && is_time(parameter) && end.value > 0 && end.value < shortest_s) {
-        end = (struct swarm_end){shortest_s, true, "with timers below 1 ms, a run would take too long"};
+    } else if (!is_upper && is_time(parameter) && end.value > 0 && end.value < SHORTEST_S) {
+        end = (struct swarm_end){SHORTEST_S, true, "with timers below 1 ms, a run would take too long"};
     }
     end.value = is_time(parameter) ? (double)(int64_t)(end.value * 1e9 + 0.5) : end.value;
     return end;
@@ -157,7 +157,8 @@ static bool accepts(const struct system_config *system, const struct parameter *
  * a heartbeat longer than the timeout. */
 static double find_nearest(const struct system_config *system, const struct parameter *parameter, double refused) {
     int64_t good = *(const int64_t *)(const void *)((const char *)system->params + parameter->offset);
-    int64_t bad = (int64_t)refused;
+    const int64_t too_short = (int64_t)(SHORTEST_S * 1e9) - 1;
+    int64_t bad = is_time(parameter) && refused == 0 && good > too_short ? too_short : (int64_t)refused;
     for (int64_t middle = good + (bad - good) / 2; middle != good; middle = good + (bad - good) / 2) {
         if (accepts(system, parameter, (double)middle)) {
             good = middle;
