@@ -37,9 +37,15 @@ bool steps_are_same_route(const struct step *one, const struct step *other) {
            one->account.from == other->account.from && one->account.node == other->account.node;
 }
 
-/* Finds the last step that began before any later sequence number was assigned. */
+/* Finds the last step that began before any later sequence number was assigned. It is usually a recent one, so the
+ * search goes back from the step in growing strides before it bisects. */
 step_name steps_scheduler(const struct steps *steps, const struct step *step) {
-    size_t low = 0, high = steps->count;
+    assert(step >= steps->items && step < steps->items + steps->count);
+    size_t low = (size_t)(step - steps->items), high = steps->count;
+    for (size_t stride = 1; low > 0 && steps->items[low].first > step->sequence; stride *= 4) {
+        high = low;
+        low -= stride < low ? stride : low;
+    }
     while (low < high) {
         size_t middle = low + (high - low) / 2;
         if (steps->items[middle].first <= step->sequence) {
