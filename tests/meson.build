@@ -584,7 +584,10 @@ test('command-interrupted-often', find_program('command/interrupted'), args: [sp
 # Waits for the messages of a slow run, which appear after some seconds.
 test('command-run-slow_run', find_program('command/run/slow_run'), args: spacelike, protocol: 'tap', suite: 'full', timeout: 600)
 
-test('learn-traces-way_back-all', find_program('learn/traces/way_back'), args: [spacelike, '--all'], protocol: 'tap', suite: 'full', timeout: 3600)
+foreach part : range(1, 9)
+  test('learn-traces-way_back-all-part@0@'.format(part), find_program('learn/traces/way_back'),
+    args: [spacelike, '--all', '@0@/8'.format(part)], protocol: 'tap', suite: 'full', timeout: 3600)
+endforeach
 test('command-learn-walk', find_program('command/learn/walk'), args: [spacelike], protocol: 'tap', suite: 'full', timeout: 1800)
 test('search-explore-explore_counts-all', find_program('search/explore/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
   suite: 'full', timeout: 600)
