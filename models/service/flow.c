@@ -94,6 +94,15 @@ static void run_in_background(struct server *server, struct frame *frame) {
     finish(server, frame);
 }
 
+/* A handler that wakes up queues for a core again. One that waits for no time has not left its core. */
+static void begin_wait(struct server *server, struct frame *frame, sim_time time) {
+    if (time > 0) {
+        frame_sleep(server, frame, time, finish);
+    } else {
+        finish(server, frame);
+    }
+}
+
 /* ---- Dispatch ---- */
 
 void flow_begin(struct server *server, struct frame *frame) {
@@ -105,7 +114,7 @@ void flow_begin(struct server *server, struct frame *frame) {
         node_work(server->node, journal_draw_time(server->journal, index), frame_wait(server, frame));
         break;
     case STEP_WAIT:
-        frame_sleep(server, frame, journal_draw_time(server->journal, index), finish);
+        begin_wait(server, frame, journal_draw_time(server->journal, index));
         break;
     case STEP_PARALLEL:
         begin_many(server, frame, step->body.count);
