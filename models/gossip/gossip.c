@@ -149,9 +149,9 @@ static const char *const no_names[] = {NULL};
 #define NO_BUG "bug is not none"
 
 /* A duplicated write counts as a new write. A node that restarts may have forgotten an update that it has returned,
- * and then stamps a write with an earlier time. */
+ * and then stamps a write with an earlier time. A full disk needs such a restart. */
 #define NOTHING_REPEATED_OR_FORGOTTEN                                                                                  \
-    "partition pause slow-disk stall-disk full-disk clock-jump clock-drift slow-node drop-messages refuse"
+    "partition pause slow-disk stall-disk clock-jump clock-drift slow-node drop-messages refuse"
 
 static const struct claim claims[] = {
     {"progress", SPACELIKE_BENIGN_FAULTS, NO_BUG},
