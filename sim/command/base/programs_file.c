@@ -30,7 +30,8 @@ static bool take_system(struct source *source, const cJSON *item, const char *fo
         leader = strcmp(member->string, "leader") == 0 ? member : leader;
         if (member != leader && member != command) {
             problems_add(&source->problems, place.file, place.key_line, place.key_column,
-                         "%s: unknown key \"%s\"; expected \"command\" or \"leader\"", item->string, member->string);
+                         "%.60s: unknown key \"%.60s\"; expected \"command\" or \"leader\"", item->string,
+                         member->string);
             return false;
         }
     }
