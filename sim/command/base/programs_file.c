@@ -14,7 +14,7 @@ bool programs_file_is_named(const char *value) {
 static bool fail(struct source *source, const cJSON *item, const char *key, const char *expected) {
     struct json_place place = json_place_of(&source->places, item);
     char found[80];
-    problems_add(&source->problems, place.file, place.line, place.column, "%s%sfound %s; expected %s", key,
+    problems_add(&source->problems, place.file, place.line, place.column, "%.60s%sfound %s; expected %s", key,
                  key[0] != '\0' ? ": " : "", json_show(item, found, sizeof found), expected);
     return false;
 }
@@ -45,7 +45,7 @@ static bool take_system(struct source *source, const cJSON *item, const char *fo
     char error[512];
     if (!commands_set(item->string, command->valuestring, folder, cJSON_GetStringValue(leader), error, sizeof error)) {
         struct json_place place = json_place_of(&source->places, command);
-        problems_add(&source->problems, place.file, place.line, place.column, "%s: %s", item->string, error);
+        problems_add(&source->problems, place.file, place.line, place.column, "%.60s: %s", item->string, error);
         return false;
     }
     return true;
