@@ -9,6 +9,7 @@ const { default: library } = await import(`file://${playwright}/index.js`);
 const THRIFT = ['--disable-gpu', '--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup']; /* each window would load these */
 const browser = await library.chromium.launch({ executablePath: chromium, args: ['--no-sandbox', ...THRIFT] });
 const PATIENCE_MS = 120000; /* machines may be busy */
+const CLICK_MS = 10000;
 /** @type {string[]} */
 const errors = [];
 
@@ -23,6 +24,14 @@ export const expect = (name, found, wanted) =>
     tell(name, (typeof wanted === 'string' ? found === wanted : wanted.test(String(found))) ? [] : [`found ${found}; expected ${wanted}`]);
 /** Asks for a case: `spacelike run` gives this trace. @param {string} name @param {string[]} run @param {string} trace */
 export const repeat = (name, run, trace) => console.log(JSON.stringify({ name, run, trace }));
+
+/* A timeout only says what is missing. This adds what the pages show instead. */
+process.once('uncaughtException', async error => {
+    const pages = browser.contexts().flatMap((/** @type {any} */ context) => context.pages());
+    const shown = await Promise.all(pages.map((/** @type {any} */ page) => page.innerText('body', { timeout: CLICK_MS }).catch(String)));
+    console.error(...shown.map(text => `a page shows: ${text.replace(/\s+/g, ' ').slice(0, 1400)}\n`), ...errors, error.stack);
+    process.exit(1);
+});
 
 /** Opens a page in a fresh profile. Unless the device says otherwise, nothing moves, which saves processor time.
  * @param {object} device @param {string} [address] */
@@ -46,9 +55,26 @@ export const appears = (page, selector, text) => page.locator(selector, { hasTex
 
 /** Returns what the button put on the clipboard. @param {any} page @returns {Promise<string>} */
 export async function copyLink(page) {
+    await appears(page, '#link', 'Copy link'); /* or the "Copied" of the link before would pass for this one's */
     await page.click('#link');
     await appears(page, '#link', 'Copied');
     return page.evaluate(() => navigator.clipboard.readText());
+}
+
+/**
+ * Taps a button or a label, and waits for its click. The browser makes the click of the touch; if it makes none anywhere on
+ * the page, the finger tries once more.
+ * @param {any} page @param {string} selector
+ */
+export async function tap(page, selector) {
+    const clicked = () => page.waitForSelector('html:not(.is-touched)', { state: 'attached', timeout: CLICK_MS });
+    await page.evaluate(() => {
+        const { classList } = document.documentElement;
+        classList.add('is-touched');
+        addEventListener('click', () => classList.remove('is-touched'), { capture: true, once: true });
+    });
+    await page.tap(selector);
+    await clicked().catch(() => page.tap(selector).then(clicked));
 }
 
 /** Moves a finger from the middle of an element. @param {any} page @param {any} from @param {number} right @param {number} down */

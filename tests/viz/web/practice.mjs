@@ -1,6 +1,6 @@
 /** Opens the page of a challenge, and fixes its design. browser.mjs says how it is started. */
 import { readFileSync } from 'node:fs';
-import { appears, barriers, copyLink, DESKTOP, expect, finish, open, repeat, tell, trace } from './browser.mjs';
+import { appears, barriers, copyLink, DESKTOP, expect, finish, open, repeat, tap, tell, trace } from './browser.mjs';
 
 const STORE = 'spacelike.practice';
 const page = await open({ viewport: { width: 360, height: 740 }, hasTouch: true });
@@ -12,8 +12,8 @@ const stored = () => page.evaluate((/** @type {string} */ key) => localStorage.g
 
 /** @param {string[]} options */
 async function attempt(...options) {
-    for (const option of options) await page.tap(`.options label:has-text("${option}")`);
-    await page.tap('#try');
+    for (const option of options) await tap(page, `.options label:has-text("${option}")`);
+    await tap(page, '#try');
     await settled();
 }
 
@@ -33,7 +33,7 @@ expect('the button says what runs', await page.textContent('#try'), /^Run three 
 const width = await page.evaluate(() => document.documentElement.scrollWidth);
 tell('a phone has room for it', width <= 360 ? [] : [`it is ${width} pixels wide`]);
 
-await page.tap('#hint');
+await tap(page, '#hint');
 expect('a hint names the concept', await page.textContent('#hint-words'), /stampede/);
 
 await attempt('16');
@@ -46,7 +46,7 @@ await unwatched.waitForSelector('#try[aria-disabled=false]');
 expect('a link carries the choices', await chosen(unwatched), await chosen(page));
 await unwatched.close();
 
-await page.tap('#decision button:has-text("Watch")');
+await tap(page, '#decision button:has-text("Watch")');
 const watched = await trace(page), link = await copyLink(page), other = await open(DESKTOP, link);
 tell('the moment can be watched', await page.isVisible('#diagram .box') ? [] : ['there is no diagram']);
 repeat('the program repeats the link of that run', [link], watched);
@@ -59,15 +59,15 @@ expect('a good design solves it', await page.innerText('#decision'), /^Solved: a
 tell('the failed run is gone', await page.isVisible('#bench') ? ['it is below "Solved"'] : []);
 expect('it ends with the explanation and the cost', await page.innerText('#ending'), /Why it works.+What your design costs\s+\$400 a month, as at the start/s);
 expect('progress is shown', await page.textContent('#solved'), /^1 of 1 solved$/);
-await page.tap('#ending button:has-text("Watch it work")');
+await tap(page, '#ending button:has-text("Watch it work")');
 await trace(page);
 expect('the working design can be watched', await page.innerText('main'), /Solved.*✓ 99\.9% of the pages arrive/s);
 
-await page.tap('#explain');
+await tap(page, '#explain');
 await settled();
 expect('solutions are measured', await page.textContent('#designs'), /This works.*one loads.*100%.*\$400.*This is not enough.*missed.*\$800/s);
 tell('keyboards and screen readers reach everything', await barriers(page));
-await page.tap('#designs button:has-text("Watch it fail")');
+await tap(page, '#designs button:has-text("Watch it fail")');
 await appears(page, '#headline', '✕');
 tell('"Solved" does not stand above a run that fails', /solved/i.test(await page.innerText('#outcome')) || await page.isVisible('#ending') ? ['it does'] : []);
 
