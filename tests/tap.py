@@ -3,6 +3,7 @@
 import difflib
 import json
 import os
+import subprocess
 import sys
 from pathlib import Path
 
@@ -37,6 +38,12 @@ def differences(path, texts):
     if "SPACELIKE_REWRITE" in os.environ:
         path.write_text(found)
     return list(difflib.unified_diff(path.read_text().splitlines(), found.splitlines(), "expected", "found", n=1, lineterm=""))
+
+
+def lacks_libraft(program):
+    """Whether the program was built without the optional library libraft."""
+    scenario = Path(__file__).resolve().parent / "data/libraft/late-answer.json"
+    return "lacks the library" in subprocess.run([program, "validate", scenario], capture_output=True, text=True, check=False).stderr
 
 
 def is_sanitized(program):

@@ -17,6 +17,7 @@ def run(command, columns=80, typed=b"", **options):
 
     This process keeps the program's end of the terminal open, and marks the end of the output there: when the last
     writer closes its end, Linux may discard what was not read yet."""
+    options.setdefault("env", {**os.environ, "TERM": "xterm"})
     ours, theirs = pty.openpty()
     fcntl.ioctl(theirs, termios.TIOCSWINSZ, struct.pack("HHHH", 24, columns, 0, 0))
     with subprocess.Popen(command, **{"stdin": theirs, "stdout": theirs, "stderr": theirs, **options}) as process:

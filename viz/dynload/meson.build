@@ -11,7 +11,7 @@ dynload_drawing = declare_dependency(link_with: [dynload_cairo, dynload_lib], de
 meson.override_dependency('cairo', dynload_drawing)
 meson.override_dependency('pangocairo', dynload_drawing)
 
-sdl_headers = dependency('sdl2', method: 'pkg-config', required: false)
+sdl_headers = dependency('sdl2', method: 'pkg-config', required: get_option('window'))
 if sdl_headers.found()
   sdl_headers = sdl_headers.partial_dependency(compile_args: true, includes: true)
   dynload_sdl = static_library('dynload_sdl', 'sdl.c', include_directories: root_includes, dependencies: sdl_headers)

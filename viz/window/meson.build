@@ -1,5 +1,5 @@
 # Without SDL2, everything else is still built, and pictures can be drawn to files.
-sdl = dependency('sdl2', required: false)
+sdl = dependency('sdl2', required: get_option('window'))
 has_window = sdl.found()
 if has_window
   window_lib = static_library('window', 'window.c', include_directories: root_includes, dependencies: [viz, sdl])

@@ -1,4 +1,5 @@
 /* Edits as a user makes them, and the outlines of the shipped scenarios: of all if TEST_ALL is set. */
+#include "models/libraft/model.h"
 #include "sim/base/memory.h"
 #include "tests/check_main.h"
 #include "tests/models/whole_run.h"
@@ -218,6 +219,9 @@ START_TEST(each_shipped_scenario_has_an_outline_and_keeps_its_text) {
     char *pattern = memory_format("%.*s*/*.json*", (int)folder, drawing.path);
     ck_assert_int_eq(glob(pattern, 0, NULL, &found), 0);
     for (size_t i = 0; i < found.gl_pathc; i += getenv("TEST_ALL") != NULL ? 1 : 7) {
+        if (lr_lacks != NULL && strncmp(found.gl_pathv[i] + folder, "libraft/", strlen("libraft/")) == 0) {
+            continue;
+        }
         drawing_close(&drawing);
         drawing_open(&drawing, found.gl_pathv[i] + folder);
         char *before = memory_text(drawing.text);
