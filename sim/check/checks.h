@@ -100,9 +100,12 @@ typedef bool check_judge(const struct check_question *question, struct check_res
 struct check {
     const char *name;
     const char *meaning; /* the property that the check verifies: a sentence without its full stop */
-    check_judge *judge;  /* NULL: the check is only for services */
-    const char *counts;  /* what the check counts, in the plural: "operations" */
-    uint32_t variant;    /* selects the check, where several share a judge */
+    /* Plain words for a run in which it holds, and for one in which it does not. `missed` is a pattern of phrase_fill
+     * (sim/run/words/phrase.h), in which "{}" is the number of violations. */
+    const char *met, *missed;
+    check_judge *judge; /* NULL: the check is only for services */
+    const char *counts; /* what the check counts, in the plural: "operations" */
+    uint32_t variant;   /* selects the check, where several share a judge */
     enum check_evidence evidence;
     enum check_owner owner;
     enum check_family family;

@@ -254,7 +254,8 @@ struct check_result isolation_check(const struct cluster *cluster, const struct 
         result.verdict = judgement.verdict;
         result.looked_at = judgement.looked_at;
         if (judgement.verdict == VERDICT_VIOLATED && judgement.finding_count > 0) {
-            result.at = world_now(cluster_world(cluster));
+            verdict_violate(&result, VIOLATION_ORDER, world_now(cluster_world(cluster)));
+            result.count = judgement.findings[0].count;
             describe_anomaly(&judgement, &result);
         } else if (judgement.note.length > 0 && judgement.verdict == VERDICT_INCONCLUSIVE) {
             snprintf(result.detail, sizeof result.detail, "%s", judgement.note.bytes);

@@ -18,8 +18,8 @@ struct check_result little_check(const struct cluster *cluster) {
         struct queue_balance balance = cluster_queue_balance(cluster, node);
         result.looked_at += balance.inputs;
         if (!balance.is_balanced && result.verdict != VERDICT_VIOLATED) {
-            result.verdict = VERDICT_VIOLATED;
-            result.at = world_now(cluster_world(cluster));
+            verdict_violate(&result, VIOLATION_WRONG, world_now(cluster_world(cluster)));
+            verdict_name_node(&result, node, result.at);
             describe(cluster, node, &balance, &result);
         }
     }

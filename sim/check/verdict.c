@@ -1,9 +1,10 @@
-/* The texts of verdicts. */
+/* The counterexamples and texts of verdicts. */
 #include "sim/check/verdict.h"
 
 #include "sim/load/history.h"
 #include "sim/machine/cluster.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -12,6 +13,91 @@
 const char *verdict_name(enum verdict verdict) {
     static const char *const names[] = {"holds", "violated", "inconclusive"};
     return verdict <= VERDICT_INCONCLUSIVE ? names[verdict] : "unknown";
+}
+
+const char *violation_kind_name(enum violation_kind kind) {
+    static const char *const names[VIOLATION_KIND_COUNT] = {
+        [VIOLATION_NONE] = "none",         [VIOLATION_LOST] = "lost",
+        [VIOLATION_REPEATED] = "repeated", [VIOLATION_INCOMPLETE] = "incomplete",
+        [VIOLATION_ORDER] = "order",       [VIOLATION_STALE] = "stale",
+        [VIOLATION_WRONG] = "wrong",       [VIOLATION_CONFLICT] = "conflict",
+        [VIOLATION_DIVERGED] = "diverged", [VIOLATION_STUCK] = "stuck",
+        [VIOLATION_LIMIT] = "limit",       [VIOLATION_EXIT] = "exit"};
+    assert(kind < VIOLATION_KIND_COUNT);
+    return names[kind];
+}
+
+void verdict_violate(struct check_result *result, enum violation_kind kind, sim_time at) {
+    assert(kind != VIOLATION_NONE);
+    assert(kind < VIOLATION_KIND_COUNT);
+    result->verdict = VERDICT_VIOLATED;
+    result->kind = kind;
+    result->at = at;
+}
+
+void verdict_name_key(struct check_result *result, uint64_t key) {
+    assert(result->key_count <= VERDICT_KEYS);
+    for (uint32_t i = 0; i < result->key_count; i++) {
+        if (result->keys[i] == key) {
+            return;
+        }
+    }
+    if (result->key_count < VERDICT_KEYS) {
+        result->keys[result->key_count++] = key;
+    }
+}
+
+static bool has_event(const struct check_result *result, struct verdict_event event) {
+    assert(result->event_count <= VERDICT_EVENTS);
+    for (uint32_t i = 0; i < result->event_count; i++) {
+        const struct verdict_event *it = &result->events[i];
+        if (it->at == event.at && it->who == event.who && it->is_client == event.is_client) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void name_event(struct check_result *result, struct verdict_event event) {
+    if (!has_event(result, event) && result->event_count < VERDICT_EVENTS) {
+        result->events[result->event_count++] = event;
+    }
+}
+
+static struct verdict_event reply_of(const struct operation *operation) {
+    const sim_time at = operation->outcome == OUTCOME_OK ? operation->completed : operation->invoked;
+    return (struct verdict_event){.at = at, .who = operation->process, .is_client = true};
+}
+
+void verdict_name_node(struct check_result *result, node_id node, sim_time at) {
+    name_event(result, (struct verdict_event){.at = at, .who = node});
+}
+
+void verdict_name_sending(struct check_result *result, const struct operation *operation) {
+    name_event(result, (struct verdict_event){.at = operation->invoked, .who = operation->process, .is_client = true});
+    verdict_name_key(result, operation->key);
+}
+
+void verdict_name_reply(struct check_result *result, const struct operation *operation) {
+    name_event(result, reply_of(operation));
+    verdict_name_key(result, operation->key);
+}
+
+void verdict_name_all_of(struct check_result *result, const struct check_result *other) {
+    for (uint32_t i = 0; i < other->event_count; i++) {
+        name_event(result, other->events[i]);
+    }
+    for (uint32_t i = 0; i < other->key_count; i++) {
+        verdict_name_key(result, other->keys[i]);
+    }
+}
+
+bool verdict_names_reply(const struct check_result *result, const struct operation *operation) {
+    return has_event(result, reply_of(operation));
+}
+
+node_id verdict_event_endpoint(const struct verdict_event *event, uint32_t node_count) {
+    return event->is_client ? node_count + event->who : event->who;
 }
 
 void verdict_add(struct check_result *result, const char *format, ...) {

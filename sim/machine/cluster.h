@@ -127,6 +127,7 @@ const struct system_config *cluster_system(const struct cluster *cluster, uint32
 struct exits {
     uint32_t count;
     sim_time first_at;
+    node_id first_node;
     const char *first_report;
 };
 struct exits cluster_exits(const struct cluster *cluster, uint32_t system);

@@ -122,6 +122,7 @@ static const struct fault_argument stop_arguments[] = {
 
 const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
     [FAULT_PARTITION] = {.name = "partition",
+                         .event = "{} {is|are} cut off",
                          .meaning = "Cuts network links",
                          .acts_on = FAULT_ON_LINKS,
                          .harm = HARM_PARTITION | HARM_COMMON,
@@ -129,6 +130,8 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                          .touches = partition_cuts,
                          .stops = partition_stops},
     [FAULT_CRASH] = {.name = "crash",
+                     .event = "{} {crashes|crash}",
+                     .state = "{} {is|are} down",
                      .meaning = "Crashes nodes: they lose their memory and all data that is not durable. Without "
                                 "\"for\" they stay down until a restart",
                      .acts_on = FAULT_ON_NODES,
@@ -140,6 +143,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                      .begin = effect_crash,
                      .end = effect_end_crash},
     [FAULT_RESTART] = {.name = "restart",
+                       .event = "{} {restarts|restart}",
                        .meaning = "Restarts nodes that are down",
                        .acts_on = FAULT_ON_NODES,
                        .span = FAULT_INSTANT,
@@ -147,6 +151,8 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                        .harm = HARM_COMMON,
                        .begin = effect_restart},
     [FAULT_PAUSE] = {.name = "pause",
+                     .event = "{} {stalls|stall}",
+                     .state = "{} {is|are} paused",
                      .meaning = "Pauses nodes; their messages wait",
                      .acts_on = FAULT_ON_NODES,
                      .story = "pauses {}",
@@ -155,6 +161,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                      .end = effect_end_pause},
     [FAULT_LOSE_DISK] =
         {.name = "lose-disk",
+         .event = "{} {loses its disk|lose their disks}",
          .meaning =
              "Crashes nodes and erases their disks; they restart empty. Without \"for\" they restart immediately",
          .acts_on = FAULT_ON_DISKS,
@@ -167,6 +174,8 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .end = effect_end_crash},
     [FAULT_TORN_WRITE] =
         {.name = "torn-write",
+         .event = "{} {crashes|crash} during a write",
+         .state = "{} {is|are} down",
          .meaning =
              "Crashes nodes during a write and restarts them, immediately unless \"for\" is given. Of the records that "
              "were not synced, the oldest is incomplete, and some of the others are missing",
@@ -179,6 +188,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .begin = effect_tear_write,
          .end = effect_end_crash},
     [FAULT_CORRUPT_DISK] = {.name = "corrupt-disk",
+                            .event = "the {disk|disks} of {} {is|are} damaged",
                             .meaning = "Corrupts durable records; a node notices when it reads them at its next start. "
                                        "A target alone is short for {\"of\": target}",
                             .acts_on = FAULT_ON_DISKS,
@@ -192,6 +202,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                             .writes = "records corrupted",
                             .begin = effect_corrupt_disk},
     [FAULT_SLOW_DISK] = {.name = "slow-disk",
+                         .event = "the {disk|disks} of {} {is|are} slow",
                          .meaning = "Slows disk syncs; has no effect if they take no time",
                          .acts_on = FAULT_ON_DISKS,
                          .arguments = slow_arguments,
@@ -203,6 +214,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                          .begin = effect_slow_disk,
                          .end = effect_end_slow_disk},
     [FAULT_STALL_DISK] = {.name = "stall-disk",
+                          .event = "the {disk|disks} of {} {stalls|stall}",
                           .meaning = "Stops disk syncs from finishing, forever unless \"for\" is given",
                           .acts_on = FAULT_ON_DISKS,
                           .story = "stalls the disk of {}",
@@ -211,6 +223,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                           .begin = effect_stall_disk,
                           .end = effect_end_stall_disk},
     [FAULT_LYING_SYNC] = {.name = "lying-sync",
+                          .event = "the {disk|disks} of {} only {pretends|pretend} to sync",
                           .meaning = "Makes disks acknowledge syncs that they do not perform: a crash loses these "
                                      "writes. The end of the fault makes them durable",
                           .acts_on = FAULT_ON_DISKS,
@@ -221,6 +234,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                           .begin = effect_lie,
                           .end = effect_end_lie},
     [FAULT_FULL_DISK] = {.name = "full-disk",
+                         .event = "the {disk|disks} of {} {is|are} full",
                          .meaning = "Makes writes fail; messages that depend on them are not sent. If the model then "
                                     "stops, restart it with a later \"crash\" that has \"for\"",
                          .acts_on = FAULT_ON_DISKS,
@@ -231,6 +245,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                          .begin = effect_full_disk,
                          .end = effect_end_full_disk},
     [FAULT_CLOCK_JUMP] = {.name = "clock-jump",
+                          .event = "the {clock|clocks} of {} {jumps|jump}",
                           .meaning = "Makes wall clocks jump; timers are not affected",
                           .acts_on = FAULT_ON_CLOCKS,
                           .span = FAULT_INSTANT,
@@ -239,6 +254,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                           .story = "moves the wall clock of {}",
                           .begin = effect_jump},
     [FAULT_CLOCK_DRIFT] = {.name = "clock-drift",
+                           .event = "the {clock|clocks} of {} {drifts|drift}",
                            .meaning = "Makes clocks and timers run fast or slow",
                            .acts_on = FAULT_ON_CLOCKS,
                            .arguments = drift_arguments,
@@ -249,6 +265,8 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                            .end = effect_end_drift},
     [FAULT_SLOW_NODE] =
         {.name = "slow-node",
+         .event = "{} {slows|slow} down",
+         .state = "{} {is|are} slow",
          .meaning = "Slows the cores, so that processing takes longer; has no effect on a node with \"service\" 0",
          .acts_on = FAULT_ON_NODES,
          .arguments = slow_arguments,
@@ -258,6 +276,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .begin = effect_slow_node,
          .end = effect_end_slow_node},
     [FAULT_DEGRADE] = {.name = "degrade",
+                       .event = "messages from {} {*}",
                        .meaning = "Loses, delays or duplicates messages from \"from\" to \"to\"; for the other "
                                   "direction, add a second fault",
                        .acts_on = FAULT_ON_LINKS,
@@ -267,6 +286,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                        .harm = HARM_CHANCE | HARM_COMMON,
                        .touches = degrade_touches},
     [FAULT_DROP_MESSAGES] = {.name = "drop-messages",
+                             .event = "messages get lost",
                              .meaning = "Drops some messages",
                              .acts_on = FAULT_ON_LINKS,
                              .arguments = drop_arguments,
@@ -277,12 +297,14 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                              .stops = drop_stops},
     [FAULT_MEMBER_ADD] =
         {.name = "member-add",
+         .event = "{} {joins|join}",
          .meaning = "Asks the leader to give these nodes a vote, and repeats that until they have it or the fault ends",
          .acts_on = FAULT_ON_MEMBERS,
          .story = "asks to add {} as a member",
          .request = ADMIN_MEMBER_ADD},
     [FAULT_MEMBER_REMOVE] =
         {.name = "member-remove",
+         .event = "{} {is|are} removed",
          .meaning =
              "Asks the leader to remove these members, and repeats that until they are removed or the fault ends",
          .acts_on = FAULT_ON_MEMBERS,
@@ -290,11 +312,14 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .request = ADMIN_MEMBER_REMOVE},
     [FAULT_TRANSFER_LEADER] =
         {.name = "transfer-leader",
+         .event = "the leader hands over to {}",
          .meaning = "Asks the leader to hand over to one of these nodes, and repeats that until it starts to do so",
          .acts_on = FAULT_ON_LEADERS,
          .story = "asks the leader to hand over to {}",
          .request = ADMIN_TRANSFER_LEADER},
     [FAULT_KILL_PROCESS] = {.name = "kill-process",
+                            .event = "the {process|processes} of {} {is|are} killed",
+                            .state = "{} {is|are} down",
                             .meaning =
                                 "Kills processes, but not their machines: current requests are reset (outcome "
                                 "unknown), new ones are refused (not done), and data held by the operating system "
@@ -306,6 +331,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                             .begin = effect_kill,
                             .end = effect_end_crash},
     [FAULT_REFUSE] = {.name = "refuse",
+                      .event = "{} {refuses|refuse} all requests",
                       .meaning =
                           "Makes nodes reply to every request with an error; they continue to talk to each other",
                       .acts_on = FAULT_ON_NODES,
@@ -315,12 +341,15 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                       .begin = effect_refuse,
                       .end = effect_end_refuse},
     [FAULT_LEARNER_ADD] = {.name = "learner-add",
+                           .event = "{} {joins|join} without a vote",
                            .meaning = "Asks the leader to add these nodes as learners, which receive the log but have "
                                       "no vote; \"member-add\" promotes them later",
                            .acts_on = FAULT_ON_MEMBERS,
                            .story = "asks the leader to add {} as a learner",
                            .request = ADMIN_LEARNER_ADD},
     [FAULT_REPLACE] = {.name = "replace",
+                       .event = "{} {is|are} replaced",
+                       .state = "{} {is|are} down",
                        .meaning =
                            "Destroys machines and their disks. An operator asks the leader to remove them, and a "
                            "second later adds new ones with empty disks. The fault lasts until these are members",
@@ -332,6 +361,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                        .begin = effect_replace},
     [FAULT_FIRE_TIMER] =
         {.name = "fire-timer",
+         .event = "timers of {} fire early",
          .meaning =
              "Fires active timers of nodes now: to cause an early timeout, or several timeouts at the same moment",
          .acts_on = FAULT_ON_NODES,
@@ -344,6 +374,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
          .is_never_hunted = true,
          .begin = effect_fire_timer},
     [FAULT_STOP_PROCESS] = {.name = "stop-process",
+                            .event = "{} {is|are} shut down",
                             .meaning = "Stops processes gracefully, as SIGTERM does: a server refuses new requests and "
                                        "finishes the current ones; a leader of raft hands over first. Then the process "
                                        "exits, as after kill-process. Without \"for\" they stay down until a restart",

@@ -112,6 +112,9 @@ struct fault_description {
     /* Text for stories, such as "crashes {}"; {} becomes the targets, or the message type if that is the first
      * argument. */
     const char *story;
+    /* Plain words with the targets as the subject, for its start and for the time while it lasts. They are patterns of
+     * phrase_fill (sim/run/words/phrase.h). `state` NULL: like `event`. */
+    const char *event, *state;
     uint32_t harm; /* bits of enum fault_harm */
     /* Another kind that is at least as severe; a system that tolerates that kind also tolerates this kind; NULL:
      * none. */

@@ -337,6 +337,7 @@ void node_report_exit(struct node *node, const char *report) {
     struct exits *exits = &cluster->exits[cluster_system_of(cluster, node->id)];
     if (exits->count++ == 0) {
         exits->first_at = world_now(cluster->world);
+        exits->first_node = node->id;
         exits->first_report = arena_text(cluster->arena, report);
     }
 }

@@ -7,7 +7,14 @@
 #include <string.h>
 
 #define ROW(name, unit, better, label, meaning, argument)                                                              \
-    { name, unit, better, label, meaning, NULL, argument, SCOPE_SYSTEM, GROUP_SERVED }
+    { name, unit, better, label, meaning, NULL, argument, SCOPE_SYSTEM, GROUP_SERVED, NULL }
+/* The last arguments are the members of struct metric_words. */
+#define WORDED(name, unit, better, label, meaning, argument, ...)                                                      \
+    {                                                                                                                  \
+        name, unit, better, label, meaning, NULL, argument, SCOPE_SYSTEM, GROUP_SERVED, &(const struct metric_words) { \
+            __VA_ARGS__                                                                                                \
+        }                                                                                                              \
+    }
 #define TIMES(name, label, what, quantity)                                                                             \
     ROW(name ".mean", UNIT_SECONDS, BETTER_LESS, "mean " label, "mean " what, (quantity) + DESIGN_MEAN),               \
         ROW(name ".p50", UNIT_SECONDS, BETTER_LESS, "median " label, "median " what, (quantity) + 500),                \
@@ -16,10 +23,11 @@
 
 const struct metric endpoint_metrics[] = {
     TIMES("age", "age of the answer", "time since the start of the request whose value is answered", DESIGN_AGE),
-    ROW("rejected.share", UNIT_SHARE, BETTER_NEITHER, "rejected", "share of the answers that are `rejected`",
-        DESIGN_REJECTED + DESIGN_MEAN),
-    ROW("stale.share", UNIT_SHARE, BETTER_LESS, "stale reads",
-        "share of the checked answers that missed an acknowledged write", DESIGN_STALE),
+    WORDED("rejected.share", UNIT_SHARE, BETTER_NEITHER, "rejected", "share of the answers that are `rejected`",
+           DESIGN_REJECTED + DESIGN_MEAN, .label = "rejected {*}", .goal = "{} of the {*} are rejected"),
+    WORDED("stale.share", UNIT_SHARE, BETTER_LESS, "stale reads",
+           "share of the checked answers that missed an acknowledged write", DESIGN_STALE,
+           .label = "stale answers to {*}", .goal = "{} of the {*} get a stale answer"),
     ROW("judged", UNIT_COUNT, BETTER_NEITHER, "reads checked", "answers that could be checked for staleness",
         DESIGN_JUDGED),
     ROW("staleness.p50", UNIT_SECONDS, BETTER_LESS, "median staleness",
@@ -34,29 +42,42 @@ const struct metric endpoint_metrics[] = {
         "99% of the answers missed at most this many acknowledged writes", DESIGN_BEHIND + 990),
     ROW("versions_behind.max", UNIT_COUNT, BETTER_LESS, "most versions behind",
         "most acknowledged writes that an answer missed", DESIGN_BEHIND + 1000),
-    ROW("lost", UNIT_COUNT, BETTER_LESS, "acknowledged writes lost",
-        "ticks and `ok` requests that have no effect in a table in which they always should", DESIGN_LOST),
+    WORDED("lost", UNIT_COUNT, BETTER_LESS, "acknowledged writes lost",
+           "ticks and `ok` requests that have no effect in a table in which they always should", DESIGN_LOST,
+           .label = "lost {*}", .goal = "{} of the confirmed {*} {is|are} lost"),
     {.name = NULL}};
+
+#define DELAY "time from a request's start until its first effect here; what still waits counts with its age"
 
 const struct metric table_metrics[] = {
     ROW("read.throughput", UNIT_RATE, BETTER_NEITHER, "reads", "successful reads of the table per second",
         DESIGN_READS + DESIGN_RATE),
     ROW("write.throughput", UNIT_RATE, BETTER_NEITHER, "writes",
         "changes, messages or calls that the system answered, per second", DESIGN_WRITES + DESIGN_RATE),
-    ROW("effect.count", UNIT_COUNT, BETTER_NEITHER, "effects", "effects here, without those that were undone",
-        DESIGN_EFFECTS),
-    TIMES("effect.delay", "delay of the effect",
-          "time from a request's start until its first effect here; what still waits counts with its age",
-          DESIGN_DELAY),
-    ROW("effect.lost", UNIT_COUNT, BETTER_LESS, "effects lost",
-        "ticks and `ok` requests that have no effect here, of the endpoints that always should", DESIGN_LOST),
-    ROW("effect.repeated", UNIT_COUNT, BETTER_LESS, "effects repeated", "requests that have more than one effect here",
-        DESIGN_REPEATED),
+    WORDED("effect.count", UNIT_COUNT, BETTER_NEITHER, "effects", "effects here, without those that were undone",
+           DESIGN_EFFECTS, .label = "changes", .goal = "there {is|are} {} {change|changes}{*}"),
+    WORDED("effect.delay.mean", UNIT_SECONDS, BETTER_LESS, "mean delay of the effect", "mean " DELAY,
+           DESIGN_DELAY + DESIGN_MEAN, .label = "mean delay", .goal = "changes{*} take {} on average"),
+    WORDED("effect.delay.p50", UNIT_SECONDS, BETTER_LESS, "median delay of the effect", "median " DELAY,
+           DESIGN_DELAY + 500, .label = "median delay", .goal = "half of the changes{*} take {}",
+           .result = "half of the changes{*} take over {}"),
+    WORDED("effect.delay.p99", UNIT_SECONDS, BETTER_LESS, "delay of the effect, p99", "99th percentile of the " DELAY,
+           DESIGN_DELAY + 990, .label = "p99 of the delay", .goal = "99% of the changes{*} take {}",
+           .result = "1% of the changes{*} take over {}"),
+    WORDED("effect.delay.max", UNIT_SECONDS, BETTER_LESS, "longest delay of the effect", "longest " DELAY,
+           DESIGN_DELAY + 1000, .label = "longest delay", .goal = "the slowest change{*} takes {}"),
+    WORDED("effect.lost", UNIT_COUNT, BETTER_LESS, "effects lost",
+           "ticks and `ok` requests that have no effect here, of the endpoints that always should", DESIGN_LOST,
+           .label = "changes lost", .goal = "{} {change|changes}{*} {is|are} lost"),
+    WORDED("effect.repeated", UNIT_COUNT, BETTER_LESS, "effects repeated",
+           "requests that have more than one effect here", DESIGN_REPEATED, .label = "changes made twice",
+           .goal = "{} {change|changes}{*} {is|are} made twice"),
     ROW("backlog.mean", UNIT_COUNT, BETTER_LESS, "mean backlog",
         "messages, changes or elements that the slowest consumer has not finished, mean over time",
         DESIGN_BACKLOG + DESIGN_MEAN),
-    ROW("backlog.max", UNIT_COUNT, BETTER_LESS, "greatest backlog",
-        "most messages, changes or elements that the slowest consumer had not finished", DESIGN_BACKLOG + 1000),
+    WORDED("backlog.max", UNIT_COUNT, BETTER_LESS, "greatest backlog",
+           "most messages, changes or elements that the slowest consumer had not finished", DESIGN_BACKLOG + 1000,
+           .goal = "the backlog{*} reaches {}"),
     {.name = NULL}};
 
 const struct metric service_metrics[] = {

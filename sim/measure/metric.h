@@ -46,6 +46,14 @@ enum metric_group {
 enum { SCOPE_WORKLOAD = 1, SCOPE_SYSTEM = 2 }; /* kinds of prefix that a metric's name may have */
 
 struct query;
+/* A metric in plain sentences, as patterns of phrase_fill (sim/run/words/phrase.h). "{}" is a value or a bound, and
+ * "{*}" is the requests, or the table. */
+struct metric_words {
+    const char *label;  /* NULL: the row's own */
+    const char *goal;   /* what an expectation asks for */
+    const char *result; /* what a value means; NULL: like `goal` */
+};
+
 struct metric {
     /* The metric's name. For a per-operation metric, it is the part after "OP.". A name that ends with a dot is
      * followed by an offset. */
@@ -58,6 +66,7 @@ struct metric {
     uint32_t argument; /* passed to `value`, whose declaration (value.h) says what it means */
     uint32_t scopes;
     enum metric_group group;
+    const struct metric_words *words; /* NULL: sentences use the label */
 };
 extern const struct metric operation_metrics[]; /* each ends with a NULL name */
 extern const struct metric other_metrics[];

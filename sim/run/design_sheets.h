@@ -3,7 +3,7 @@
 #define SIM_RUN_DESIGN_SHEETS_H
 
 #include "sim/run/fullness.h"
-#include "sim/run/request_story.h"
+#include "sim/run/words/request_story.h"
 
 enum { SHEET_MOST_COLUMNS = 8 };
 

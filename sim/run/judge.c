@@ -461,3 +461,22 @@ void run_conclude(struct run *run) {
         }
     }
 }
+
+/* Within a rank, checks keep the order of reports, in which linearizability is first. */
+static int rank_of(const struct run_check *check) {
+    return check->system != UINT32_MAX ? 0 : 1;
+}
+
+const struct run_check *run_first_failure(const struct run *run) {
+    const struct run_check *found = NULL;
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        const struct run_check *check = &run->checks[i];
+        if (!run_check_is_unexpected(run, check)) {
+            continue;
+        }
+        bool is_first = found == NULL || rank_of(check) < rank_of(found) ||
+                        (rank_of(check) == 0 && rank_of(found) == 0 && check->result.at < found->result.at);
+        found = is_first ? check : found;
+    }
+    return found;
+}

@@ -96,6 +96,8 @@ struct run {
 /* True if the check is violated and no expectation says that it should be. Checks that break at or after the time of an
  * expected violation count as its consequence: with two leaders, no claim can hold. */
 bool run_check_is_unexpected(const struct run *run, const struct run_check *check);
+/* The check whose violation is the run's failure; NULL if none broke. Expected violations do not count. */
+const struct run_check *run_first_failure(const struct run *run);
 
 /* Judges one run by an expectation about a check, a label or a reached state, even if the expectation is about many
  * seeds. */

@@ -6,12 +6,14 @@
 #include "sim/scenario/read/alias.h"
 
 #include "sim/base/shell.h"
-#include "sim/run/answer.h"
+#include "sim/design/journal.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/summary_budget.h"
 #include "sim/run/summary_design.h"
+#include "sim/run/words/answer.h"
 #include "sim/scenario/guess.h"
 
+#include <inttypes.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -86,6 +88,43 @@ static void add_metrics(const struct run *run, struct json_writer *json) {
     json_end(json);
 }
 
+static void add_events(const struct run *run, const struct check_result *result, struct json_writer *json) {
+    json_begin_array(json, "events");
+    for (uint32_t i = 0; i < result->event_count; i++) {
+        const node_id who = verdict_event_endpoint(&result->events[i], run->scenario->node_count);
+        json_begin_object(json, NULL);
+        json_put_seconds(json, "at_s", result->events[i].at);
+        json_put_string(json, "node", who != NODE_NONE ? cluster_name(run->cluster, who) : NULL);
+        json_end(json);
+    }
+    json_end(json);
+}
+
+/* Keys are strings, because a number of JSON cannot hold each of them. */
+static void add_violation(const struct run *run, const struct run_check *check, struct json_writer *json) {
+    const struct check_result *result = &check->result;
+    char id[ID_WORDS_BYTES];
+    json_begin_object(json, "violation");
+    json_put_string(json, "kind", violation_kind_name(result->kind));
+    json_put_number(json, "count", result->count > 0 ? (double)result->count : (double)NAN);
+    add_events(run, result, json);
+    json_begin_array(json, "keys");
+    for (uint32_t i = 0; i < result->key_count; i++) {
+        if (check->about != NULL) {
+            json_put_string(json, NULL, id_words(id, result->keys[i]));
+        } else {
+            json_put_format(json, NULL, "%" PRIu64, result->keys[i]);
+        }
+    }
+    json_end(json);
+    json_begin_array(json, "requests");
+    for (uint32_t i = 0; i < VERDICT_REQUESTS && result->requests[i] != 0; i++) {
+        json_put_string(json, NULL, id_words(id, result->requests[i]));
+    }
+    json_end(json);
+    json_end(json);
+}
+
 static void add_checks(const struct run *run, struct json_writer *json) {
     json_begin_array_lines(json, "checks");
     for (uint32_t i = 0; i < run->check_count; i++) {
@@ -107,6 +146,9 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         json_put_count(json, "looked_at", check->result.looked_at);
         json_put_string(json, "detail", check->result.detail);
         json_put_number(json, "at_s", check->result.at < 0 ? NAN : seconds(check->result.at));
+        if (check->result.verdict == VERDICT_VIOLATED) {
+            add_violation(run, check, json);
+        }
         summary_add_story(run, check, json);
         json_end(json);
     }

@@ -1,7 +1,7 @@
 #include "sim/run/summary_design.h"
 
 #include "sim/run/handler_times.h"
-#include "sim/run/request_story.h"
+#include "sim/run/words/request_story.h"
 
 static void add_part(const struct handler *handler, const struct time_part *part, struct json_writer *json) {
     static const char *const kinds[] = {

@@ -1,7 +1,7 @@
 /* Whole runs: exact times, steps, determinism, the story and the summary. */
 #include "sim/run/run.h"
-#include "sim/run/story.h"
 #include "sim/run/summary.h"
+#include "sim/run/words/story.h"
 #include "tests/runs/toy.h"
 
 #include <cjson/cJSON.h>

@@ -1,8 +1,8 @@
 #include "viz/board/board.h"
 
+#include "sim/run/words/goals.h"
 #include "viz/board/boxes.h"
 #include "viz/board/follow.h"
-#include "viz/board/goals.h"
 #include "viz/board/lanes.h"
 #include "viz/board/note.h"
 #include "viz/board/step_times.h"
@@ -10,7 +10,7 @@
 
 struct board board_of(const struct run *run, const struct facts *facts, const struct readings *readings) {
     struct board board = {.run = run, .facts = facts, .readings = readings, .course = course_of(run)};
-    board.sentence = sentence_of(run, readings, &board.course);
+    board.sentence = sentence_with_notes(run, readings, &board.course);
     return board;
 }
 

@@ -5,8 +5,8 @@
 #ifndef VIZ_BOARD_BOARD_H
 #define VIZ_BOARD_BOARD_H
 
+#include "sim/run/words/sentence.h"
 #include "viz/board/change.h"
-#include "viz/board/sentence.h"
 
 struct board {
     const struct run *run;

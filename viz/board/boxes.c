@@ -2,8 +2,8 @@
 
 #include "sim/base/memory.h"
 #include "sim/design/journal.h"
-#include "viz/board/course.h"
-#include "viz/board/fault_words.h"
+#include "sim/run/words/course.h"
+#include "sim/run/words/fault_words.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -2,9 +2,9 @@
 
 #include "sim/base/memory.h"
 #include "sim/run/metric_noise.h"
-#include "viz/board/check_words.h"
-#include "viz/board/goals.h"
-#include "viz/board/metric_words.h"
+#include "sim/run/words/check_words.h"
+#include "sim/run/words/goals.h"
+#include "sim/run/words/metric_words.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -35,7 +35,7 @@ static void add_check(struct run_outcome *outcome, const struct run *run, const 
     const char *goal = goal_text_of_check(run, check);
     const struct phrase words =
         goal != NULL ? phrase_of("%s", goal) : check_met_words(run->scenario, check->name, check->about);
-    const double count = is_missed ? (double)check_case_count(check) : 0;
+    const double count = is_missed ? (double)check->result.count : 0;
     if (check->result.verdict != VERDICT_INCONCLUSIVE) {
         add_row(outcome,
                 &(struct outcome_row){

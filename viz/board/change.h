@@ -4,8 +4,8 @@
 #define VIZ_BOARD_CHANGE_H
 
 #include "sim/format/json_write.h"
-#include "viz/board/course.h"
-#include "viz/board/phrase.h"
+#include "sim/run/words/course.h"
+#include "sim/run/words/phrase.h"
 
 struct outcome_row {
     struct phrase key; /* says which rows of two runs belong together */

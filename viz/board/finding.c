@@ -3,7 +3,10 @@
 #include "sim/base/memory.h"
 #include "sim/format/json.h"
 #include "sim/scenario/edit/edit.h"
+#include "sim/search/weak_spot/weak_spot.h"
+#include "viz/board/note.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static struct scenario *read_text(const struct search_order *order, const char *text) {
@@ -64,7 +67,7 @@ char *finding_play(const struct search_order *order, cJSON *sets, const cJSON *f
         readings_take(&readings, run);
         run_conclude(run);
         const struct course course = course_of(run);
-        *sentence = sentence_of(run, &readings, &course);
+        *sentence = sentence_with_notes(run, &readings, &course);
         sentence->check = NULL;
         readings_free(&readings);
         run_free(run);
@@ -74,16 +77,49 @@ char *finding_play(const struct search_order *order, cJSON *sets, const cJSON *f
 }
 
 void finding_put(const struct sentence *sentence, const char *text, struct json_writer *json) {
+    struct text words = {0};
+    sentence_add(sentence, &words);
     json_begin_object(json, NULL);
     sentence_put(sentence, json);
-    json_put_format(json, "words", "%s%s.%s%s", sentence->lead.text, sentence->rest.text,
-                    sentence->cause.text[0] != '\0' ? " " : "", sentence->cause.text);
+    json_put_string(json, "words", words.bytes);
     json_put_string(json, "text", text);
     json_end(json);
+    text_free(&words);
 }
 
 void finding_put_error(const char *words, struct json_writer *json) {
     json_begin_object(json, NULL);
     json_put_string(json, "error", words);
     json_end(json);
+}
+
+static void put_nothing(const struct weak_spot *spot, struct json_writer *json) {
+    const struct sentence told = {
+        .lead = phrase_of(spot->has_own_weakness ? "No further weak spot was found" : "No weak spot was found"),
+        .rest = phrase_of(" in %u runs with faults", spot->tries),
+        .cause = phrase_of("That is no proof: a hunt on the command line tries thousands.")};
+    finding_put(&told, NULL, json);
+}
+
+void search_weak_spot(const struct search_order *order, struct json_writer *json) {
+    struct scenario *scenario = finding_begin(order, json);
+    if (scenario == NULL) {
+        return;
+    }
+    const struct weak_spot_order asked = {order->models, order->progress, order->context};
+    const struct weak_spot spot = weak_spot_find(scenario, &asked);
+    struct sentence shown = {0};
+    char *text = spot.faults != NULL ? finding_play(order, spot.sets, spot.faults, &shown) : NULL;
+    if (text != NULL) {
+        finding_put(&shown, text, json);
+    } else if (spot.is_stopped) {
+        finding_put_error("The search ended early.", json);
+    } else if (spot.faults == NULL) {
+        put_nothing(&spot, json);
+    } else {
+        finding_put_error("A goal broke, but the faults do not fit into this text.", json);
+    }
+    free(text);
+    cJSON_Delete(spot.faults);
+    scenario_free(scenario);
 }

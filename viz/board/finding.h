@@ -2,8 +2,8 @@
 #ifndef VIZ_BOARD_FINDING_H
 #define VIZ_BOARD_FINDING_H
 
+#include "sim/run/words/sentence.h"
 #include "viz/board/search.h"
-#include "viz/board/sentence.h"
 
 #include <cjson/cJSON.h>
 

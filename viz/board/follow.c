@@ -1,8 +1,8 @@
 #include "viz/board/follow.h"
 
 #include "sim/export/trace/critical_paths.h"
-#include "sim/run/request_story.h"
-#include "viz/board/fault_words.h"
+#include "sim/run/words/fault_words.h"
+#include "sim/run/words/request_story.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 #define VIZ_BOARD_FOLLOW_H
 
 #include "sim/format/json_write.h"
-#include "viz/board/sentence.h"
+#include "sim/run/words/sentence.h"
 
 bool follow_is_possible(const struct run *run, const struct course *course);
 

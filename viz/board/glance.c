@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/design/journal.h"
-#include "viz/board/fault_words.h"
+#include "sim/run/words/fault_words.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -142,13 +142,4 @@ void glance_free(struct glance *glance) {
     free(glance->systems);
     free(glance->nodes);
     *glance = (struct glance){0};
-}
-
-sim_time glance_time_parameter(const struct system_config *system, const char *name) {
-    for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
-        if (strcmp(it->name, name) == 0) {
-            return *(const sim_time *)(const void *)((const char *)system->params + it->offset);
-        }
-    }
-    return 0;
 }

@@ -34,7 +34,4 @@ struct glance {
 struct glance glance_at(const struct run *run, const struct readings *readings, sim_time at);
 void glance_free(struct glance *glance);
 
-/* A parameter of the system's model that is a time; 0: it has none of this name. */
-sim_time glance_time_parameter(const struct system_config *system, const char *name);
-
 #endif

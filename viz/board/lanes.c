@@ -1,6 +1,6 @@
 #include "viz/board/lanes.h"
 
-#include "viz/board/fault_words.h"
+#include "sim/run/words/fault_words.h"
 
 #include <math.h>
 #include <stdlib.h>

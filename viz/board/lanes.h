@@ -3,7 +3,7 @@
 #define VIZ_BOARD_LANES_H
 
 #include "sim/format/json_write.h"
-#include "viz/board/course.h"
+#include "sim/run/words/course.h"
 
 /* Writes the members "bands" and "lanes" (board.h). `before` is the course of the run before, or NULL. */
 void lanes_put(const struct run *run, const struct course *course, const struct course *before,

@@ -2,9 +2,9 @@
 #include "viz/board/finding.h"
 
 #include "sim/format/json.h"
+#include "sim/run/words/metric_words.h"
 #include "sim/study/capacity/capacity.h"
 #include "sim/study/capacity/load_dial.h"
-#include "viz/board/metric_words.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 #include "viz/board/note.h"
 
 #include "sim/design/design.h"
-#include "viz/board/fault_words.h"
+#include "sim/run/words/fault_words.h"
 
 #include <string.h>
 
@@ -40,7 +40,7 @@ static uint32_t consumer_of(const struct glance *glance, uint32_t system) {
 /* A log gives a lost consumer's partitions to others only when its session ends. */
 static bool tell_session(const struct glance *glance, uint32_t system, struct note *note) {
     const struct glance_system *it = &glance->systems[system];
-    const sim_time session = glance_time_parameter(&glance->run->scenario->systems[system], "session_timeout");
+    const sim_time session = system_time_parameter(&glance->run->scenario->systems[system], "session_timeout");
     const uint32_t consumer = consumer_of(glance, system);
     const struct fault_occurrence *loss = consumer != UINT32_MAX ? recent_loss(glance, consumer, session) : NULL;
     if (session == 0 || loss == NULL || !it->has_backlog || it->backlog < it->backlog_before) {
@@ -212,4 +212,29 @@ struct note note_of(const struct glance *glance) {
         }
     }
     return note;
+}
+
+static struct phrase find_cause(const void *context, const struct run *run, struct interval period, bool needs_reason) {
+    const struct readings *readings = context;
+    const enum note_weight least = needs_reason ? NOTE_CAUSE : NOTE_PLACE;
+    static const double places[] = {0.5, 0.2, 0.9};
+    for (size_t i = 0; i < sizeof places / sizeof places[0] && readings->count >= 2; i++) {
+        const sim_time at = period.from + (sim_time)(places[i] * (double)(period.until - period.from));
+        struct glance glance = glance_at(run, readings, at);
+        const struct note note = note_of(&glance);
+        glance_free(&glance);
+        if (note.system != UINT32_MAX && note.weight >= least) {
+            const bool has_comma = strncmp(note.words.text, "so ", 3) == 0 ||
+                                   strncmp(note.words.text, "because", 7) == 0 ||
+                                   strncmp(note.words.text, "and ", 4) == 0;
+            return phrase_of("%s%s %s.", phrase_capital(note.title.text, run->scenario).text, has_comma ? "," : "",
+                             note.words.text);
+        }
+    }
+    return phrase_of("%s", "");
+}
+
+struct sentence sentence_with_notes(const struct run *run, const struct readings *readings,
+                                    const struct course *course) {
+    return sentence_of(run, course, &(struct sentence_notes){find_cause, readings});
 }

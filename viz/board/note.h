@@ -2,8 +2,9 @@
 #ifndef VIZ_BOARD_NOTE_H
 #define VIZ_BOARD_NOTE_H
 
+#include "sim/run/words/phrase.h"
+#include "sim/run/words/sentence.h"
 #include "viz/board/glance.h"
-#include "viz/board/phrase.h"
 
 enum note_weight {
     NOTE_STATE, /* it only says what a fault does, or what is left of it */
@@ -18,5 +19,9 @@ struct note {
 };
 
 struct note note_of(const struct glance *glance);
+
+/* The sentence about a concluded run, with a cause from its notes if they have one. */
+struct sentence sentence_with_notes(const struct run *run, const struct readings *readings,
+                                    const struct course *course);
 
 #endif

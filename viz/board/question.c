@@ -1,8 +1,8 @@
 #include "viz/board/question.h"
 
+#include "sim/run/words/goals.h"
+#include "sim/run/words/metric_words.h"
 #include "sim/scenario/figure.h"
-#include "viz/board/goals.h"
-#include "viz/board/metric_words.h"
 
 #include <ctype.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 #define VIZ_BOARD_QUESTION_H
 
 #include "sim/run/run.h"
-#include "viz/board/phrase.h"
+#include "sim/run/words/phrase.h"
 
 struct asked_number {
     struct phrase metric, label; /* "outage.longest", "longest outage during the fault “cut”" */

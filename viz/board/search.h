@@ -23,11 +23,8 @@ struct search_order {
  * metric, 99% of the requests must succeed. The text has the lowest load that was too high. */
 void search_limit(const struct search_order *order, struct json_writer *json);
 
-/* Adds faults to the scenario's own, until a goal breaks that is met without them: first one crash or pause at a time,
- * then the mixes that a hunt draws. A check that breaks is preferred to a bound. Without goals, it looks for a further
- * 0.1% of failed requests. Then it removes faults and rounds their times while that goal still breaks. Unlike a hunt
- * and its shrinking, it leaves the systems and the load as they are. The text has the faults and the seed, and a longer
- * duration if their effects need it. */
+/* Faults that break a goal (sim/search/weak_spot). The text has the faults and the seed, and a longer duration if their
+ * effects need it. */
 void search_weak_spot(const struct search_order *order, struct json_writer *json);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/run/request_work.h"
-#include "viz/board/phrase.h"
+#include "sim/run/words/phrase.h"
 
 #include <math.h>
 #include <stdlib.h>

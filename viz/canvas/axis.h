@@ -2,7 +2,7 @@
 #ifndef VIZ_CANVAS_AXIS_H
 #define VIZ_CANVAS_AXIS_H
 
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,6 +1,6 @@
 /* The calls between clients and systems: clients at the left, then systems. Lines are thicker for more calls, and the
  * vermilion part of a line shows calls that fail or wait. */
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 #include "viz/charts/architecture_internal.h"
 #include "viz/charts/chart.h"
 #include "viz/charts/charts.h"

@@ -1,6 +1,6 @@
 /* The lines between the boxes of an architecture: their thickness, their labels, and the requests that move along
  * them. Positions are those of the layout until they are drawn. */
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 #include "viz/charts/architecture_internal.h"
 #include "viz/charts/chart.h"
 

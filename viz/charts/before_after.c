@@ -3,7 +3,7 @@
  * got, and how long they waited. Operations that were still open at the end of a run are left out.
  */
 #include "sim/base/memory.h"
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/ribbon.h"
 #include "viz/charts/timeline_internal.h"

@@ -5,7 +5,7 @@
 
 #include "sim/base/arena.h"
 #include "sim/base/text.h"
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 
 #include <stdint.h>
 

@@ -1,8 +1,9 @@
 /* The sections of a run's report: the question, the events, the cost, and the violations with their causes. */
 #include "viz/report/html.h"
 
-#include "sim/run/answer.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/answer.h"
+#include "sim/run/words/expectation.h"
+#include "sim/run/words/sentence.h"
 #include "viz/canvas/axis.h"
 #include "viz/report/html_design.h"
 #include "viz/report/html_figures.h"
@@ -42,6 +43,15 @@ static const struct run_check *next_violation(const struct run *run, const struc
     return next;
 }
 
+static void add_sentence(const struct report *report) {
+    const struct course course = course_of(report->run);
+    const struct sentence sentence = sentence_of(report->run, &course, NULL);
+    struct text words = {0};
+    sentence_add(&sentence, &words);
+    page_paragraph(report->out, "finding", words.bytes);
+    text_free(&words);
+}
+
 static void add_head(const struct report *report) {
     static const struct page_link sections[] = {
         {"design", "The design"}, {"story", "What happened"},   {"timeline", "Over time"},
@@ -66,6 +76,7 @@ static void add_head(const struct report *report) {
         text_add(report->out, " <a href=\"#first-error\">jump to the first error</a>");
     }
     text_add(report->out, "</p>\n");
+    add_sentence(report);
     uint32_t skipped = scenario->design == NULL;
     page_contents(report->out, sections + skipped, (uint32_t)(sizeof sections / sizeof sections[0]) - skipped);
     text_add(report->out, "</header>\n");
@@ -208,7 +219,7 @@ static void add_violation(const struct report *report, const struct run_check *c
                                   .chosen_is_now = is_of_history,
                                   .label = heading,
                                   .wants_slice = true};
-        scene_add_violation_context(&wish, report->facts, check->result.detail);
+        scene_add_violation_context(&wish, report->facts, &check->result);
         struct scene *scene = scene_new(report->run->scenario, report->run->options.tie_salt, &wish);
         figure_space_time(report->out, report->facts, scene->slice);
         figure_cluster_view(report->out, report->facts, scene->moment);

@@ -31,7 +31,7 @@ static const char styles[] =
     "font:15px/1.5 Inter,\"DejaVu Sans\",system-ui,sans-serif;font-feature-settings:\"tnum\",\"calt\" 0}"
     "h1{font-size:24px;line-height:1.3;margin:0 0 8px}h2{font-size:18px;margin:40px 0 12px}"
     "h3{font-size:15px;margin:24px 0 8px}p{margin:0 0 10px;max-width:75ch}"
-    "a{color:var(--blue-t)}.faint{color:var(--faint-t)}"
+    "a{color:var(--blue-t)}.faint{color:var(--faint-t)}.finding{font-size:1.2em;font-weight:600}"
     ".verdict{display:inline-block;font-weight:600;margin-right:16px}"
     ".holds{color:var(--green-t)}.violated{color:var(--vermilion-t)}.inconclusive{color:var(--yellow-t)}"
     "figure{margin:0 0 20px}figure>svg{display:block;width:100%;height:auto;stroke-width:1.5}"

@@ -3,8 +3,8 @@
 #include "sim/base/memory.h"
 #include "sim/caller/node_calls.h"
 #include "sim/design/journal.h"
+#include "sim/format/format_value.h"
 #include "sim/measure/evidence.h"
-#include "viz/canvas/format_value.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -190,7 +190,7 @@ static void take_violation(struct facts *facts, const struct run *run) {
         const struct check_result *result = &run->checks[i].result;
         if (result->verdict == VERDICT_VIOLATED) {
             sim_time at = result->at >= 0 ? result->at : run->ended;
-            facts->violation = at < first ? result->detail : facts->violation;
+            facts->violation = at < first ? result : facts->violation;
             first = at < first ? at : first;
             facts->has_violation = true;
         }

@@ -7,7 +7,7 @@
 #include "sim/measure/budget.h"
 #include "sim/measure/dissemination.h"
 #include "sim/run/run.h"
-#include "sim/run/story.h"
+#include "sim/run/words/story.h"
 
 #include "viz/canvas/reduce.h"
 #include "viz/canvas/theme.h"
@@ -128,8 +128,8 @@ struct facts {
     bool has_stale_share; /* there were reads to judge */
     bool has_staleness;   /* the age of stale reads is known too */
     double staleness_p99_s, staleness_most_s, versions_most;
-    bool has_violation;    /* a check is violated, maybe as expected */
-    const char *violation; /* explanation of the first violation, with its evidence; NULL: unknown */
+    bool has_violation;                   /* a check is violated, maybe as expected */
+    const struct check_result *violation; /* the first violated check; NULL: unknown */
     struct fact_pacelc pacelc[FACT_MOST_PACELC];
     uint32_t pacelc_count;
     struct fact_message *messages; /* all types that can occur, always in the same order */

@@ -44,9 +44,9 @@ node_id scene_culprit(const struct facts *facts, sim_time at);
 
 /*
  * Adds the context of a violation to a scene request: the other participants that its check names, with their times,
- * and the last fault before it (violation_context.c). In `detail`, names of nodes and clients are followed by times.
+ * and the last fault before it (violation_context.c). `result` may be NULL.
  */
-void scene_add_violation_context(struct scene_wish *wish, const struct facts *facts, const char *detail);
+void scene_add_violation_context(struct scene_wish *wish, const struct facts *facts, const struct check_result *result);
 
 /*
  * The request for a diagram of a turning point, for failures that are only judged at the end of the run. It includes

@@ -2,52 +2,14 @@
  * cause. */
 #include "viz/run/scene.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 /* ---- Participants ---- */
 
-static bool ends_here(const char *at) {
-    return !isalnum((unsigned char)*at) && *at != '-' && *at != '_';
-}
-
-/*
- * Reads the name of a node or client ("client 3", "client/3") at the start of `text`. Returns its length, or 0 if there
- * is none.
- */
-static size_t read_name(const struct facts *facts, const char *text, node_id *node) {
-    if (strncmp(text, "client", 6) == 0 && (text[6] == ' ' || text[6] == '/') && isdigit((unsigned char)text[7])) {
-        char *end;
-        unsigned long client = strtoul(text + 7, &end, 10);
-        bool is_known = client > 0 && client <= facts->client_count;
-        *node = is_known ? facts->node_count + (node_id)client - 1 : NODE_NONE;
-        return (size_t)(end - text);
-    }
-    for (uint32_t i = 0; i < facts->node_count; i++) {
-        size_t length = strlen(facts->nodes[i].name);
-        if (strncmp(text, facts->nodes[i].name, length) == 0 && ends_here(text + length)) {
-            *node = i;
-            return length;
-        }
-    }
-    return 0;
-}
-
-/* "0.201500032 s" */
-static size_t read_time(const char *text, sim_time *at) {
-    size_t whole = strspn(text, "0123456789");
-    size_t length = whole > 0 && text[whole] == '.' ? whole + 1 + strspn(text + whole + 1, "0123456789") : whole;
-    if (length == 0 || strncmp(text + length, " s", 2) != 0 || !ends_here(text + length + 2)) {
-        return 0;
-    }
-    *at = (sim_time)(strtod(text, NULL) * 1e9 + 0.5);
-    return length + 2;
-}
-
 static void add_other(struct scene_wish *wish, node_id node, sim_time at) {
-    if (node == NODE_NONE || at > wish->at || wish->other_count == TRACE_SLICE_MOST_EVENTS) {
+    if (at > wish->at || wish->other_count == TRACE_SLICE_MOST_EVENTS) {
         return;
     }
     for (uint32_t i = 0; i < wish->other_count; i++) {
@@ -58,48 +20,34 @@ static void add_other(struct scene_wish *wish, node_id node, sim_time at) {
     wish->others[wish->other_count++] = (struct trace_slice_event){.node = node, .at = at};
 }
 
-void scene_add_violation_context(struct scene_wish *wish, const struct facts *facts, const char *detail) {
-    node_id node = NODE_NONE;
-    sim_time at = wish->at;
-    bool is_word = true; /* a name or number may begin here */
-    for (const char *text = detail != NULL ? detail : ""; *text != '\0';) {
-        node_id named = NODE_NONE;
-        size_t length = is_word ? read_name(facts, text, &named) : 0;
-        if (length > 0) {
-            add_other(wish, node, at);
-            node = named;
-            at = wish->at;
-        } else {
-            length = is_word ? read_time(text, &at) : 0; /* "from 1.2 s to 1.3 s": the later one counts */
+void scene_add_violation_context(struct scene_wish *wish, const struct facts *facts,
+                                 const struct check_result *result) {
+    for (uint32_t i = 0; result != NULL && i < result->event_count; i++) {
+        const struct verdict_event *event = &result->events[i];
+        const node_id who = verdict_event_endpoint(event, facts->node_count);
+        if (who < facts->node_count + facts->client_count) {
+            add_other(wish, who, event->at);
         }
-        text += length > 0 ? length : 1;
-        is_word = ends_here(text - 1);
     }
-    add_other(wish, node, at);
     for (uint32_t i = 0; i < facts->fault_count; i++) {
         const struct fact_fault *fault = &facts->faults[i];
         wish->fault = fault->from <= wish->at && fault->touched > 0 ? fault->from : wish->fault;
     }
 }
 
-/* Adds the operations whose completion times the text names. */
-static void add_answers(struct scene_wish *wish, const struct facts *facts, const char *text) {
-    while (text != NULL && *(text += strcspn(text, "0123456789")) != '\0') {
-        sim_time at = -1;
-        read_time(text, &at);
-        for (uint32_t i = 0; i < facts->operation_count; i++) {
-            const struct operation *operation = &facts->operations[i];
-            uint32_t count = wish->other_count;
-            if (operation->completed == at) {
-                add_other(wish, facts->node_count + operation->process, at);
-            }
-            if (wish->other_count > count) {
-                char asked[32];
-                operation_print((enum operation_kind)operation->kind, operation->key, asked, sizeof asked);
-                snprintf(wish->others[count].label, sizeof wish->others[count].label, "reply: %s", asked);
-            }
+/* Adds the replies of the counterexample. */
+static void add_answers(struct scene_wish *wish, const struct facts *facts, const struct check_result *result) {
+    for (uint32_t i = 0; result != NULL && i < facts->operation_count; i++) {
+        const struct operation *operation = &facts->operations[i];
+        const uint32_t count = wish->other_count;
+        if (operation->outcome == OUTCOME_OK && verdict_names_reply(result, operation)) {
+            add_other(wish, facts->node_count + operation->process, operation->completed);
         }
-        text += strspn(text, "0123456789.");
+        if (wish->other_count > count) {
+            char asked[32];
+            operation_print((enum operation_kind)operation->kind, operation->key, asked, sizeof asked);
+            snprintf(wish->others[count].label, sizeof wish->others[count].label, "reply: %s", asked);
+        }
     }
 }
 

@@ -4,7 +4,7 @@
 #include "sim/base/units.h"
 #include "sim/check/checks.h"
 #include "sim/process/commands.h"
-#include "sim/run/answer.h"
+#include "sim/run/words/answer.h"
 #include "sim/scenario/explain/controls.h"
 #include "sim/study/practice/guess.h"
 #include "viz/charts/charts.h"

@@ -1,7 +1,7 @@
 /* The page's searches. They need no open scenario; viz/board/search.h describes the JSON. */
 #include "viz/board/search.h"
 
-#include "viz/board/phrase.h"
+#include "sim/run/words/phrase.h"
 #include "viz/web/page.h"
 #include "viz/web/window.h"
 

@@ -1,5 +1,5 @@
 /* The bar at the top: the scenario, the time and the verdict. Below it, the violations. */
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 #include "viz/window/player_internal.h"
 
 #include <math.h>

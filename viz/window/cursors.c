@@ -1,6 +1,6 @@
 /* The cursors of the timeline: the playhead and the mouse cursor. They move without redrawing the picture below
  * them. */
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 #include "viz/run/excerpt.h"
 #include "viz/window/player_internal.h"
 

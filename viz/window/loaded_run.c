@@ -1,8 +1,8 @@
 #include "viz/window/loaded_run.h"
 
 #include "sim/base/memory.h"
-#include "viz/board/check_words.h"
-#include "viz/board/goals.h"
+#include "sim/run/words/check_words.h"
+#include "sim/run/words/goals.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* The page of a message: its contents, its cause, and its effects. */
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 #include "viz/window/player_internal.h"
 
 #include <stdio.h>

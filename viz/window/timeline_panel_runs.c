@@ -1,5 +1,5 @@
 /* The rows below the timeline, one per run: what clients noticed since the run branched off, on the same time axis. */
-#include "viz/canvas/format_value.h"
+#include "sim/format/format_value.h"
 #include "viz/charts/ribbon.h"
 #include "viz/window/player_internal.h"
 

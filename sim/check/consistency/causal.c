@@ -188,7 +188,7 @@ static void tell_objections(const struct causal *causal) {
         "No single order of writes, in which later ones win, explains all reads:",
         "For one client, no order that keeps causes before effects explains its reads:"};
     bool is_both = causal->convergence.is_raised && causal->memory.is_raised;
-    result->verdict = VERDICT_VIOLATED;
+    verdict_violate(result, VIOLATION_ORDER, result->at);
     if (causal->open_count > 0) {
         verdict_add(result, "Some values were written several times. Whichever of these writes was read, no order "
                             "explains the results. If it was always the latest:\n");
@@ -196,11 +196,13 @@ static void tell_objections(const struct causal *causal) {
     if (!causal->convergence.is_raised && !causal->memory.is_raised) {
         verdict_add(result, "Causes and effects form a cycle:%s", causal->common.told.detail);
         result->at = causal->common.told.at;
+        verdict_name_all_of(result, &causal->common.told);
     }
     for (int i = 0; i < 2; i++) {
         if (told[i]->is_raised) {
             verdict_add(result, "%s%s%.*s", i == 1 && is_both ? "\n" : "", sentences[i], is_both ? 900 : 1900,
                         told[i]->told.detail);
+            verdict_name_all_of(result, &told[i]->told);
             result->at = result->at > told[i]->told.at ? result->at : told[i]->told.at;
         }
     }

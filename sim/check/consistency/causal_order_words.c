@@ -140,6 +140,7 @@ static const char *describe(const struct telling *telling, uint32_t node, char t
     const struct causal_order *order = telling->order;
     const struct operation *operation = &order->history->operations[order->nodes[node].operation];
     telling->speaker->describe(telling->speaker->context, order->nodes[node].operation, text, OPERATION_BYTES);
+    verdict_name_reply(telling->result, operation);
     if (operation->outcome == OUTCOME_OK && operation->completed > telling->result->at) {
         telling->result->at = operation->completed;
     }

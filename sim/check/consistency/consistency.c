@@ -33,8 +33,8 @@ bool consistency_finds_phantom(struct consistency *check, const struct causal_or
         if (!node->is_loose && node->reads && node->source == ORDER_NOBODY) {
             char text[200];
             check->options.speaker->describe(check->options.speaker->context, node->operation, text, sizeof text);
-            check->result->verdict = VERDICT_VIOLATED;
-            check->result->at = check->history->operations[node->operation].completed;
+            verdict_violate(check->result, VIOLATION_WRONG, check->history->operations[node->operation].completed);
+            verdict_name_reply(check->result, &check->history->operations[node->operation]);
             verdict_add(check->result, "%s: this value was never written.", text);
             return true;
         }

@@ -16,7 +16,7 @@ static bool derive(struct consistency *check, struct causal_order *order) {
             answer = causal_order_infer(order, &question, &added, &conflict);
         }
         if (answer == ORDER_CYCLE) {
-            check->result->verdict = VERDICT_VIOLATED;
+            verdict_violate(check->result, VIOLATION_ORDER, check->result->at);
             verdict_add(check->result,
                         "No order of all operations explains the results and keeps each client's order:");
             consistency_tell(check, order, &conflict, check->result);
@@ -45,8 +45,8 @@ void sequential_judge(struct consistency *check, struct causal_order *order) {
         char text[200];
         const struct causal_order_node *node = &order->nodes[stuck];
         check->options.speaker->describe(check->options.speaker->context, node->operation, text, sizeof text);
-        check->result->verdict = VERDICT_VIOLATED;
-        check->result->at = check->history->operations[node->operation].completed;
+        verdict_violate(check->result, VIOLATION_ORDER, check->history->operations[node->operation].completed);
+        verdict_name_reply(check->result, &check->history->operations[node->operation]);
         verdict_add(
             check->result,
             "No order of all operations explains the results and keeps each client's order. None gets past\n  %s",

@@ -279,8 +279,7 @@ static void report(struct session_check *check, enum session_guarantee guarantee
     if (result->violations++ > 0 && operation->completed >= result->check.at) {
         return;
     }
-    result->check.verdict = VERDICT_VIOLATED;
-    result->check.at = operation->completed;
+    verdict_violate(&result->check, VIOLATION_STALE, operation->completed);
     check->examples[guarantee] = (struct example){read, newer, relation};
 }
 
@@ -288,6 +287,9 @@ static void tell_example(const struct session_check *check, enum session_guarant
     struct session_result *result = &check->results[guarantee];
     const struct example *example = &check->examples[guarantee];
     char text[200];
+    result->check.count = result->violations;
+    verdict_name_reply(&result->check, at(check, example->read));
+    verdict_name_reply(&result->check, at(check, example->newer));
     check->speaker->describe(check->speaker->context, example->read, text, sizeof text);
     verdict_add(&result->check, "%s: %s", text, example->relation);
     check->speaker->describe(check->speaker->context, example->newer, text, sizeof text);

@@ -102,8 +102,8 @@ struct check_result answers_check(const struct cluster *cluster, const struct hi
         *answer = *answer != 0 ? *answer : answers[kind](graph, operation->key);
         if (operation->result != *answer) {
             char at[VERDICT_TIME_BYTES];
-            result.verdict = VERDICT_VIOLATED;
-            result.at = operation->completed;
+            verdict_violate(&result, VIOLATION_WRONG, operation->completed);
+            verdict_name_reply(&result, operation);
             snprintf(result.detail, sizeof result.detail, "%s got wrong rows at %s for the query \"%s\" about %" PRIu64,
                      verdict_client(cluster, operation), verdict_time(at, operation->completed),
                      operation_name((enum operation_kind)operation->kind), operation->key);

@@ -82,8 +82,9 @@ static void accuse(const struct counters *counters, const struct operation *read
                    struct check_result *result) {
     char at[VERDICT_TIME_BYTES];
     bool is_final = read->offset == PAGE_AUDITED;
-    result->verdict = VERDICT_VIOLATED;
-    result->at = read->completed;
+    verdict_violate(result, is_final && read->result < bounds->low ? VIOLATION_LOST : VIOLATION_WRONG, read->completed);
+    verdict_name_reply(result, read);
+    verdict_name_node(result, read->served_by, read->completed);
     snprintf(
         result->detail, sizeof result->detail,
         "the %s of counter %" PRIu64 " from %s at %s is %" PRId64 "; %s, it can only be from %" PRId64 " to %" PRId64,
@@ -138,8 +139,10 @@ static void judge_final_reads(struct counters *counters, uint16_t workload, stru
         if (read->result < counter->final.low || read->result > counter->final.high) {
             accuse(counters, read, &counter->final, result);
         } else if (read->result != counter->read->result) {
-            result->verdict = VERDICT_VIOLATED;
-            result->at = read->completed;
+            verdict_violate(result, VIOLATION_DIVERGED, read->completed);
+            verdict_name_key(result, read->key);
+            verdict_name_node(result, counter->read->served_by, counter->read->completed);
+            verdict_name_node(result, read->served_by, read->completed);
             snprintf(result->detail, sizeof result->detail,
                      "the final reads of counter %" PRIu64 " differ: %s has %" PRId64 ", and %s has %" PRId64,
                      read->key, cluster_name(counters->cluster, counter->read->served_by), counter->read->result,

@@ -21,6 +21,7 @@ static void name_request(struct check_result *result, uint64_t id) {
 /* "key 12", or "the key of request 7" */
 static void add_key(struct check_result *result, uint64_t key) {
     char text[ID_WORDS_BYTES];
+    verdict_name_key(result, key);
     verdict_add(result, id_kind_of(key) == ID_COUNT ? "key %s" : "the key of %s", id_words(text, key));
 }
 
@@ -28,14 +29,12 @@ static void add_key(struct check_result *result, uint64_t key) {
 static void add_change(const struct journal *journal, uint32_t number, struct check_result *result) {
     const struct change_record *change = &journal->changes[number - 1];
     char at[VERDICT_TIME_BYTES];
-    verdict_add(result, "at %s by %s (%s)", verdict_time(at, change->times > 0 ? change->applied : change->sent),
+    const sim_time time = change->times > 0 ? change->applied : change->sent;
+    verdict_name_node(result, journal->tasks[change->task].node, time);
+    verdict_name_key(result, change->key);
+    verdict_add(result, "at %s by %s (%s)", verdict_time(at, time),
                 cluster_name(journal->cluster, journal->tasks[change->task].node),
                 journal->design->steps[change->step].text);
-}
-
-static void violate(struct check_result *result, sim_time at) {
-    result->verdict = VERDICT_VIOLATED;
-    result->at = at;
 }
 
 static void leave_open(struct check_result *result, uint64_t count, const char *what) {
@@ -62,7 +61,9 @@ static void tell_lost(const struct journal *journal, const struct effects *effec
                       const char *table, struct check_result *result) {
     const struct request_effects *found = effects_of(effects, lost.first->id);
     char id[ID_WORDS_BYTES], at[VERDICT_TIME_BYTES];
-    violate(result, journal_now(journal));
+    verdict_violate(result, VIOLATION_LOST, journal_now(journal));
+    result->count = lost.count;
+    verdict_name_node(result, NODE_NONE, lost.first->started);
     name_request(result, lost.first->id);
     verdict_add(result, "%" PRIu64 " of %" PRIu64 " requests %s no effect in %s; the first: %s, which began at %s",
                 lost.count, result->looked_at, lost.count == 1 ? "has" : "have", table, id_words(id, lost.first->id),
@@ -90,7 +91,13 @@ static void tell_repeated(const struct journal *journal, const struct effects *e
     verdict_add(result, "%s%" PRIu64 " of %" PRIu64 " requests %s more than one effect in %s; the first: %s, ",
                 result->verdict == VERDICT_VIOLATED ? "\n" : "", repeated.count, result->looked_at,
                 repeated.count == 1 ? "has" : "have", table, id_words(id, found->id));
-    violate(result, at != SIM_NEVER ? at : journal_now(journal));
+    at = at != SIM_NEVER ? at : journal_now(journal);
+    if (result->kind == VIOLATION_LOST) { /* the result counts the losses */
+        result->at = at;
+    } else {
+        verdict_violate(result, VIOLATION_REPEATED, at);
+        result->count = repeated.count;
+    }
     name_request(result, found->id);
     add_change(journal, first, result);
     if (found->changes[1] != 0) {
@@ -162,7 +169,10 @@ static void check_requests_per_key(const struct check_question *question, struct
     result->looked_at = ok;
     if (extra > 0) {
         char ids[2][ID_WORDS_BYTES], times[2][VERDICT_TIME_BYTES];
-        violate(result, other->ended);
+        verdict_violate(result, VIOLATION_REPEATED, other->ended);
+        result->count = extra;
+        verdict_name_node(result, NODE_NONE, one->ended);
+        verdict_name_node(result, NODE_NONE, other->ended);
         name_request(result, one->id);
         name_request(result, other->id);
         verdict_add(result, "%u of %u ok requests got a key that another one already had; the first: ", extra, ok);
@@ -236,7 +246,8 @@ static void check_effects_per_key(const struct check_question *question, struct 
     if (wrong > 0) {
         const struct change_record *changes[] = {&journal->changes[(first.first != 0 ? first.first : first.second) - 1],
                                                  &journal->changes[first.second - 1]};
-        violate(result, changes[1]->times > 0 ? changes[1]->applied : journal_now(journal));
+        verdict_violate(result, VIOLATION_REPEATED, changes[1]->times > 0 ? changes[1]->applied : journal_now(journal));
+        result->count = wrong;
         verdict_add(result, "%u key%s more than one effect in %s; the first: ", wrong, wrong == 1 ? " has" : "s have",
                     journal->design->tables[question->subject->table].name);
         add_key(result, changes[0]->key);
@@ -341,7 +352,8 @@ static void check_tables(const struct check_question *question, struct check_res
         }
     }
     if (wrong > 0) {
-        violate(result, journal_now(journal));
+        verdict_violate(result, VIOLATION_DIVERGED, journal_now(journal));
+        result->count = wrong;
         verdict_add(result, "%" PRIu64 " of %" PRIu64 " changed keys differ%s at the end; the first is ", wrong,
                     result->looked_at, wrong == 1 ? "s" : "");
         tell_difference(journal, first, first_key, result);

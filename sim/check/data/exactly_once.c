@@ -43,11 +43,6 @@ struct bounds {
     int64_t least, most;
 };
 
-static void accuse(const struct cluster *cluster, struct check_result *result) {
-    result->verdict = VERDICT_VIOLATED;
-    result->at = world_now(cluster_world(cluster));
-}
-
 /* No replica, not even a lagging one, may count an increment that no client sent. */
 static void judge_most(const struct cluster *cluster, uint32_t system, const struct bounds *bounds,
                        struct check_result *result) {
@@ -56,7 +51,9 @@ static void judge_most(const struct cluster *cluster, uint32_t system, const str
         int64_t value;
         if (result->verdict != VERDICT_VIOLATED && cluster_peek(cluster, node, bounds->key, &value) &&
             value > bounds->most) {
-            accuse(cluster, result);
+            verdict_violate(result, VIOLATION_REPEATED, world_now(cluster_world(cluster)));
+            verdict_name_key(result, bounds->key);
+            verdict_name_node(result, node, result->at);
             snprintf(result->detail, sizeof result->detail,
                      "%s has %" PRId64 " for key %" PRIu64 ", but clients requested at most %" PRId64
                      ": an increment was applied twice",
@@ -78,7 +75,8 @@ static void judge_least(const struct cluster *cluster, const struct measures *me
     }
     result->looked_at++;
     if (value < bounds->least && result->verdict != VERDICT_VIOLATED) {
-        accuse(cluster, result);
+        verdict_violate(result, VIOLATION_LOST, world_now(cluster_world(cluster)));
+        verdict_name_key(result, bounds->key);
         snprintf(result->detail, sizeof result->detail,
                  "key %" PRIu64 " is %" PRId64 " at the end, but %" PRId64 " were acknowledged: an increment is lost",
                  bounds->key, value, bounds->least);

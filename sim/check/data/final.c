@@ -54,8 +54,9 @@ struct check_result final_check_writes(const struct cluster *cluster, const stru
     measures_lost(measures, &remains);
     result.looked_at = remains.judged;
     if (remains.wrong > 0) {
-        result.verdict = VERDICT_VIOLATED;
-        result.at = world_now(cluster_world(cluster));
+        verdict_violate(&result, VIOLATION_LOST, world_now(cluster_world(cluster)));
+        result.count = remains.wrong;
+        verdict_name_reply(&result, &history->operations[remains.write]);
         tell_count(&remains, &result);
         tell_lost(history, &remains, &result);
         return result;
@@ -68,11 +69,13 @@ struct check_result final_check_writes(const struct cluster *cluster, const stru
 static void tell_difference(const struct cluster *cluster, const struct remains *remains, struct check_result *result) {
     const struct system_config *config = cluster_system(cluster, remains->system);
     verdict_add(result, "; key %" PRIu64 ":", remains->key);
+    verdict_name_key(result, remains->key);
     uint32_t told = 0;
     for (node_id node = config->first_node; node < config->first_node + config->nodes && told < MOST_REPLICAS; node++) {
         int64_t value;
         char text[VALUE_BYTES];
         if (cluster_is_member(cluster, node) && cluster_peek(cluster, node, remains->key, &value)) {
+            verdict_name_node(result, node, world_now(cluster_world(cluster)));
             verdict_add(result, "%s %s has %s", told++ > 0 ? "," : "", cluster_name(cluster, node),
                         value_text(text, value));
         }
@@ -105,8 +108,8 @@ struct check_result final_check_replicas(const struct cluster *cluster, const st
                                     "2 s, so copies may be in flight: let the run last longer");
     }
     if (remains.wrong > 0) {
-        result.verdict = VERDICT_VIOLATED;
-        result.at = world_now(cluster_world(cluster));
+        verdict_violate(&result, VIOLATION_DIVERGED, world_now(cluster_world(cluster)));
+        result.count = remains.wrong;
         snprintf(result.detail, sizeof result.detail,
                  "%" PRIu64 " key%s different values on live replicas at the end of the run", remains.wrong,
                  remains.wrong == 1 ? " has" : "s have");
@@ -146,8 +149,9 @@ struct check_result final_check_expiry(const struct cluster *cluster, const stru
     result.looked_at = remains.judged;
     if (remains.wrong > 0) {
         char value[VALUE_BYTES];
-        result.verdict = VERDICT_VIOLATED;
-        result.at = world_now(cluster_world(cluster));
+        verdict_violate(&result, VIOLATION_STALE, world_now(cluster_world(cluster)));
+        result.count = remains.wrong;
+        verdict_name_key(&result, remains.key);
         snprintf(result.detail, sizeof result.detail,
                  "%" PRIu64 " key%s should have expired, but still %s a value at the end; the first: key %" PRIu64
                  " has %s",

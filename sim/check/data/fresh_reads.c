@@ -9,8 +9,9 @@ static void accuse(const struct cluster *cluster, const struct history *history,
                    struct check_result *result) {
     const struct operation *read = &history->operations[stalest->operation];
     char at[VERDICT_TIME_BYTES], age[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = read->invoked;
+    verdict_violate(result, VIOLATION_STALE, read->invoked);
+    result->count = stalest->outdated;
+    verdict_name_sending(result, read);
     snprintf(result->detail, sizeof result->detail,
              "%" PRIu64 " read%s returned a value that was replaced a minute or longer before; the worst: at %s, %s "
              "read %" PRId64 " from key %" PRIu64 ", %s after a newer write was acknowledged",

@@ -61,8 +61,9 @@ struct check_result orders_check(const struct cluster *cluster, const struct his
             "some orders are incomplete, but the run ends too soon after the last fault to tell whether they stay so");
     }
     if (wrong > 0) {
-        result.verdict = VERDICT_VIOLATED;
-        result.at = now;
+        verdict_violate(&result, promise == ORDERS_ONCE ? VIOLATION_REPEATED : VIOLATION_INCOMPLETE, now);
+        result.count = wrong;
+        verdict_name_sending(&result, &history->operations[first]);
         snprintf(result.detail, sizeof result.detail,
                  promise == ORDERS_ONCE ? "%u of %" PRIu64 " orders were done twice"
                                         : "%u of %" PRIu64 " orders are incomplete",

@@ -18,8 +18,9 @@ struct check_result rate_limit_check(const struct cluster *cluster, const struct
     if (seen.over > 0) {
         const struct operation *first = &history->operations[seen.first];
         char at[VERDICT_TIME_BYTES], per[VERDICT_TIME_BYTES];
-        result.verdict = VERDICT_VIOLATED;
-        result.at = first->completed;
+        verdict_violate(&result, VIOLATION_LIMIT, first->completed);
+        result.count = seen.over;
+        verdict_name_sending(&result, first);
         snprintf(result.detail, sizeof result.detail,
                  "user %" PRIu64 " was admitted with the request of %s at %s, although %u had been admitted within %s; "
                  "%u of %u requests were wrongly admitted, and one user had up to %u",

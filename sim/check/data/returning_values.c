@@ -85,8 +85,9 @@ static void accuse(const struct cluster *cluster, const struct history *history,
                    const struct deed *again, struct check_result *result) {
     const struct operation *read = &history->operations[again->operation];
     char at[VERDICT_TIME_BYTES], before[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = again->completed;
+    verdict_violate(result, VIOLATION_STALE, again->completed);
+    verdict_name_reply(result, read);
+    verdict_name_node(result, again->node, first->completed);
     snprintf(result->detail, sizeof result->detail,
              "at %s, %s read %" PRId64 " from key %" PRIu64 " at %s, although that node had returned it by %s and then "
              "acknowledged a newer write",

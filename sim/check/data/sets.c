@@ -30,12 +30,21 @@ static void tell_wrong(const struct cluster *cluster, const struct history *hist
         [SET_REJECTED] = "has an element that the system had rejected:",
         [SET_REPEATED] = "has an element twice, or out of order:",
     };
+    static const enum violation_kind kinds[SET_ERROR_COUNT] = {
+        [SET_LACKS] = VIOLATION_LOST,     [SET_MADE_UP] = VIOLATION_WRONG,     [SET_TOO_SOON] = VIOLATION_WRONG,
+        [SET_REJECTED] = VIOLATION_WRONG, [SET_REPEATED] = VIOLATION_REPEATED,
+    };
     const struct set_wrong *wrong = &seen->wrong[error];
     const struct operation *read = &history->operations[wrong->read];
     char at[VERDICT_TIME_BYTES], known[VERDICT_TIME_BYTES], element[160];
     tell_element(cluster, history, wrong, element, sizeof element);
-    result->verdict = VERDICT_VIOLATED;
-    result->at = read->completed;
+    verdict_violate(result, kinds[error], read->completed);
+    result->count = error == SET_LACKS ? wrong->count : 0;
+    verdict_name_reply(result, read);
+    verdict_name_node(result, read->served_by, read->completed);
+    if (wrong->put != UINT32_MAX) {
+        verdict_name_reply(result, &history->operations[wrong->put]);
+    }
     snprintf(result->detail, sizeof result->detail, "the %s of set %" PRIu64 " from %s at %s %s %s",
              read->offset == PAGE_AUDITED ? "final read" : "read", read->key, cluster_name(cluster, read->served_by),
              verdict_time(at, read->invoked), what[error], element);

@@ -173,8 +173,8 @@ static bool accuse(const struct feed_truth *truth, const struct page_of *page, c
                    const char *what, struct check_result *result) {
     char at[VERDICT_TIME_BYTES], user[USER_BYTES];
     if (result->verdict != VERDICT_VIOLATED) {
-        result->verdict = VERDICT_VIOLATED;
-        result->at = page->load->completed;
+        verdict_violate(result, VIOLATION_WRONG, page->load->completed);
+        verdict_name_reply(result, page->load);
         snprintf(result->detail, sizeof result->detail, "the page that %s loaded at %s has post %" PRId64 " %s",
                  user_text(user, truth, page->load->key), verdict_time(at, page->load->invoked), part->value, what);
     }
@@ -226,8 +226,9 @@ static void tell_missing(const struct feed_truth *truth, const struct page_of *p
                          struct check_result *result) {
     const struct operation *posted = &truth->history->operations[post->index];
     char at[VERDICT_TIME_BYTES], loaded[VERDICT_TIME_BYTES], user[USER_BYTES], author[USER_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = page->load->completed;
+    verdict_violate(result, VIOLATION_LOST, page->load->completed);
+    verdict_name_sending(result, posted);
+    verdict_name_reply(result, page->load);
     snprintf(result->detail, sizeof result->detail,
              "%s follows %s, whose post %" PRId64
              " of %s is missing from the page loaded at %s, although it must have arrived",
@@ -295,6 +296,7 @@ static void judge_pages(struct feed_truth *truth, uint16_t workload, sim_time se
                  (load->offset == PAGE_AUDITED &&
                   (!has_nothing_else(truth, &page, result) || !is_complete(truth, &page, result)));
     }
+    result->count = wrong;
     if (wrong > 1) {
         verdict_add(result, "; %" PRIu64 " such pages in total", wrong);
     } else if (wrong == 0 && audited == 0) {

@@ -31,8 +31,10 @@ struct check_result unique_ids_check(const struct cluster *cluster, const struct
             if (id_text != NULL) {
                 snprintf(id, sizeof id, "%s", id_text((int64_t)one->lower));
             }
-            result.verdict = VERDICT_VIOLATED;
-            result.at = second->completed;
+            verdict_violate(&result, VIOLATION_REPEATED, second->completed);
+            result.count = seen.doubled;
+            verdict_name_reply(&result, first);
+            verdict_name_reply(&result, second);
             snprintf(result.detail, sizeof result.detail,
                      "id %s was issued to %s at %s and to %s at %s; %u ids were issued again in total", id,
                      verdict_client(cluster, first), verdict_time(at, first->completed),

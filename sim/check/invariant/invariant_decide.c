@@ -16,7 +16,8 @@ void judge_agreement(struct invariants *invariants, const struct probe *probe) {
         first->at = probe->at;
     } else if (first->value != probe->c) {
         char since[VERDICT_TIME_BYTES];
-        invariants_break(invariants, INVARIANT_AGREEMENT, probe->at,
+        invariants_break(invariants, INVARIANT_AGREEMENT, probe,
+                         &(struct verdict_event){.at = first->at, .who = first->node},
                          "%s decides slot %" PRIu64 " with a different value than %s at %s.",
                          invariants_node_name(invariants, probe->node), probe->a,
                          first->node == probe->node ? "it did itself" : invariants_node_name(invariants, first->node),
@@ -35,7 +36,7 @@ void judge_validity(struct invariants *invariants, const struct probe *probe) {
     invariants->results[INVARIANT_VALIDITY].looked_at++;
     fact_of(invariants->arena, &invariants->proposed, probe->a, probe->c, &is_new);
     if (is_new) {
-        invariants_break(invariants, INVARIANT_VALIDITY, probe->at,
+        invariants_break(invariants, INVARIANT_VALIDITY, probe, NULL,
                          "%s decides slot %" PRIu64 " with a value that was never proposed.",
                          invariants_node_name(invariants, probe->node), probe->a);
     }

@@ -24,7 +24,8 @@ void judge_election_safety(struct invariants *invariants, const struct probe *pr
         first->at = probe->at;
     } else if (first->node != probe->node) {
         char since[VERDICT_TIME_BYTES], now[VERDICT_TIME_BYTES];
-        invariants_break(invariants, INVARIANT_ELECTION_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_ELECTION_SAFETY, probe,
+                         &(struct verdict_event){.at = first->at, .who = first->node},
                          "%s (since %s) and %s (since %s) are both leader of term %" PRIu64 ".",
                          invariants_node_name(invariants, first->node), verdict_time(since, first->at),
                          invariants_node_name(invariants, probe->node), verdict_time(now, probe->at), probe->b);
@@ -39,7 +40,7 @@ void judge_leader_append_only(struct invariants *invariants, const struct probe 
     count(invariants, INVARIANT_LEADER_APPEND_ONLY);
     if (probe->a <= mirror->length) {
         invariants_break(
-            invariants, INVARIANT_LEADER_APPEND_ONLY, probe->at,
+            invariants, INVARIANT_LEADER_APPEND_ONLY, probe, NULL,
             "%s, leader of term %" PRIu64 ", %s at index %" PRIu64 " of its own log, which has %" PRIu32 " entries.",
             invariants_node_name(invariants, probe->node), mirror->term,
             probe->kind == PROBE_APPEND ? "overwrites the entry" : "removes entries", probe->a, mirror->length);
@@ -72,14 +73,16 @@ static void break_log_matching(struct invariants *invariants, const struct probe
     uint32_t index =
         first_difference(invariants, mirror_of(invariants, probe->node), mirror_of(invariants, first->node));
     if (index > 0) {
-        invariants_break(invariants, INVARIANT_LOG_MATCHING, probe->at,
+        invariants_break(invariants, INVARIANT_LOG_MATCHING, probe,
+                         &(struct verdict_event){.at = probe->at, .who = first->node},
                          "%s and %s both have an entry of term %" PRIu64 " at index %" PRIu64
                          ", but their logs differ from index %" PRIu32 ".",
                          other, name, probe->b, probe->a, index);
     } else {
         char who[256];
         snprintf(who, sizeof who, probe->node == first->node ? "%s twice" : "%s and %s both", other, name);
-        invariants_break(invariants, INVARIANT_LOG_MATCHING, probe->at,
+        invariants_break(invariants, INVARIANT_LOG_MATCHING, probe,
+                         &(struct verdict_event){.at = probe->at, .who = first->node},
                          "%s had an entry of term %" PRIu64 " at index %" PRIu64
                          ", but the entries, or the logs before them, differed.",
                          who, probe->b, probe->a);
@@ -94,7 +97,7 @@ static void judge_snapshot_matching(struct invariants *invariants, const struct 
     }
     count(invariants, INVARIANT_LOG_MATCHING);
     if (mirror_entry(invariants, mirror, probe->a)->chain != probe->b) {
-        invariants_break(invariants, INVARIANT_LOG_MATCHING, probe->at,
+        invariants_break(invariants, INVARIANT_LOG_MATCHING, probe, NULL,
                          "%s keeps its log from index %" PRIu64
                          ", although the snapshot before it comes from another log.",
                          invariants_node_name(invariants, probe->node), probe->a + 1);
@@ -112,7 +115,7 @@ void judge_log_matching(struct invariants *invariants, const struct probe *probe
     count(invariants, INVARIANT_LOG_MATCHING);
     if (probe->a != (uint64_t)mirror->length + 1) {
         if (!mirror->leads || probe->a > mirror->length) { /* leader-append-only judges a leader that overwrites */
-            invariants_break(invariants, INVARIANT_LOG_MATCHING, probe->at,
+            invariants_break(invariants, INVARIANT_LOG_MATCHING, probe, NULL,
                              "%s appends an entry at index %" PRIu64 ", but its log has %" PRIu32 " entries.",
                              invariants_node_name(invariants, probe->node), probe->a, mirror->length);
         }
@@ -174,7 +177,8 @@ static void judge_new_leader(struct invariants *invariants, const struct probe *
     uint32_t index = first_missing(invariants, mirror, owed);
     const struct committed_entry *missing = &invariants->committed[index - 1];
     char since[VERDICT_TIME_BYTES];
-    invariants_break(invariants, INVARIANT_LEADER_COMPLETENESS, probe->at,
+    invariants_break(invariants, INVARIANT_LEADER_COMPLETENESS, probe,
+                     &(struct verdict_event){.at = missing->at, .who = missing->node},
                      "%s became leader of term %" PRIu64 " without the entry of term %" PRIu64 " at index %" PRIu32
                      ", which %s knew to be committed at %s.",
                      invariants_node_name(invariants, probe->node), probe->b, missing->entry.term, index,
@@ -189,7 +193,8 @@ static void judge_leaders_at_commit(struct invariants *invariants, const struct 
         if (leader->term > probe->b &&
             !has_prefix(invariants, leader, end, mirror_entry(invariants, mirror, end)->chain)) {
             invariants_break(
-                invariants, INVARIANT_LEADER_COMPLETENESS, probe->at,
+                invariants, INVARIANT_LEADER_COMPLETENESS, probe,
+                &(struct verdict_event){.at = probe->at, .who = invariants->first + invariants->leaders[i]},
                 "%s commits the entry of term %" PRIu64 " at index %" PRIu32 " in term %" PRIu64
                 ", but %s, leader of term %" PRIu64 ", does not have it.",
                 invariants_node_name(invariants, probe->node), mirror_entry(invariants, mirror, end)->term, end,
@@ -214,7 +219,7 @@ static void judge_commit(struct invariants *invariants, const struct probe *prob
     const struct log_mirror *mirror = mirror_of(invariants, probe->node);
     const char *name = invariants_node_name(invariants, probe->node);
     if (probe->a > mirror->length) {
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe, NULL,
                          "%s has committed index %" PRIu64 ", beyond its log of %" PRIu32 " entries.", name, probe->a,
                          mirror->length);
         return;
@@ -224,7 +229,8 @@ static void judge_commit(struct invariants *invariants, const struct probe *prob
         uint32_t index = first_missing(invariants, mirror, common);
         const struct committed_entry *first = &invariants->committed[index - 1];
         char since[VERDICT_TIME_BYTES];
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe,
+                         &(struct verdict_event){.at = first->at, .who = first->node},
                          "%s has committed an entry of term %" PRIu64 " at index %" PRIu32
                          ", where %s had committed a different one, of term %" PRIu64 ", at %s.",
                          name, mirror_entry(invariants, mirror, index)->term, index,
@@ -238,20 +244,21 @@ static void judge_apply(struct invariants *invariants, const struct probe *probe
     const char *name = invariants_node_name(invariants, probe->node);
     char since[VERDICT_TIME_BYTES];
     if (probe->a != (uint64_t)mirror->applied + 1) {
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe, NULL,
                          "%s applies index %" PRIu64 " after index %" PRIu32 ".", name, probe->a, mirror->applied);
     } else if (probe->a > mirror->length) {
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe, NULL,
                          "%s applies index %" PRIu64 ", beyond its log of %" PRIu32 " entries.", name, probe->a,
                          mirror->length);
     } else if (mirror_entry(invariants, mirror, probe->a)->content != probe->c) {
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe, NULL,
                          "%s applies something at index %" PRIu64
                          " that is not in its log, which has an entry of term %" PRIu64 " there.",
                          name, probe->a, mirror_entry(invariants, mirror, probe->a)->term);
     } else if (probe->a <= invariants->applied_count && invariants->applied[probe->a - 1].content != probe->c) {
         const struct applied_entry *first = &invariants->applied[probe->a - 1];
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe,
+                         &(struct verdict_event){.at = first->at, .who = first->node},
                          "%s applies a different entry at index %" PRIu64 " than %s did at %s.", name, probe->a,
                          invariants_node_name(invariants, first->node), verdict_time(since, first->at));
     }
@@ -261,7 +268,7 @@ static void judge_apply(struct invariants *invariants, const struct probe *probe
 static void judge_snapshot(struct invariants *invariants, const struct probe *probe) {
     const char *name = invariants_node_name(invariants, probe->node);
     if (probe->a == 0 || probe->a > invariants->committed_count) {
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe, NULL,
                          "%s has a snapshot up to index %" PRIu64 ", but only %" PRIu32
                          " entries are known to be committed.",
                          name, probe->a, invariants->committed_count);
@@ -270,7 +277,8 @@ static void judge_snapshot(struct invariants *invariants, const struct probe *pr
     const struct committed_entry *last = &invariants->committed[probe->a - 1];
     char since[VERDICT_TIME_BYTES];
     if (last->entry.chain != probe->b) {
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe,
+                         &(struct verdict_event){.at = last->at, .who = last->node},
                          "%s has a snapshot up to index %" PRIu64
                          " that does not match the log that %s knew to be committed at %s.",
                          name, probe->a, invariants_node_name(invariants, last->node), verdict_time(since, last->at));
@@ -283,7 +291,8 @@ static void judge_snapshot(struct invariants *invariants, const struct probe *pr
         first->node = probe->node;
         first->at = probe->at;
     } else if (first->value != probe->c) {
-        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe->at,
+        invariants_break(invariants, INVARIANT_STATE_MACHINE_SAFETY, probe,
+                         &(struct verdict_event){.at = first->at, .who = first->node},
                          "%s has a different state at index %" PRIu64 " than %s had at %s.", name, probe->a,
                          invariants_node_name(invariants, first->node), verdict_time(since, first->at));
     }

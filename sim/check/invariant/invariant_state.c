@@ -3,6 +3,7 @@
 
 #include "sim/base/hash.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -145,13 +146,18 @@ static void drop_no_terms(char *text) {
     }
 }
 
-void invariants_break(struct invariants *invariants, enum invariant_kind kind, sim_time at, const char *format, ...) {
+void invariants_break(struct invariants *invariants, enum invariant_kind kind, const struct probe *probe,
+                      const struct verdict_event *earlier, const char *format, ...) {
     struct check_result *result = &invariants->results[kind];
     if (result->verdict == VERDICT_VIOLATED) {
         return;
     }
-    result->verdict = VERDICT_VIOLATED;
-    result->at = at;
+    verdict_violate(result, VIOLATION_CONFLICT, probe->at);
+    verdict_name_node(result, probe->node, probe->at);
+    if (earlier != NULL) {
+        assert(earlier->at <= probe->at);
+        verdict_name_node(result, earlier->who, earlier->at);
+    }
     invariants->broke |= UINT32_C(1) << kind;
     va_list arguments;
     va_start(arguments, format);

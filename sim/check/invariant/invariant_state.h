@@ -118,9 +118,11 @@ void mirror_rebase(struct invariants *invariants, struct log_mirror *mirror, uin
 void mirror_lead(struct invariants *invariants, struct log_mirror *mirror, uint64_t term);
 void mirror_stop_leading(struct invariants *invariants, struct log_mirror *mirror);
 
-/* Records a violation, unless the invariant was violated before. */
-void invariants_break(struct invariants *invariants, enum invariant_kind kind, sim_time at, const char *format, ...)
-    __attribute__((format(printf, 4, 5)));
+/* Records that the probe violates an invariant, unless that was violated before. `earlier` is what the probe
+ * contradicts; NULL: the node's own state. */
+void invariants_break(struct invariants *invariants, enum invariant_kind kind, const struct probe *probe,
+                      const struct verdict_event *earlier, const char *format, ...)
+    __attribute__((format(printf, 5, 6)));
 
 /* ---- The judges: each sees a probe before the mirrors change. ------------------------------------------------- */
 

@@ -163,7 +163,8 @@ struct check_result linear_check(const struct history *history, uint16_t workloa
         say_undecided(&check, &limits, &result);
         goto end;
     }
-    result.verdict = VERDICT_VIOLATED;
+    verdict_violate(&result, VIOLATION_ORDER, -1);
+    verdict_name_key(&result, refuted->key);
     uint32_t explained = refuted->search->furthest;
     close_key(&check, refuted);
     if (!linear_explain(history, refuted->operations, refuted->count, limits.initial, explained, &found, &result)) {

@@ -156,9 +156,11 @@ static void say_operation(struct check_result *result, const struct operation *o
         verdict_add(result, " %" PRId64, operation->value);
     }
     if (!has_result) {
+        verdict_name_sending(result, operation);
         verdict_add(result, ", from %s, without a reply", verdict_time(invoked, operation->invoked));
         return;
     }
+    verdict_name_reply(result, operation);
     if (operation->kind == OP_CAS) {
         verdict_add(result, operation->result == 0 ? ", refused" : ", done");
     } else if (operation->kind == OP_READ) {
@@ -173,6 +175,7 @@ static void say_operation(struct check_result *result, const struct operation *o
 static void say_what_fails(struct check_result *result, const struct operation *culprit) {
     char completed[VERDICT_TIME_BYTES];
     verdict_time(completed, culprit->completed);
+    verdict_name_reply(result, culprit);
     verdict_add(result, "key %" PRIu64 ": no order of its operations explains ", culprit->key);
     if (culprit->kind == OP_READ) {
         verdict_add(result, "what client %" PRIu32 " read at %s", culprit->process + 1, completed);

@@ -25,10 +25,17 @@ static bool is_judged(const struct message_fate *fate, enum delivery_promise pro
 static void accuse(const struct cluster *cluster, const struct history *history, const struct messages *messages,
                    const struct message_fate *fate, enum delivery_promise promise, struct check_result *result) {
     const struct operation *sent = &history->operations[fate->sent];
+    static const enum violation_kind kinds[] = {[DELIVERY_AT_LEAST_ONCE] = VIOLATION_LOST,
+                                                [DELIVERY_AT_MOST_ONCE] = VIOLATION_REPEATED,
+                                                [DELIVERY_IN_ORDER] = VIOLATION_ORDER};
     uint64_t group = messages->groups[fate->group].number;
     char at[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = fate->handled > 0 ? history->operations[fate->at].completed : world_now(cluster_world(cluster));
+    verdict_violate(result, kinds[promise],
+                    fate->handled > 0 ? history->operations[fate->at].completed : world_now(cluster_world(cluster)));
+    verdict_name_sending(result, sent);
+    if (fate->handled > 0) {
+        verdict_name_reply(result, &history->operations[fate->at]);
+    }
     snprintf(result->detail, sizeof result->detail,
              "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, was ", sent->value,
              verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked));
@@ -46,8 +53,8 @@ static void accuse_stranger(const struct cluster *cluster, const struct history 
                             const struct message_group *group, struct check_result *result) {
     const struct operation *work = &history->operations[group->stranger];
     char at[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = work->invoked;
+    verdict_violate(result, VIOLATION_WRONG, work->invoked);
+    verdict_name_sending(result, work);
     snprintf(result->detail, sizeof result->detail,
              "%s received message %" PRId64 " at %s, but no client sent it, or the send had failed",
              verdict_client(cluster, work), work->value, verdict_time(at, work->invoked));
@@ -73,6 +80,7 @@ struct check_result delivery_check(const struct cluster *cluster, const struct h
             accuse(cluster, history, messages, fate, promise, &result);
         }
     }
+    result.count = wrong;
     if (wrong > 1) {
         verdict_add(&result, "; %" PRIu64 " such messages in total", wrong);
     }
@@ -220,8 +228,10 @@ static void judge_unclear(const struct cluster *cluster, const struct history *h
     }
     const struct operation *receipt = &history->operations[other->receipt];
     char at[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = receipt->completed > sent->completed ? receipt->completed : sent->completed;
+    verdict_violate(result, VIOLATION_LOST,
+                    receipt->completed > sent->completed ? receipt->completed : sent->completed);
+    verdict_name_sending(result, sent);
+    verdict_name_reply(result, receipt);
     snprintf(result->detail, sizeof result->detail,
              "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, was acknowledged", sent->value,
              verdict_client(cluster, sent), sent->key, verdict_time(at, sent->invoked));
@@ -293,8 +303,10 @@ struct check_result delivery_check_places(const struct cluster *cluster, const s
         if (is_same_place == is_same_message || is_same_place == (promise == PLACES_DIFFER)) {
             continue;
         }
-        result.verdict = VERDICT_VIOLATED;
-        result.at = history->operations[place->receipt].completed;
+        verdict_violate(&result, promise == PLACES_DIFFER ? VIOLATION_REPEATED : VIOLATION_CONFLICT,
+                        history->operations[place->receipt].completed);
+        verdict_name_reply(&result, &history->operations[before->receipt]);
+        verdict_name_reply(&result, &history->operations[place->receipt]);
         tell_places(before, place, promise, &result);
     }
     free(places);

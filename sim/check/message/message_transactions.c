@@ -27,8 +27,8 @@ static bool judge_transaction(const struct cluster *cluster, const struct histor
     }
     const struct operation *sent = &operations[received->sent];
     char at[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = world_now(cluster_world(cluster));
+    verdict_violate(result, has_failed ? VIOLATION_WRONG : VIOLATION_INCOMPLETE, world_now(cluster_world(cluster)));
+    verdict_name_sending(result, sent);
     snprintf(result->detail, sizeof result->detail,
              "group %" PRIu64 " received message %" PRId64 " of the transaction that %s started at %s, ",
              messages->groups[first->group].number, sent->value, verdict_client(cluster, sent),
@@ -109,8 +109,9 @@ static void accuse_twice(const struct cluster *cluster, const struct history *hi
                          const struct made *one, const struct made *other, struct check_result *result) {
     const struct operation *first = &history->operations[one->sent], *second = &history->operations[other->sent];
     char at[VERDICT_TIME_BYTES], again[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = second->completed != SIM_NEVER ? second->completed : second->invoked;
+    verdict_violate(result, VIOLATION_REPEATED, second->completed != SIM_NEVER ? second->completed : second->invoked);
+    verdict_name_sending(result, first);
+    verdict_name_sending(result, second);
     snprintf(result->detail, sizeof result->detail,
              "message %" PRId64 " had two results, and group %" PRIu64 " received both: %" PRId64
              ", which %s sent at %s, and %" PRId64 ", which %s sent at %s",
@@ -145,8 +146,8 @@ struct check_result message_transactions_check_outcomes(const struct cluster *cl
     for (uint32_t i = 0; i < messages->count && result.verdict == VERDICT_HOLDS; i++) {
         const struct message_fate *fate = &messages->fates[i];
         if (makes[fate->group] && fate->state == MESSAGE_LOST) {
-            result.verdict = VERDICT_VIOLATED;
-            result.at = world_now(cluster_world(cluster));
+            verdict_violate(&result, VIOLATION_LOST, world_now(cluster_world(cluster)));
+            verdict_name_sending(&result, &history->operations[fate->sent]);
             snprintf(result.detail, sizeof result.detail,
                      "message %" PRId64 " was acknowledged, but has no result, and no node has it now",
                      history->operations[fate->sent].value);

@@ -22,8 +22,8 @@ static sim_time calm_since(const struct measures *measures, sim_time healed) {
 static void accuse(const struct cluster *cluster, const struct operation *sent, const struct message_group *group,
                    struct check_result *result) {
     char at[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = sent->completed + MISSED_AFTER;
+    verdict_violate(result, VIOLATION_LOST, sent->completed + MISSED_AFTER);
+    verdict_name_sending(result, sent);
     snprintf(result->detail, sizeof result->detail,
              "group %" PRIu64 " waited for messages of topic %" PRIu64 " when %s sent message %" PRId64
              " at %s, but never received it, and no node has it now",
@@ -103,6 +103,7 @@ struct check_result missed_messages_check(const struct cluster *cluster, const s
             missed += judge_group(cluster, history, messages, g, calm_since(measures, healed), &result);
         }
     }
+    result.count = missed;
     if (missed > 1) {
         verdict_add(&result, "; %" PRIu64 " such messages in total", missed);
     }

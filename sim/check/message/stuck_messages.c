@@ -91,8 +91,8 @@ static void follow_receipts(struct receipts *receipts, uint16_t workload) {
 static void accuse(const struct receipts *receipts, const struct message_fate *fate, struct check_result *result) {
     const struct operation *sent = &receipts->history->operations[fate->sent];
     char at[VERDICT_TIME_BYTES], asked[VERDICT_TIME_BYTES];
-    result->verdict = VERDICT_VIOLATED;
-    result->at = world_now(cluster_world(receipts->cluster));
+    verdict_violate(result, VIOLATION_STUCK, world_now(cluster_world(receipts->cluster)));
+    verdict_name_sending(result, sent);
     snprintf(result->detail, sizeof result->detail,
              "message %" PRId64 ", which %s sent to topic %" PRIu64 " at %s, still waits, although group %" PRIu64
              " asked for messages at %s",
@@ -116,6 +116,7 @@ static void judge(const struct receipts *receipts, uint32_t system, sim_time hea
             accuse(receipts, fate, result);
         }
     }
+    result->count = stuck;
     if (stuck > 1) {
         verdict_add(result, "; %" PRIu64 " such messages in total", stuck);
     }

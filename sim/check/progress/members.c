@@ -53,8 +53,10 @@ struct check_result members_check(const struct cluster *cluster, const struct me
     result.looked_at = cluster_system(cluster, system)->nodes;
     measures_false_suspicions(measures, system, &count, &by, &about);
     if (count > 0) {
-        result.verdict = VERDICT_VIOLATED;
-        result.at = now;
+        verdict_violate(&result, VIOLATION_WRONG, now);
+        result.count = count;
+        verdict_name_node(&result, by, now);
+        verdict_name_node(&result, about, now);
         snprintf(result.detail, sizeof result.detail,
                  "%s suspects %s, although it is up (false suspicions in total: %u)", cluster_name(cluster, by),
                  cluster_name(cluster, about), count);
@@ -77,8 +79,8 @@ struct check_result members_check_losses(const struct cluster *cluster, const st
         return inconclusive("no node is down for the last half minute of the run while others are up");
     }
     if (unnoticed != NODE_NONE) {
-        result.verdict = VERDICT_VIOLATED;
-        result.at = world_now(cluster_world(cluster));
+        verdict_violate(&result, VIOLATION_STUCK, world_now(cluster_world(cluster)));
+        verdict_name_node(&result, unnoticed, result.at);
         snprintf(result.detail, sizeof result.detail, "%s has been down for more than %d s, and no node suspects it",
                  cluster_name(cluster, unnoticed), (int)(DETECTION_BOUND / SIM_SECOND));
     }

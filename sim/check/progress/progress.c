@@ -150,8 +150,11 @@ static void judge_parts(const struct progress_question *question, sim_time since
         const struct operation by = {.process = (uint32_t)stuck.name};
         snprintf(what, sizeof what, "operation of %s", verdict_client(question->cluster, &by));
     }
-    result->verdict = VERDICT_VIOLATED;
-    result->at = now;
+    verdict_violate(result, VIOLATION_STUCK, now);
+    verdict_name_node(result, NODE_NONE, since);
+    if (stuck.kind == PART_KEY || stuck.kind == PART_OPERATION_ON_KEY) {
+        verdict_name_key(result, stuck.name);
+    }
     snprintf(result->detail, sizeof result->detail,
              "other operations continue, but no %s has succeeded since the last fault ended at %s, although %llu had "
              "time to; before, some did",
@@ -186,8 +189,8 @@ struct check_result progress_check(const struct progress_question *question) {
         return inconclusive(result, "the clients stopped while the system was still working off their backlog");
     }
     char from[VERDICT_TIME_BYTES], length[VERDICT_TIME_BYTES];
-    result.verdict = VERDICT_VIOLATED;
-    result.at = since + bound;
+    verdict_violate(&result, VIOLATION_STUCK, since + bound);
+    verdict_name_node(&result, NODE_NONE, since);
     snprintf(result.detail, sizeof result.detail,
              "no operation succeeded within %s after the last fault ended at %s, although clients sent %llu",
              verdict_time(length, bound), verdict_time(from, since), (unsigned long long)sight.asked);

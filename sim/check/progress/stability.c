@@ -69,8 +69,8 @@ static void judge_stretch(const struct cluster *cluster, const struct election *
         result->looked_at++;
         if (++seen == STABILITY_ELECTIONS) {
             char since[VERDICT_TIME_BYTES], at[VERDICT_TIME_BYTES];
-            result->verdict = VERDICT_VIOLATED;
-            result->at = elections[i].at;
+            verdict_violate(result, VIOLATION_LIMIT, elections[i].at);
+            verdict_name_node(result, elections[i].leader, elections[i].at);
             snprintf(result->detail, sizeof result->detail,
                      "nothing has changed since %s and a majority is healthy, but leaders keep changing: at %s, %s is "
                      "elected, number %d since then",

@@ -6,7 +6,7 @@
 #include "sim/base/units.h"
 #include "sim/export/trace/trace_json.h"
 #include "sim/host/workers.h"
-#include "sim/run/story.h"
+#include "sim/run/words/story.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/check/checks.h"
 #include "sim/command/base/command.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 #include "sim/search/hunt/goal.h"
 
 #include <stdlib.h>

@@ -5,8 +5,8 @@
 #include "sim/command/base/table.h"
 #include "sim/format/json_write.h"
 #include "sim/measure/metric.h"
-#include "sim/run/expectation.h"
 #include "sim/run/summary.h"
+#include "sim/run/words/expectation.h"
 
 #include <stdlib.h>
 #include <string.h>

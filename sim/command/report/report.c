@@ -20,9 +20,9 @@
 #include "sim/command/report/report_uses.h"
 #include "sim/format/describe.h"
 #include "sim/measure/evidence.h"
-#include "sim/run/answer.h"
-#include "sim/run/expectation.h"
-#include "sim/run/story.h"
+#include "sim/run/words/answer.h"
+#include "sim/run/words/expectation.h"
+#include "sim/run/words/story.h"
 #include "sim/scenario/figure.h"
 
 #include <stdlib.h>

@@ -6,6 +6,7 @@
 #include "sim/load/judged.h"
 #include "sim/measure/evidence.h"
 #include "sim/measure/metric.h"
+#include "sim/run/words/sentence.h"
 
 #include <math.h>
 #include <string.h>
@@ -137,11 +138,25 @@ static void print_share(const struct run *run, FILE *to) {
     }
 }
 
+/* The tables below say enough about a run in which nothing went wrong. */
+static void print_sentence(const struct run *run, FILE *to) {
+    const struct course course = course_of(run);
+    const struct sentence sentence = sentence_of(run, &course, NULL);
+    if (sentence.tone == TONE_BAD) {
+        struct text words = {0};
+        sentence_add(&sentence, &words);
+        fprintf(to, "  ");
+        report_wrapped(to, words.bytes, 2, 2);
+        text_free(&words);
+    }
+}
+
 void report_summary(const struct run *run, const struct report_style *style, FILE *to) {
     fprintf(to, "\n%s", report_verdict_of_all(run->verdict, style->colour));
     print_counts(run, to);
     print_failed(run, to);
     fprintf(to, "\n");
+    print_sentence(run, to);
     print_share(run, to);
     report_endpoints(run, to);
     print_operations(run, to);

@@ -14,8 +14,8 @@
 #include "sim/command/test/test_results.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/run/expectation.h"
 #include "sim/run/summary.h"
+#include "sim/run/words/expectation.h"
 
 #include <stdlib.h>
 #include <string.h>

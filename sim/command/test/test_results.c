@@ -7,7 +7,7 @@
 #include "sim/command/test/junit.h"
 #include "sim/format/json_write.h"
 #include "sim/format/output.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 #include "viz/report/html_cases.h"
 
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #include "sim/base/dist.h"
 #include "sim/base/visible.h"
 #include "sim/export/faults/pod_groups.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 
 #include <ctype.h>
 #include <math.h>

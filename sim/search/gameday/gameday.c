@@ -3,7 +3,7 @@
 #include "sim/base/memory.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 #include "sim/search/trial/trial.h"
 
 #include <stdio.h>

@@ -6,7 +6,7 @@
 #include "sim/host/cores.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 #include "sim/search/trial/pin_faults.h"
 
 #include <inttypes.h>

@@ -115,6 +115,9 @@ bool shrink_try(struct shrink *shrink, cJSON *candidate) {
         cJSON_Delete(candidate);
         return false;
     }
+    if (shrink->fails != NULL) {
+        return shrink_try_list(shrink, candidate);
+    }
     struct text text = {0};
     json_print(candidate, &text);
     bool is_crash = fingerprint_is_crash(&shrink->wanted); /* a crashed process cannot report its seed */

@@ -55,6 +55,12 @@ struct shrink_result {
 void shrink_scenario(const struct scenario *scenario, const struct shrink_options *options,
                      struct shrink_result *result);
 
+/* Shrinks only a list of faults, for a caller that runs the candidates itself: removes faults, and then rounds their
+ * times if asked to. `fails` says whether a candidate still shows the failure. The last one that did is the smallest.
+ */
+typedef bool shrink_judge(void *context, const cJSON *faults);
+void shrink_fault_list(const cJSON *faults, bool rounds_times, shrink_judge *fails, void *context);
+
 struct shrink_size shrink_size_of(const struct scenario *scenario);
 
 #endif

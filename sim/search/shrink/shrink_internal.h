@@ -8,6 +8,8 @@
 
 struct shrink {
     const struct shrink_options *options;
+    shrink_judge *fails; /* with its context, for shrink_fault_list; otherwise NULL */
+    void *context;
     const char *path; /* the scenario's path, for messages */
     struct fingerprint wanted;
     cJSON *best;        /* the smallest tree so far that fails in the wanted way */
@@ -35,6 +37,9 @@ struct shrink {
 
 /* Takes ownership of the candidate. If it fails in the wanted way, it becomes the best; otherwise it is deleted. */
 bool shrink_try(struct shrink *shrink, cJSON *candidate);
+
+/* The same, with the judge of shrink_fault_list. */
+bool shrink_try_list(struct shrink *shrink, cJSON *candidate);
 
 /* Returns a copy of the best tree, to change and try. */
 cJSON *shrink_copy(const struct shrink *shrink);
@@ -64,6 +69,7 @@ bool shrink_machines(struct shrink *shrink); /* parameters, disks, clocks, servi
 bool shrink_network(struct shrink *shrink);
 bool shrink_load(struct shrink *shrink);
 bool shrink_aims(struct shrink *shrink);
+bool shrink_round_times(struct shrink *shrink, int fault);
 bool shrink_times(struct shrink *shrink);
 
 #endif

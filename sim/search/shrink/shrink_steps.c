@@ -330,6 +330,11 @@ bool shrink_aims(struct shrink *shrink) {
     return is_smaller;
 }
 
+bool shrink_round_times(struct shrink *shrink, int fault) {
+    const bool is_smaller = round_time(shrink, fault, "for");
+    return round_time(shrink, fault, "at") || is_smaller;
+}
+
 bool shrink_times(struct shrink *shrink) {
     bool is_smaller = shrink_aims(shrink);
     for (int i = 0; i < cJSON_GetArraySize(find_faults(shrink->best)) && !shrink->is_over; i++) {
@@ -340,8 +345,7 @@ bool shrink_times(struct shrink *shrink) {
             cJSON *candidate = shrink_copy(shrink), *fault = cJSON_GetArrayItem(find_faults(candidate), i);
             is_smaller = try_without_member(shrink, candidate, fault, "for") || is_smaller;
         }
-        is_smaller = round_time(shrink, i, "for") || is_smaller;
-        is_smaller = round_time(shrink, i, "at") || is_smaller;
+        is_smaller = shrink_round_times(shrink, i) || is_smaller;
     }
     return is_smaller;
 }

@@ -1,29 +1,10 @@
 #include "sim/search/trial/fingerprint.h"
 
 #include "sim/design/design.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 
 #include <stdio.h>
 #include <string.h>
-
-/* Within a rank, checks keep the order of reports, in which linearizability is first. */
-static int rank_of(const struct run_check *check) {
-    return check->system != UINT32_MAX ? 0 : 1;
-}
-
-const struct run_check *fingerprint_check(const struct run *run) {
-    const struct run_check *found = NULL;
-    for (uint32_t i = 0; i < run->check_count; i++) {
-        const struct run_check *check = &run->checks[i];
-        if (!run_check_is_unexpected(run, check)) {
-            continue;
-        }
-        bool is_first = found == NULL || rank_of(check) < rank_of(found) ||
-                        (rank_of(check) == 0 && rank_of(found) == 0 && check->result.at < found->result.at);
-        found = is_first ? check : found;
-    }
-    return found;
-}
 
 static bool is_digit(char c) {
     return c >= '0' && c <= '9';
@@ -47,7 +28,7 @@ static void add_shape(struct fingerprint *fingerprint, const char *detail) {
 
 const struct run_expectation *fingerprint_expectation(const struct run *run) {
     const struct run_expectation *found = NULL;
-    if (fingerprint_check(run) != NULL) {
+    if (run_first_failure(run) != NULL) {
         return NULL;
     }
     for (uint32_t i = 0; i < run->expectation_count; i++) {
@@ -90,7 +71,7 @@ int32_t fingerprint_asked_by(const struct fingerprint *fingerprint, const struct
 
 struct fingerprint fingerprint_of(const struct run *run) {
     struct fingerprint fingerprint = {""};
-    const struct run_check *check = fingerprint_check(run);
+    const struct run_check *check = run_first_failure(run);
     if (check == NULL) {
         const struct run_expectation *broken = fingerprint_expectation(run);
         return broken != NULL ? fingerprint_of_bound(broken) : fingerprint;
@@ -100,7 +81,7 @@ struct fingerprint fingerprint_of(const struct run *run) {
     }
     snprintf(fingerprint.text, sizeof fingerprint.text, "%s: ", check->name);
     /* Details from checks of histories describe single operations, so their pattern says nothing about the failure. */
-    if (rank_of(check) == 0) {
+    if (check->system != UINT32_MAX) {
         add_shape(&fingerprint, check->result.detail);
     } else {
         fingerprint.text[strlen(check->name)] = '\0';

@@ -15,9 +15,6 @@ struct fingerprint {
     char text[FINGERPRINT_BYTES]; /* "election-safety: store/# and store/# both lead term #"; empty: no failure */
 };
 
-/* The check whose violation is the run's failure; NULL if none broke. Expected violations do not count. */
-const struct run_check *fingerprint_check(const struct run *run);
-
 /* The expectation that failed although no check did: a bound, a label, a fault that affected nothing, or a violation
  * that did not happen. An expectation about a metric without samples is returned only if no other failed. Returns NULL
  * if there is none. */

@@ -5,7 +5,7 @@
 #include "sim/format/json.h"
 #include "sim/host/workers.h"
 #include "sim/run/crash.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -70,7 +70,7 @@ struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps) {
     struct trial trial = {.is_readable = true, .failed_at = -1, .seed = scenario->seed, .runs = 1, .expectation = -1};
     struct run_options options = trial_options(scenario, checker_steps);
     struct run *run = run_execute(scenario, &options);
-    const struct run_check *check = fingerprint_check(run);
+    const struct run_check *check = run_first_failure(run);
     sim_time healed;
     trial.fingerprint = fingerprint_of(run);
     for (uint32_t i = 0; i < run->check_count; i++) {

@@ -5,7 +5,7 @@
 #include "sim/format/json.h"
 #include "sim/host/stop.h"
 #include "sim/host/workers.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 #include "sim/scenario/like.h"
 #include "sim/scenario/variant.h"
 #include "sim/search/trial/trial.h"
@@ -184,7 +184,7 @@ struct searching {
 };
 
 static void describe_failure(const struct run *run, struct judged_run *outcome) {
-    const struct run_check *check = fingerprint_check(run);
+    const struct run_check *check = run_first_failure(run);
     const struct run_expectation *expectation = fingerprint_expectation(run);
     struct text words = {0};
     if (check != NULL) {

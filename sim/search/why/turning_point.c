@@ -263,7 +263,7 @@ void turning_find(const struct scenario *scenario, const struct turning_options 
 /* True if the run failed for any reason other than a missing expected violation. */
 static bool fails_by_itself(const struct run *run) {
     const struct run_expectation *broken = fingerprint_expectation(run);
-    return fingerprint_check(run) != NULL || (broken != NULL && broken->expectation->kind != EXPECT_CHECK);
+    return run_first_failure(run) != NULL || (broken != NULL && broken->expectation->kind != EXPECT_CHECK);
 }
 
 bool turning_has_failure(const struct run *run) {

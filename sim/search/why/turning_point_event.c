@@ -8,7 +8,7 @@
 #include "sim/base/units.h"
 #include "sim/design/journal.h"
 #include "sim/run/branch.h"
-#include "sim/run/story.h"
+#include "sim/run/words/story.h"
 #include "sim/search/why/event_words.h"
 
 #include <inttypes.h>

@@ -1,7 +1,7 @@
 #include "sim/study/capacity/capacity.h"
 
 #include "sim/base/memory.h"
-#include "sim/run/expectation.h"
+#include "sim/run/words/expectation.h"
 #include "sim/study/capacity/load_dial.h"
 
 #include <assert.h>

@@ -3,81 +3,15 @@
 #include "sim/base/compare.h"
 #include "sim/base/units.h"
 #include "sim/export/trace/critical_paths.h"
-#include "sim/run/story.h"
+#include "sim/run/words/story.h"
+#include "sim/run/words/trouble.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { SLICES = 100, FOLLOWED = 20 };
-
-/* ---- Since when ---- */
-
-struct slice {
-    struct interval interval;
-    bool has_value;
-    double value;
-};
-
-/* How far a value is beyond its bound, as a fraction of the bound, so that slices can be added. */
-static double excess(const struct expectation *goal, double value) {
-    double bound = goal->has_equal ? goal->equal : goal->has_low && !(value >= goal->low) ? goal->low : goal->high;
-    return fabs(value - bound) / fmax(fabs(bound), 1e-9);
-}
-
-/* Cuts the window into slices of equal length, but none across a gap. */
-static uint32_t cut(const struct run *run, const struct expectation *goal, struct slice *slices) {
-    struct window own;
-    struct interval interval;
-    const struct window *window = run_expectation_window(run, goal, &own, &interval);
-    sim_time total = 0;
-    uint32_t count = 0;
-    for (uint32_t i = 0; window != NULL && i < window->count; i++) {
-        total += window->intervals[i].until - window->intervals[i].from;
-    }
-    sim_time unit = total >= SLICES * SIM_MILLISECOND ? SIM_MILLISECOND : 1; /* times that are easy to read */
-    sim_time length = (total / SLICES + unit) / unit * unit;
-    for (uint32_t i = 0; window != NULL && i < window->count; i++) {
-        for (sim_time at = window->intervals[i].from; at < window->intervals[i].until && count < 2 * SLICES;
-             at += length) {
-            sim_time until = at + length < window->intervals[i].until ? at + length : window->intervals[i].until;
-            slices[count++] = (struct slice){.interval = {at, until}};
-        }
-    }
-    return count;
-}
-
-/* Finds the first and last slice of the worst period. Returns false if no slice has a value. */
-static bool find_stretch(const struct expectation *goal, const struct slice *slices, uint32_t count, uint32_t *first,
-                         uint32_t *last) {
-    double worst = 0, sum = 0;
-    uint32_t start = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        if (!slices[i].has_value) {
-            continue; /* nothing was served in this slice, so the current period continues */
-        }
-        if (expectation_allows(goal, slices[i].value)) {
-            sum = 0;
-            continue;
-        }
-        start = sum > 0 ? start : i;
-        sum += excess(goal, slices[i].value) + 1e-12;
-        if (sum > worst) {
-            worst = sum;
-            *first = start;
-            *last = i;
-        }
-    }
-    /* The metric is a sum: each single slice is within the bound. */
-    for (uint32_t i = 0; i < count && worst <= 0; i++) {
-        bool is_most = slices[i].has_value &&
-                       (!slices[*first].has_value || (goal->has_high ? slices[i].value > slices[*first].value
-                                                                     : slices[i].value < slices[*first].value));
-        *first = *last = is_most ? i : *first;
-    }
-    return count > 0 && slices[*first].has_value;
-}
+enum { FOLLOWED = 20 };
 
 /* ---- What operations waited for ---- */
 
@@ -180,51 +114,15 @@ static void tell_event(const struct run *run, sim_time latest, struct deciding_m
     }
 }
 
-/* Returns false if no slice has a value. `*first_until` is the end of the period's first slice. */
-static bool find_period(const struct run *run, const struct expectation *goal, struct interval *period,
-                        sim_time *first_until) {
-    struct slice slices[2 * SLICES];
-    uint32_t count = cut(run, goal, slices), first = 0, last = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        const struct window window = {.name = NULL, .intervals = &slices[i].interval, .count = 1};
-        slices[i].has_value = measures_value(run->measures, goal->subject, &window, &slices[i].value);
-    }
-    if (!find_stretch(goal, slices, count, &first, &last)) {
-        return false;
-    }
-    *period = (struct interval){slices[first].interval.from, slices[last].interval.until};
-    *first_until = slices[first].interval.until;
-    return true;
-}
-
-bool moment_period(const struct run *run, const struct expectation *goal, struct interval *period) {
-    sim_time first_until;
-    return find_period(run, goal, period, &first_until);
-}
-
 static void moment_of_metric(const struct run *run, const struct expectation *goal, struct deciding_moment *moment) {
     struct interval period;
     sim_time first_until;
-    if (find_period(run, goal, &period, &first_until)) {
+    if (trouble_period(run, goal, &period, &first_until)) {
         moment->at = period.from;
         moment->until = period.until;
         tell_event(run, first_until, moment);
         tell_waits(run, moment);
     }
-}
-
-/* "order 148, sent at 1.159241092 s and acknowledged": the first time that the evidence names; -1: none. */
-static sim_time first_time_in(const char *evidence) {
-    const char *end = evidence + strcspn(evidence, "\n");
-    while ((evidence += strcspn(evidence, "0123456789")) < end) {
-        char *behind;
-        double seconds = strtod(evidence, &behind);
-        if (strncmp(behind, " s", 2) == 0) {
-            return (sim_time)(seconds * 1e9 + 0.5);
-        }
-        evidence = behind;
-    }
-    return -1;
 }
 
 /* Copies as many of the first lines as fit. */
@@ -241,13 +139,8 @@ static void copy_evidence(const char *evidence, char text[MOMENT_WORDS_BYTES]) {
     snprintf(text, MOMENT_WORDS_BYTES, "%.*s", (int)length, evidence);
 }
 
-/* A check at the end of the run names the time of what it found. If it names none, there is no single moment. */
-sim_time moment_time(const struct run *run, const struct run_check *check) {
-    return check->result.at < run->ended ? check->result.at : first_time_in(check->result.detail);
-}
-
 static void moment_of_check(const struct run *run, const struct run_check *check, struct deciding_moment *moment) {
-    sim_time at = moment_time(run, check);
+    sim_time at = trouble_time(run, check);
     moment->at = moment->until = at < 0 ? -1 : at - at % SIM_MILLISECOND;
     copy_evidence(check->result.detail, moment->event);
 }

@@ -1,8 +1,4 @@
-/* The moment that decided a goal: when a run began to miss it, and what happened then.
- *
- * A bound on a metric belongs to a whole run or window, not to a moment. So the metric is measured again in a hundred
- * slices of that window. The deciding moment is the worst group of adjacent slices that miss the goal. If every single
- * slice is within the bound, as can happen with a sum, it is the slice that added most. */
+/* The moment that decided a goal: when a run began to miss it, and what happened then. */
 #ifndef SIM_STUDY_PRACTICE_MOMENT_H
 #define SIM_STUDY_PRACTICE_MOMENT_H
 
@@ -23,9 +19,5 @@ void moment_of_goal(const struct run *run, uint32_t expectation, struct deciding
 
 /* Finds the moment for the first guarantee that the run broke although no goal names it. */
 void moment_of_broken(const struct run *run, struct deciding_moment *moment);
-
-/* Only the times, which need no repeated run. False, or -1: there is no such time. */
-bool moment_period(const struct run *run, const struct expectation *goal, struct interval *period);
-sim_time moment_time(const struct run *run, const struct run_check *check);
 
 #endif

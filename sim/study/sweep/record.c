@@ -1,8 +1,8 @@
 #include "sim/study/sweep/record.h"
 
 #include "sim/base/memory.h"
-#include "sim/run/expectation.h"
 #include "sim/run/pacelc.h"
+#include "sim/run/words/expectation.h"
 
 #include <inttypes.h>
 #include <math.h>

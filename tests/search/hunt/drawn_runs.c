@@ -4,8 +4,8 @@
  * usage: drawn_runs [MODEL]      without a model, it lists them */
 #include "models/registry.h"
 #include "sim/base/hash.h"
-#include "sim/run/story.h"
 #include "sim/run/summary.h"
+#include "sim/run/words/story.h"
 #include "sim/search/hunt/swarm.h"
 #include "sim/search/trial/trial.h"
 

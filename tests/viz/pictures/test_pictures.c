@@ -349,10 +349,14 @@ END_TEST
 START_TEST(a_violation_names_the_participants_and_their_times) {
     struct made *made = made_new(&usual);
     struct scene_wish wish = {.at = 45 * SIM_SECOND};
-    scene_add_violation_context(
-        &wish, &made->facts,
-        "store/2 (since 0.201500032 s) and store/1 are both leader of term 2\n"
-        "  client 3: write 4, from 1.5 s to 1.6 s; client 3999: a stranger; store/12345 is nobody");
+    struct check_result result = {0};
+    verdict_name_node(&result, 1, 201500032);
+    verdict_name_node(&result, 0, wish.at);
+    verdict_name_reply(&result,
+                       &(struct operation){.process = 2, .outcome = OUTCOME_OK, .completed = 1600 * SIM_MILLISECOND});
+    verdict_name_sending(&result, &(struct operation){.process = 3998});
+    verdict_name_node(&result, NODE_NONE, 5);
+    scene_add_violation_context(&wish, &made->facts, &result);
     ck_assert_uint_eq(wish.other_count, 3);
     ck_assert(wish.others[0].node == 1 && wish.others[0].at == 201500032);
     ck_assert(wish.others[1].node == 0 && wish.others[1].at == wish.at);
@@ -362,13 +366,14 @@ START_TEST(a_violation_names_the_participants_and_their_times) {
 }
 END_TEST
 
-/* The picture marks each reply whose time appears in the violation message, and selects the deciding event. */
+/* The picture marks each reply of the counterexample, and selects the deciding event. */
 START_TEST(what_decided_a_late_failure_is_drawn_with_the_answers_it_names) {
     struct made *made = made_new(&usual);
     const struct operation *lost = &made->facts.operations[0];
-    char detail[128], label[48], asked[32];
-    snprintf(detail, sizeof detail, "write 7 of 3 is missing, acknowledged at %.9f s", (double)lost->completed / 1e9);
-    made->facts.violation = detail;
+    char label[48], asked[32];
+    struct check_result result = {0};
+    verdict_name_reply(&result, lost);
+    made->facts.violation = &result;
     struct scene_wish wish = scene_of_decision(&made->facts, lost->completed + SIM_MILLISECOND, 1);
     ck_assert(wish.chosen == 1 && wish.chosen_is_now && wish.at == lost->completed + SIM_MILLISECOND);
     ck_assert_uint_ge(wish.other_count, 1);

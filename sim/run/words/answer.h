@@ -1,0 +1,11 @@
+/* A scenario's written answer, with the numbers of a run in place of its figures (sim/scenario/figure.h). */
+#ifndef SIM_RUN_WORDS_ANSWER_H
+#define SIM_RUN_WORDS_ANSWER_H
+
+#include "sim/run/run.h"
+
+/* Adds the answer of a concluded run to `out`, and returns its text; NULL: the scenario has no answer. A metric without
+ * samples is "?". Everything that shows an answer takes it from here. */
+const char *answer_of_run(const struct run *run, struct text *out);
+
+#endif

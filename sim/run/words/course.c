@@ -1,0 +1,166 @@
+#include "sim/run/words/course.h"
+
+#include "sim/base/memory.h"
+#include "sim/design/journal.h"
+#include "sim/measure/quantile.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+sim_time course_time(const struct course *course, uint32_t slice) {
+    return course->duration / COURSE_SLICES * slice + course->duration % COURSE_SLICES * slice / COURSE_SLICES;
+}
+
+uint32_t course_slice_at(const struct course *course, sim_time at) {
+    double place = floor((double)at * COURSE_SLICES / (double)course->duration);
+    return place < 0 ? 0 : place < COURSE_SLICES ? (uint32_t)place : COURSE_SLICES - 1;
+}
+
+bool course_counts(const struct run *run, const struct operation *operation) {
+    return evidence_is_asked(operation->kind) && !operation->is_expiry && operation->completed <= world_now(run->world);
+}
+
+static double quantile_s(int64_t *times, uint32_t count, uint32_t permille) {
+    return count > 0 ? (double)quantile_of(times, count, permille) / 1e9 : NAN;
+}
+
+/* `times` holds the latencies in the order of their slices, and `first` is where the warm-up ends in it. */
+static void take_latencies(struct course *course, int64_t *times, uint32_t count, uint32_t first) {
+    int64_t medians[COURSE_SLICES];
+    uint32_t median_count = 0;
+    int64_t *measured = memory_new(count - first, sizeof *measured);
+    for (uint32_t i = first; i < count; i++) {
+        measured[i - first] = times[i];
+    }
+    course->p50_s = quantile_s(measured, count - first, 500);
+    course->p99_s = quantile_s(measured, count - first, 990);
+    free(measured);
+    for (struct course_slice *slice = course->slices; slice < course->slices + COURSE_SLICES; slice++) {
+        slice->p99_s = quantile_s(times, slice->ok, 990);
+        if (slice->ok > 0) {
+            medians[median_count++] = quantile_of(times, slice->ok, 500);
+        }
+        times += slice->ok;
+    }
+    course->calm_s = quantile_s(medians, median_count, 50);
+}
+
+static sim_time time_of_start(const struct run *run) {
+    bool *has_led = memory_new(run->scenario->system_count, sizeof *has_led);
+    sim_time started = 0, fault = cluster_occurrence_count(run->cluster) > 0
+                                      ? cluster_occurrence(run->cluster, 0)->start
+                                      : SIM_NEVER;
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        const struct leadership *it = measures_leadership(run->measures, i);
+        bool *is_led = &has_led[cluster_system_of(run->cluster, it->leader)];
+        started = !*is_led && it->from > started && it->from < fault ? it->from : started;
+        *is_led = true;
+    }
+    free(has_led);
+    return started;
+}
+
+static double round_rate(const struct scenario *scenario, double measured) {
+    double own = 0;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        own += scenario->workloads[i].arrivals != ARRIVALS_CLOSED ? scenario->workloads[i].rate : 0;
+    }
+    const double unit = measured > 0 ? pow(10, floor(log10(measured)) - 1) : 1;
+    return fabs(measured - own) <= 0.15 * own ? own : round(measured / unit) * unit;
+}
+
+static void take_requests(struct course *course, const struct run *run) {
+    const struct history *history = load_history(run->load);
+    int64_t *times = memory_new(history->count, sizeof *times);
+    uint32_t count = 0, first = 0;
+    sim_time began = SIM_NEVER, ended = 0;
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *it = &history->operations[i];
+        if (!course_counts(run, it)) {
+            continue;
+        }
+        struct course_slice *slice = &course->slices[course_slice_at(course, it->invoked)];
+        const bool is_ok = it->outcome == OUTCOME_OK;
+        *(is_ok ? &slice->ok : &slice->failed) += 1;
+        if (is_ok) {
+            times[count++] = it->completed - it->invoked;
+        }
+        if (it->invoked < run->scenario->warmup) {
+            first = count;
+        } else {
+            *(is_ok ? &course->ok : &course->failed) += 1;
+            course->failed_at_start += !is_ok && it->invoked < course->started;
+            began = began < it->invoked ? began : it->invoked;
+            ended = it->invoked;
+        }
+    }
+    if (ended > began) {
+        course->active = (struct interval){began, ended};
+        course->rate = round_rate(run->scenario, (double)(course->ok + course->failed) * 1e9 / (double)(ended - began));
+    }
+    take_latencies(course, times, count, first);
+    free(times);
+}
+
+static void take_backlog(struct course *course, const struct journal *journal) {
+    int64_t *backlogs = memory_new(journal->design->table_count, sizeof *backlogs), total = 0;
+    const struct journal_sample *sample = journal->samples;
+    for (uint32_t i = 0, next = 0; i < COURSE_SLICES; i++) {
+        int64_t most = total;
+        for (; next < journal->sample_count && sample[next].at < course_time(course, i + 1); next++) {
+            if (sample[next].kind == SAMPLE_BACKLOG) {
+                total += sample[next].value - backlogs[sample[next].subject];
+                backlogs[sample[next].subject] = sample[next].value;
+                most = total > most ? total : most;
+            }
+        }
+        course->slices[i].backlog = (double)most;
+        course->has_backlog = course->has_backlog || most > 0;
+    }
+    free(backlogs);
+}
+
+struct course course_of(const struct run *run) {
+    struct course course = {.duration = run->scenario->duration, .started = time_of_start(run)};
+    take_requests(&course, run);
+    if (journal_of(run->cluster) != NULL) {
+        take_backlog(&course, journal_of(run->cluster));
+    }
+    return course;
+}
+
+double course_slow_s(double calm_s) {
+    return fmax(fmin(20 * calm_s, 1), 0.1);
+}
+
+bool course_is_slow(const struct course *course, double seconds) {
+    return seconds >= course_slow_s(course->calm_s);
+}
+
+/* 0: none; NAN: the slice has nothing to judge by. */
+static double trouble_of(const struct course *course, const struct course_slice *slice, enum course_trouble trouble) {
+    if (trouble == COURSE_BACKLOG) {
+        return slice->backlog >= 10 ? slice->backlog : 0;
+    }
+    if (slice->ok + slice->failed == 0 || (trouble == COURSE_SLOWNESS && slice->ok == 0)) {
+        return NAN;
+    }
+    return trouble == COURSE_FAILURES ? slice->failed : course_is_slow(course, slice->p99_s) ? slice->p99_s : 0;
+}
+
+struct interval course_worst(const struct course *course, enum course_trouble trouble, sim_time from) {
+    struct interval worst = {0};
+    double most = 0, sum = 0;
+    for (uint32_t i = course_slice_at(course, from), first = i; i < COURSE_SLICES; i++) {
+        double amount = trouble_of(course, &course->slices[i], trouble);
+        if (!isnan(amount)) {
+            first = sum > 0 ? first : i;
+            sum = amount > 0 ? sum + amount : 0;
+        }
+        if (sum > most) {
+            most = sum;
+            worst = (struct interval){course_time(course, first), course_time(course, i + 1)};
+        }
+    }
+    return worst;
+}

@@ -1,0 +1,48 @@
+/* The course of a run as its users saw it, in equal slices of time: plain numbers, which outlive the run.
+ *
+ * A request counts in the slice in which it began. A request that is still open when the run ends has neither failed
+ * nor succeeded, and is left out. */
+#ifndef SIM_RUN_WORDS_COURSE_H
+#define SIM_RUN_WORDS_COURSE_H
+
+#include "sim/run/run.h"
+
+enum { COURSE_SLICES = 200 };
+
+struct course_slice {
+    uint32_t ok, failed;
+    double p99_s;   /* of the successful requests; NAN: none */
+    double backlog; /* most messages that waited for the consumers of services */
+};
+
+struct course {
+    sim_time duration;
+    struct course_slice slices[COURSE_SLICES];
+    bool has_backlog;
+    /* These leave out the warm-up. */
+    uint64_t ok, failed;
+    double p50_s, p99_s;    /* NAN: none succeeded */
+    double calm_s;          /* the median time in the slices that were fastest; NAN likewise */
+    double rate;            /* requests per second, while clients sent any; the scenario's own number if it is near */
+    struct interval active; /* from the first request to the last */
+    uint64_t
+        failed_at_start; /* of `failed`: those that began before every system had had a leader, and before any fault */
+    sim_time started;    /* that time */
+};
+
+struct course course_of(const struct run *run);
+
+sim_time course_time(const struct course *course, uint32_t slice); /* its beginning */
+uint32_t course_slice_at(const struct course *course, sim_time at);
+
+/* The time from which users would call a request slow: 20 times that of calm times, but from 0.1 s to 1 s. */
+double course_slow_s(double calm_s);
+bool course_is_slow(const struct course *course, double seconds);
+
+enum course_trouble { COURSE_FAILURES, COURSE_SLOWNESS, COURSE_BACKLOG };
+/* The adjacent slices after `from` with most of this trouble; empty if there is none. */
+struct interval course_worst(const struct course *course, enum course_trouble trouble, sim_time from);
+
+bool course_counts(const struct run *run, const struct operation *operation); /* users asked for it, and it has ended */
+
+#endif

@@ -1,0 +1,120 @@
+#include "sim/run/words/expectation.h"
+
+#include "sim/design/design.h"
+#include "sim/measure/metric.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { NUMBER_BYTES = 64 };
+
+static enum unit unit_of(const struct expectation *expectation) {
+    return expectation->kind == EXPECT_METRIC ? metric_unit(expectation->subject) : UNIT_COUNT;
+}
+
+static void print_whole(char *text, size_t size, enum unit unit, double value) {
+    if (unit == UNIT_SECONDS) {
+        units_write_duration(text, size, (int64_t)(value * 1e9 + (value < 0 ? -0.5 : 0.5)));
+    } else {
+        snprintf(text, size, unit == UNIT_SHARE ? "%.12g%%" : "%.15g", unit == UNIT_SHARE ? 100 * value : value);
+    }
+}
+
+/* Writes three digits, or all of them if the scenario gave more. */
+static void add_bound(const struct expectation *expectation, const char *word, double bound, struct text *out) {
+    enum unit unit = unit_of(expectation);
+    char digits[NUMBER_BYTES], text[NUMBER_BYTES];
+    snprintf(digits, sizeof digits, "%.3g", bound);
+    if (strtod(digits, NULL) == bound) {
+        units_print(text, sizeof text, unit, bound);
+    } else {
+        print_whole(text, sizeof text, unit, bound);
+    }
+    text_add(out, " %s %s", word, text);
+}
+
+/* True if three digits would hide that the value is not within a bound. */
+static bool is_close(const struct run_expectation *judged) {
+    const struct expectation *expectation = judged->expectation;
+    double bounds[] = {expectation->low, expectation->high, expectation->equal};
+    bool has[] = {expectation->has_low, expectation->has_high, expectation->has_equal}, is_close = false;
+    char value[NUMBER_BYTES], bound[NUMBER_BYTES];
+    units_print(value, sizeof value, unit_of(expectation), judged->value);
+    for (int i = 0; i < 3; i++) {
+        units_print(bound, sizeof bound, unit_of(expectation), bounds[i]);
+        is_close = is_close || (has[i] && judged->value != bounds[i] && strcmp(value, bound) == 0);
+    }
+    return is_close;
+}
+
+static void add_window(const struct expectation *expectation, struct text *out) {
+    if (expectation->window != NULL && strcmp(expectation->window, "all") != 0) {
+        text_add(out, " in %s", expectation->window);
+    } else if (expectation->window == NULL && expectation->until != 0) {
+        char from[NUMBER_BYTES], until[NUMBER_BYTES];
+        text_add(out, " from %s to %s", units_print_duration(from, sizeof from, (double)expectation->from / 1e9),
+                 units_print_duration(until, sizeof until, (double)expectation->until / 1e9));
+    }
+}
+
+void expectation_words(const struct expectation *expectation, struct text *out) {
+    bool is_bare = expectation->kind == EXPECT_METRIC || expectation->kind == EXPECT_SOMETIMES;
+    text_add(out, "%s%s", expectation->kind == EXPECT_SOMETIMES ? "sometimes " : "", expectation->subject);
+    if (expectation->about != NULL) {
+        text_add(out, " %s", expectation->about->text);
+    }
+    text_add(out, "%s",
+             expectation->kind == EXPECT_FAULT    ? " touches"
+             : expectation->kind == EXPECT_PACELC ? " is the label"
+             : is_bare                            ? ""
+             : expectation->is_violated           ? " is violated"
+                                                  : " holds");
+    if (expectation->kind == EXPECT_METRIC) {
+        add_window(expectation, out);
+    }
+    if (expectation->has_low) {
+        add_bound(expectation, "at least", expectation->low, out);
+    }
+    if (expectation->has_high) {
+        add_bound(expectation, expectation->has_low ? "and at most" : "at most", expectation->high, out);
+    }
+    if (expectation->has_equal) {
+        add_bound(expectation, "exactly", expectation->equal, out);
+    }
+}
+
+void expectation_name(const struct expectation *expectation, struct text *out) {
+    struct text words = {0};
+    expectation_words(expectation, &words);
+    for (size_t i = 0; i < words.length; i++) {
+        text_add(out, "%s%c", words.bytes[i] == '%' ? " " : "", words.bytes[i]);
+    }
+    text_free(&words);
+}
+
+void expectation_result(const struct run_expectation *judged, struct text *out) {
+    char value[NUMBER_BYTES];
+    if (!judged->has_value) {
+        text_add(out, "%s", judged->detail);
+        return;
+    }
+    if (is_close(judged)) {
+        print_whole(value, sizeof value, unit_of(judged->expectation), judged->value);
+    } else {
+        units_print(value, sizeof value, unit_of(judged->expectation), judged->value);
+    }
+    bool is_per_million = judged->value > 0 && metric_is_per_million(judged->expectation->subject);
+    text_add(out, "%s%s", value, is_per_million ? " per million" : "");
+}
+
+void expectation_outcome(const struct run_expectation *judged, struct text *out) {
+    expectation_words(judged->expectation, out);
+    if (judged->has_value || judged->detail[0] != '\0') {
+        text_add(out, ": ");
+        expectation_result(judged, out);
+    }
+    if (judged->is_gone) {
+        text_add(out, "; the changed scenario no longer shows this");
+    }
+}

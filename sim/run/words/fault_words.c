@@ -1,0 +1,131 @@
+#include "sim/run/words/fault_words.h"
+
+#include <assert.h>
+#include <string.h>
+
+struct phrase node_words(const struct run *run, node_id node) {
+    if (node >= run->scenario->node_count) {
+        return phrase_of("the client");
+    }
+    const struct system_config *system = &run->scenario->systems[cluster_system_of(run->cluster, node)];
+    return phrase_of("%s", system->nodes == 1 ? system->name : cluster_name(run->cluster, node));
+}
+
+bool system_is_led(const struct system_config *system) {
+    return system->model->has_leader && !system->model->has_offsets && system->nodes > 1;
+}
+
+node_id leader_at(const struct run *run, uint32_t system, sim_time at) {
+    const struct leadership *highest = NULL;
+    if (!system_is_led(&run->scenario->systems[system])) {
+        return NODE_NONE;
+    }
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        const struct leadership *it = measures_leadership(run->measures, i);
+        if (it->from <= at && (at < it->until || it->until >= run->ended) &&
+            cluster_system_of(run->cluster, it->leader) == system && (highest == NULL || it->term >= highest->term)) {
+            highest = it;
+        }
+    }
+    return highest != NULL ? highest->leader : NODE_NONE;
+}
+
+/* Clients come last among the targets, and are not named. */
+static struct phrase name_targets(const struct run *run, const struct fault_occurrence *occurrence, bool names_role,
+                                  bool *is_one) {
+    uint32_t count = 0;
+    while (count < occurrence->target_count && occurrence->targets[count] < run->scenario->node_count) {
+        count++;
+    }
+    *is_one = count == 1;
+    if (count == 0) {
+        return phrase_of(occurrence->target_count > 0 ? "the clients" : "some nodes");
+    }
+    const node_id first = occurrence->targets[0], last = occurrence->targets[count - 1];
+    const uint32_t index = cluster_system_of(run->cluster, first);
+    const struct system_config *system = &run->scenario->systems[index];
+    if (count == 1) {
+        bool is_leader = names_role && run->ended > 0 && leader_at(run, index, occurrence->start - 1) == first;
+        return phrase_of("%s%s", is_leader ? "the leader " : "", node_words(run, first).text);
+    }
+    if (cluster_system_of(run->cluster, last) == index && (count == system->nodes || count > 2)) {
+        return count == system->nodes
+                   ? phrase_of("%s%s", fault_does(run, occurrence, HARM_CHANCE) ? "" : "all nodes of ", system->name)
+                   : phrase_of("%u nodes of %s", count, system->name);
+    }
+    return count == 2 ? phrase_of("%s and %s", node_words(run, first).text, node_words(run, last).text)
+                      : phrase_of("%u nodes", count);
+}
+
+static const char *pattern_of(const struct fault_config *fault, const struct fault_occurrence *occurrence,
+                              bool is_state) {
+    const struct fault_description *kind = &fault_kinds[fault->kind];
+    assert(kind->event != NULL);
+    if (fault->kind == FAULT_PARTITION && fault->form == PARTITION_ONE_WAY) {
+        return occurrence->is_deaf ? "messages to {} get lost" : "messages from {} get lost";
+    }
+    if (fault->kind == FAULT_PARTITION && (fault->form == PARTITION_RING || fault->form == PARTITION_BRIDGE)) {
+        return "some nodes cannot reach each other";
+    }
+    return is_state && kind->state != NULL ? kind->state : kind->event;
+}
+
+static struct phrase words_of(const struct run *run, const struct fault_occurrence *occurrence, bool is_state) {
+    const struct fault_config *fault = &run->scenario->faults[occurrence->fault];
+    bool is_one;
+    const struct phrase targets =
+        name_targets(run, occurrence, !is_state && !fault_does(run, occurrence, HARM_CHANCE), &is_one);
+    return phrase_fill(pattern_of(fault, occurrence, is_state), targets.text, is_one,
+                       fault->loss > 0        ? "get lost"
+                       : fault->duplicate > 0 ? "come twice"
+                                              : "come late");
+}
+
+struct phrase fault_event_words(const struct run *run, const struct fault_occurrence *occurrence) {
+    return words_of(run, occurrence, false);
+}
+
+struct phrase fault_state_words(const struct run *run, const struct fault_occurrence *occurrence) {
+    return words_of(run, occurrence, true);
+}
+
+bool fault_hits_node(const struct fault_occurrence *occurrence, node_id node) {
+    for (uint32_t i = 0; i < occurrence->target_count; i++) {
+        if (occurrence->targets[i] == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fault_hits_system(const struct run *run, const struct fault_occurrence *occurrence, uint32_t system) {
+    const struct system_config *config = &run->scenario->systems[system];
+    for (uint32_t i = 0; i < occurrence->target_count; i++) {
+        if (occurrence->targets[i] - config->first_node < config->nodes) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fault_does(const struct run *run, const struct fault_occurrence *occurrence, uint32_t harm) {
+    return fault_harms(run->scenario->faults[occurrence->fault].kind, harm);
+}
+
+bool fault_hits_leader(const struct run *run, const struct fault_occurrence *occurrence) {
+    for (uint32_t i = 0; i < run->scenario->system_count && run->ended > 0; i++) {
+        if (fault_hits_node(occurrence, leader_at(run, i, occurrence->start - 1))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+sim_time system_time_parameter(const struct system_config *system, const char *name) {
+    for (const struct parameter *it = system->model->parameters; it != NULL && it->name != NULL; it++) {
+        if (strcmp(it->name, name) == 0) {
+            return *(const sim_time *)(const void *)((const char *)system->params + it->offset);
+        }
+    }
+    return 0;
+}

@@ -1,0 +1,162 @@
+#include "sim/run/words/goals.h"
+
+#include "sim/design/design.h"
+#include "sim/run/words/check_words.h"
+#include "sim/run/words/expectation.h"
+#include "sim/run/words/metric_words.h"
+
+#include <string.h>
+
+bool goal_is_wish(const struct expectation *goal) {
+    if (goal->is_effect || goal->is_violated || (goal->kind != EXPECT_CHECK && goal->kind != EXPECT_METRIC)) {
+        return false;
+    }
+    if (goal->kind == EXPECT_CHECK || goal->goal != NULL || !metric_has_direction(goal->subject)) {
+        return true;
+    }
+    const bool wants_more = metric_more_is_better(goal->subject);
+    if (goal->has_equal) {
+        return wants_more || goal->equal == 0;
+    }
+    return wants_more ? goal->has_low && !goal->has_high : goal->has_high && !goal->has_low;
+}
+
+bool goal_is_missed(const struct run_expectation *judged) {
+    return judged->verdict == VERDICT_VIOLATED && goal_is_wish(judged->expectation);
+}
+
+struct phrase goal_window_words(const struct scenario *scenario, const struct expectation *goal) {
+    if (goal->window == NULL && goal->until != 0) {
+        return phrase_of(" from %s to %s", phrase_clock(goal->from).text, phrase_clock(goal->until).text);
+    }
+    if (goal->window == NULL || strcmp(goal->window, "all") == 0) {
+        return phrase_of("%s", "");
+    }
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        if (strcmp(scenario->faults[i].name, goal->window) == 0) {
+            return phrase_of(" during the fault “%s”", goal->window);
+        }
+    }
+    for (uint32_t i = 0; i < scenario->phase_count; i++) {
+        if (strcmp(scenario->phases[i].name, goal->window) == 0) {
+            return phrase_of(" in the phase “%s”", goal->window);
+        }
+    }
+    struct phrase words;
+    return phrase_of(" %s", measures_window_words(goal->window, words.text, sizeof words.text));
+}
+
+static struct phrase label_words(const char *label) {
+    return phrase_of("it %s in a partition, and %s otherwise",
+                     strstr(label, "PA") != NULL ? "stays available" : "gives up availability",
+                     strstr(label, "EL") != NULL ? "favours speed" : "favours consistency");
+}
+
+struct phrase goal_words(const struct scenario *scenario, const struct expectation *goal) {
+    if (goal->goal != NULL) {
+        return phrase_of("%s", goal->goal);
+    }
+    switch (goal->kind) {
+    case EXPECT_CHECK:
+        return (goal->is_violated ? check_broken_words : check_met_words)(scenario, goal->subject, goal->about);
+    case EXPECT_METRIC:
+        return phrase_of("%s%s", metric_goal_words(goal).text, goal_window_words(scenario, goal).text);
+    case EXPECT_FAULT:
+        return phrase_of("the fault “%s” has %s effect", goal->subject,
+                         goal->has_low || goal->equal > 0 ? "an" : "little");
+    case EXPECT_PACELC:
+        return strchr(goal->subject, '/') != NULL ? label_words(goal->subject)
+                                                  : phrase_of("it behaves as %s", goal->subject);
+    case EXPECT_SOMETIMES:
+        break;
+    }
+    return phrase_of("some run reaches “%s”", goal->subject);
+}
+
+struct phrase goal_reached_words(const struct run_expectation *judged) {
+    const struct expectation *goal = judged->expectation;
+    if (goal->kind != EXPECT_METRIC || !judged->has_value) {
+        return phrase_of("%s", "");
+    }
+    struct phrase reached = metric_value_words(goal->subject, judged->value);
+    if (judged->verdict == VERDICT_VIOLATED && phrase_ends_with(metric_bound_words(goal).text, reached.text)) {
+        struct text exact = {0};
+        expectation_result(judged, &exact);
+        reached = phrase_of("%s", exact.bytes);
+        text_free(&exact);
+    }
+    return reached;
+}
+
+static bool names_check(const struct expectation *goal, const struct run_check *check) {
+    return goal->kind == EXPECT_CHECK && strcmp(goal->subject, check->name) == 0 &&
+           (goal->about != NULL && check->about != NULL ? strcmp(goal->about->text, check->about->text) == 0
+                                                        : goal->about == NULL);
+}
+
+const struct run_check *goal_violated_check(const struct run *run, const struct expectation *goal) {
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        if (run->checks[i].result.verdict == VERDICT_VIOLATED && names_check(goal, &run->checks[i])) {
+            return &run->checks[i];
+        }
+    }
+    return NULL;
+}
+
+const char *goal_text_of_check(const struct run *run, const struct run_check *check) {
+    for (uint32_t i = 0; i < run->scenario->expectation_count; i++) {
+        const struct expectation *goal = &run->scenario->expectations[i];
+        if (!goal->is_violated && names_check(goal, check)) {
+            return goal->goal;
+        }
+    }
+    return NULL;
+}
+
+/* An expected violation is shown as the promise that it breaks: a tick beside "a write is lost" would read as praise.
+ */
+static void put_goal(const struct run *run, const struct run_expectation *judged, struct json_writer *json) {
+    const struct expectation *goal = judged->expectation;
+    const struct run_check *violated = goal_violated_check(run, goal);
+    struct phrase words = goal_words(run->scenario, goal), reached = goal_reached_words(judged);
+    bool is_missed = judged->verdict == VERDICT_VIOLATED || judged->is_gone;
+    if (goal->kind == EXPECT_CHECK && goal->is_violated) {
+        words = check_met_words(run->scenario, goal->subject, goal->about);
+        is_missed = violated != NULL;
+    }
+    if (violated != NULL) {
+        reached = check_missed_words(run, violated, goal_text_of_check(run, violated));
+    } else if (goal->kind == EXPECT_METRIC && !judged->has_value) {
+        reached = phrase_of("nothing to measure");
+    } else if (judged->verdict == VERDICT_INCONCLUSIVE) {
+        reached = phrase_of("this run does not tell");
+    }
+    json_begin_object(json, NULL);
+    json_put_count(json, "index", (uint64_t)(goal - run->scenario->expectations));
+    json_put_string(json, "words", phrase_capital(words.text, run->scenario).text);
+    json_put_string(json, "state", judged->verdict == VERDICT_INCONCLUSIVE ? "unknown" : is_missed ? "missed" : "met");
+    json_put_string(json, "reached", reached.text);
+    json_put_bool(json, "is_wish", goal_is_wish(goal) || goal->kind == EXPECT_CHECK);
+    json_end(json);
+}
+
+void goals_put(const struct run *run, struct json_writer *json, const char *key) {
+    json_begin_array(json, key);
+    for (uint32_t i = 0; i < run->expectation_count; i++) {
+        put_goal(run, &run->expectations[i], json);
+    }
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        const struct run_check *check = &run->checks[i];
+        if (!check->was_asked && run_check_is_unexpected(run, check)) {
+            json_begin_object(json, NULL);
+            json_put_null(json, "index");
+            json_put_string(json, "words",
+                            phrase_capital(check_met_words(run->scenario, check->name, NULL).text, NULL).text);
+            json_put_string(json, "state", "missed");
+            json_put_string(json, "reached", check_missed_words(run, check, NULL).text);
+            json_put_bool(json, "is_wish", true);
+            json_end(json);
+        }
+    }
+    json_end(json);
+}

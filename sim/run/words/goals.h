@@ -1,0 +1,28 @@
+/* The expectations of a run as goals that people can read. */
+#ifndef SIM_RUN_WORDS_GOALS_H
+#define SIM_RUN_WORDS_GOALS_H
+
+#include "sim/format/json_write.h"
+#include "sim/run/run.h"
+#include "sim/run/words/phrase.h"
+
+/* False for an expectation that describes the scenario instead of wishing for something: an expected violation or
+ * effect, a metric that should be at least so bad, a fault that should hit, a label or a state. */
+bool goal_is_wish(const struct expectation *goal);
+bool goal_is_missed(const struct run_expectation *judged); /* it is a wish, and is violated */
+
+struct phrase goal_words(const struct scenario *scenario, const struct expectation *goal); /* with its window */
+struct phrase goal_window_words(const struct scenario *scenario,
+                                const struct expectation *goal);        /* " from 1 s to 9 s" */
+struct phrase goal_reached_words(const struct run_expectation *judged); /* a metric's value; "" if there is none */
+
+/* The first violated check that an expectation names; NULL: none. */
+const struct run_check *goal_violated_check(const struct run *run, const struct expectation *goal);
+/* The author's words for a check that should hold; NULL: none. */
+const char *goal_text_of_check(const struct run *run, const struct run_check *check);
+
+/* [{"index", "words", "state": "met|missed|unknown", "reached", "is_wish"}]. `index` is the place in "expect"; it is
+ * null for a guarantee of a model that broke although no expectation names it. */
+void goals_put(const struct run *run, struct json_writer *json, const char *key);
+
+#endif

@@ -1,0 +1,36 @@
+/* The sentence about a run. It leads with the goal that broke, or else with what is worst for users, and goes on with
+ * the occasion and the cause. It is only good if nothing that the goals leave out has gone wrong. */
+#ifndef SIM_RUN_WORDS_SENTENCE_H
+#define SIM_RUN_WORDS_SENTENCE_H
+
+#include "sim/format/json_write.h"
+#include "sim/run/words/course.h"
+#include "sim/run/words/phrase.h"
+
+enum tone { TONE_PLAIN, TONE_GOOD, TONE_BAD };
+
+struct sentence {
+    struct phrase lead, rest; /* "212 clicks are counted twice", " when counter/1 crashes" */
+    struct phrase cause;      /* whole sentences; may be "" */
+    enum tone tone;
+    const struct run_check *check; /* the violated check that it is about; NULL: none */
+    struct interval period;        /* when its trouble was worst; empty: there is none, or it is unknown */
+    bool is_about_failures;        /* of requests, and not about their time */
+};
+
+/* A caller that watched the run while it went on knows more about causes. */
+struct sentence_notes {
+    /* Whole sentences, or "". Without `needs_reason`, they may only say where the trouble began. */
+    struct phrase (*find_cause)(const void *context, const struct run *run, struct interval period, bool needs_reason);
+    const void *context;
+};
+
+/* `run` is concluded, and has kept its probes. `notes` may be NULL; they only change the cause. */
+struct sentence sentence_of(const struct run *run, const struct course *course, const struct sentence_notes *notes);
+
+void sentence_add(const struct sentence *sentence, struct text *out); /* appends it with its cause */
+
+/* Writes the members lead, rest, tone and cause. */
+void sentence_put(const struct sentence *sentence, struct json_writer *json);
+
+#endif

@@ -1,0 +1,393 @@
+#include "sim/run/words/story.h"
+
+#include "sim/base/memory.h"
+#include "sim/base/units.h"
+#include "sim/measure/effects.h"
+#include "sim/run/words/lagging_nodes.h"
+#include "sim/run/words/model_story.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* All lines of a story before it is shortened; on the C heap, freed by story_tell. */
+struct draft {
+    struct story_line *lines;
+    uint32_t count;
+};
+
+static struct story_line *add_line(struct draft *draft, sim_time at) {
+    draft->lines = memory_grow(draft->lines, draft->count, sizeof *draft->lines);
+    struct story_line *line = &draft->lines[draft->count++];
+    *line = (struct story_line){.at = at};
+    return line;
+}
+
+/* A short occurrence gets one line. A long one gets a line for its beginning and one for its end. */
+static void add_faults(const struct run *run, struct draft *draft) {
+    const sim_time short_ns = 100 * SIM_MILLISECOND;
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
+        const struct fault_config *fault = &run->scenario->faults[occurrence->fault];
+        struct story_line *line = add_line(draft, occurrence->start);
+        char does[200];
+        story_fault(run, occurrence, does, sizeof does);
+        snprintf(line->text, sizeof line->text, "%s: %s", fault->name, does);
+        sim_time length = occurrence->end == SIM_NEVER ? 0 : occurrence->end - occurrence->start;
+        if (fault_kinds[fault->kind].span == FAULT_INSTANT && occurrence->nodes + occurrence->disk_writes == 0) {
+            size_t used = strlen(line->text);
+            used += (size_t)snprintf(line->text + used, sizeof line->text - used, ", which has no effect");
+            if (fault->kind == FAULT_RESTART && occurrence->target_count > 0 && used < sizeof line->text) {
+                snprintf(line->text + used, sizeof line->text - used,
+                         ": the node is already up; to restart it, use %s with \"for\"", fault_kind_name(FAULT_CRASH));
+            }
+        } else if (length > 0 && length < short_ns) {
+            char text[32];
+            units_print_duration(text, sizeof text, (double)length / 1e9);
+            size_t used = strlen(line->text);
+            snprintf(line->text + used, sizeof line->text - used, " for %s", text);
+        } else if (length > 0) {
+            char touched[160];
+            story_touched(fault, occurrence, false, touched, sizeof touched); /* its first line names the nodes */
+            line = add_line(draft, occurrence->end);
+            bool is_of_one = fault->is_each && occurrence->target_count == 1;
+            snprintf(line->text, sizeof line->text, "%s ends%s%s%s%s", fault->name, is_of_one ? " at " : "",
+                     is_of_one ? cluster_name(run->cluster, occurrence->targets[0]) : "",
+                     touched[0] != '\0' ? ": " : "", touched);
+        }
+    }
+}
+
+static void add_phases(const struct run *run, struct draft *draft) {
+    for (uint32_t i = 0; i < run->scenario->phase_count; i++) {
+        const struct phase_config *phase = &run->scenario->phases[i];
+        char rate[32] = "";
+        if (phase->rate != 1) {
+            snprintf(rate, sizeof rate, ": %g times the load", phase->rate);
+        }
+        if (phase->at < run->ended) {
+            struct story_line *line = add_line(draft, phase->at);
+            snprintf(line->text, sizeof line->text, "%s begins%s", phase->name, rate);
+        }
+        if (phase->at < run->ended && run->ended - phase->at > phase->length) {
+            struct story_line *line = add_line(draft, phase->at + phase->length);
+            snprintf(line->text, sizeof line->text, "%s ends", phase->name);
+        }
+    }
+}
+
+/* That its stores elect their first leaders during a warm-up without faults says nothing about a design. */
+static bool is_start_of_design(const struct run *run, sim_time at) {
+    bool is_calm = cluster_occurrence_count(run->cluster) == 0 || cluster_occurrence(run->cluster, 0)->start > at;
+    return run->scenario->design != NULL && is_calm && at < run->scenario->warmup;
+}
+
+static void add_leaders(const struct run *run, struct draft *draft) {
+    bool *has_led = memory_new(run->scenario->system_count + (size_t)1, sizeof *has_led);
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        const struct leadership *leadership = measures_leadership(run->measures, i);
+        const char *name = cluster_name(run->cluster, leadership->leader);
+        uint32_t system = cluster_system_of(run->cluster, leadership->leader);
+        struct story_line *line;
+        if (has_led[system] || !is_start_of_design(run, leadership->from)) {
+            line = add_line(draft, leadership->from);
+            line->rank = has_led[system] ? STORY_EVENT : STORY_ROUTINE;
+            snprintf(line->text, sizeof line->text, "%s is elected leader of term %llu", name,
+                     (unsigned long long)leadership->term);
+        }
+        has_led[system] = true;
+        if (leadership->until < run->ended) {
+            line = add_line(draft, leadership->until);
+            snprintf(line->text, sizeof line->text, "%s is no longer leader", name);
+        }
+    }
+    free(has_led);
+}
+
+/* Lists crashes of consumers one by one if they are few, else only their number and the times of the first and last. */
+static void add_absences(const struct run *run, struct draft *draft, uint32_t workload) {
+    enum { FEW = 4 };
+    uint32_t all, count = 0;
+    const struct absence *absences = load_absences(run->load, &all), *first = NULL, *last = NULL;
+    for (uint32_t i = 0; i < all; i++) {
+        if (absences[i].workload == workload) {
+            first = first == NULL ? &absences[i] : first;
+            last = &absences[i];
+            count++;
+        }
+    }
+    for (uint32_t i = 0; i < all && count <= FEW; i++) {
+        if (absences[i].workload == workload) {
+            char away[32];
+            units_print_duration(away, sizeof away, (double)(absences[i].until - absences[i].from) / 1e9);
+            struct story_line *line = add_line(draft, absences[i].from);
+            snprintf(line->text, sizeof line->text, "%s crashes and is down for %s",
+                     cluster_name(run->cluster, absences[i].consumer), away);
+        }
+    }
+    if (count > FEW) {
+        char until[32], away[32];
+        units_print_duration(until, sizeof until, (double)last->from / 1e9);
+        units_print_duration(away, sizeof away, (double)(first->until - first->from) / 1e9);
+        struct story_line *line = add_line(draft, first->from);
+        snprintf(line->text, sizeof line->text,
+                 "%s crashes: the first of %u consumer crashes, the last at %s; each is down for %s",
+                 cluster_name(run->cluster, first->consumer), count, until, away);
+    }
+}
+
+static void add_model_stories(const struct run *run, struct draft *draft) {
+    uint32_t count;
+    struct story_line *lines = model_story(run, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        *add_line(draft, 0) = lines[i];
+    }
+    free(lines);
+}
+
+static void add_stragglers(const struct run *run, struct draft *draft) {
+    sim_time *since = lagging_since(run);
+    for (node_id id = 0; id < cluster_node_count(run->cluster); id++) {
+        if (since[id] != SIM_NEVER) {
+            struct story_line *line = add_line(draft, since[id]);
+            snprintf(line->text, sizeof line->text, "%s falls behind and never catches up",
+                     cluster_name(run->cluster, id));
+        }
+    }
+    free(since);
+}
+
+/* Cuts a text that is too long after a whole word, because half a value would be a wrong value. */
+static void end_at_word(char *text) {
+    char *end = text + strlen(text) - strlen(" ...");
+    while (end > text && *end != ' ') {
+        end--;
+    }
+    memcpy(end, " ...", sizeof " ...");
+}
+
+static void add_violations(const struct run *run, struct draft *draft) {
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        const struct run_check *check = &run->checks[i];
+        if (check->result.verdict == VERDICT_VIOLATED) {
+            struct story_line *line = add_line(draft, check->result.at >= 0 ? check->result.at : run->ended);
+            line->is_violation = true;
+            /* The example of a design has a story of its own. */
+            int first_line = (int)strcspn(check->result.detail, check->about != NULL ? ";\n" : "\n");
+            int length = snprintf(line->text, sizeof line->text, "%s is violated: %.*s",
+                                  check->about != NULL ? check->label : check->name, first_line, check->result.detail);
+            if (length >= (int)sizeof line->text) {
+                end_at_word(line->text);
+            }
+        }
+    }
+}
+
+/* Adds the votes shortly before a violation, which show how two leaders were elected. */
+static void add_votes(const struct run *run, struct draft *draft, sim_time violated_at) {
+    const sim_time moments = 2 * SIM_SECOND;
+    for (uint32_t i = 0; i < run->logs.event_count && run->logs.events[i].at <= violated_at; i++) {
+        const struct probe probe = run->logs.events[i];
+        if (probe.kind == PROBE_VOTE && probe.at >= violated_at - moments) {
+            struct story_line *line = add_line(draft, probe.at);
+            snprintf(line->text, sizeof line->text, "%s votes for %s in term %llu",
+                     cluster_name(run->cluster, probe.node),
+                     probe.a == probe.node ? "itself" : cluster_name(run->cluster, (node_id)probe.a),
+                     (unsigned long long)probe.b);
+        }
+    }
+}
+
+/* Adds log changes shortly before a violation: each leader's first commit, which also commits its predecessors'
+ * entries, and entries dropped from logs. */
+static void add_log_changes(const struct run *run, struct draft *draft, sim_time violated_at) {
+    const sim_time moments = 2 * SIM_SECOND;
+    for (uint32_t i = 0; i < run->logs.event_count && run->logs.events[i].at <= violated_at; i++) {
+        const struct probe probe = run->logs.events[i];
+        const char *name = cluster_name(run->cluster, probe.node);
+        bool is_late = probe.at >= violated_at - moments;
+        if (probe.kind == PROBE_COMMIT && is_late && probe.c > 0) {
+            struct story_line *line = add_line(draft, probe.at);
+            snprintf(line->text, sizeof line->text, "%s, leader of term %llu, commits up to entry %llu (of term %llu)",
+                     name, (unsigned long long)probe.b, (unsigned long long)probe.a, (unsigned long long)probe.c);
+        } else if (probe.kind == PROBE_TRUNCATE && is_late) {
+            struct story_line *line = add_line(draft, probe.at);
+            snprintf(line->text, sizeof line->text, "%s drops its entries from %llu", name,
+                     (unsigned long long)probe.a);
+        }
+    }
+}
+
+static int by_time(const void *a, const void *b) {
+    const struct story_line *one = a, *other = b;
+    if (one->at != other->at) {
+        return one->at < other->at ? -1 : 1;
+    }
+    return strcmp(one->text, other->text);
+}
+
+/* Lines left out after the line `last` are its consequences, and are not counted. */
+static void keep_lines(const struct draft *draft, const bool *is_kept, uint32_t last, struct story *story) {
+    uint32_t left_out = 0;
+    for (uint32_t i = 0; i < draft->count; i++) {
+        if (is_kept[i]) {
+            story->lines[story->count] = draft->lines[i];
+            story->lines[story->count++].left_out = left_out;
+            left_out = 0;
+        } else {
+            left_out += i < last;
+        }
+    }
+}
+
+/* Keeps the first and the last lines of a rank, at most `room` in all. Returns how many. */
+static uint32_t choose_of_rank(const struct draft *draft, enum story_rank rank, uint32_t room, bool *is_kept) {
+    uint32_t count = 0, place = 0;
+    for (uint32_t i = 0; i < draft->count; i++) {
+        count += draft->lines[i].rank == rank;
+    }
+    uint32_t tail = count > room ? room / 3 : 0;
+    for (uint32_t i = 0; i < draft->count; i++) {
+        if (draft->lines[i].rank == rank) {
+            is_kept[i] = place < room - tail || place >= count - tail;
+            place++;
+        }
+    }
+    return count < room ? count : room;
+}
+
+/* Without a violation: keeps the lines of models, and the beginning and end of the rest. */
+static void choose_ends(const struct draft *draft, bool *is_kept) {
+    uint32_t room = STORY_LINES;
+    room -= choose_of_rank(draft, STORY_OF_MODEL, draft->count > room ? room / 2 : room, is_kept);
+    room -= choose_of_rank(draft, STORY_EVENT, room, is_kept);
+    choose_of_rank(draft, STORY_ROUTINE, room, is_kept);
+}
+
+/* With a violation: keeps what broke, and what came just before the first violation, preferring the lines of models;
+ * the rest of the run is its consequence. If it is known when the failure was decided, also keeps what happened around
+ * that moment. */
+static void choose_causes(const struct draft *draft, uint32_t first_violation, sim_time decided_at, bool *is_kept) {
+    enum { MOST_VIOLATIONS = 3, BEFORE_DECISION = 2, FROM_DECISION = 4 };
+    uint32_t room = STORY_LINES, decision = 0;
+    for (uint32_t i = first_violation; i < draft->count && room > STORY_LINES - MOST_VIOLATIONS; i++) {
+        is_kept[i] = draft->lines[i].is_violation;
+        room -= is_kept[i];
+    }
+    while (decision < first_violation && draft->lines[decision].at < decided_at) {
+        decision++;
+    }
+    for (uint32_t i = 0; i < first_violation && decided_at > 0; i++) {
+        is_kept[i] = i + BEFORE_DECISION >= decision && i < decision + FROM_DECISION;
+        room -= is_kept[i];
+    }
+    uint32_t of_models = room / 2;
+    for (uint32_t i = first_violation; i-- > 0 && of_models > 0;) {
+        if (!is_kept[i] && draft->lines[i].rank == STORY_OF_MODEL) {
+            is_kept[i] = true;
+            of_models--;
+            room--;
+        }
+    }
+    for (uint32_t i = first_violation; i-- > 0 && room > 0;) {
+        room -= !is_kept[i];
+        is_kept[i] = true;
+    }
+}
+
+static uint32_t find_first_violation(const struct draft *draft) {
+    uint32_t first = 0;
+    while (first < draft->count && !draft->lines[first].is_violation) {
+        first++;
+    }
+    return first;
+}
+
+static void sort(struct draft *draft) {
+    if (draft->count > 0) {
+        qsort(draft->lines, draft->count, sizeof *draft->lines, by_time);
+    }
+}
+
+/* Adds the reply that a counterexample is about. */
+static void add_named_reply(const struct run *run, struct draft *draft, const struct verdict_event *event) {
+    const struct history *history = load_history(run->load);
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *operation = &history->operations[i];
+        if (operation->completed == event->at && operation->process == event->who) {
+            char asked[64];
+            operation_print((enum operation_kind)operation->kind, operation->key, asked, sizeof asked);
+            struct story_line *line = add_line(draft, event->at);
+            snprintf(line->text, sizeof line->text, "%s gets its reply: %s", verdict_client(run->cluster, operation),
+                     asked);
+        }
+    }
+}
+
+static void add_named_operations(const struct run *run, struct draft *draft) {
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        const struct check_result *result = &run->checks[i].result;
+        if (result->event_count > 0 && result->events[0].is_client) {
+            add_named_reply(run, draft, &result->events[0]);
+        }
+    }
+}
+
+/* Checks of a design are often judged long after the request that broke them. Returns its start; 0: there is none. */
+static sim_time first_named_request(const struct run *run) {
+    sim_time first = SIM_NEVER;
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        uint64_t id = run->checks[i].result.requests[0];
+        sim_time start = id != 0 ? requests_start(run->measures, id) : SIM_NEVER;
+        first = start < first ? start : first;
+    }
+    return first != SIM_NEVER ? first : 0;
+}
+
+/* Whether all violated checks are about services, so that the protocols of the stores explain nothing. */
+static bool is_about_design(const struct run *run) {
+    bool is_all = true;
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        is_all = is_all && (run->checks[i].result.verdict != VERDICT_VIOLATED || run->checks[i].about != NULL);
+    }
+    return is_all;
+}
+
+void story_tell(const struct run *run, struct story *story) {
+    story_tell_decided(run, 0, story);
+}
+
+void story_tell_decided(const struct run *run, sim_time decided_at, struct story *story) {
+    struct draft draft = {0};
+    *story = (struct story){0};
+    add_phases(run, &draft);
+    add_faults(run, &draft);
+    add_leaders(run, &draft);
+    add_stragglers(run, &draft);
+    add_model_stories(run, &draft);
+    for (uint32_t i = 0; i < run->scenario->workload_count; i++) {
+        add_absences(run, &draft, i);
+    }
+    if (decided_at > 0) {
+        add_named_operations(run, &draft);
+    }
+    add_violations(run, &draft);
+    sort(&draft);
+    uint32_t first = find_first_violation(&draft);
+    if (first < draft.count && !is_about_design(run)) {
+        sim_time violated_at = draft.lines[first].at;
+        add_votes(run, &draft, violated_at);
+        add_log_changes(run, &draft, violated_at);
+        sort(&draft);
+        first = find_first_violation(&draft);
+    }
+    bool *is_kept = memory_new(draft.count + (size_t)1, sizeof *is_kept);
+    if (first < draft.count || decided_at > 0) {
+        choose_causes(&draft, first, decided_at > 0 ? decided_at : first_named_request(run), is_kept);
+    } else {
+        choose_ends(&draft, is_kept);
+    }
+    keep_lines(&draft, is_kept, first, story);
+    free(is_kept);
+    free(draft.lines);
+}

@@ -1,0 +1,43 @@
+/* The story of a run: what happened, in a dozen lines at most, from probes, faults and verdicts. */
+#ifndef SIM_RUN_WORDS_STORY_H
+#define SIM_RUN_WORDS_STORY_H
+
+#include "sim/run/run.h"
+
+enum { STORY_LINES = 12 };
+
+/* Decides which lines stay if there are too many. */
+enum story_rank {
+    STORY_EVENT,
+    STORY_OF_MODEL, /* reported by a model: usually the cause of the rest */
+    STORY_ROUTINE   /* a system elects its first leader */
+};
+
+struct story_line {
+    sim_time at;
+    enum story_rank rank;
+    bool is_violation;
+    char text[240];    /* a sentence without a full stop */
+    uint32_t left_out; /* events left out between the previous line and this one */
+};
+
+struct story {
+    struct story_line lines[STORY_LINES];
+    uint32_t count;
+};
+
+/* What an occurrence of a fault did: "2 nodes affected, 3 writes lost"; "it affected nothing". Without `counts_nodes`,
+ * the text may be empty. */
+void story_touched(const struct fault_config *fault, const struct fault_occurrence *occurrence, bool counts_nodes,
+                   char *text, size_t size);
+
+/* What an occurrence of a fault does: "crashes store/1". */
+void story_fault(const struct run *run, const struct fault_occurrence *occurrence, char *text, size_t size);
+
+void story_tell(const struct run *run, struct story *story);
+
+/* The story of a run whose failure was decided at `decided_at`: what happened around that moment and before the
+ * failure, and when the operations named in the violation were completed. */
+void story_tell_decided(const struct run *run, sim_time decided_at, struct story *story);
+
+#endif
