@@ -1,6 +1,7 @@
 #include "sim/command/base/outputs.h"
 
 #include "sim/command/base/paths.h"
+#include "sim/command/base/user_programs.h"
 #include "sim/command/base/written_scenario.h"
 #include "sim/format/file.h"
 #include "sim/format/output.h"
@@ -107,6 +108,15 @@ static bool looks_like_input(const struct invocation *line, const char *path) {
     return is_alike && ending[0] != '\0' && strcmp(ending, ".json") != 0;
 }
 
+static bool belongs_to_program(const char *path) {
+    for (const char *input = user_programs_next_input(NULL); input != NULL; input = user_programs_next_input(input)) {
+        if (is_same_file(input, path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void find_loss(const struct invocation *line, const char *name, enum option_path use, struct text *problem) {
     const char *path = option_text(line, name), *sharer = find_sharer(line, name, path);
     bool is_operand = false, replaces = use == PATH_RESULT && has_content(path);
@@ -115,6 +125,8 @@ static void find_loss(const struct invocation *line, const char *name, enum opti
     }
     if (is_operand) {
         text_add(problem, "this file is also an input");
+    } else if (belongs_to_program(path)) {
+        text_add(problem, "this file is also an input, because --program names it");
     } else if (sharer != NULL) {
         text_add(problem, "%s names the same file", sharer);
     } else if (replaces && paths_holds_scenario(path)) {

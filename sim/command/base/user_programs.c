@@ -8,14 +8,26 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
-/* Lives as long as the process. */
+/* These live as long as the process. */
 static struct text description;
+static struct text inputs; /* paths, each followed by a zero byte */
+
+/* Devices and pipes do not count: reading one may never end. */
+static bool names_file(const char *word) {
+    struct stat status;
+    return word[0] == '/' && stat(word, &status) == 0 && S_ISREG(status.st_mode);
+}
+
+static void note_input(const char *path) {
+    text_add_bytes(&inputs, path, strlen(path) + 1);
+}
 
 static uint64_t hash_files(const char *const *command) {
     uint64_t hash = 0;
     for (; *command != NULL; command++) {
-        FILE *file = (*command)[0] == '/' ? fopen(*command, "rb") : NULL;
+        FILE *file = names_file(*command) ? fopen(*command, "rb") : NULL;
         unsigned char block[65536];
         size_t length;
         while (file != NULL && (length = fread(block, 1, sizeof block, file)) > 0) {
@@ -38,17 +50,23 @@ static size_t name_length(const char *value) {
     return value[length] == '=' ? length : 0;
 }
 
-static void describe(const char *system) {
+static void note_program(const char *system) {
     const struct command_line *line = commands_of(system);
     uint64_t hash = hash_files(line->words);
     text_add(&description, ", program %s%s%016" PRIx64, system, system[0] != '\0' ? " " : "",
              line->leader != NULL ? hash_add(hash, hash_text(line->leader)) : hash);
+    for (const char *const *word = line->given; *word != NULL; word++) {
+        if (names_file(*word)) {
+            note_input(*word);
+        }
+    }
 }
 
 static enum exit_status take_file(const char *path) {
     struct text errors = {0};
-    bool is_read = programs_file_read(path, describe, &errors);
+    bool is_read = programs_file_read(path, note_program, &errors);
     if (is_read) {
+        note_input(path);
         summary_add_program(path);
     } else {
         fputs(errors.bytes, stderr);
@@ -66,7 +84,7 @@ static enum exit_status take(const char *command, const char *value) {
     char *system = strndup(value, length);
     bool is_set = commands_set(system, value + length + (length > 0), ".", NULL, error, sizeof error);
     if (is_set) {
-        describe(system);
+        note_program(system);
         summary_add_program(value);
     }
     free(system);
@@ -84,4 +102,9 @@ bool user_programs_set(const char *command, struct option_list values) {
 
 const char *user_programs_description(void) {
     return description.bytes != NULL ? description.bytes : "";
+}
+
+const char *user_programs_next_input(const char *previous) {
+    size_t at = previous == NULL ? 0 : (size_t)(previous - inputs.bytes) + strlen(previous) + 1;
+    return at < inputs.length ? inputs.bytes + at : NULL;
 }

@@ -15,4 +15,7 @@ bool user_programs_set(const char *command, struct option_list values);
  */
 const char *user_programs_description(void);
 
+/* Walks through the lists of programs and the files that their commands name. Begin with NULL; NULL ends the walk. */
+const char *user_programs_next_input(const char *previous);
+
 #endif
