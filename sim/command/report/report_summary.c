@@ -140,9 +140,8 @@ static void print_share(const struct run *run, FILE *to) {
 
 /* The tables below say enough about a run in which nothing went wrong. */
 static void print_sentence(const struct run *run, FILE *to) {
-    const struct course course = course_of(run);
-    const struct sentence sentence = sentence_of(run, &course, NULL);
-    if (sentence.tone == TONE_BAD) {
+    struct sentence sentence;
+    if (sentence_of_goals(run, &sentence)) {
         struct text words = {0};
         sentence_add(&sentence, &words);
         fprintf(to, "  ");

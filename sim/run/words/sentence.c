@@ -19,6 +19,7 @@ struct teller {
     const struct run *run;
     const struct sentence_notes *notes;
     const struct course *course;
+    bool is_brief; /* the run may have dropped its operations */
     struct sentence sentence;
 };
 
@@ -248,6 +249,10 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
         return;
     }
     it->lead = metric_result_words(goal, judged->value, goal_reached_words(judged).text);
+    if (teller->is_brief) { /* without the period, it is unknown whether a fault is to blame */
+        it->rest = goal_window_words(run->scenario, goal);
+        return;
+    }
     if (strstr(goal->subject, "outage") != NULL || strcmp(goal->subject, "availability") == 0) {
         period = course_worst(teller->course, COURSE_FAILURES, run->scenario->warmup);
     } else if (!goal_is_missed(judged) || !trouble_period(run, goal, &period, &first_until)) {
@@ -469,10 +474,23 @@ static void tell_success(struct teller *teller) {
     }
 }
 
+static bool tell_broken_goal(struct teller *teller) {
+    return tell_check(teller, broken_check(teller->run, false)) || tell_missed_metric(teller) ||
+           tell_check(teller, broken_check(teller->run, true));
+}
+
+bool sentence_of_goals(const struct run *run, struct sentence *sentence) {
+    const struct course nothing = {.duration = run->scenario->duration};
+    struct teller teller = {.run = run, .course = &nothing, .is_brief = true};
+    const bool is_told = tell_broken_goal(&teller);
+    *sentence = teller.sentence;
+    sentence->lead = phrase_capital(sentence->lead.text, run->scenario);
+    return is_told;
+}
+
 struct sentence sentence_of(const struct run *run, const struct course *course, const struct sentence_notes *notes) {
     struct teller teller = {.run = run, .notes = notes, .course = course};
-    if (!tell_check(&teller, broken_check(run, false)) && !tell_missed_metric(&teller) &&
-        !tell_check(&teller, broken_check(run, true))) {
+    if (!tell_broken_goal(&teller)) {
         if (tell_failures(&teller, many_failures) || tell_slowness(&teller) || tell_backlog(&teller)) {
             put_goals_first(&teller);
         } else if (!tell_effect(&teller)) {

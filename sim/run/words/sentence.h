@@ -25,8 +25,12 @@ struct sentence_notes {
     const void *context;
 };
 
-/* `run` is concluded, and has kept its probes. `notes` may be NULL; they only change the cause. */
+/* `run` is concluded, is not lean, and has kept its probes. `notes` may be NULL; they only change the cause. */
 struct sentence sentence_of(const struct run *run, const struct course *course, const struct sentence_notes *notes);
+
+/* The same about a goal that broke, but also for a lean run: a missed bound gets no occasion and no cause. False: no
+ * goal broke. */
+bool sentence_of_goals(const struct run *run, struct sentence *sentence);
 
 void sentence_add(const struct sentence *sentence, struct text *out); /* appends it with its cause */
 

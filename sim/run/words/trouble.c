@@ -1,5 +1,6 @@
 #include "sim/run/words/trouble.h"
 
+#include <assert.h>
 #include <math.h>
 
 enum { SLICES = 100 };
@@ -71,9 +72,7 @@ static bool find_stretch(const struct expectation *goal, const struct slice *sli
 
 bool trouble_period(const struct run *run, const struct expectation *goal, struct interval *period,
                     sim_time *first_until) {
-    if (run->options.is_lean) {
-        return false; /* its operations are gone, so it cannot be measured slice by slice */
-    }
+    assert(!run->options.is_lean);
     struct slice slices[2 * SLICES];
     uint32_t count = cut(run, goal, slices), first = 0, last = 0;
     for (uint32_t i = 0; i < count; i++) {

@@ -370,6 +370,9 @@ END_TEST
 START_TEST(what_decided_a_late_failure_is_drawn_with_the_answers_it_names) {
     struct made *made = made_new(&usual);
     const struct operation *lost = &made->facts.operations[0];
+    while (lost->outcome != OUTCOME_OK) {
+        lost++;
+    }
     char label[48], asked[32];
     struct check_result result = {0};
     verdict_name_reply(&result, lost);
