@@ -59,7 +59,8 @@ void chain_push(struct node *node, struct chain *chain) {
     if (link->received >= link->sent) { /* nothing is in flight */
         link->quiet_since = node_monotonic(node);
     }
-    while (link->sent < chain->log.durable && link->sent - link->have < CHAIN_MOST_BATCHES * most) {
+    /* `sent` is below `have` if the successor has restarted, and has not yet matched its log. */
+    while (link->sent < chain->log.durable && link->sent < link->have + CHAIN_MOST_BATCHES * most) {
         uint64_t count = chain->log.durable - link->sent;
         count = count < most ? count : most;
         send_batch(node, chain, link->sent, count);
