@@ -88,6 +88,25 @@ static void settle_value(struct key_changes key, int64_t final) {
     }
 }
 
+/* An insert succeeds only while the key is empty. So if a request's retry inserts it again, a crash or a failover has
+ * undone the first insert. */
+static void settle_inserts(struct key_changes key) {
+    uint32_t before = key.count;
+    for (uint32_t i = 0; i < key.count; i++) {
+        if (key.fates[i] != FATE_APPLIED) {
+            continue;
+        }
+        const bool is_insert = step_of(key.journal, key.numbers[i])->kind == STEP_INSERT;
+        if (is_insert && before < key.count) {
+            const struct change_record *first = change_at(key.journal, key.numbers[before]);
+            if (first->id == change_at(key.journal, key.numbers[i])->id && is_deposed(key.journal, first)) {
+                key.fates[before] = FATE_UNDONE;
+            }
+        }
+        before = is_insert ? i : key.count;
+    }
+}
+
 /* An element that was never taken has to be in the final list. */
 static void settle_list(struct key_changes key, int64_t list) {
     uint64_t *present = NULL;
@@ -129,6 +148,7 @@ static void settle_key(const struct measures *measures, const struct design_tabl
     if (measures_counter(measures, table->system, table->first_key + change_at(key.journal, key.numbers[0])->key,
                          &final)) {
         (increments > 0 ? settle_counter : appends > 0 ? settle_list : settle_value)(key, final);
+        settle_inserts(key);
         return;
     }
     for (uint32_t i = 0; i < key.count; i++) {
@@ -235,6 +255,28 @@ static void find_requests(const struct measures *measures, struct effects *effec
     free(ids.items);
 }
 
+/* A provider stores an execution together with its idempotency key, so a crash loses both or neither. At the end, it
+ * knows how often it has executed each request. */
+static void settle_calls(const struct measures *measures, const struct design_table *table, struct effects *effects) {
+    const struct journal *journal = journal_of(measures->cluster);
+    for (uint32_t i = 0; i < effects->request_count; i++) {
+        struct request_effects *request = &effects->requests[i];
+        if (request->least < 2) {
+            continue;
+        }
+        const struct change_record *first = change_at(journal, request->changes[0]);
+        if (first->operation != OP_ORDER || first->id != request->id) {
+            continue;
+        }
+        int64_t executions = 0;
+        if (!measures_counter(measures, table->system, request->id, &executions)) {
+            request->least = is_deposed(journal, first) ? 1 : request->least;
+        } else if (executions < request->least && is_deposed(journal, first)) {
+            request->least = request->most = executions;
+        }
+    }
+}
+
 /* ---- Work that is still under way ---- */
 
 /* A node that is down may have the message on its disk. */
@@ -337,6 +379,7 @@ struct effects effects_make(const struct measures *measures, uint32_t table) {
     struct effects effects = {0};
     find_changes(measures, table, &effects);
     find_requests(measures, &effects);
+    settle_calls(measures, &journal_of(measures->cluster)->design->tables[table], &effects);
     find_pending(measures, table, &effects);
     return effects;
 }
