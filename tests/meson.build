@@ -538,6 +538,7 @@ foreach name : [
   'study/baseline/baseline',
   'search/hunt/found_bugs',
   'search/hunt/triggers',
+  'search/hunt/false_alarms',
   'runs/stored_runs',
   'runs/violations',
   'study/sweep/sweeping',
@@ -589,6 +590,10 @@ foreach part : range(1, 9)
   test('learn-traces-way_back-all-part@0@'.format(part), find_program('learn/traces/way_back'),
     args: [spacelike, '--all', '@0@/8'.format(part)], protocol: 'tap', suite: 'full', timeout: 3600)
 endforeach
+test('search-hunt-known_designs', find_program('search/hunt/known_designs'), args: [spacelike, '1-5', '30'], protocol: 'tap', suite: 'quick',
+  timeout: 300)
+test('search-hunt-known_designs-all', find_program('search/hunt/known_designs'), args: [spacelike, '1-100', '200'], protocol: 'tap',
+  suite: 'full', timeout: 3600)
 test('command-learn-walk', find_program('command/learn/walk'), args: [spacelike], protocol: 'tap', suite: 'full', timeout: 1800)
 test('search-explore-explore_counts-all', find_program('search/explore/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
   suite: 'full', timeout: 600)

@@ -350,6 +350,7 @@ const struct check checks[] = {
      .met = "the replicas end up equal",
      .missed = "{} {key differs|keys differ} between replicas at the end",
      .meaning = "All live replicas have the same values at the end of the run",
+     .is_eventual = true,
      .judge = judge_convergence,
      .ignores_reads = true,
      .counts = "keys",
@@ -383,6 +384,7 @@ const struct check checks[] = {
      .missed = "an update is counted twice, or not at all",
      .meaning = "Each acknowledged increment counts once, however often it was sent, and each message has one result, "
                 "however often it was processed. With \"of\" and \"in\": both at-least-once and at-most-once",
+     .is_eventual = true,
      .judge = judge_exactly_once,
      .counts = "counters and outcomes",
      .evidence = CHECK_END,
@@ -395,6 +397,7 @@ const struct check checks[] = {
      .meaning =
          "Each consumer group handles every acknowledged message, or can still receive it. With \"of\" and \"in\": "
          "each tick and each ok request of the endpoint has an effect in the table, or is still under way",
+     .is_eventual = true,
      .judge = judge_delivery,
      .variant = DELIVERY_AT_LEAST_ONCE,
      .about = CHECK_ABOUT_EFFECTS,
@@ -434,6 +437,7 @@ const struct check checks[] = {
      .missed = "only a part of a transaction arrives",
      .meaning =
          "Each consumer group receives all messages of a transaction or none, and none if the transaction failed",
+     .is_eventual = true,
      .judge = judge_together,
      OF_MESSAGES},
     {.name = "offsets",
@@ -464,6 +468,7 @@ const struct check checks[] = {
      .met = "the system recovers after the faults",
      .missed = "the system does not recover",
      .meaning = "After the last fault, operations of every kind, key and client succeed again within a time limit",
+     .is_eventual = true,
      .judge = judge_progress,
      .needs_all_keys = true,
      .counts = "operations",
@@ -670,6 +675,7 @@ const struct check checks[] = {
      .missed = "{} {customer's order is|orders are} left half done",
      .meaning = "At the end, each order is in all systems that it involves, or in none: no write without its event, no "
                 "charge without its order",
+     .is_eventual = true,
      .variant = ORDERS_WHOLE,
      OF_ORDERS},
     {.name = "read-uncommitted",
@@ -715,6 +721,7 @@ const struct check checks[] = {
      .missed = "{} {key differs|keys differ} between the tables",
      .meaning =
          "Two tables of services (\"of\") have the same values at the end, apart from changes that are still under way",
+     .is_eventual = true,
      .counts = "keys",
      .evidence = CHECK_END,
      .needs = CHECK_NEEDS_SILENCE,

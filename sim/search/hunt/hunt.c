@@ -8,7 +8,9 @@
 #include "sim/host/workers.h"
 #include "sim/run/words/expectation.h"
 #include "sim/search/trial/pin_faults.h"
+#include "sim/search/trial/quiet_time.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -54,7 +56,7 @@ static void try_seed(const struct swarm_options *options, struct seed_report *re
     report->trial.failed_at = -1;
     if (scenario != NULL) {
         report->drawn = hunt_coverage_drawn(scenario->faults, scenario->fault_count);
-        report->trial = trial_of(scenario, TRIAL_CHECKER_STEPS);
+        report->trial = quiet_time_trial(scenario, options->models, TRIAL_CHECKER_STEPS);
         if (!is_failure(scenario, &report->trial)) {
             report->trial.fingerprint.text[0] = '\0';
         }
@@ -442,6 +444,12 @@ void hunt_scenario(const struct hunt_options *options, const struct hunt_finding
     if (scenario == NULL) {
         text_free(&errors);
         return;
+    }
+    if (finding->trial.is_extended) {
+        struct scenario *longer = quiet_time_scenario(scenario, &finding->trial, options->swarm->models);
+        assert(longer != NULL); /* the worker has run it */
+        scenario_free(scenario);
+        scenario = longer;
     }
     cJSON *root = cJSON_Parse(scenario->resolved);
     trial_expect_only(&finding->trial, scenario, root);

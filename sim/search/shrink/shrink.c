@@ -12,7 +12,9 @@
 #include "sim/search/shrink/shrink_internal.h"
 #include "sim/search/trial/claimed.h"
 #include "sim/search/trial/pin_faults.h"
+#include "sim/search/trial/quiet_time.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -102,12 +104,25 @@ static bool is_promised(const struct shrink *shrink, const cJSON *candidate) {
     return is_promised;
 }
 
-/* True if the candidate fails for a different reason: it fails even without the original cause, or the models no longer
- * claim the check. */
+/* Whether the violation is still there after quiet time. */
+static bool lasts(struct shrink *shrink, const cJSON *candidate) {
+    struct text text = {0};
+    json_print(candidate, &text);
+    const struct trial_order order = {
+        .models = shrink->options->models, .checker_steps = shrink->checker_steps, .has_quiet_time = true};
+    const struct trial trial = trial_run_seeds(text.bytes, text.length, &order);
+    shrink->progress.runs++;
+    text_free(&text);
+    return fingerprint_is_same(&trial.fingerprint, &shrink->wanted);
+}
+
+/* True if the candidate fails for a different reason: it fails even without the original cause, the models no longer
+ * claim the check, or it only ends too early. */
 static bool has_drifted(struct shrink *shrink, const cJSON *candidate) {
     return (shrink->keeps_promise && !is_promised(shrink, candidate)) ||
            (shrink->blames_bug && fails_mended(shrink, candidate, keep_the_rule, shrink->sound_seeds)) ||
-           (shrink->blames_faults && fails_mended(shrink, candidate, drop_faults, 0));
+           (shrink->blames_faults && fails_mended(shrink, candidate, drop_faults, 0)) ||
+           (shrink->is_lasting && !lasts(shrink, candidate));
 }
 
 bool shrink_try(struct shrink *shrink, cJSON *candidate) {
@@ -292,6 +307,7 @@ static void find_reasons(struct shrink *shrink, const struct trial *trial) {
     bool may_drift = shrink->is_bound || (check != NULL && check->evidence != CHECK_PROBES && !shrink->blames_bug);
     shrink->blames_faults = may_drift && !fails_mended(shrink, shrink->best, drop_faults, 0);
     shrink->keeps_promise = is_promised(shrink, shrink->best);
+    shrink->is_lasting = trial->may_mend && lasts(shrink, shrink->best);
 }
 
 /* Returns false if an earlier round ended with this same tree. Rounds then only move times earlier and round them
@@ -370,6 +386,17 @@ static void shrink_failure(struct shrink *shrink, int32_t expectation) {
     } while (!shrink->is_over && (shrink_sets(shrink) || shrink_nodes_patiently(shrink)));
 }
 
+/* Candidates are short, because that is faster. The result gets its quiet time back. */
+static void restore_quiet_time(struct shrink *shrink, const struct trial *first) {
+    struct scenario *scenario = parse(shrink, shrink->best);
+    assert(scenario != NULL);
+    if (scenario->duration < QUIET_TIME) {
+        quiet_time_add(scenario, first, shrink->best);
+        json_read_time(json_get(shrink->best, "duration"), &shrink->progress.size.duration);
+    }
+    scenario_free(scenario);
+}
+
 void shrink_scenario(const struct scenario *scenario, const struct shrink_options *options,
                      struct shrink_result *result) {
     struct shrink shrink = {.options = options, .path = scenario->path, .best = cJSON_Parse(scenario->resolved)};
@@ -405,6 +432,9 @@ void shrink_scenario(const struct scenario *scenario, const struct shrink_option
         find_reasons(&shrink, &trial);
         expect_only(&shrink, scenario, &trial);
         shrink_failure(&shrink, trial.expectation);
+        if (shrink.is_lasting && !trial.needs_clients) {
+            restore_quiet_time(&shrink, &trial);
+        }
         guesses_keep_unchanged(shrink.best, scenario->resolved);
         if (figure_find(scenario->answer) != NULL) { /* what its figures name may be gone */
             cJSON_DeleteItemFromObjectCaseSensitive(shrink.best, "answer");

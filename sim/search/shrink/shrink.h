@@ -6,10 +6,10 @@
  * distributions become constants, times become round and short. Each step is a run in a process of its own, and is kept
  * only if that run fails with the same fingerprint and for the same reason. If the models claimed the broken check
  * before, they must still claim it. If the check held without the parameter "bug", or without faults, it must still
- * hold. If the end of the run is judged, faults must still be over by then; if a bound broke, all nodes stay. When
- * nothing gets smaller with the scenario's seed, each step is also tried with some other seeds. At the end, if few
- * faults are left, every smaller set of them is tried. The result depends on the scenario alone, unless a time limit
- * ends it.
+ * hold. If the end of the run is judged, faults must still be over by then; a violation that outlasts quiet time must
+ * still do so (quiet_time.h); if a bound broke, all nodes stay. When nothing gets smaller with the scenario's seed,
+ * each step is also tried with some other seeds. At the end, if few faults are left, every smaller set of them is
+ * tried. The result depends on the scenario alone, unless a time limit ends it.
  *
  * Runs of real programs take seconds. For them, the steps that make runs cheaper come first, no other seeds are tried,
  * and parameters stay, because they say which messages the program understands. If the end of the run is judged, the

@@ -32,6 +32,7 @@ struct shrink {
     bool has_servers;        /* some of these programs are real servers */
     bool is_design;          /* its parameters stay, because no claims tell which of them its checks rest on */
     bool keeps_quiet_period; /* keeps the duration, and the time at which clients stop */
+    bool is_lasting;         /* the violation is still there after quiet time, and has to stay so */
     bool is_over;            /* no more runs */
 };
 

@@ -42,8 +42,18 @@ const struct run_expectation *fingerprint_expectation(const struct run *run) {
     return found;
 }
 
+const struct run_expectation *fingerprint_bound(const struct run *run) {
+    for (uint32_t i = 0; i < run->expectation_count; i++) {
+        const struct run_expectation *judged = &run->expectations[i];
+        if (judged->verdict == VERDICT_VIOLATED && judged->expectation->kind == EXPECT_METRIC && judged->has_value) {
+            return judged;
+        }
+    }
+    return NULL;
+}
+
 /* A metric without samples is a different failure from one that is out of bounds. */
-static struct fingerprint fingerprint_of_bound(const struct run_expectation *broken) {
+struct fingerprint fingerprint_of_bound(const struct run_expectation *broken) {
     struct fingerprint fingerprint;
     struct text words = {0};
     expectation_name(broken->expectation, &words);

@@ -19,6 +19,9 @@ struct fingerprint {
  * that did not happen. An expectation about a metric without samples is returned only if no other failed. Returns NULL
  * if there is none. */
 const struct run_expectation *fingerprint_expectation(const struct run *run);
+/* The first bound that a metric misses, whether a check broke or not; NULL: none. */
+const struct run_expectation *fingerprint_bound(const struct run *run);
+struct fingerprint fingerprint_of_bound(const struct run_expectation *broken);
 
 struct fingerprint fingerprint_of(const struct run *run);
 

@@ -2,10 +2,12 @@
 
 #include "sim/check/progress/progress.h"
 
+#include "sim/check/checks.h"
 #include "sim/format/json.h"
 #include "sim/host/workers.h"
 #include "sim/run/crash.h"
 #include "sim/run/words/expectation.h"
+#include "sim/search/trial/quiet_time.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -66,13 +68,13 @@ struct run_options trial_options(const struct scenario *scenario, uint64_t check
                                 .linear_steps = checker_steps};
 }
 
-struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps) {
+static struct trial try_run(const struct scenario *scenario, uint64_t checker_steps, bool has_checks) {
     struct trial trial = {.is_readable = true, .failed_at = -1, .seed = scenario->seed, .runs = 1, .expectation = -1};
     struct run_options options = trial_options(scenario, checker_steps);
     struct run *run = run_execute(scenario, &options);
-    const struct run_check *check = run_first_failure(run);
+    const struct run_check *check = has_checks ? run_first_failure(run) : NULL;
     sim_time healed;
-    trial.fingerprint = fingerprint_of(run);
+    trial.fingerprint = has_checks ? fingerprint_of(run) : fingerprint_of_bound(fingerprint_bound(run));
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *open = &run->checks[i];
         if (open->result.verdict != VERDICT_INCONCLUSIVE) {
@@ -94,10 +96,13 @@ struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps) {
     trial.operations = load_history(run->load)->count;
     if (check != NULL) {
         trial.failed_at = check->result.at;
+        trial.may_mend = quiet_time_may_mend(check) && !scenario_has_programs(scenario);
+        trial.needs_clients = check_find(check->name)->needs == CHECK_NEEDS_RECOVERY;
+        trial.misses_bound = fingerprint_bound(run) != NULL;
         int first_line = (int)strcspn(check->result.detail, "\n");
         snprintf(trial.detail, sizeof trial.detail, "%.*s", first_line, check->result.detail);
     } else {
-        const struct run_expectation *broken = fingerprint_expectation(run);
+        const struct run_expectation *broken = has_checks ? fingerprint_expectation(run) : fingerprint_bound(run);
         trial.expectation = broken != NULL ? (int32_t)(broken->expectation - scenario->expectations) : -1;
         if (broken != NULL) {
             describe_found(broken, &trial);
@@ -106,6 +111,14 @@ struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps) {
     }
     run_free(run);
     return trial;
+}
+
+struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps) {
+    return try_run(scenario, checker_steps, true);
+}
+
+struct trial trial_of_bounds(const struct scenario *scenario, uint64_t checker_steps) {
+    return try_run(scenario, checker_steps, false);
 }
 
 struct ordered {
@@ -140,7 +153,11 @@ static int work(void *context, uint64_t task, struct text *out) {
     for (uint64_t i = 0; scenario != NULL && i <= ordered->order->more; i++) {
         trial_watch();
         scenario->seed = i > 0 ? i : scenario->seed;
-        trial = trial_of(scenario, ordered->order->checker_steps);
+        if (ordered->order->has_quiet_time) {
+            trial = quiet_time_trial(scenario, ordered->order->models, ordered->order->checker_steps);
+        } else {
+            trial = trial_of(scenario, ordered->order->checker_steps);
+        }
         trial.runs = i + 1;
         if (is_wanted(ordered, &trial)) {
             break;

@@ -19,6 +19,10 @@ struct trial {
     struct fingerprint fingerprint; /* empty: it did not fail */
     bool is_judged;                 /* some check or expectation found something to judge */
     bool lacks_samples;             /* only bounds on metrics without samples broke */
+    bool may_mend;                  /* more time may mend the violation (quiet_time.h) */
+    bool needs_clients;             /* the violated check judges how clients fare in the end */
+    bool misses_bound;              /* a bound broke too, beside the check */
+    bool is_extended;               /* this is the run with quiet time */
     uint64_t goals_judged;          /* bit set of the goals judged or reached; the lowest bit is the last expectation */
     struct check_set checks_judged; /* checks with a verdict */
     struct states_reached reached;  /* empty if the process crashed */
@@ -43,6 +47,9 @@ struct run_options trial_options(const struct scenario *scenario, uint64_t check
 /* Runs in this process. `checker_steps` is the budget of checkers that search; 0: their default. */
 struct trial trial_of(const struct scenario *scenario, uint64_t checker_steps);
 
+/* The same, but only a bound that breaks is a failure. */
+struct trial trial_of_bounds(const struct scenario *scenario, uint64_t checker_steps);
+
 /* Runs in a process of its own, so that a model that hangs or crashes does not affect the caller. */
 struct trial trial_of_scenario(const struct scenario *scenario);
 struct trial trial_run(const char *text, size_t length, const struct model_list *models);
@@ -56,6 +63,7 @@ struct trial_order {
     const struct fingerprint *wanted; /* NULL: any failure */
     uint64_t more;                    /* seeds */
     uint64_t checker_steps;
+    bool has_quiet_time; /* as in quiet_time_trial */
 };
 
 /* Runs the scenario's own seed, and then seeds 1 to `more`, until a run fails in the wanted way. Returns that run, or

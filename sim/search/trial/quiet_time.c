@@ -1,0 +1,87 @@
+#include "sim/search/trial/quiet_time.h"
+
+#include "sim/check/checks.h"
+#include "sim/check/progress/progress.h"
+#include "sim/format/json.h"
+
+#include <assert.h>
+#include <string.h>
+
+bool quiet_time_may_mend(const struct run_check *check) {
+    const enum violation_kind kind = check->result.kind;
+    assert(check->result.verdict == VERDICT_VIOLATED);
+    if (!check_find(check->name)->is_eventual) {
+        return false;
+    }
+    return kind == VIOLATION_LOST || kind == VIOLATION_INCOMPLETE || kind == VIOLATION_DIVERGED ||
+           kind == VIOLATION_STUCK;
+}
+
+static void stop_clients(const struct scenario *scenario, cJSON *root) {
+    cJSON *several = cJSON_GetObjectItemCaseSensitive(root, "workloads");
+    cJSON *workload = several != NULL ? several->child : cJSON_GetObjectItemCaseSensitive(root, "workload");
+    for (uint32_t i = 0; i < scenario->workload_count; i++, workload = workload->next) {
+        assert(workload != NULL);
+        if (scenario->workloads[i].until >= scenario->duration) {
+            json_set_time(workload, "until", scenario->duration);
+        }
+    }
+}
+
+static void remove_bounds(cJSON *root) {
+    cJSON *expect = cJSON_GetObjectItemCaseSensitive(root, "expect");
+    for (int i = cJSON_GetArraySize(expect); i-- > 0;) {
+        if (json_get(cJSON_GetArrayItem(expect, i), "check") == NULL) {
+            cJSON_DeleteItemFromArray(expect, i);
+        }
+    }
+}
+
+void quiet_time_add(const struct scenario *scenario, const struct trial *failed, cJSON *root) {
+    remove_bounds(root);
+    if (failed->needs_clients) {
+        /* Without clients, no operation could succeed. The check has a time limit of its own, which it now gets in
+         * full. */
+        json_set_time(root, "duration", scenario->duration + PROGRESS_BOUND);
+        return;
+    }
+    stop_clients(scenario, root);
+    json_set_time(root, "duration", scenario->duration + QUIET_TIME);
+}
+
+struct scenario *quiet_time_scenario(const struct scenario *scenario, const struct trial *failed,
+                                     const struct model_list *models) {
+    const struct scenario_options options = {.models = models, .has_seed = true, .seed = scenario->seed};
+    struct text text = {0}, errors = {0};
+    cJSON *root = cJSON_Parse(scenario->resolved);
+    quiet_time_add(scenario, failed, root);
+    json_print(root, &text);
+    struct scenario *longer = scenario_parse(text.bytes, text.length, scenario->path, &options, &errors);
+    cJSON_Delete(root);
+    text_free(&text);
+    text_free(&errors);
+    return longer;
+}
+
+struct trial quiet_time_trial(const struct scenario *scenario, const struct model_list *models,
+                              uint64_t checker_steps) {
+    const struct trial first = trial_of(scenario, checker_steps);
+    struct scenario *longer = first.may_mend ? quiet_time_scenario(scenario, &first, models) : NULL;
+    if (longer == NULL) {
+        return first;
+    }
+    struct trial second = trial_of(longer, checker_steps);
+    scenario_free(longer);
+    if (second.fingerprint.text[0] == '\0' && first.misses_bound) {
+        return trial_of_bounds(scenario, checker_steps);
+    }
+    if (second.expectation >= 0) { /* an expected violation is gone, which is no failure */
+        second.fingerprint.text[0] = '\0';
+        second.expectation = -1;
+    }
+    second.is_extended = true;
+    second.needs_clients = first.needs_clients;
+    second.goals_judged = first.goals_judged;
+    second.events += first.events;
+    return second;
+}
