@@ -82,6 +82,14 @@ static void sort_by_leaf(struct node *node, struct quorum *quorum, struct quorum
     assert(tree->starts[0] == 0); /* every cell that was counted has got its place */
 }
 
+static uint64_t hash_of_children(const uint64_t children[static FAN_OUT]) {
+    uint64_t hash = 0;
+    for (uint32_t i = 0; i < FAN_OUT; i++) {
+        hash = probe_hash(hash, children[i]);
+    }
+    return hash;
+}
+
 static struct quorum_tree *tree_with(struct node *node, struct quorum *quorum, uint32_t peer) {
     if (quorum->tree == NULL) {
         quorum->tree = node_alloc(node, sizeof *quorum->tree);
@@ -95,13 +103,11 @@ static struct quorum_tree *tree_with(struct node *node, struct quorum *quorum, u
         }
         tree->hashes[FIRST_LEAF + leaf] = sum;
     }
+    static const uint64_t empty[FAN_OUT] = {0};
+    const uint64_t empty_hash = hash_of_children(empty); /* with few keys, most leaves are empty */
     for (uint32_t at = FIRST_LEAF; at-- > 0;) {
-        uint32_t hash_of = at * FAN_OUT + 1; /* the first child: levels are stored one after another */
-        uint64_t hash = 0;
-        for (uint32_t i = 0; i < FAN_OUT; i++) {
-            hash = probe_hash(hash, tree->hashes[hash_of + i]);
-        }
-        tree->hashes[at] = hash;
+        const uint64_t *children = &tree->hashes[at * FAN_OUT + 1]; /* levels are stored one after another */
+        tree->hashes[at] = memcmp(children, empty, sizeof empty) == 0 ? empty_hash : hash_of_children(children);
     }
     return tree;
 }

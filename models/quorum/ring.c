@@ -42,15 +42,14 @@ uint64_t quorum_ring_position(uint64_t key) {
     return probe_hash(2, key);
 }
 
+/* Positions are hashes, so a processor cannot predict a comparison. This search does not branch on them. */
 static uint32_t first_point(const struct quorum_ring *ring, uint64_t position) {
-    uint32_t low = 0, high = ring->point_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (ring->points[middle].position < position) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
+    uint32_t low = 0;
+    for (uint32_t left = ring->point_count; left > 1; left -= left / 2) {
+        low += (ring->points[low + left / 2 - 1].position < position) * (left / 2);
+    }
+    if (ring->point_count > 0 && ring->points[low].position < position) {
+        low++;
     }
     return low < ring->point_count ? low : 0;
 }

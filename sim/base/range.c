@@ -54,7 +54,7 @@ static uint8_t *take_place(size_t bytes) {
 
 /* Released ranges, all zero. Clearing existing pages is cheaper than getting new ones. A hunt has short runs, and used
  * to spend a third of its time on getting new pages. */
-enum { MOST_KEPT = 4 };
+enum { MOST_KEPT = 8 };
 static struct range kept[MOST_KEPT];
 
 bool range_is_worth_clearing(size_t used) {

@@ -40,11 +40,47 @@ void text_add_bytes(struct text *text, const char *bytes, size_t length) {
     text->bytes[text->length] = '\0';
 }
 
+static void add_integer(struct text *text, int64_t number) {
+    char digits[24], *first = digits + sizeof digits;
+    uint64_t rest = number < 0 ? -(uint64_t)number : (uint64_t)number;
+    do {
+        *--first = (char)('0' + rest % 10);
+        rest /= 10;
+    } while (rest > 0);
+    if (number < 0) {
+        *--first = '-';
+    }
+    text_add_bytes(text, first, (size_t)(digits + sizeof digits - first));
+}
+
+/* The commonest formats need no printf, which is slow to start. False: this is another format. */
+static bool add_plain(struct text *text, const char *format, va_list arguments) {
+    const char *mark = strchr(format, '%');
+    if (mark == NULL) {
+        text_add_bytes(text, format, strlen(format));
+        return true;
+    }
+    const size_t length = strlen("%" PRId64);
+    if (strncmp(mark, "%" PRId64, length) != 0 || strchr(mark + length, '%') != NULL) {
+        return false;
+    }
+    text_add_bytes(text, format, (size_t)(mark - format));
+    add_integer(text, va_arg(arguments, int64_t));
+    text_add_bytes(text, mark + length, strlen(mark + length));
+    return true;
+}
+
 void text_add(struct text *text, const char *format, ...) {
     assert(format != NULL); /* gcc with the undefined behaviour sanitizer assumes that it may be NULL */
+    va_list arguments;
+    va_start(arguments, format);
+    const bool is_added = add_plain(text, format, arguments);
+    va_end(arguments);
+    if (is_added) {
+        return;
+    }
     reserve(text, 0);
     size_t room = text->capacity - text->length;
-    va_list arguments;
     va_start(arguments, format);
     int length = vsnprintf(text->bytes + text->length, room, format, arguments);
     va_end(arguments);

@@ -17,7 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
-const double worker_process_young_s = 0.2;
+const double worker_process_young_s = 2;
 
 struct worker_line {
     int file;

@@ -11,7 +11,8 @@ enum { MOST_WORKERS = 256 };
 
 struct worker_process;
 
-/* Starting a process takes as long as a short task, so a process younger than this gets another task. */
+/* A new process needs fresh pages, which takes as long as several short runs. So a process younger than this gets
+ * another task. */
 extern const double worker_process_young_s;
 
 /* Zeroed memory that this process shares with the workers that it starts later. Only pages that are used cost memory.

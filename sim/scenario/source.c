@@ -234,11 +234,23 @@ static cJSON *copy_let(struct lets *lets, const cJSON *item) {
     return copy;
 }
 
+static bool has_let_name(const cJSON *item) {
+    for (const cJSON *child = item->child; child != NULL; child = child->next) {
+        if (has_let_name(child)) {
+            return true;
+        }
+    }
+    return is_let_name(item);
+}
+
 static void substitute(struct lets *lets, cJSON *parent) {
     size_t mark = strlen(lets->path);
     uint32_t index = 0;
     for (cJSON *child = parent->child, *next; child != NULL; child = next, index++) {
         next = child->next;
+        if (!has_let_name(child)) { /* it needs no path */
+            continue;
+        }
         if (cJSON_IsObject(parent)) {
             snprintf(lets->path + mark, sizeof lets->path - mark, "%s%s", mark > 0 ? "." : "", child->string);
         } else {

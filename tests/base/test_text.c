@@ -2,7 +2,9 @@
 
 #include "sim/base/draw.h"
 
+#include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "tests/check_main.h"
@@ -264,10 +266,26 @@ START_TEST(near_names_are_listed_the_closest_first) {
 }
 END_TEST
 
+START_TEST(plain_formats_print_as_printf_does) {
+    static const int64_t numbers[] = {0, 7, -1, 1000000007, INT64_MAX, INT64_MIN};
+    for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
+        char expected[128];
+        struct text text = {0};
+        text_add(&text, "[");
+        text_add(&text, "at %" PRId64 ", ", numbers[i]);
+        text_add(&text, "%" PRId64 "%%", numbers[i]);
+        snprintf(expected, sizeof expected, "[at %" PRId64 ", %" PRId64 "%%", numbers[i], numbers[i]);
+        ck_assert_str_eq(text.bytes, expected);
+        text_free(&text);
+    }
+}
+END_TEST
+
 static Suite *make_suite(void) {
     Suite *suite = suite_create("text");
     TCase *tests = tcase_create("text");
     tcase_set_timeout(tests, 60);
+    tcase_add_test(tests, plain_formats_print_as_printf_does);
     tcase_add_test(tests, a_text_grows);
     tcase_add_test(tests, adding_nothing_makes_it_an_empty_string);
     tcase_add_test(tests, a_text_of_exactly_its_capacity_keeps_its_end);
