@@ -785,6 +785,31 @@ uint64_t probe_hash_words(uint64_t hash, const uint64_t *words, size_t count); /
 
 /* ---- Inspection ---------------------------------------------------------------------------------------------- */
 
+/* A stage is a picture of a protocol at one moment. It is made of the marks that its nodes publish. */
+enum stage_mark_kind {
+    STAGE_BADGE,     /* `text` stands in the node, and `note` below it */
+    STAGE_COUNTDOWN, /* a ring that runs down with the timer named `text`; a full ring is `whole` nanoseconds */
+    STAGE_CELL,      /* `text` in column `index` of the node's row; `note` stands at the end of the row */
+    STAGE_TALLY,     /* the `members` who gave `text` ("votes") in round `index`; `whole` of them are needed */
+    STAGE_BAR,       /* work named `text`, with `index` of `whole` parts done; `whole` 0: it has `index` parts */
+    STAGE_VERSION,   /* `text` is its copy of the followed key, and `note` says more; a higher `index` is newer */
+    STAGE_SENTENCE   /* `text` says what is happening, and `note` why; the one with the highest `index` is shown */
+};
+
+/* Texts are copied at once, and may be NULL. */
+struct stage_mark {
+    enum stage_mark_kind kind;
+    const char *text, *note;
+    const char *title;  /* the heading of cells, tallies, bars or versions */
+    const char *legend; /* how to read marks of this kind */
+    uint64_t index, whole;
+    uint64_t members; /* as in inspector.members; for a cell: a hash of its content, to show conflicts, or 0 */
+    uint64_t colour;  /* marks with the same number have the same colour; 0: grey */
+    bool is_hollow;   /* not final, such as an entry that is not committed */
+};
+
+enum { STAGE_MOST_CELLS = 32 }; /* per node, from `inspector.column` on; more are left out */
+
 /* `inspect` calls these functions to list the facts of a state. Name each fact with the standard term from the
  * literature. */
 struct inspector {
@@ -795,6 +820,12 @@ struct inspector {
     /* Bit i represents the i-th node of the system, in the order of node_peer. Nodes are shown by name. May be NULL:
      * then use `number`. */
     void (*members)(struct inspector *to, const char *name, uint64_t bits);
+    /* NULL unless somebody watches the stage. Only then are the fields below set. */
+    void (*mark)(struct inspector *to, const struct stage_mark *mark);
+    const struct node *self; /* the inspected node */
+    uint64_t key;            /* the key that the stage follows */
+    uint64_t column;         /* the first column of cells that the stage has room for */
+    const char *(*name)(struct inspector *to, size_t member); /* of the i-th node of the system */
 };
 
 /* ---- A model's description ------------------------------------------------------------------------------------ */

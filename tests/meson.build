@@ -313,6 +313,7 @@ foreach name, dependencies : {
   'viz/canvas/test_canvas': [made_facts],
   'viz/run/test_message_causes': [viz, models],
   'viz/run/test_playback': [viz, models],
+  'viz/run/test_stage': [viz, models],
   'viz/charts/test_before_after': [viz, simulator, models],
   'viz/charts/test_architecture': [made_facts, models],
   'viz/charts/test_honest': [made_facts],

@@ -126,6 +126,10 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
 
 static void inspect(const void *state, struct inspector *to) {
     const struct feed *feed = state;
+    if (to->mark != NULL) {
+        feed_mark_stage(feed, to);
+        return;
+    }
     to->number(to, "requests in progress", feed->tasks.count - feed->jobs);
     to->number(to, "posts being pushed", feed->jobs);
     to->number(to, "batches in flight", feed->batches.count);

@@ -204,4 +204,7 @@ bool feed_claim_stands(const struct claim *claim, const void *params, size_t nod
 
 extern const struct model feed_model;
 
+/* ---- stage.c ---- */
+void feed_mark_stage(const struct feed *feed, struct inspector *to);
+
 #endif

@@ -127,6 +127,10 @@ static void inspect(const void *state, struct inspector *to) {
     static const char *const roles[] = {
         [PX_FOLLOWER] = "follower", [PX_CANDIDATE] = "candidate", [PX_LEADER] = "leader", [PX_HALTED] = "halted"};
     const struct paxos *px = state;
+    if (to->mark != NULL) {
+        px_mark_stage(px, to);
+        return;
+    }
     to->text(to, "role", roles[px->role]);
     to->number(to, "promised ballot", (int64_t)px->promised);
     to->node(to, "leader", px->leader);

@@ -206,4 +206,7 @@ void px_send_others(struct node *node, const struct paxos *px, uint32_t type, co
 
 extern const struct model px_model;
 
+/* ---- stage.c ---- */
+void px_mark_stage(const struct paxos *px, struct inspector *to);
+
 #endif

@@ -142,6 +142,10 @@ static void on_disk_done(struct node *node, void *state, disk_ticket ticket, boo
 
 static void inspect(const void *state, struct inspector *to) {
     const struct quorum *quorum = state;
+    if (to->mark != NULL) {
+        quorum_mark_stage(quorum, to);
+        return;
+    }
     uint32_t siblings = 0, tombstones = 0;
     for (uint32_t i = 0; i < quorum->table.count; i++) {
         const struct quorum_data *data = quorum_cell_at(&quorum->table, i)->data;

@@ -366,4 +366,7 @@ size_t quorum_outbox_bytes(const struct quorum *quorum); /* size of the largest 
 
 extern const struct model quorum_model;
 
+/* ---- stage.c ---- */
+void quorum_mark_stage(const struct quorum *quorum, struct inspector *to);
+
 #endif

@@ -127,6 +127,10 @@ static void inspect(const void *state, struct inspector *to) {
         [RF_HALTED] = "halted",
     };
     const struct raft *raft = state;
+    if (to->mark != NULL) {
+        rf_mark_stage(raft, to);
+        return;
+    }
     to->text(to, "role", roles[raft->role]);
     to->number(to, "term", (int64_t)raft->ballot.term);
     to->node(to, "voted for", raft->ballot.voted_for);

@@ -399,6 +399,7 @@ void cluster_inspect(const struct cluster *cluster, node_id id, struct inspector
     const struct node *node = &cluster->nodes[id];
     if (node->is_up && node->system->model->inspect != NULL) {
         node_enter(node, "inspect", NULL);
+        to->self = node;
         node->system->model->inspect(node->state, to);
         node_leave(node);
     }

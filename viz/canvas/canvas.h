@@ -128,10 +128,10 @@ void canvas_hover(struct canvas *canvas, struct rect rect, const char *format, .
     __attribute__((format(printf, 3, 4)));
 
 /*
- * What a click in a window refers to: a node, an event at a node, a time on a horizontal axis, or a control of the
- * window.
+ * What a click in a window refers to: a node, an event at a node, a time on a horizontal axis, a control of the
+ * window, or the countdown around a node.
  */
-enum target_kind { TARGET_NODE, TARGET_EVENT, TARGET_TIME, TARGET_ITEM };
+enum target_kind { TARGET_NODE, TARGET_EVENT, TARGET_TIME, TARGET_ITEM, TARGET_COUNTDOWN };
 struct canvas_target {
     struct rect rect;
     enum target_kind kind;

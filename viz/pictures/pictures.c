@@ -1,6 +1,7 @@
 #include "viz/pictures/pictures.h"
 
 #include "viz/charts/chart.h"
+#include "viz/charts/stage/stage_view.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -103,7 +104,7 @@ static struct rect below_title(struct canvas *canvas, struct rect area, const ch
 static void draw_cluster_view_page(struct canvas *canvas, struct rect area, const struct picture_data *data) {
     char title[64];
     snprintf(title, sizeof title, "At %.3f s", data->moment != NULL ? fact_seconds(data->moment->at) : 0);
-    cluster_view_draw(canvas, below_title(canvas, area, title), data->facts, data->moment);
+    stage_draw(canvas, below_title(canvas, area, title), data->facts, data->moment, CLUSTER_VIEW_ALL);
 }
 
 static void draw_space_time_page(struct canvas *canvas, struct rect area, const struct picture_data *data) {

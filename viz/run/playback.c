@@ -164,6 +164,10 @@ struct moment *playback_moment(const struct playback *playback) {
     return moment;
 }
 
+void playback_add_stages(const struct playback *playback, struct moment *moment, const uint64_t *followed) {
+    tracer_add_stages(playback->tracer, moment, followed);
+}
+
 struct trace_slice *playback_slice(const struct playback *playback, sim_time until, sim_time span, uint32_t most) {
     return tracer_slice(playback->tracer, until, span, most);
 }

@@ -23,7 +23,8 @@ struct scene_wish {
      * NULL.
      */
     const char *failure;
-    bool wants_slice; /* false: only the moment is needed */
+    const uint64_t *followed; /* the key that the stage follows; or NULL */
+    bool wants_slice;         /* false: only the moment is needed */
 };
 
 struct scene {

@@ -99,6 +99,10 @@ static void on_probe(void *context, const struct probe *probe) {
     case PROBE_VOTE:
         add_mark(tracer, probe->node, MARK_VOTE, probe->a, probe->b);
         break;
+    case PROBE_PROPOSE:
+        node->proposed = probe->a;
+        node->proposed_at = probe->at;
+        break;
     case PROBE_SUSPECT:
         change_view(tracer, probe);
         break;
@@ -300,6 +304,10 @@ struct moment *tracer_moment(const struct tracer *tracer) {
 
 void moment_free(struct moment *moment) {
     if (moment != NULL) {
+        for (uint32_t i = 0; i < moment->stage_count; i++) {
+            free(moment->stages[i].items);
+        }
+        free(moment->stages);
         free(moment->nodes);
         free(moment->cuts);
         free((void *)(uintptr_t)moment->transits);

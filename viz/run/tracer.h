@@ -6,7 +6,7 @@
 #ifndef VIZ_RUN_TRACER_H
 #define VIZ_RUN_TRACER_H
 
-#include "sim/run/run.h"
+#include "viz/run/stage.h"
 
 /* ---- Recorded data ---- */
 
@@ -79,6 +79,9 @@ struct moment {
     const struct message_transit *transits; /* messages in flight; a lost one stays until it would have arrived */
     uint32_t transit_count;
     const struct moment_fade *fade; /* NULL: no fading */
+    struct stage *stages;           /* by system, after tracer_add_stages */
+    uint32_t stage_count;
+    const struct stage *shown_stage; /* the cluster view draws its marks in the nodes; or NULL */
 };
 
 struct trace_slice_event {
@@ -139,6 +142,9 @@ void tracer_notes_free(struct tracer_notes *notes);
 /* The current state of the run. Valid until the run continues; free with moment_free. */
 struct moment *tracer_moment(const struct tracer *tracer);
 void moment_free(struct moment *moment);
+/* Adds the marks of the models to the current moment. They follow the key `followed`. If it is NULL, they follow the
+ * key that was last proposed, or else that of the first operation. */
+void tracer_add_stages(const struct tracer *tracer, struct moment *moment, const uint64_t *followed);
 
 /* The recorded events of the `span` before `until`. If `span` is 0, goes back far enough for `most` messages between
  * nodes. Free with trace_slice_free. */

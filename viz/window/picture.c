@@ -1,5 +1,5 @@
 /* The layout of the window, and drawing it. */
-#include "viz/charts/charts.h"
+#include "viz/charts/stage/stage_view.h"
 #include "viz/charts/waterfall.h"
 #include "viz/window/player_internal.h"
 
@@ -104,7 +104,7 @@ static void draw_main(struct canvas *canvas, struct player *player, struct rect 
     } else {
         canvas_target(canvas, &(struct canvas_target){.rect = area, .kind = TARGET_ITEM, .node = ITEM_CLUSTER_VIEW});
         struct moment shown = player->is_playing ? flights_show(&player->flights, moment) : *moment;
-        cluster_view_draw_system(canvas, area, player->loaded->facts, &shown, player->system);
+        stage_draw(canvas, area, player->loaded->facts, &shown, player->system);
         ring_message(canvas, player);
         canvas_path(canvas, player->stroke.points, player->stroke.count, false, pen_line(INK_VERMILION, 3));
     }
@@ -122,6 +122,7 @@ static struct scene_now look_now(struct player *player) {
     sim_time until = player->has_chosen ? player->frozen_at : player_now(player);
     struct scene_now scene = {playback_moment(player->loaded->playback),
                               playback_slice(player->loaded->playback, until, 0, SHOWN_TRANSITS)};
+    playback_add_stages(player->loaded->playback, scene.moment, fact_followed_key(player->loaded->facts));
     fade_show(player->fade, scene.moment);
     scene.slice->has_chosen = player->has_chosen;
     scene.slice->chosen_node = player->chosen_node;

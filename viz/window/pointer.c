@@ -54,6 +54,17 @@ static void choose_event(struct player *player, const struct canvas_target *targ
     }
 }
 
+static void end_countdown(struct player *player, node_id node) {
+    const struct facts *facts = player->loaded->facts;
+    struct moment *moment = playback_moment(player->loaded->playback);
+    playback_add_stages(player->loaded->playback, moment, fact_followed_key(facts));
+    const struct stage_item *countdown = stage_find(&moment->stages[facts->nodes[node].system], STAGE_COUNTDOWN, node);
+    if (countdown != NULL) {
+        run_branches_do(player, &(struct user_action){.kind = ACTION_FIRE, .node = node, .timer = countdown->text});
+    }
+    moment_free(moment);
+}
+
 static void choose_item(struct player *player, const struct canvas_target *target) {
     switch ((enum item)target->node) {
     case ITEM_PAGE:
@@ -91,6 +102,8 @@ void player_click(struct player *player, const struct canvas *canvas, double x, 
         return;
     } else if (target->kind == TARGET_NODE) {
         choose_node(player, target);
+    } else if (target->kind == TARGET_COUNTDOWN) {
+        end_countdown(player, target->node);
     } else if (target->kind == TARGET_EVENT) {
         choose_event(player, target);
     } else if (target->kind == TARGET_TIME) {

@@ -250,7 +250,7 @@ static bool do_action(struct draft *draft, const struct user_action *action) {
     case ACTION_HEAL:
         return end_faults(draft, NODE_NONE, 0) > 0;
     default:
-        timer = playback_timer(playback, action->node, NULL, &due);
+        timer = playback_timer(playback, action->node, action->timer, &due);
         if (timer != NULL && action->kind == ACTION_FIRE) {
             fire(draft, action->node, timer, 0);
         } else if (timer != NULL) {

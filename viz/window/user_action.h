@@ -21,6 +21,7 @@ enum action_kind {
 struct user_action {
     enum action_kind kind;
     node_id node, other; /* `other` is the second end of a link */
+    const char *timer;   /* for ACTION_FIRE; NULL: the first one that is armed */
     const bool *is_cut;  /* by node, for ACTION_CUT; NULL: only `node` */
 };
 

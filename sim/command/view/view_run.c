@@ -230,6 +230,7 @@ static enum exit_status draw(const struct viewed *viewed) {
     if (needs & PICTURE_NEEDS_MOMENT) {
         struct scene_wish wish = {.at = order->has_at ? order->at : scene_usual_moment(facts),
                                   .is_about = !order->has_at,
+                                  .followed = fact_followed_key(facts),
                                   .chosen = NODE_NONE};
         cluster_view = scene_new(viewed->scenario, viewed->tie_salt, &wish);
     }

@@ -640,6 +640,22 @@ START_TEST(timers_are_fired_at_once_and_one_by_one) {
 }
 END_TEST
 
+START_TEST(a_click_on_a_countdown_ends_it) {
+    struct canvas *canvas = draw(1600, 900);
+    uint32_t count, i = 0;
+    const struct canvas_target *targets = canvas_targets(canvas, &count);
+    while (i < count && targets[i].kind != TARGET_COUNTDOWN) {
+        i++;
+    }
+    ck_assert_uint_lt(i, count);
+    char expected[64];
+    snprintf(expected, sizeof expected, "fire timer election of store/%u: run 2", targets[i].node + 1);
+    player_click(player, canvas, targets[i].rect.x + 4, targets[i].rect.y + targets[i].rect.height / 2);
+    canvas_free(canvas);
+    ck_assert(shows_start(expected));
+}
+END_TEST
+
 /* Number of different pixels in two canvases of 1600x900. */
 static uint32_t differences(struct canvas *one, struct canvas *other) {
     int stride;
@@ -878,6 +894,7 @@ static Suite *make_suite(void) {
     TCase *tests = tcase_create("player");
     tcase_set_timeout(tests, 120);
     tcase_add_checked_fixture(tests, set_up, tear_down);
+    tcase_add_test(tests, a_click_on_a_countdown_ends_it);
     tcase_add_test(tests, it_shows_the_nodes_and_the_story);
     tcase_add_test(tests, what_broke_is_named_and_is_about_to_happen);
     tcase_add_test(tests, an_expected_violation_is_no_green_verdict);
