@@ -91,7 +91,9 @@ enum operation_kind {
      * group). Result: one part of kind OP_SEND per message, or 0 if none arrived. In each part, `key` is the key under
      * which the message was stored, `value` is the message, and `expected` is the system's id for this delivery. */
     OP_RECEIVE,
-    /* Confirms that messages have been processed. `value` refers to their parts, as they were received. Result: 0. */
+    /* Confirms that messages have been processed. `value` refers to their parts, as they were received. Result: 0.
+     * For a topic with `has_offsets`, no parts mean that the consumer closes. Result: 1 once it has committed its
+     * offsets and left its group; 0: ask again. */
     OP_ACKNOWLEDGE,
     OP_HANDLE, /* only in histories: a consumer's own work on the message `value`. Models never receive it */
     /* For feeds, in which users follow others and read their posts. Users are numbered from 1 (struct graph), and no
@@ -151,6 +153,8 @@ int64_t operation_append(int64_t list, int64_t value);
 /* In a store with `has_bounds`, an OP_INCREMENT whose `expected` is not 0 takes effect only if the new value is below
  * `expected`. Otherwise this is its result. In a transaction, the bound is a condition, like an OP_CAS. */
 #define OPERATION_FULL INT64_MIN
+/* With this `expected`, the bound is a lower one: the new value must be at least `least`. */
+#define OPERATION_AT_LEAST(least) (INT64_MIN / 2 + (least))
 
 /* The effect of an operation on its key's value `before` (0 if it was never written), as checkers define it.
  * `expected` is for OP_CAS, and for an increment with a bound. Increments wrap around. */
@@ -199,6 +203,25 @@ size_t node_list_end(const struct node *node, int64_t list, int64_t *elements, s
  * with its own code for OP_APPEND has to call it too. */
 int64_t node_list_append(struct node *node, int64_t list, int64_t value);
 
+/* A SQL database takes a transaction statement by statement. The statements only read and lock; the changes come with
+ * the commit. A successful reply with `is_rejected` says that the database has aborted the transaction. */
+enum statement_kind {
+    STATEMENT_NONE,    /* the request stands alone */
+    STATEMENT_READ,    /* an OP_READ */
+    STATEMENT_LOCK,    /* an OP_READ that locks its key as a write does, and finds the newest value */
+    STATEMENT_COMMIT,  /* an OP_TRANSACTION with the changes, which may be none */
+    STATEMENT_ROLLBACK /* an OP_READ whose key means nothing */
+};
+
+enum statement_level {
+    ISOLATION_DEFAULT, /* the database's own */
+    ISOLATION_READ_COMMITTED,
+    ISOLATION_CONSISTENT_READ, /* reads see one snapshot, but changes the newest values */
+    ISOLATION_REPEATABLE_READ,
+    ISOLATION_SERIALIZABLE,
+    ISOLATION_SHARED_LOCKS /* serializable, because reads lock too */
+};
+
 struct request {
     node_id from;             /* client or calling node */
     enum operation_kind kind; /**/
@@ -236,6 +259,12 @@ struct request {
     uint64_t id;     /* identifies the client's request in all services that work on it, and in its retries */
     /* With `is_ping`: the check only opens a connection. The machine accepts it even if the process is paused. */
     bool only_connects;
+    /* For a statement: its enum statement_kind, and a number, not 0, that no other transaction has. The first
+     * statement begins the transaction, with an enum statement_level; its `lifetime` is how long the transaction may
+     * be idle. */
+    uint8_t statement, level;
+    bool is_first_statement;
+    uint32_t transaction;
 };
 
 enum reply_status {
@@ -1139,6 +1168,9 @@ struct model {
     /* Only for speed: the table in which this node will look up the key of most requests. The entry is brought into
      * the processor's cache while a request travels. The handler may be NULL. */
     const struct node_table *(*looks_in)(const void *state);
+    /* A request gets a core, and its service time begins; `request` is called when that is over. A database takes its
+     * snapshot here. The handler must send nothing. It may be NULL, and is not called without a service time. */
+    void (*request_begins)(struct node *node, void *state, const struct request *request);
 };
 
 /* ---- Models in separate libraries ------------------------------------------------------------------------------- */

@@ -504,6 +504,7 @@ foreach name : [
   'models/service/checks',
   'models/service/mistakes',
   'models/service/report',
+  'models/service/rows',
   'models/service/steps',
   'models/service/stores',
   'models/service/templates',

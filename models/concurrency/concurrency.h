@@ -30,13 +30,16 @@ enum tx_metric { TX_METRIC_WAIT, TX_METRIC_DEADLOCKS, TX_METRIC_WOUNDS, TX_METRI
 /* A read or write of a transaction: the keys from `low` to `high`. With locks, also a lock that it holds. */
 struct tx_access {
     uint64_t low, high;
-    bool is_write; /* a write covers a single key; a transaction has one write access per key */
+    bool is_write;  /* a write covers a single key; a transaction has one write access per key */
+    bool is_locked; /* a read that keeps others out, as a write does */
+    bool is_shared; /* a read that keeps writers out */
     uint32_t value_bytes;
     int64_t value; /* the new value */
 };
 
 enum tx_state {
     TX_RUNNING,    /* its next step is due at `due` */
+    TX_IDLE,       /* it waits for its client's next statement, until `due` */
     TX_WAITING,    /* it waits until another transaction ends */
     TX_COMMITTING, /* the host is making it durable, and no other transaction can stop it */
     TX_PAST        /* committed, but kept while transactions that began before its end are still running */
@@ -48,6 +51,8 @@ struct tx {
     /* Begins, commit decisions and ends share one sequence of numbers. The first number also serves as the
      * transaction's name, its timestamp, and the time of its snapshot. */
     uint64_t began, decided, ended;
+    uint64_t snapshot;       /* the time of its snapshot, if that was taken later; otherwise 0 */
+    struct tx_params params; /* the database's, with the transaction's own level */
     enum tx_state state;
     sim_time due; /* when the next step is due or, if the transaction is waiting, when it gives up */
     struct request request;
@@ -71,12 +76,18 @@ struct tx {
     bool is_overtaken;  /* with serializable snapshots: a transaction that committed earlier has replaced something it
                            had read */
     disk_ticket ticket; /* ticket of its log record */
+
+    /* For a conversation, in which `request` is the last statement. */
+    sim_time idle_timeout; /* 0: none */
+    struct reply answer;   /* to that statement, for its retries */
+    struct reply early;    /* what the statement found when it started; a version of 0: nothing */
 };
 
 /* A former value of a key, for older snapshots. */
 struct tx_replaced {
     uint64_t key, at;
     int64_t value;
+    uint32_t value_bytes, version;
 };
 
 struct tx_database;
@@ -106,10 +117,16 @@ struct tx_database {
     uint64_t clock;               /* the last number in the sequence */
     struct tx_replaced *replaced; /* in the order of the changes */
     uint32_t replaced_first, replaced_count, replaced_capacity;
+    uint32_t snapshots;              /* open transactions that read from a snapshot */
+    struct node_table conversations; /* names of those that have begun or were rolled back, so that none begins late */
+    struct node_table early_reads;
 };
 
 /* ---- run.c: the life of a transaction ---- */
 void tx_on_request(struct node *node, struct tx_database *db, const struct request *request);
+/* NULL: there is no free connection, and the request has been refused. */
+struct tx *tx_open(struct node *node, struct tx_database *db, const struct request *request);
+void tx_take_parts(struct node *node, const struct tx_database *db, struct tx *tx); /* those of its request */
 /* Does everything that is due, and arms a timer for the rest. */
 void tx_go_on(struct node *node, struct tx_database *db);
 /* Undoes the transaction's effects, and replies to the caller. */
@@ -122,6 +139,19 @@ void tx_arm(struct node *node, const struct tx_database *db); /* arms the timer 
 /* Drops all transactions. Those that have not begun to commit get this reply. */
 void tx_drop_all(struct node *node, struct tx_database *db, struct reply reply);
 void tx_measure(struct node *node, const struct tx_database *db, enum tx_metric metric, uint64_t value);
+
+/* For a model's `usage`: whether transactions queue for a row. */
+void tx_usage(const struct tx_database *db,
+              void (*tell)(void *context, const char *name, uint32_t number, double share), void *context);
+
+/* ---- conversation.c: transactions whose statements come one by one ---- */
+void tx_on_statement(struct node *node, struct tx_database *db, const struct request *request);
+void tx_answer_statement(struct node *node, struct tx_database *db, struct tx *tx); /* it has its lock and its value */
+void tx_on_closed(struct node *node, struct tx_database *db, node_id client);
+/* A read finds what was committed when its service time began. tx_note_read keeps that until tx_take_read, which every
+ * request has to call; false: nothing was noted. */
+void tx_note_read(struct node *node, struct tx_database *db, const struct request *request);
+bool tx_take_read(struct node *node, struct tx_database *db, const struct request *request, struct reply *found);
 
 /* ---- part.c: one step ---- */
 /* False for a part that stands for the log: it takes neither time nor a lock. */
@@ -149,6 +179,9 @@ enum tx_answer tx_lock(struct node *node, struct tx_database *db, struct tx *tx)
 bool tx_fits_in(const struct tx_database *db, struct tx *tx);
 
 /* ---- values.c ---- */
+bool tx_has_snapshots(const struct tx_params *params);
+/* The reply to the statement that the transaction has just executed, without its own changes. */
+struct reply tx_row(const struct tx_database *db, const struct tx *tx);
 int64_t tx_committed(const struct tx_database *db, uint64_t key);
 int64_t tx_value_at(const struct tx_database *db, uint64_t key, uint64_t moment);
 bool tx_is_replaced(const struct tx_database *db, uint64_t key, uint64_t since);
@@ -160,6 +193,7 @@ void tx_keep_replaced(struct node *node, struct tx_database *db, uint64_t key);
 /* Keeps the result of a request for its retries. */
 void tx_remember(struct node *node, struct tx_database *db, const struct request *request, int64_t result);
 void tx_forget_replaced(struct tx_database *db, uint64_t before);   /* drops values that no snapshot can see any more */
+bool tx_has_locked(const struct tx *tx, uint64_t key);              /* with STATEMENT_LOCK */
 struct tx_access *tx_find_write(const struct tx *tx, uint64_t key); /* NULL: none */
 
 #endif

@@ -23,10 +23,12 @@ static bool has_touched(const struct tx *other, const struct tx_access *access, 
 
 /* First updater wins: if another transaction has written the key since this one began, this one is too late. */
 static enum tx_answer write_to_snapshot(struct node *node, struct tx_database *db, struct tx *tx) {
-    const struct tx_params *params = db->params;
+    const struct tx_params *params = &tx->params;
     enum tx_answer answer = tx_lock(node, db, tx);
     bool has_snapshot = params->level >= TX_REPEATABLE_READ && params->bug != TX_BUG_T01;
-    if (answer == TX_DONE && has_snapshot && tx_is_replaced(db, tx->wanted.low, tx->began)) {
+    /* An element that a conversation appends stands for a row of its own. */
+    bool is_new_row = tx->request.statement == STATEMENT_COMMIT && tx->parts[tx->next].kind == OP_APPEND;
+    if (answer == TX_DONE && has_snapshot && !is_new_row && tx_is_replaced(db, tx->wanted.low, tx->began)) {
         tx_measure(node, db, TX_METRIC_CONFLICTS, 1);
         return TX_ABORT;
     }
@@ -79,7 +81,7 @@ static bool is_valid(const struct tx_params *params, const struct tx_database *d
 /* ---- All ---- */
 
 enum tx_answer tx_admit(struct node *node, struct tx_database *db, struct tx *tx) {
-    const struct tx_params *params = db->params;
+    const struct tx_params *params = &tx->params;
     bool is_write = tx->wanted.is_write;
     switch ((enum tx_control)params->control) {
     case TX_LOCKS:
@@ -95,7 +97,7 @@ enum tx_answer tx_admit(struct node *node, struct tx_database *db, struct tx *tx
 }
 
 bool tx_may_commit(const struct tx_database *db, struct tx *tx) {
-    const struct tx_params *params = db->params;
+    const struct tx_params *params = &tx->params;
     if (params->control == TX_OPTIMISTIC) {
         return is_valid(params, db, tx);
     }

@@ -9,9 +9,12 @@
 
 #include <assert.h>
 
-static bool exclude_each_other(const struct tx_params *params, const struct tx_access *a, const struct tx_access *b) {
-    bool is_lock = params->control == TX_LOCKS ? a->is_write || b->is_write : a->is_write && b->is_write;
-    return is_lock && tx_overlap(a, b);
+static bool keeps_out(const struct tx_access *a, const struct tx_access *b) {
+    return (a->is_write || a->is_locked) && (b->is_write || b->is_locked || b->is_shared);
+}
+
+static bool exclude_each_other(const struct tx_access *a, const struct tx_access *b) {
+    return (keeps_out(a, b) || keeps_out(b, a)) && tx_overlap(a, b);
 }
 
 static bool holds_already(const struct tx *tx) {
@@ -24,25 +27,25 @@ static bool holds_already(const struct tx *tx) {
 }
 
 /* Whether `other` holds a lock that `tx` needs. */
-static bool is_in_the_way(const struct tx_params *params, const struct tx *other, const struct tx *tx) {
+static bool is_in_the_way(const struct tx *other, const struct tx *tx) {
     if (other == tx || other->state == TX_PAST) {
         return false;
     }
     for (uint32_t i = 0; i < other->access_count; i++) {
-        if (exclude_each_other(params, &other->accesses[i], &tx->wanted)) {
+        if (exclude_each_other(&other->accesses[i], &tx->wanted)) {
             return true;
         }
     }
     bool was_first = other->state == TX_WAITING && (tx->place == 0 || other->place < tx->place);
-    return was_first && exclude_each_other(params, &other->wanted, &tx->wanted) && !holds_already(tx);
+    return was_first && exclude_each_other(&other->wanted, &tx->wanted) && !holds_already(tx);
 }
 
 /* ---- Deadlocks ---- */
 
 /* Whether `tx` is part of a cycle of waiting transactions. */
-static bool is_in_circle(const struct tx_params *params, const struct tx_database *db, const struct tx *tx) {
+static bool is_in_circle(const struct tx_database *db, const struct tx *tx) {
     for (uint32_t i = 0; i < db->count; i++) {
-        db->all[i]->search = is_in_the_way(params, db->all[i], tx) ? TX_FOUND : TX_UNSEEN;
+        db->all[i]->search = is_in_the_way(db->all[i], tx) ? TX_FOUND : TX_UNSEEN;
     }
     for (bool is_growing = true; is_growing;) {
         is_growing = false;
@@ -54,7 +57,7 @@ static bool is_in_circle(const struct tx_params *params, const struct tx_databas
             waiting->search = TX_SEARCHED;
             for (uint32_t k = 0; k < db->count; k++) {
                 struct tx *next = db->all[k];
-                if (next->search != TX_UNSEEN || !is_in_the_way(params, next, waiting)) {
+                if (next->search != TX_UNSEEN || !is_in_the_way(next, waiting)) {
                     continue;
                 }
                 if (next == tx) {
@@ -92,7 +95,7 @@ static bool is_older(const struct tx *a, const struct tx *b) {
 static void wound_younger(struct node *node, struct tx_database *db, const struct tx *tx) {
     for (uint32_t i = db->count; i-- > 0;) {
         struct tx *other = db->all[i];
-        if (other->state != TX_COMMITTING && is_in_the_way(db->params, other, tx) && is_older(tx, other)) {
+        if (other->state != TX_COMMITTING && is_in_the_way(other, tx) && is_older(tx, other)) {
             tx_measure(node, db, TX_METRIC_WOUNDS, 1);
             tx_abort(node, db, other);
             i = i < db->count ? i : db->count; /* others may have been removed too */
@@ -108,10 +111,10 @@ enum tx_answer tx_lock(struct node *node, struct tx_database *db, struct tx *tx)
         wound_younger(node, db, tx);
     }
     for (uint32_t i = 0; i < db->count; i++) {
-        if (!is_in_the_way(params, db->all[i], tx)) {
+        if (!is_in_the_way(db->all[i], tx)) {
             continue;
         }
-        if (params->deadlocks == TX_DETECT && is_search_due(node, db, tx, db->all[i]) && is_in_circle(params, db, tx)) {
+        if (params->deadlocks == TX_DETECT && is_search_due(node, db, tx, db->all[i]) && is_in_circle(db, tx)) {
             tx_measure(node, db, TX_METRIC_DEADLOCKS, 1);
             return TX_ABORT;
         }

@@ -1,2 +1,3 @@
-model_libs += static_library('concurrency', ['control.c', 'locks.c', 'part.c', 'run.c', 'snapshot.c', 'values.c'],
+model_libs += static_library('concurrency',
+  ['control.c', 'conversation.c', 'locks.c', 'part.c', 'run.c', 'snapshot.c', 'values.c'],
   include_directories: root_includes)

@@ -45,7 +45,7 @@ static bool is_dirty(const struct tx_database *db, const struct tx *tx, uint64_t
 }
 
 static void change(struct node *node, struct tx_database *db, struct tx *tx, const struct operation_part *part) {
-    const struct tx_params *params = db->params;
+    const struct tx_params *params = &tx->params;
     struct tx_access access = access_of(part);
     int64_t before = part->kind != OP_WRITE ? before_change(db, tx, part->key) : 0;
     enum operation_kind kind = part->kind == OP_CAS ? OP_WRITE : part->kind;
@@ -82,9 +82,20 @@ enum tx_answer tx_do_part(struct node *node, struct tx_database *db, struct tx *
         return TX_DONE;
     }
     tx->wanted = access_of(part);
+    tx->wanted.is_write = tx->wanted.is_write || tx->request.statement == STATEMENT_LOCK;
+    tx->wanted.is_shared = !tx->wanted.is_write && tx->params.control == TX_LOCKS;
     enum tx_answer answer = tx_admit(node, db, tx);
     if (answer != TX_DONE) {
         return answer;
+    }
+    if (tx->request.statement == STATEMENT_LOCK) {
+        if (!tx_has_locked(tx, part->key)) {
+            add_access(node, tx, (struct tx_access){.low = part->key, .high = part->key, .is_locked = true});
+        }
+        return TX_DONE;
+    }
+    if (tx->request.statement == STATEMENT_READ && tx->snapshot == 0 && tx->params.bug == TX_BUG_T01) {
+        tx->snapshot = db->clock; /* MySQL takes it at the first read that locks nothing */
     }
     bool is_condition = part->kind == OP_CAS && tx->request.kind == OP_TRANSACTION && !db->host->executes_requests;
     if (is_condition && tx_see(db, tx, part->key) != part->expected) {
@@ -101,7 +112,7 @@ enum tx_answer tx_do_part(struct node *node, struct tx_database *db, struct tx *
         part->value = (int64_t)found;
         part->expected = found != 0 ? tx_see(db, tx, found) : 0;
     }
-    if (tx_keeps_read(db->params, &tx->wanted)) {
+    if (tx_keeps_read(&tx->params, &tx->wanted)) {
         add_access(node, tx, tx->wanted);
     }
     return TX_DONE;

@@ -50,8 +50,9 @@ void tx_release(struct node *node, struct tx_database *db, struct tx *tx, bool h
     assert(!has_committed || tx->decided > tx->began);
     tx->ended = ++db->clock;
     db->open--;
+    db->snapshots -= tx_has_snapshots(&tx->params);
     wake(db, tx);
-    if (has_committed && db->params->level == TX_SERIALIZABLE) {
+    if (has_committed && tx->params.level == TX_SERIALIZABLE) {
         tx->state = TX_PAST;
     } else {
         forget(node, db, tx);
@@ -73,14 +74,21 @@ void tx_drop_all(struct node *node, struct tx_database *db, struct reply reply) 
         }
         forget(node, db, tx);
     }
-    db->open = 0;
+    db->open = db->snapshots = 0;
     tx_forget_replaced(db, UINT64_MAX);
     node_cancel(node, db->host->timer);
 }
 
 void tx_abort(struct node *node, struct tx_database *db, struct tx *tx) {
     tx->result = 0;
-    tx_finish(node, db, tx, REPLY_FAIL);
+    if (tx->request.transaction == 0) {
+        tx_finish(node, db, tx, REPLY_FAIL);
+        return;
+    }
+    if (tx->state != TX_IDLE) {
+        node_reply(node, &tx->request, (struct reply){.status = REPLY_OK, .is_rejected = true, .hint = NODE_NONE});
+    }
+    tx_release(node, db, tx, false);
 }
 
 /* ---- Committing ---- */
@@ -88,7 +96,7 @@ void tx_abort(struct node *node, struct tx_database *db, struct tx *tx) {
 static int64_t result_of(struct node *node, const struct tx *tx) {
     const struct request *request = &tx->request;
     if (request->kind == OP_TRANSACTION) {
-        return node_parts_add(node, tx->parts, tx->part_count);
+        return tx->part_count > 0 ? node_parts_add(node, tx->parts, tx->part_count) : 0;
     }
     if (request->kind == OP_LOWER) {
         return tx->parts[0].value;
@@ -125,6 +133,14 @@ static void go_on_after(struct node *node, struct tx_database *db, struct tx *tx
     }
     tx->state = TX_RUNNING;
     tx->next++;
+    if (tx->request.statement == STATEMENT_COMMIT) { /* its statements have taken their time already */
+        tx->due = now;
+        return;
+    }
+    if (tx->request.statement != STATEMENT_NONE) {
+        tx_answer_statement(node, db, tx);
+        return;
+    }
     if (tx->request.kind == OP_CAS && !tx->is_autocommit && tx->parts[0].value != tx->request.expected) {
         tx->next = tx->part_count;
         tx->has_changed = true; /* its result must be stored for retries */
@@ -149,10 +165,10 @@ static void wait(struct tx_database *db, struct tx *tx, sim_time now) {
 }
 
 static void act(struct node *node, struct tx_database *db, struct tx *tx) {
-    assert(tx->state == TX_RUNNING || tx->state == TX_WAITING); /* nothing stops a commit, or repeats it */
+    assert(tx->state != TX_COMMITTING && tx->state != TX_PAST); /* nothing stops a commit, or repeats it */
     sim_time now = node_monotonic(node);
     tx->may_try = false;
-    if (tx->request.deadline != 0 && tx->request.deadline <= now) {
+    if (tx->state == TX_IDLE || (tx->request.deadline != 0 && tx->request.deadline <= now)) {
         tx_abort(node, db, tx);
         return;
     }
@@ -220,7 +236,7 @@ void tx_arm(struct node *node, const struct tx_database *db) {
 /* ---- Starting a transaction ---- */
 
 /* A single operation whose result depends on the key's value reads it first, unless the host executes it. */
-static void list_parts(struct node *node, const struct tx_database *db, struct tx *tx) {
+void tx_take_parts(struct node *node, const struct tx_database *db, struct tx *tx) {
     const struct request *request = &tx->request;
     struct operation_part single[2] = {{.kind = OP_READ, .key = request->key},
                                        {request->kind, request->key, request->value, request->expected}};
@@ -236,24 +252,50 @@ static void list_parts(struct node *node, const struct tx_database *db, struct t
     for (uint32_t i = 0; i < tx->part_count; i++) {
         statements += tx_is_statement(db, &parts[i]);
     }
-    tx->is_autocommit = db->host->executes_requests && statements <= 1;
+    tx->is_autocommit = db->host->executes_requests && statements <= 1 && request->transaction == 0;
+    tx->next = 0;
+    node_free(node, tx->parts);
     tx->parts = node_alloc(node, (tx->part_count + 1) * sizeof *parts);
     if (tx->part_count > 0) {
         memcpy(tx->parts, parts, tx->part_count * sizeof *parts);
     }
 }
 
-static void begin(struct node *node, struct tx_database *db, const struct request *request) {
+static struct tx_params params_at(struct tx_params params, enum statement_level level) {
+    if (level == ISOLATION_DEFAULT) {
+        return params;
+    }
+    params.level = level == ISOLATION_READ_COMMITTED ? TX_READ_COMMITTED
+                   : level < ISOLATION_SERIALIZABLE  ? TX_REPEATABLE_READ
+                                                     : TX_SERIALIZABLE;
+    if (level == ISOLATION_CONSISTENT_READ) {
+        params.bug = TX_BUG_T01;
+    } else if (params.bug == TX_BUG_T01) {
+        params.bug = TX_BUG_NONE;
+    }
+    if (level == ISOLATION_SHARED_LOCKS) {
+        params.control = TX_LOCKS;
+    }
+    return params;
+}
+
+struct tx *tx_open(struct node *node, struct tx_database *db, const struct request *request) {
+    if (db->open >= db->params->connections) {
+        node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
+        return NULL;
+    }
     struct tx *tx = node_alloc(node, sizeof *tx);
     *tx = (struct tx){.began = ++db->clock, .due = node_monotonic(node), .request = *request};
-    list_parts(node, db, tx);
+    tx->params = params_at(*db->params, (enum statement_level)request->level);
+    db->snapshots += tx_has_snapshots(&tx->params);
+    tx_take_parts(node, db, tx);
     if (db->count == db->capacity) {
         db->capacity = db->capacity > 0 ? 2 * db->capacity : 16;
         db->all = node_resize(node, db->all, db->capacity * sizeof(struct tx *));
     }
     db->all[db->count++] = tx;
     db->open++;
-    assert(db->open <= db->params->connections);
+    return tx;
 }
 
 /* Whether this is a retry of an operation that is still running. The reply then goes to the last request. */
@@ -273,12 +315,9 @@ void tx_on_request(struct node *node, struct tx_database *db, const struct reque
     struct reply known;
     if (stored_state_recall(db->state, request, &known)) {
         node_reply(node, request, known);
-    } else if (is_under_way(db, request)) {
-        return;
-    } else if (db->open >= db->params->connections) {
-        node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
-    } else {
-        begin(node, db, request);
+    } else if (request->statement != STATEMENT_NONE) {
+        tx_on_statement(node, db, request);
+    } else if (!is_under_way(db, request) && tx_open(node, db, request) != NULL) {
         tx_go_on(node, db);
     }
 }

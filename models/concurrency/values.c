@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-static bool has_snapshots(const struct tx_params *params) {
+bool tx_has_snapshots(const struct tx_params *params) {
     return params->control == TX_SNAPSHOT && params->level >= TX_REPEATABLE_READ;
 }
 
@@ -14,8 +14,17 @@ int64_t tx_committed(const struct tx_database *db, uint64_t key) {
 }
 
 static const struct tx_replaced *find_replaced(const struct tx_database *db, uint64_t key, uint64_t since) {
-    for (uint32_t i = db->replaced_first; i < db->replaced_count; i++) {
-        if (db->replaced[i].key == key && db->replaced[i].at > since) {
+    uint32_t first = db->replaced_first;
+    for (uint32_t end = db->replaced_count; first < end;) { /* a forgotten transaction keeps many */
+        uint32_t middle = first + (end - first) / 2;
+        if (db->replaced[middle].at > since) {
+            end = middle;
+        } else {
+            first = middle + 1;
+        }
+    }
+    for (uint32_t i = first; i < db->replaced_count; i++) {
+        if (db->replaced[i].key == key) {
             return &db->replaced[i];
         }
     }
@@ -41,7 +50,7 @@ struct tx_access *tx_find_write(const struct tx *tx, uint64_t key) {
 }
 
 int64_t tx_see(const struct tx_database *db, const struct tx *tx, uint64_t key) {
-    const struct tx_params *params = db->params;
+    const struct tx_params *params = &tx->params;
     const struct tx_access *write = tx_find_write(tx, key);
     for (uint32_t i = 0; i < db->count && write == NULL && params->level == TX_READ_UNCOMMITTED; i++) {
         write = db->all[i]->state != TX_PAST ? tx_find_write(db->all[i], key) : NULL;
@@ -49,7 +58,35 @@ int64_t tx_see(const struct tx_database *db, const struct tx *tx, uint64_t key) 
     if (write != NULL) {
         return write->value;
     }
-    return has_snapshots(params) ? tx_value_at(db, key, tx->began) : tx_committed(db, key);
+    return tx_has_snapshots(params) ? tx_value_at(db, key, tx->began) : tx_committed(db, key);
+}
+
+bool tx_has_locked(const struct tx *tx, uint64_t key) {
+    for (uint32_t i = 0; i < tx->access_count; i++) {
+        if (tx->accesses[i].is_locked && tx->accesses[i].low == key) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct reply tx_row(const struct tx_database *db, const struct tx *tx) {
+    uint64_t key = tx->request.key;
+    struct reply row = stored_get(&db->state->values, key);
+    if (tx_has_locked(tx, key) || tx->params.control != TX_SNAPSHOT) {
+        return row;
+    }
+    if (!tx_has_snapshots(&tx->params)) {
+        return tx->early.version != 0 ? tx->early : row;
+    }
+    const struct tx_replaced *former = find_replaced(db, key, tx->snapshot != 0 ? tx->snapshot : tx->began);
+    if (former != NULL) {
+        row.value = former->value;
+        row.value_bytes = former->value_bytes;
+        row.version = former->version;
+        row.is_unwritten = former->version == 1;
+    }
+    return row;
 }
 
 /* ---- Ranges ---- */
@@ -75,7 +112,7 @@ uint64_t tx_find_lower(const struct tx_database *db, const struct tx *tx, uint64
 /* ---- Changes ---- */
 
 void tx_keep_replaced(struct node *node, struct tx_database *db, uint64_t key) {
-    if (!has_snapshots(db->params) || db->open == 0) {
+    if (db->snapshots == 0) {
         return;
     }
     /* A snapshot takes the first value that was replaced after it began. */
@@ -84,8 +121,8 @@ void tx_keep_replaced(struct node *node, struct tx_database *db, uint64_t key) {
         db->replaced_capacity = db->replaced_capacity > 0 ? 2 * db->replaced_capacity : 64;
         db->replaced = node_resize(node, db->replaced, db->replaced_capacity * sizeof *db->replaced);
     }
-    db->replaced[db->replaced_count++] =
-        (struct tx_replaced){.key = key, .at = db->clock, .value = tx_committed(db, key)};
+    struct reply row = stored_get(&db->state->values, key);
+    db->replaced[db->replaced_count++] = (struct tx_replaced){key, db->clock, row.value, row.value_bytes, row.version};
 }
 
 void tx_remember(struct node *node, struct tx_database *db, const struct request *request, int64_t result) {

@@ -105,6 +105,15 @@ static void on_request(struct node *node, void *state, const struct request *req
     }
 }
 
+static void on_closed(struct node *node, void *state, node_id peer) {
+    struct leader_node *ld = state;
+    tx_on_closed(node, &ld->transactions, peer);
+}
+
+static bool notices_closed(const void *params) {
+    return ((const struct leader_params *)params)->level != LEADER_LEVEL_OFF;
+}
+
 /* A node that cannot write cannot promise anything: it does not know what its disk holds until it reads it again. */
 static void on_disk_done(struct node *node, void *state, disk_ticket ticket, bool failed) {
     struct leader_node *ld = state;
@@ -149,6 +158,7 @@ static void usage(const void *state, const void *given,
     const struct leader_params *params = given;
     if (params->level != LEADER_LEVEL_OFF) {
         tell(context, "connections", 0, (double)ld->transactions.open / (double)params->connections);
+        tx_usage(&ld->transactions, tell, context);
     }
 }
 
@@ -243,6 +253,9 @@ const struct model leader_model = {
     .message = on_message,
     .timer = on_timer,
     .request = on_request,
+    .request_begins = leader_begin_request,
+    .closed = on_closed,
+    .notices_closed = notices_closed,
     .reply = leader_on_lease_reply,
     .admin = leader_admin,
     .disk_done = on_disk_done,

@@ -326,6 +326,7 @@ void leader_expire(struct node *node, struct leader_node *ld);       /* removes 
 void leader_rebuild(struct node *node, struct leader_node *ld, uint64_t index);
 
 /* ---- request.c: clients ---- */
+void leader_begin_request(struct node *node, void *state, const struct request *request);
 void leader_on_request(struct node *node, struct leader_node *ld, const struct request *request);
 /* Appends a write to the log, and answers it when it is committed. `tx` is NULL without `level`. */
 void leader_propose(struct node *node, struct leader_node *ld, const struct request *request, struct tx *tx);

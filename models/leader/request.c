@@ -17,6 +17,7 @@ static void answer_read(struct node *node, struct leader_node *ld, const struct 
     assert(leader_params(node)->reads != LEADER_READS_LEADER ||
            (ld->role == LEADER_LEADER && ld->commit_index >= ld->epoch_start));
     struct reply reply = stored_get(&ld->state.values, request->key);
+    tx_take_read(node, &ld->transactions, request, &reply);
     reply.token = leader_params(node)->reads == LEADER_READS_SESSION ? ld->applied_index : 0;
     if (request->version != 0 && request->version == reply.version) {
         stored_watch(node, &ld->watches, request);
@@ -195,8 +196,24 @@ void leader_propose(struct node *node, struct leader_node *ld, const struct requ
     leader_advance_commit(node, ld);
 }
 
+/* A SQL database takes a statement's snapshot when the statement starts, if this node could answer it then. */
+void leader_begin_request(struct node *node, void *state, const struct request *request) {
+    struct leader_node *ld = state;
+    if (leader_params(node)->level == LEADER_LEVEL_OFF || request->kind != OP_READ) {
+        return;
+    }
+    bool can_answer = may_read(node, ld, request);
+    if (ld->role == LEADER_LEADER) {
+        can_answer = leader_has_lease(node, ld) && ld->commit_index >= ld->epoch_start && is_within_bound(node, ld) &&
+                     !is_behind_token(node, ld, request);
+    }
+    if (can_answer) {
+        tx_note_read(node, &ld->transactions, request);
+    }
+}
+
 void leader_on_request(struct node *node, struct leader_node *ld, const struct request *request) {
-    bool is_read = request->kind == OP_READ;
+    bool is_read = request->kind == OP_READ && request->statement == STATEMENT_NONE;
     bool leads = ld->role == LEADER_LEADER;
     bool asks_anybody = !leads || leader_params(node)->reads == LEADER_READS_ANY;
     if (is_read && asks_anybody && may_read(node, ld, request)) {
@@ -208,4 +225,5 @@ void leader_on_request(struct node *node, struct leader_node *ld, const struct r
     } else {
         write_at_leader(node, ld, request);
     }
+    tx_take_read(node, &ld->transactions, request, &(struct reply){0}); /* in case it was not answered */
 }

@@ -285,7 +285,30 @@ struct lg_consumer *lg_consumer_of(struct node *node, struct lg_node *lg, uint64
                            id_of(session, 1 + partition / (uint64_t)lg_params(node)->partitions));
 }
 
+/* A consumer that closes commits what it has processed, and then leaves its group. Returns whether it has left. */
+static bool close_consumer(struct node *node, struct lg_node *lg, struct lg_consumer *consumer) {
+    if (consumer->has_poll) {
+        answer_poll(node, consumer, 0);
+    }
+    if (!consumer->commit.is_asking) {
+        lg_commit(node, lg, consumer);
+    }
+    if (consumer->commit.is_asking) {
+        lg_consumer_go_on(node, lg, consumer);
+        return false;
+    }
+    lg_member_leave(node, lg, consumer);
+    remove(node, &lg->library, consumer);
+    return true;
+}
+
 void lg_acknowledge(struct node *node, struct lg_node *lg, const struct request *request) {
+    if (request->value == 0) {
+        struct lg_consumer *closing = node_table_find(&lg->library.consumers, id_of(request->session, request->key));
+        bool has_left = closing == NULL || close_consumer(node, lg, closing);
+        node_reply(node, request, (struct reply){.status = REPLY_OK, .value = has_left, .hint = NODE_NONE});
+        return;
+    }
     const struct lg_params *params = lg_params(node);
     uint32_t count = 0;
     const struct operation_part *parts = node_parts(node, request->value, &count);

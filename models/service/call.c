@@ -2,20 +2,32 @@
  * recognises the retries of one call, but not a handler that runs again. */
 #include "models/service/internal.h"
 
+static bool hides_deadline(const struct server *server, const struct frame *frame) {
+    return journal_hides_deadline(server->journal, server->service, frame->step->use);
+}
+
+sim_time call_deadline(const struct server *server, const struct frame *frame) {
+    return hides_deadline(server, frame) ? 0 : frame->task->request.deadline;
+}
+
 void call_send(struct server *server, struct frame *frame, struct request request, frame_answer *answered) {
     const struct request *origin = &frame->task->request;
-    request.deadline = origin->deadline;
-    request.from = origin->from; /* these two let a cancellation of the origin end the call */
-    request.call = origin->call;
+    if (!hides_deadline(server, frame)) {
+        request.deadline = origin->deadline;
+        request.from = origin->from; /* these two let a cancellation of the origin end the call */
+        request.call = origin->call;
+    }
     frame->answered = answered;
     frame->change = request.effect;
-    frame->task->may_have_changed |= request.kind != OP_READ;
+    frame->task->may_have_changed |=
+        request.kind != OP_READ && (request.statement == STATEMENT_NONE || request.value != 0);
     node_rpc(server->node, frame->step->use, &request, frame_wait(server, frame));
 }
 
 static void note_success(struct server *server, const struct frame *frame, const struct reply *reply) {
     struct journal *journal = server->journal;
-    if (reply->request->kind == OP_READ) {
+    bool only_locks = reply->request->statement != STATEMENT_NONE && step_has_effect(frame->step);
+    if (reply->request->kind == OP_READ && frame->step->table != DESIGN_NONE && !only_locks) {
         journal_add_sample(journal, SAMPLE_READ, frame->step->table, 0);
     }
     if (frame->change != 0) { /* the node that replied may not have had the request itself, as in a chain */
@@ -30,15 +42,21 @@ static void note_success(struct server *server, const struct frame *frame, const
 
 void call_on_reply(struct server *server, const struct reply *reply) {
     struct frame *frame = frame_take_waiter(server, reply->call);
-    if (reply->status == REPLY_OK) {
+    bool is_statement = reply->request->statement != STATEMENT_NONE;
+    bool is_aborted = is_statement && reply->status == REPLY_OK && reply->is_rejected;
+    if (reply->status == REPLY_OK && !is_aborted) {
         note_success(server, frame, reply);
         frame->answered(server, frame, reply);
         return;
     }
-    if (reply->status == REPLY_FAIL && frame->change != 0) {
+    if ((reply->status == REPLY_FAIL || is_aborted) && frame->change != 0) {
         journal_refuse(server->journal, frame->change);
     }
-    frame_fail(server, frame);
+    if (is_statement) {
+        conversation_fail(server, frame, reply);
+    } else {
+        frame_fail(server, frame);
+    }
 }
 
 /* ---- call ---- */

@@ -9,7 +9,7 @@
 enum { MESSAGE_BYTES = 64 };          /* of a value, unless its table or step says otherwise */
 
 /* What a tag stands for. Smaller numbers are the places of paused deliveries. */
-enum { TAG_POLL = PARTS_MOST, TAG_ACKNOWLEDGED, TAG_IGNORED };
+enum { TAG_POLL = PARTS_MOST, TAG_ACKNOWLEDGED, TAG_IGNORED, TAG_LEFT };
 
 static uint64_t tag_of(const struct server *server, const struct consumer *consumer, uint32_t what) {
     return TAG_CONSUMER | (uint64_t)(consumer - server->consumers) << 32 | what;
@@ -38,7 +38,7 @@ static struct request request_of(const struct server *server, const struct consu
 static void poll(struct server *server, struct consumer *consumer) {
     sim_time now = node_monotonic(server->node);
     uint32_t idle = consumer->threads - consumer->running;
-    if (consumer->is_asking || consumer->count > 0 || idle == 0 || server->is_standing_by) {
+    if (consumer->is_asking || consumer->count > 0 || idle == 0 || server->is_standing_by || server->is_stopping) {
         return;
     }
     struct request request = request_of(server, consumer, consumer->table->kind == TABLE_TOPIC ? OP_RECEIVE : OP_READ);
@@ -61,6 +61,7 @@ static void acknowledge(struct server *server, struct consumer *consumer, const 
         request.value = is_topic ? node_parts_add(server->node, parts, count) : -parts[count - 1].value;
     }
     request.deadline = node_monotonic(server->node) + POLL_TIME;
+    consumer->acknowledging++;
     node_rpc(server->node, consumer->handler->use, &request,
              tag_of(server, consumer, is_in_order(consumer) ? TAG_ACKNOWLEDGED : TAG_IGNORED));
 }
@@ -183,10 +184,16 @@ void consume_on_reply(struct server *server, const struct reply *reply) {
     uint32_t what = (uint32_t)reply->call;
     bool is_topic = consumer->table->kind == TABLE_TOPIC;
     sim_time took = node_monotonic(server->node) - (reply->request->deadline - POLL_TIME);
+    if (what == TAG_LEFT) {
+        consumer->is_leaving = false;
+        consumer->has_left = reply->status == REPLY_OK && reply->value != 0;
+        return;
+    }
+    consumer->acknowledging -= what != TAG_POLL;
     if (is_topic) {
         journal_add_exchange(server->journal, reply->request->kind, took, reply->status == REPLY_OK);
     }
-    if (what == TAG_IGNORED) {
+    if (what == TAG_IGNORED || consumer->is_closing) { /* the next owner of the partitions gets these messages */
         return;
     }
     assert(consumer->is_asking);
@@ -226,6 +233,31 @@ void consume_all(struct server *server) {
     for (uint32_t i = 0; i < server->consumer_count; i++) {
         poll(server, &server->consumers[i]);
     }
+}
+
+/* A consumer finishes and acknowledges the messages that it has. Then that of a log commits and leaves its group. */
+static bool stop(struct server *server, struct consumer *consumer) {
+    if (consumer->running > 0 || consumer->count > 0 || consumer->acknowledging > 0) {
+        return false;
+    }
+    if (consumer->table->kind != TABLE_TOPIC || !consumer->table->has_offsets || consumer->has_left) {
+        return true;
+    }
+    if (!consumer->is_leaving) {
+        struct request request = request_of(server, consumer, OP_ACKNOWLEDGE);
+        request.deadline = node_monotonic(server->node) + POLL_TIME;
+        consumer->is_closing = consumer->is_leaving = true;
+        node_rpc(server->node, consumer->handler->use, &request, tag_of(server, consumer, TAG_LEFT));
+    }
+    return false;
+}
+
+bool consume_stop(struct server *server) {
+    bool have_stopped = true;
+    for (uint32_t i = 0; i < server->consumer_count; i++) {
+        have_stopped = stop(server, &server->consumers[i]) && have_stopped;
+    }
+    return have_stopped;
 }
 
 void consume_start(struct server *server) {

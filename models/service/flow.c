@@ -65,6 +65,7 @@ static void run_batch(struct server *server, struct frame *first) {
     struct task *task = task_new(server, TASK_BATCH, first->step->handler, carried);
     task->steps = first->step->body;
     task->members = batch->members;
+    task_inherit(server, task, first->task);
     for (const struct frame *member = first; member != NULL; member = member->next) {
         sim_time deadline = member->task->request.deadline;
         task->request.deadline = deadline > task->request.deadline ? deadline : task->request.deadline;
@@ -89,6 +90,7 @@ static void join_batch(struct server *server, struct frame *frame) {
 static void run_in_background(struct server *server, struct frame *frame) {
     struct task *task = task_new(server, TASK_BACKGROUND, frame->step->handler, frame->carried);
     task->steps = frame->step->body;
+    task_inherit(server, task, frame->task);
     frame->task->may_have_changed = true;
     task_begin(server, task);
     finish(server, frame);
@@ -148,6 +150,8 @@ void flow_child_ended(struct server *server, struct frame *frame, enum step_resu
     enum step_kind kind = frame->step->kind;
     if (kind == STEP_PARALLEL || kind == STEP_REPEAT) {
         note_child(server, frame, result);
+    } else if (frame->step->is_conversation) {
+        conversation_end(server, frame, result);
     } else if (kind == STEP_TRANSACTION && (result == RESULT_DONE || result == RESULT_OK)) {
         frame->result = result;
         write_commit(server, frame);

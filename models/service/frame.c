@@ -102,12 +102,30 @@ static uint32_t outer_record(const struct frame *frame) {
     return outer != NULL ? outer->record_index : DESIGN_NONE;
 }
 
+static uint64_t key_of(const struct server *server, const struct frame *frame) {
+    const struct task *task = frame->task;
+    switch (frame->step->key) {
+    case KEY_ID:
+        return frame->carried.id;
+    case KEY_DRAWN:
+        return journal_draw_key(server->journal, frame_step_index(server, frame));
+    case KEY_REQUEST:
+        return task->request_key;
+    case KEY_NAMED: /* a message that no service sent has no id, but a value of its own */
+        return journal_named_key(server->journal, frame_step_index(server, frame),
+                                 task->request_id != 0 ? task->request_id : (uint64_t)task->carried.value);
+    case KEY_DERIVED:
+        return task->request_key % frame->step->keys.count;
+    case KEY_INHERITED:
+        break;
+    }
+    return frame->carried.key;
+}
+
 static void begin_step(struct server *server, struct frame *frame) {
     const struct design_step *step = frame->step;
     uint32_t index = frame_step_index(server, frame);
-    if (step->key != KEY_INHERITED) {
-        frame->carried.key = step->key == KEY_ID ? frame->carried.id : journal_draw_key(server->journal, index);
-    }
+    frame->carried.key = key_of(server, frame);
     frame->record = (struct step_record){.id = frame->carried.id,
                                          .key = frame->carried.key,
                                          .value = frame->carried.value,
@@ -312,6 +330,8 @@ void server_on_wake(struct server *server) {
             frame->woken(server, frame);
         } else if ((tag & TAG_CONSUMER) != 0) {
             consume_on_wake(server, tag);
+        } else if ((tag & TAG_CLOSING) != 0) {
+            conversation_on_wake(server, tag);
         }
     }
     arm(server);

@@ -38,8 +38,24 @@ struct task {
     bool may_have_changed;     /* so a failure is not a definite one */
     struct consumer *consumer; /* for TASK_MESSAGE, with `part` */
     struct operation_part part;
-    uint32_t place;             /* for a consumer that acknowledges in order: the message's index in its reply */
-    struct frame_queue members; /* for TASK_BATCH */
+    uint32_t place;                   /* for a consumer that acknowledges in order: the message's index in its reply */
+    struct frame_queue members;       /* for TASK_BATCH */
+    uint64_t request_key, request_id; /* with which its handler began */
+    struct node_table reads;          /* struct last_read, for steps that are `is_remembered` */
+};
+
+struct last_read {
+    uint64_t key; /* the store's */
+    sim_time at;
+    uint32_t version;
+};
+
+/* A transaction on a SQL database, in its current attempt. */
+struct conversation {
+    uint32_t number;            /* 0: no statement has been sent */
+    bool is_talking;            /* one of its steps has the turn, and those in `waiting` come next */
+    bool is_broken, is_aborted; /* a statement has failed; the database has aborted it, so it may run again */
+    struct frame_queue waiting;
 };
 
 /* A change that a step wants to make. */
@@ -50,6 +66,8 @@ struct write {
     int64_t value, expected;
     int64_t carried; /* the value that its message, element or change carries */
     uint32_t value_bytes;
+    uint32_t version;      /* for OP_CAS: compared instead of `expected`; 0: none */
+    struct last_read read; /* for the step `write` */
 };
 
 /* A step or a list of steps in progress. Frames form a tree for each task. */
@@ -66,7 +84,7 @@ struct frame {
     enum step_result result;     /* the first result of a child that ends this step */
     bool is_over, is_recovering; /* is_recovering: its `on_error` runs */
     bool is_recovery;            /* it is the `on_error` of its parent */
-    bool has_connection, is_renewing;
+    bool has_connection, has_turn, is_renewing;
 
     uint64_t tag;        /* while it waits for a time, a core or a reply */
     frame_action *woken; /* when the time or the work is over */
@@ -77,7 +95,8 @@ struct frame {
 
     struct write *writes; /* what a transaction has collected */
     uint32_t write_count;
-    int64_t *elements;      /* for take */
+    int64_t *elements; /* for take */
+    struct conversation conversation;
     struct carried initial; /* for a transaction that restarts */
 
     struct step_record record;
@@ -108,9 +127,12 @@ struct consumer {
         enum { DELIVERY_WAITING, DELIVERY_RUNNING, DELIVERY_PAUSED, DELIVERY_DONE } state;
     } deliveries[PARTS_MOST];
     uint32_t count, done;
-    int64_t acknowledged; /* for a log: the parts of the last acknowledgement */
-    uint32_t version;     /* of the list of changes, if the last read found nothing new; otherwise 0 */
-    node_id from;         /* the node that sent the messages */
+    int64_t acknowledged;      /* for a log: the parts of the last acknowledgement */
+    uint32_t version;          /* of the list of changes, if the last read found nothing new; otherwise 0 */
+    uint32_t acknowledging;    /* for a queue: acknowledgements in flight */
+    bool is_closing, has_left; /* for a log: it has asked to leave its group; it has */
+    bool is_leaving;           /* that request is in flight */
+    node_id from;              /* the node that sent the messages */
 };
 
 /* The state of a node. */
@@ -140,12 +162,15 @@ struct server {
     struct node_table batches; /* struct open_batch */
     struct consumer *consumers;
     uint32_t consumer_count;
-    int64_t *last_ticks; /* by ticker of the service */
+    int64_t *last_ticks;        /* by ticker of the service */
+    struct node_table closings; /* transactions that were given up, until the database knows it */
+    bool is_stopping;
     bool is_standing_by; /* the autoscaler has stopped this node, or it is still warming up */
 };
 
-/* Tags with this bit belong to a consumer, all others to a frame. */
+/* Tags with these bits belong to a consumer or to a connection that is closed, all others to a frame. */
 #define TAG_CONSUMER (UINT64_C(1) << 63)
+#define TAG_CLOSING (UINT64_C(1) << 62)
 
 /* ---- frame.c ---- */
 void frames_push(struct frame_queue *queue, struct frame *frame);
@@ -174,6 +199,7 @@ void flow_child_ended(struct server *server, struct frame *frame, enum step_resu
 
 /* ---- task.c ---- */
 struct task *task_new(struct server *server, enum task_origin origin, uint32_t handler, struct carried carried);
+void task_inherit(struct server *server, struct task *task, const struct task *from); /* its request and its reads */
 void task_begin(struct server *server, struct task *task);
 void task_ended(struct server *server, struct task *task, enum step_result result, const struct carried *carried);
 void task_free(struct server *server, struct task *task);
@@ -188,6 +214,7 @@ void pool_disconnect(struct server *server, struct frame *frame);
 /* ---- call.c ---- */
 /* Sends a request to the step's dependency. `answered` gets a successful reply; any other makes the step fail. */
 void call_send(struct server *server, struct frame *frame, struct request request, frame_answer *answered);
+sim_time call_deadline(const struct server *server, const struct frame *frame); /* that it inherits; 0: none */
 void call_on_reply(struct server *server, const struct reply *reply);
 void call_begin_step(struct server *server, struct frame *frame);
 
@@ -203,8 +230,20 @@ int64_t write_overlay(const struct frame *frame, int64_t stored);
 /* Sends the write, or adds it to the frame's transaction. `written` gets a reply whose value is 0 if the write's
  * condition failed. */
 void write_one(struct server *server, struct frame *frame, struct write write, frame_answer *written);
+void write_restart(struct server *server, struct frame *frame); /* runs the transaction's block again */
 void write_commit(struct server *server, struct frame *frame);
 uint64_t write_changes_key(const struct service_design *design, const struct handler *consumer, size_t node);
+
+/* ---- conversation.c ---- */
+struct frame *conversation_of(const struct frame *frame); /* the transaction whose statement the step is, or NULL */
+void conversation_take_turn(struct server *server, struct frame *frame, frame_action *connected);
+void conversation_end_turn(struct server *server, struct frame *frame);
+void conversation_ask(struct server *server, struct frame *frame, enum statement_kind kind, uint64_t key,
+                      frame_answer *answered);
+void conversation_fail(struct server *server, struct frame *frame, const struct reply *reply);    /* of any statement */
+void conversation_end(struct server *server, struct frame *transaction, enum step_result result); /* of its block */
+void conversation_on_wake(struct server *server, uint64_t tag);
+void conversation_on_closed(struct server *server, const struct reply *reply);
 
 /* ---- list.c ---- */
 /* The elements of a list that have not been removed, oldest first, in the node's memory. Returns how many. */
@@ -212,7 +251,8 @@ uint32_t list_elements(struct node *node, int64_t list, int64_t **elements);
 
 /* ---- consume.c and scale.c ---- */
 void consume_start(struct server *server);
-void consume_all(struct server *server); /* polls wherever it may */
+void consume_all(struct server *server);  /* polls wherever it may */
+bool consume_stop(struct server *server); /* true once all have finished their messages, and left their groups */
 void consume_on_reply(struct server *server, const struct reply *reply);
 void consume_on_wake(struct server *server, uint64_t tag);
 void consume_task_ended(struct server *server, const struct task *task, bool has_succeeded);

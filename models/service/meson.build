@@ -2,6 +2,7 @@ model_libs += static_library('model_service',
   [
     'call.c',
     'consume.c',
+    'conversation.c',
     'flow.c',
     'frame.c',
     'list.c',

@@ -47,6 +47,10 @@ static void give_up(struct server *server, struct frame *frame) {
 void pool_connect(struct server *server, struct frame *frame, frame_action *connected) {
     const struct service_pool *config = &server->service->pools[frame->step->use];
     struct connections *pool = &server->pools[frame->step->use];
+    if (frame->step->table != DESIGN_NONE && conversation_of(frame) != NULL) {
+        conversation_take_turn(server, frame, connected);
+        return;
+    }
     if (config->size == 0 || is_held(frame)) {
         connected(server, frame);
         return;
@@ -59,7 +63,7 @@ void pool_connect(struct server *server, struct frame *frame, frame_action *conn
         hand_over(server, frame);
         return;
     }
-    sim_time deadline = frame->task->request.deadline;
+    sim_time deadline = call_deadline(server, frame);
     sim_time left = deadline != 0 ? deadline - node_monotonic(server->node) : SIM_NEVER;
     sim_time patience = config->wait < left ? config->wait : left;
     if (patience <= 0) {
@@ -73,6 +77,9 @@ void pool_connect(struct server *server, struct frame *frame, frame_action *conn
 }
 
 void pool_disconnect(struct server *server, struct frame *frame) {
+    if (frame->has_turn) {
+        conversation_end_turn(server, frame);
+    }
     if (!frame->has_connection) {
         return;
     }

@@ -33,7 +33,13 @@ static void on_request(struct node *node, void *state, const struct request *req
 
 static void on_reply(struct node *node, void *state, const struct reply *reply) {
     struct server *server = enter(node, state);
-    ((reply->call & TAG_CONSUMER) != 0 ? consume_on_reply : call_on_reply)(server, reply);
+    if ((reply->call & TAG_CONSUMER) != 0) {
+        consume_on_reply(server, reply);
+    } else if ((reply->call & TAG_CLOSING) != 0) {
+        conversation_on_closed(server, reply);
+    } else {
+        call_on_reply(server, reply);
+    }
     frames_run(server);
 }
 
@@ -48,6 +54,13 @@ static void on_work_done(struct node *node, void *state, uint64_t tag) {
     struct frame *frame = frame_take_waiter(server, tag);
     frame->woken(server, frame);
     frames_run(server);
+}
+
+static bool stop(struct node *node, void *state) {
+    struct server *server = enter(node, state);
+    server->is_stopping = true;
+    bool has_answered = journal_drain(node);
+    return consume_stop(server) && has_answered;
 }
 
 static void inspect(const void *state, struct inspector *to) {
@@ -138,6 +151,7 @@ const struct model service_model = {
     .reply = on_reply,
     .timer = on_timer,
     .work_done = on_work_done,
+    .stop = stop,
     .inspect = inspect,
     .usage = usage,
     .uses = uses,

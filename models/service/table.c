@@ -7,9 +7,19 @@ const struct design_table *table_of(const struct server *server, const struct de
     return &server->design->tables[step->table];
 }
 
+static uint64_t stored_key(const struct server *server, const struct frame *frame) {
+    return table_of(server, frame->step)->first_key + frame->carried.key;
+}
+
+/* In a conversation, a step that is going to change the key locks it. */
 static void look_up(struct server *server, struct frame *frame, frame_answer *answered) {
-    uint64_t key = table_of(server, frame->step)->first_key + frame->carried.key;
-    call_send(server, frame, (struct request){.kind = OP_READ, .key = key}, answered);
+    uint64_t key = stored_key(server, frame);
+    if (conversation_of(frame) == NULL) {
+        call_send(server, frame, (struct request){.kind = OP_READ, .key = key}, answered);
+        return;
+    }
+    bool locks = frame->step->locks || step_has_effect(frame->step);
+    conversation_ask(server, frame, locks ? STATEMENT_LOCK : STATEMENT_READ, key, answered);
 }
 
 /* The value in the reply to a read; 0 if the key is empty. A store has an initial value as 0, with its size. */
@@ -47,8 +57,53 @@ static void on_read(struct server *server, struct frame *frame, const struct rep
         uint32_t count = list_elements(server->node, reply->value, &frame->elements);
         found = count > 0 ? journal_content(server->journal, frame->elements[count - 1])->value : 0;
     }
+    if (frame->step->is_remembered) {
+        struct last_read *read =
+            node_table_add(server->node, &frame->task->reads, stored_key(server, frame), sizeof *read);
+        read->at = journal_now(server->journal);
+        read->version = reply->version;
+    }
     frame_note_read(frame, found, reply->value_bytes);
     frame_branch(server, frame, found != 0 ? frame->step->body : frame->step->other);
+}
+
+/* ---- write, append, delete and publish ---- */
+
+/* `row` is what the step's lock found, or NULL outside a conversation. */
+static void change(struct server *server, struct frame *frame, const struct reply *row) {
+    enum step_kind kind = frame->step->kind;
+    struct write write = write_of(server, frame,
+                                  kind == STEP_APPEND    ? OP_APPEND
+                                  : kind == STEP_PUBLISH ? OP_SEND
+                                                         : OP_WRITE);
+    if (kind == STEP_DELETE) {
+        write.value = write.carried = write.value_bytes = 0;
+    }
+    if (kind == STEP_WRITE && frame->task->reads.count > 0) {
+        const struct last_read *read = node_table_find(&frame->task->reads, stored_key(server, frame));
+        write.read = read != NULL ? *read : write.read;
+    }
+    if (frame->step->body.is_given) { /* if_changed */
+        if (write.read.version == 0 || (row != NULL && row->version != write.read.version)) {
+            frame_branch(server, frame, frame->step->body);
+            return;
+        }
+        if (row == NULL) {
+            write.kind = OP_CAS;
+            write.version = write.read.version;
+        }
+    }
+    write_one(server, frame, write, on_written);
+}
+
+static void begin_change(struct server *server, struct frame *frame) {
+    if (conversation_of(frame) == NULL) {
+        change(server, frame, NULL);
+    } else if (frame->step->kind == STEP_APPEND) { /* an element is a new row, for which nobody else can wait */
+        conversation_ask(server, frame, STATEMENT_READ, KEYS_RESERVED, change);
+    } else {
+        look_up(server, frame, change);
+    }
 }
 
 /* ---- insert ---- */
@@ -58,7 +113,7 @@ static void on_read_for_insert(struct server *server, struct frame *frame, const
         frame_branch(server, frame, frame->step->body);
         return;
     }
-    struct write write = write_of(server, frame, OP_CAS);
+    struct write write = write_of(server, frame, conversation_of(frame) != NULL ? OP_WRITE : OP_CAS);
     write.expected = reply->value; /* not 0 if the step's own transaction has deleted the key */
     write_one(server, frame, write, on_written);
 }
@@ -74,11 +129,16 @@ static void insert(struct server *server, struct frame *frame) {
 
 /* ---- increment ---- */
 
+/* A counter that falls can only cross its lower limit. */
+static bool has_floor(const struct design_step *step) {
+    return step->by < 0 && step->least != STEP_NO_LEAST;
+}
+
 /* A counter has no bytes, so that it counts as empty when it is back at 0. */
 static struct write increment_of(const struct server *server, const struct frame *frame) {
     struct write write = write_of(server, frame, OP_INCREMENT);
     write.value = frame->step->by;
-    write.expected = frame->step->most + 1;
+    write.expected = has_floor(frame->step) ? OPERATION_AT_LEAST(frame->step->least) : frame->step->most + 1;
     write.value_bytes = 0;
     return write;
 }
@@ -97,8 +157,13 @@ static void on_swapped(struct server *server, struct frame *frame, const struct 
 static void on_read_for_increment(struct server *server, struct frame *frame, const struct reply *reply) {
     int64_t count = write_overlay(frame, reply->value);
     struct write write = increment_of(server, frame);
-    if (count > frame->step->most - frame->step->by) {
+    if (!operation_apply(OP_INCREMENT, count, write.value, write.expected).writes) {
         frame_branch(server, frame, frame->step->body);
+        return;
+    }
+    if (conversation_of(frame) != NULL) { /* the lock keeps the count as it is */
+        write.expected = 0;
+        write_one(server, frame, write, on_written);
         return;
     }
     write.expected -= count - reply->value;
@@ -113,7 +178,7 @@ static void on_read_for_increment(struct server *server, struct frame *frame, co
 /* Where a store cannot check the limit itself, the step reads, and then compares and sets. */
 static void increment(struct server *server, struct frame *frame) {
     bool store_decides = table_of(server, frame->step)->has_bounds && write_transaction_of(frame) == NULL;
-    if (frame->step->most >= 0 && !store_decides) {
+    if ((step_is_bounded(frame->step) && !store_decides) || conversation_of(frame) != NULL) {
         look_up(server, frame, on_read_for_increment);
     } else {
         write_one(server, frame, increment_of(server, frame), on_written);
@@ -194,14 +259,7 @@ static void begin(struct server *server, struct frame *frame) {
     } else if (kind == STEP_LEASE) {
         on_leased(server, frame, NULL);
     } else {
-        struct write write = write_of(server, frame,
-                                      kind == STEP_APPEND    ? OP_APPEND
-                                      : kind == STEP_PUBLISH ? OP_SEND
-                                                             : OP_WRITE);
-        if (kind == STEP_DELETE) {
-            write.value = write.carried = write.value_bytes = 0;
-        }
-        write_one(server, frame, write, on_written);
+        begin_change(server, frame);
     }
 }
 

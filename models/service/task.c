@@ -17,12 +17,23 @@ struct task *task_new(struct server *server, enum task_origin origin, uint32_t h
     task->origin = origin;
     task->steps = server->design->handlers[handler].steps;
     task->carried = carried;
+    task->request_key = carried.key;
+    task->request_id = carried.id;
     task->record = journal_add_task(server->journal, (struct task_record){.id = carried.id,
                                                                           .key = carried.key,
                                                                           .handler = handler,
                                                                           .node = node_self(server->node),
                                                                           .origin = (uint8_t)origin});
     return task;
+}
+
+void task_inherit(struct server *server, struct task *task, const struct task *from) {
+    const struct last_read *reads = from->reads.entries;
+    task->request_key = from->request_key;
+    task->request_id = from->request_id;
+    for (uint32_t i = 0; i < from->reads.count; i++) {
+        *(struct last_read *)node_table_add(server->node, &task->reads, reads[i].key, sizeof *reads) = reads[i];
+    }
 }
 
 void task_begin(struct server *server, struct task *task) {
@@ -32,6 +43,9 @@ void task_begin(struct server *server, struct task *task) {
 
 void task_free(struct server *server, struct task *task) {
     journal_free_task(server->journal, task->record);
+    if (task->reads.count > 0) {
+        node_table_clear(server->node, &task->reads);
+    }
     task->next = server->spare_tasks;
     server->spare_tasks = task;
 }
@@ -160,7 +174,7 @@ void task_on_tick(struct server *server) {
     for (uint32_t i = 0; i < service->ticker_count; i++) {
         const struct ticker *ticker = &server->design->tickers[service->first_ticker + i];
         int64_t tick = wall > 0 ? wall / ticker->every : 0;
-        if (tick > server->last_ticks[i] && !is_boot) {
+        if (tick > server->last_ticks[i] && !is_boot && !server->is_stopping) {
             uint64_t id = id_of_tick(service->first_ticker + i, (uint64_t)tick);
             struct carried carried = {.id = id, .value = (int64_t)id, .value_bytes = TICK_BYTES};
             admit(server, task_new(server, TASK_TICK, ticker->handler, carried));

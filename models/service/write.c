@@ -1,5 +1,5 @@
-/* Sending changes to a store. Its transactions are one-shot, so a `transaction` collects its writes, and sends them
- * with their conditions at its end.
+/* Sending changes to a store. A `transaction` collects its writes, and sends them at its end: with their conditions, or
+ * as the commit of a conversation, whose locks have kept the conditions true.
  *
  * If services consume a table, each change is also appended to a list for each of them, in the same transaction. These
  * lists stand for the database's own log. Each consuming node has one, with the changes of its share of the keys. */
@@ -52,6 +52,8 @@ static uint32_t add_parts(struct server *server, const struct frame *frame, cons
     struct change_record change = {.id = write->id,
                                    .key = write->key,
                                    .value = write->carried,
+                                   .read_at = write->read.at,
+                                   .read_version = write->read.version,
                                    .step = (uint32_t)(write->step - server->design->steps),
                                    .task = frame->task->record};
     int64_t message = (int64_t)id_make(ID_MESSAGE, journal_add_change(server->journal, change));
@@ -95,8 +97,14 @@ static void send_writes(struct server *server, struct frame *frame, const struct
                               .value = parts[0].value,
                               .expected = parts[0].expected,
                               .value_bytes = bytes < UINT32_MAX ? (uint32_t)bytes : UINT32_MAX,
+                              .version = writes[0].version,
                               .lifetime = writes[0].step->ttl};
-    if (part_count > 1) {
+    if (frame->step->is_conversation) {
+        request.statement = STATEMENT_COMMIT;
+        request.transaction = frame->conversation.number;
+    }
+    if (part_count > 1 || frame->step->is_conversation) {
+        assert(request.version == 0);
         request.kind = OP_TRANSACTION;
         request.value = node_parts_add(server->node, parts, part_count);
         request.expected = 0;
@@ -140,6 +148,12 @@ void write_one(struct server *server, struct frame *frame, struct write write, f
     }
 }
 
+void write_restart(struct server *server, struct frame *frame) {
+    frame->write_count = 0;
+    frame->carried = frame->initial;
+    frame_add_list(server, frame, frame->step->body);
+}
+
 static void on_commit(struct server *server, struct frame *frame, const struct reply *reply) {
     if (reply->value != 0) {
         for (uint32_t i = 0; i < frame->write_count; i++) {
@@ -148,12 +162,10 @@ static void on_commit(struct server *server, struct frame *frame, const struct r
             }
         }
         frame_end(server, frame, frame->result);
-    } else if (++frame->restarts > DESIGN_MOST_RESTARTS) {
+    } else if (frame->step->is_conversation || ++frame->restarts > DESIGN_MOST_RESTARTS) {
         frame_fail(server, frame);
     } else {
-        frame->write_count = 0;
-        frame->carried = frame->initial;
-        frame_add_list(server, frame, frame->step->body);
+        write_restart(server, frame);
     }
 }
 

@@ -52,7 +52,8 @@ static bool is_first_committer(const struct tx_database *db, const struct tx *tx
 }
 
 static void commit(struct node *node, struct tx_database *db, struct tx *tx) {
-    assert(db->replaced_count == 0 || db->params->bug == TX_BUG_T01 || is_first_committer(db, tx));
+    assert(db->replaced_count == 0 || db->params->bug == TX_BUG_T01 || tx->request.transaction != 0 ||
+           !tx_has_snapshots(&tx->params) || is_first_committer(db, tx));
     assert(!tx->is_rolled_back || tx->access_count == 0); /* atomicity: only its result is logged */
     tx->ticket = tx_log(node, db->host_state, tx->accesses, tx->access_count, &tx->request, tx->result);
     if (db->params->bug == TX_BUG_T04) {

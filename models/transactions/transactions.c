@@ -16,6 +16,11 @@ static void on_request(struct node *node, void *state, const struct request *req
     tx_on_request(node, &server->db, request);
 }
 
+static void on_closed(struct node *node, void *state, node_id peer) {
+    struct tx_server *server = state;
+    tx_on_closed(node, &server->db, peer);
+}
+
 static void on_timer(struct node *node, void *state, uint32_t timer) {
     struct tx_server *server = state;
     (void)timer;
@@ -40,6 +45,7 @@ static void usage(const void *state, const void *given,
     const struct tx_server *server = state;
     const struct tx_params *params = given;
     tell(context, "connections", 0, (double)server->db.open / (double)params->connections);
+    tx_usage(&server->db, tell, context);
 }
 
 static void inspect(const void *state, struct inspector *to) {
@@ -101,6 +107,7 @@ const struct model transactions_model = {
     .recover = start,
     .request = on_request,
     .timer = on_timer,
+    .closed = on_closed,
     .disk_done = on_disk_done,
     .inspect = inspect,
     .usage = usage,

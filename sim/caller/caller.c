@@ -163,7 +163,8 @@ static void send_attempt(struct calls *calls, uint32_t slot) {
     if (call->is_named) {
         request->settled = calls->pool[caller->oldest_named]->request.sequence - 1;
     }
-    request->deadline = timer_is_armed(&call->deadline) ? call->deadline.deadline - now : 0;
+    bool tells_deadline = timer_is_armed(&call->deadline) && !call->caller->policy->hides_deadline;
+    request->deadline = tells_deadline ? call->deadline.deadline - now : 0;
     sim_time wait = policy->retries.timeout > 0 ? policy->retries.timeout : SIM_NEVER;
     wait = policy->hedge > 0 && !call->is_hedged && policy->hedge < wait ? policy->hedge : wait;
     if (wait != SIM_NEVER) {

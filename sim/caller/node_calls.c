@@ -36,6 +36,8 @@ struct node_calls {
 
 /* The timeout if neither the scenario nor a client sets one. */
 static const sim_time own_patience = SIM_SECOND;
+/* The same with "pass_deadline": false. Such a caller has no timeout, but a lost call has to end some time. */
+static const sim_time endless_patience = 3600 * SIM_SECOND;
 
 static struct user *user_of(struct caller *caller) { /* `caller` is its first member */
     return (struct user *)(void *)caller;
@@ -315,7 +317,9 @@ static uint64_t start_call(struct node *node, uint32_t use, node_id first, const
         }
     }
     sim_time now = world_now(cluster_world(calls_cluster(node_calls->calls))), left = user->caller.policy->deadline;
-    if (request->deadline != 0) {
+    if (user->caller.policy->hides_deadline) {
+        left = left == SIM_NEVER ? endless_patience : left;
+    } else if (request->deadline != 0) {
         sim_time travelling = request->deadline - node_monotonic(node);
         travelling = travelling < 0 ? 0 : travelling;
         left = travelling < left ? travelling : left;

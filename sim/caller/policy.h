@@ -35,6 +35,7 @@ struct call_policy {
     struct breaker_config breaker;
     uint32_t pool;             /* maximum concurrent attempts; further ones wait; 0: no limit */
     bool cancels;              /* notifies nodes when their reply is no longer needed */
+    bool hides_deadline;       /* of a node's calls: they neither inherit a deadline nor tell their own */
     bool ignores_late_replies; /* a reply to an attempt that has timed out does not count; implied by `cancels` */
 };
 

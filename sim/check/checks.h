@@ -65,6 +65,7 @@ enum check_about {
     CHECK_ABOUT_EFFECTS,  /* an endpoint and a table */
     CHECK_ABOUT_KEYS,     /* an endpoint, a table, or both */
     CHECK_ABOUT_TABLES,   /* two tables */
+    CHECK_ABOUT_UPDATES,  /* a table */
     CHECK_ABOUT_REGISTERS /* an endpoint that reads, and one that writes */
 };
 

@@ -27,6 +27,10 @@ bool step_has_effect(const struct design_step *step) {
     return step->table != DESIGN_NONE && step->kind != STEP_READ && step->kind != STEP_TAKE;
 }
 
+bool step_is_bounded(const struct design_step *step) {
+    return step->most >= 0 || step->least != STEP_NO_LEAST;
+}
+
 bool step_is_certain(const struct service_design *design, const struct design_step *step, uint32_t *taken) {
     *taken = DESIGN_NONE;
     for (; step->parent != DESIGN_NONE && *taken == DESIGN_NONE; step = &design->steps[step->parent]) {

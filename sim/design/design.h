@@ -62,7 +62,16 @@ enum step_result {
     RESULT_CRASHED /* its node crashed first */
 };
 
-enum step_key { KEY_INHERITED, KEY_ID, KEY_DRAWN };
+enum step_key {
+    KEY_INHERITED,
+    KEY_ID,
+    KEY_DRAWN,   /* each time */
+    KEY_REQUEST, /* the key with which the handler began */
+    KEY_NAMED,   /* drawn once for a request */
+    KEY_DERIVED  /* the remainder of the request's key, divided by the count of `keys` */
+};
+
+#define STEP_NO_LEAST INT64_MIN
 
 /* Consecutive steps of the design. */
 struct step_list {
@@ -81,8 +90,8 @@ struct design_step {
     struct design_place place;
     uint32_t handler;
     uint32_t parent; /* the step that it is inside, or DESIGN_NONE */
-    /* `body` is do, if_found, if_exists, if_full or if_taken, or the list of parallel, background or a sequence.
-     * `other` is else or if_missing. */
+    /* `body` is do, if_found, if_exists, if_full, if_taken or if_changed, or the list of parallel, background or a
+     * sequence. `other` is else or if_missing. */
     struct step_list body, other, on_error;
 
     uint32_t use;                  /* the dependency of its system that it calls or holds, or DESIGN_NONE */
@@ -93,25 +102,34 @@ struct design_step {
     uint32_t callee_count;
 
     enum step_key key;
-    struct keys_config keys; /* for KEY_DRAWN */
-    struct dist time;        /* for compute and wait */
-    sim_time ttl;            /* 0: unlimited */
-    sim_time within;         /* for batch */
-    uint32_t value_bytes;    /* 0: not given */
-    int64_t by, most;        /* for increment; `most` is negative if there is no limit */
-    uint32_t counts[2];      /* for repeat: the least and the most; for batch: its size, twice */
+    struct keys_config keys;    /* for KEY_DRAWN, KEY_NAMED and KEY_DERIVED */
+    uint64_t key_name;          /* for KEY_NAMED: a hash of the service's name and the key's */
+    struct dist time;           /* for compute and wait */
+    sim_time ttl;               /* 0: unlimited */
+    sim_time within;            /* for batch */
+    uint32_t value_bytes;       /* 0: not given */
+    int64_t by, most;           /* for increment; `most` is negative if there is no limit */
+    int64_t least;              /* for increment, or STEP_NO_LEAST */
+    sim_time idle_timeout;      /* for transaction; 0: none */
+    uint32_t attempts;          /* for transaction: how often it may run if the database aborts it */
+    enum statement_level level; /* for transaction */
+    uint32_t counts[2];         /* for repeat: the least and the most; for batch: its size, twice */
     uint32_t at_once, need;
     double share; /* for chance */
     enum step_result result;
     bool writes_id;
     bool is_in_transaction;
-    bool is_in_loop;    /* what it sends can lead back to it */
-    uint64_t draw_name; /* stays the same if other steps are added, so that variants share their draws */
+    bool is_conversation; /* for transaction: each step goes to the database when it runs */
+    bool locks;           /* for read */
+    bool is_remembered;   /* for read: its handler also has a `write` of the table */
+    bool is_in_loop;      /* what it sends can lead back to it */
+    uint64_t draw_name;   /* stays the same if other steps are added, so that variants share their draws */
 };
 
 const char *step_kind_name(enum step_kind kind);       /* "read" */
 const char *step_result_name(enum step_result result); /* "done" */
 bool step_has_effect(const struct design_step *step);  /* it changes a table, publishes, or calls a provider */
+bool step_is_bounded(const struct design_step *step);  /* it is an increment with `most` or `least` */
 /* Whether the step is in no branch, so that it runs whenever its handler gets that far. If it is inside a `take`, this
  * is about each element, and `*taken` is the list's table; otherwise DESIGN_NONE. */
 struct service_design;

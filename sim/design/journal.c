@@ -1,11 +1,13 @@
 /* Writing the journal. */
 #include "sim/design/journal.h"
 
+#include "sim/caller/policy.h"
 #include "sim/design/change_pages.h"
 #include "sim/design/number_map.h"
 #include "sim/load/judged.h"
 #include "sim/load/keys.h"
 #include "sim/machine/cluster.h"
+#include "sim/machine/outside.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -29,6 +31,8 @@ struct journal_state {
         uint32_t first_task, first_step;
     } * lives; /* by node: its records since its last crash begin here */
     uint64_t batches;
+    uint32_t transactions;
+    bool *are_rewritten; /* by table: a handler reads it and writes it, so versions matter */
     /* The rest is only used if a share of the keys is judged. */
     const struct load *load; /* NULL: all are judged */
     bool is_lean;
@@ -71,6 +75,10 @@ const struct system_config *journal_system(const struct journal *journal, const 
     return &cluster_configuration(journal->cluster)->systems[service->system - journal->design->systems];
 }
 
+bool journal_hides_deadline(const struct journal *journal, const struct service *service, uint32_t use) {
+    return journal_system(journal, service)->uses[use].policy->hides_deadline;
+}
+
 void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value) {
     struct journal_sample sample = {journal_now(journal), value, kind, subject};
     APPEND(journal, samples, sample, sample);
@@ -95,8 +103,9 @@ void journal_judge_like(struct journal *journal, const struct load *load, bool i
     state->pages = (struct change_pages){.arena = state->arena, .design = design};
     state->changes_keys = arena_alloc(state->arena, design->handler_count * sizeof *state->changes_keys);
     for (uint32_t i = 0; i < design->step_count; i++) {
-        state->changes_keys[design->steps[i].handler] |=
-            design->steps[i].key == KEY_DRAWN || design->steps[i].kind == STEP_TAKE;
+        state->changes_keys[design->steps[i].handler] |= design->steps[i].key == KEY_DRAWN ||
+                                                         design->steps[i].key >= KEY_NAMED ||
+                                                         design->steps[i].kind == STEP_TAKE;
     }
 }
 
@@ -223,6 +232,10 @@ static void on_crash(void *context, node_id node) {
 
 uint64_t journal_new_batch(struct journal *journal) {
     return id_make(ID_BATCH, ++journal->state->batches);
+}
+
+uint32_t journal_new_transaction(struct journal *journal) {
+    return ++journal->state->transactions;
 }
 
 void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member) {
@@ -354,8 +367,19 @@ static void on_sent(void *context, const struct request *request) {
     *number_map_add(&journal->state->unapplied, journal->state->arena, identity_of(request)) = request->effect;
 }
 
+static void note_versions(struct journal *journal, uint32_t change, const struct node_table *store) {
+    for (uint32_t i = 0, together = journal_change(journal, change)->together; i < together; i++) {
+        struct change_record *part = journal_change(journal, change + i);
+        const struct design_step *step = &journal->design->steps[part->step];
+        if (journal->state->are_rewritten[step->table]) {
+            part->version = stored_get(store, journal->design->tables[step->table].first_key + part->key).version;
+        }
+    }
+}
+
 /* The first replica that applies an operation takes it out of the map, so the others do not count. */
-static void on_applied(void *context, node_id node, const struct request *operation, int64_t result) {
+static void on_applied(void *context, node_id node, const struct request *operation, int64_t result,
+                       const struct node_table *store) {
     struct journal *journal = context;
     bool has_identity = operation->sequence != 0;
     uint32_t change =
@@ -363,6 +387,9 @@ static void on_applied(void *context, node_id node, const struct request *operat
     if (change != 0 && journal_change(journal, change)->operation == operation->kind) {
         journal->is_watched[journal->design->steps[journal_change(journal, change)->step].table] = true;
         note_result(journal, change, node, result, !has_identity);
+        if (store != NULL) {
+            note_versions(journal, change, store);
+        }
     }
 }
 
@@ -386,6 +413,10 @@ uint32_t journal_count_loop(struct journal *journal, uint64_t id) {
     return ++*number_map_add(&journal->state->loops, journal->state->arena, id);
 }
 
+bool journal_drain(struct node *node) {
+    return outside_drain(node);
+}
+
 void journal_stop(struct journal *journal, struct node *node, const char *format, ...) {
     char report[1024];
     va_list arguments;
@@ -407,6 +438,13 @@ uint64_t journal_draw_key(struct journal *journal, uint32_t step) {
     struct step_draws *draws = &journal->state->draws[step];
     struct draw draw = draw_at(world_key(journal->state->world, hash_add(draws->key, 1)), draws->key_count++);
     return keys_choose(&draws->keys, &draw, step_has_effect(&journal->design->steps[step]));
+}
+
+uint64_t journal_named_key(struct journal *journal, uint32_t step, uint64_t request) {
+    struct world *world = journal->state->world;
+    uint64_t name = draw_key(world_seed(world), DRAW_MODEL, journal->design->steps[step].key_name);
+    struct draw draw = draw_at(world_key(world, name), request);
+    return keys_choose(&journal->state->draws[step].keys, &draw, false);
 }
 
 sim_time journal_draw_time(struct journal *journal, uint32_t step) {
@@ -448,9 +486,13 @@ struct journal *journal_new(struct cluster *cluster, const struct service_design
     state->platforms = arena_alloc(arena, design->system_count * sizeof *state->platforms);
     state->lives = arena_alloc(arena, cluster_node_count(cluster) * sizeof *state->lives);
     state->draws = arena_alloc(arena, (design->step_count + 1) * sizeof *state->draws);
+    state->are_rewritten = arena_alloc(arena, (design->table_count + 1) * sizeof *state->are_rewritten);
     for (uint32_t i = 0; i < design->step_count; i++) {
+        if (design->steps[i].is_remembered) {
+            state->are_rewritten[design->steps[i].table] = true;
+        }
         state->draws[i].key = draw_key(world_seed(world), DRAW_MODEL, design->steps[i].draw_name);
-        if (design->steps[i].key == KEY_DRAWN) {
+        if (design->steps[i].key == KEY_DRAWN || design->steps[i].key == KEY_NAMED) {
             keys_init(&state->draws[i].keys, &design->steps[i].keys);
         }
     }

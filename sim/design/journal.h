@@ -50,6 +50,10 @@ struct change_record {
     uint64_t id, key;
     int64_t value;          /* the request's value; 0 for a deletion */
     sim_time sent, applied; /* SIM_NEVER: not known to be applied */
+    /* For a `write`: when its handler got the last read of this key (0: never), and the version that this found. */
+    sim_time read_at;
+    uint32_t read_version;
+    uint32_t version; /* the key's, after the operation. Versions are 0 if the store does not tell them */
     uint32_t number;
     uint32_t step, task;
     node_id applier;
@@ -129,6 +133,7 @@ struct journal *journal_at(const struct node *node);
 sim_time journal_now(const struct journal *journal);
 /* The service's settings as they are now, which a branch may have changed. The design has those of the start. */
 const struct system_config *journal_system(const struct journal *journal, const struct service *service);
+bool journal_hides_deadline(const struct journal *journal, const struct service *service, uint32_t use);
 
 uint32_t journal_add_task(struct journal *journal, struct task_record task); /* sets its times; returns its record */
 struct task_record *journal_task(const struct journal *journal, uint32_t record); /* valid until the next is added */
@@ -151,15 +156,18 @@ void journal_handle(struct journal *journal, uint32_t change, uint32_t rank);
 int64_t journal_backlog(const struct journal *journal, uint32_t table, uint32_t rank);
 void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value);
 void journal_add_exchange(struct journal *journal, enum operation_kind kind, sim_time took, bool is_ok);
-uint64_t journal_new_batch(struct journal *journal); /* returns its id */
+uint64_t journal_new_batch(struct journal *journal);       /* returns its id */
+uint32_t journal_new_transaction(struct journal *journal); /* returns its number, from 1 */
 void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member);
 uint32_t journal_count_loop(struct journal *journal, uint64_t id); /* how often it was called for this id */
+bool journal_drain(struct node *node); /* the node refuses new requests; true once it has answered the others */
 /* Ends the run, because the design has exceeded a limit. The check "no-exits" shows the sentence. */
 void journal_stop(struct journal *journal, struct node *node, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
 /* Each step has its own draws, which all nodes share: its n-th execution gets the same numbers in every variant. */
 uint64_t journal_draw_key(struct journal *journal, uint32_t step);
+uint64_t journal_named_key(struct journal *journal, uint32_t step, uint64_t request); /* the same for one request */
 sim_time journal_draw_time(struct journal *journal, uint32_t step);
 uint32_t journal_draw_count(struct journal *journal, uint32_t step);
 bool journal_draw_chance(struct journal *journal, uint32_t step);

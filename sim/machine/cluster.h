@@ -235,7 +235,9 @@ void cluster_check_use(const struct node *node, uint32_t use, const struct reque
 struct effect_hooks {
     void *context;
     void (*sent)(void *context, const struct request *request); /* it has its session and sequence by now */
-    void (*applied)(void *context, node_id node, const struct request *operation, int64_t result);
+    /* `store` has the values after the operation; NULL: the model keeps them in its own way. */
+    void (*applied)(void *context, node_id node, const struct request *operation, int64_t result,
+                    const struct node_table *store);
     void (*confirmed)(void *context, node_id node, const struct request *request, int64_t result); /* by REPLY_OK */
 };
 void cluster_set_effect_hooks(struct cluster *cluster, struct effect_hooks effect_hooks);

@@ -234,6 +234,10 @@ static void free_core(struct cores *cores, uint32_t core) {
     cores->taken[core / 64] &= ~(UINT64_C(1) << core % 64);
 }
 
+static bool is_request(const struct input *input) {
+    return input->kind == INPUT_PACKET && input->packet->type == TYPE_REQUEST;
+}
+
 static void begin_service(struct node *node, const struct input *input) {
     struct cores *cores = node->cores;
     struct world *world = node->cluster->world;
@@ -244,14 +248,17 @@ static void begin_service(struct node *node, const struct input *input) {
     cores->sum_wait += (uint64_t)(world_now(world) - input->arrived);
     cores->stay_waiting += stay_of(node, input);
     timer_arm(world, &cores->timers[core], time_add(world_now(world), draw_service(node, input)));
+    const struct model *model = node->system->model;
+    if (model->request_begins != NULL && is_request(input)) {
+        const struct request *request = (const void *)input->packet->body;
+        if (!request->is_ping) {
+            model->request_begins(node, node->state, request);
+        }
+    }
 }
 
 static struct input *waiting_at(const struct cores *cores, uint32_t place) {
     return &cores->waiting[(cores->head + place) & (cores->capacity - 1)];
-}
-
-static bool is_request(const struct input *input) {
-    return input->kind == INPUT_PACKET && input->packet->type == TYPE_REQUEST;
 }
 
 /* Removes a waiting input; the inputs behind it move up. */

@@ -63,7 +63,8 @@ bool effect_stop(struct cluster *cluster, const struct active_fault *active, nod
         return effect_kill(cluster, active, id);
     }
     struct draw draw = draw_at(world_key(cluster->world, hash_add(active->draw_key, cluster->name_hashes[id])), 0);
-    node_terminate(node, dist_draw(&active->config->after, &draw));
+    sim_time grace = dist_draw(&active->config->after, &draw);
+    node_terminate(node, dist_draw(&active->config->delay, &draw), grace);
     return true;
 }
 

@@ -116,6 +116,12 @@ static const struct fault_argument stop_arguments[] = {
      .most = 2000,
      .preset = "\"30s\"",
      .meaning = "Time after which a process that has not exited is killed"},
+    {.name = "delay",
+     .type = ARGUMENT_DIST,
+     AT(delay),
+     .preset = "\"0s\"",
+     .meaning = "Time before the signal, as with a preStop hook: the process fails health checks, but still serves "
+                "requests. It is part of the grace"},
     {.name = NULL}};
 
 /* ---- Kinds ---- */
@@ -380,7 +386,7 @@ const struct fault_description fault_kinds[FAULT_KIND_COUNT] = {
                                        "exits, as after kill-process. Without \"for\" they stay down until a restart",
                             .acts_on = FAULT_ON_NODES,
                             .arguments = stop_arguments,
-                            .expected = "a target, or an object with \"of\" and \"grace\"",
+                            .expected = "a target, or an object with \"of\", \"grace\" and \"delay\"",
                             .may_be_bare = true,
                             .story = "stops the process of {}",
                             .harm = HARM_DOWN,

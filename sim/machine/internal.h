@@ -222,6 +222,7 @@ struct node {
     bool is_dark : 1;     /* the node's machine has no power, so callers get no reply */
     bool is_newcomer : 1; /* a new machine with an empty disk that replaces a member */
     bool is_awaited : 1;  /* the new machine has not arrived yet, so nothing boots the node */
+    bool is_leaving : 1;  /* it will be stopped: it fails health checks, but still serves requests */
     bool is_draining : 1; /* the process is stopping, and accepts no new connections */
 
     struct clock *clock;      /* NULL: both clocks show true time */
@@ -476,7 +477,7 @@ void node_kill(struct node *node);           /* the process ends, but its machin
 void process_close_connections(struct cluster *cluster, node_id endpoint);
 bool process_has_open_calls(const struct node *node);
 void process_restart(struct cluster *cluster, const struct event *event); /* restart.c */
-void node_terminate(struct node *node, sim_time grace);                   /* restart.c; the node must be up */
+void node_terminate(struct node *node, sim_time delay, sim_time grace);   /* restart.c; the node must be up */
 void node_pause(struct node *node);
 void node_resume(struct node *node);
 /* Records an open request, which must later get a reply or be reset. */

@@ -236,7 +236,7 @@ void node_send_after(struct node *node, disk_ticket ticket, node_id to, struct o
 void node_applied(struct node *node, const struct request *operation, int64_t result) {
     const struct effect_hooks *hooks = &node->cluster->effect_hooks;
     if (hooks->applied != NULL) {
-        hooks->applied(hooks->context, node->id, operation, result);
+        hooks->applied(hooks->context, node->id, operation, result, NULL);
     }
 }
 

@@ -112,6 +112,13 @@ int64_t operation_append(int64_t list, int64_t value) {
     return (int64_t)(hash_mix((uint64_t)list ^ append_salt(value)));
 }
 
+static bool is_out_of_bounds(int64_t count, int64_t bound) {
+    if (bound < OPERATION_AT_LEAST(0) / 2) {
+        return count < bound - OPERATION_AT_LEAST(0);
+    }
+    return bound != 0 && count >= bound;
+}
+
 struct operation_effect operation_apply(enum operation_kind kind, int64_t before, int64_t value, int64_t expected) {
     struct operation_effect effect = {.after = before};
     switch (kind) {
@@ -130,7 +137,7 @@ struct operation_effect operation_apply(enum operation_kind kind, int64_t before
         break;
     case OP_INCREMENT:
         effect.after = effect.result = (int64_t)((uint64_t)before + (uint64_t)value);
-        if (expected != 0 && effect.after >= expected) {
+        if (is_out_of_bounds(effect.after, expected)) {
             return (struct operation_effect){.after = before, .result = OPERATION_FULL};
         }
         break;

@@ -190,7 +190,7 @@ void process_refuse(struct node *node, const struct packet *packet) {
 
 bool process_intercepts(struct node *node, const struct packet *request) {
     const struct request *asked = (const struct request *)(const void *)request->body;
-    if (node->is_draining) {
+    if (node->is_draining || (node->is_leaving && asked->is_ping)) {
         refuse(node, request, true);
         return true;
     }
@@ -299,7 +299,7 @@ void node_booted(struct node *node) {
 static uint32_t end_process(struct node *node) {
     struct cluster *cluster = node->cluster;
     assert(node->is_up);
-    node->is_up = node->is_draining = false;
+    node->is_up = node->is_draining = node->is_leaving = false;
     node->role = ROLE_NONE;
     cores_clear(node);
     uint32_t lost_writes = disk_crash(node);

@@ -37,6 +37,17 @@ static bool is_ready_to_exit(struct node *node) {
     return is_ready;
 }
 
+static void look_again(struct node *node, sim_time after, sim_time killed_at) {
+    struct world *world = node->cluster->world;
+    sim_time left = killed_at - world_now(world);
+    world_schedule(world, world_now(world) + (left < after ? left : after),
+                   (struct event){.kind = EVENT_RESTART,
+                                  .flags = STOP,
+                                  .small = (uint16_t)node->boots,
+                                  .node = node->id,
+                                  .word = (uint64_t)killed_at});
+}
+
 /* A paused process does not handle the signal. */
 static void go_on_stopping(struct node *node, sim_time killed_at) {
     struct world *world = node->cluster->world;
@@ -45,16 +56,18 @@ static void go_on_stopping(struct node *node, sim_time killed_at) {
         node_kill(node);
         return;
     }
-    world_schedule(world, world_now(world) + (left < stop_look ? left : stop_look),
-                   (struct event){.kind = EVENT_RESTART,
-                                  .flags = STOP,
-                                  .small = (uint16_t)node->boots,
-                                  .node = node->id,
-                                  .word = (uint64_t)killed_at});
+    look_again(node, stop_look, killed_at);
 }
 
-void node_terminate(struct node *node, sim_time grace) {
-    go_on_stopping(node, time_add(world_now(node->cluster->world), grace));
+/* As in Kubernetes, the delay is part of the grace. */
+void node_terminate(struct node *node, sim_time delay, sim_time grace) {
+    sim_time killed_at = time_add(world_now(node->cluster->world), grace);
+    if (delay <= 0) {
+        go_on_stopping(node, killed_at);
+        return;
+    }
+    node->is_leaving = true;
+    look_again(node, delay, killed_at);
 }
 
 /* ---- Events ---- */

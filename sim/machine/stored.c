@@ -113,7 +113,10 @@ static int64_t apply_parts(struct node *node, struct node_table *store, const st
 int64_t stored_apply(struct node *node, struct node_table *store, const struct request *operation) {
     int64_t result =
         operation->kind == OP_TRANSACTION ? apply_parts(node, store, operation) : apply_one(node, store, operation);
-    node_applied(node, operation, result);
+    const struct effect_hooks *hooks = &node->cluster->effect_hooks;
+    if (hooks->applied != NULL) {
+        hooks->applied(hooks->context, node->id, operation, result, store);
+    }
     return result;
 }
 

@@ -72,6 +72,14 @@ const struct metric table_metrics[] = {
     WORDED("effect.repeated", UNIT_COUNT, BETTER_LESS, "effects repeated",
            "requests that have more than one effect here", DESIGN_REPEATED, .label = "changes made twice",
            .goal = "{} {change|changes}{*} {is|are} made twice"),
+    WORDED("updates.lost", UNIT_COUNT, BETTER_LESS, "updates lost",
+           "committed writes that replaced another request's change, newer than what they had read",
+           DESIGN_LOST_UPDATES, .label = "updates lost", .goal = "{} {update|updates}{*} {is|are} lost"),
+    WORDED("counter.sum", UNIT_COUNT, BETTER_NEITHER, "sum of the counters", "sum of the counters at the end",
+           DESIGN_COUNTER_SUM, .label = "sum of the counters", .goal = "the counters{*} add up to {}"),
+    WORDED("counter.min", UNIT_COUNT, BETTER_NEITHER, "smallest counter",
+           "smallest counter at the end, of those that steps tried to change", DESIGN_COUNTER_MIN,
+           .label = "smallest counter", .goal = "the smallest counter{*} is {}"),
     ROW("backlog.mean", UNIT_COUNT, BETTER_LESS, "mean backlog",
         "messages, changes or elements that the slowest consumer has not finished, mean over time",
         DESIGN_BACKLOG + DESIGN_MEAN),
@@ -221,6 +229,9 @@ static void list_table(const struct service_design *design, const struct lister 
         bool is_its = design->steps[i].table == index, changes = is_its && step_has_effect(&design->steps[i]);
         quantities |= bit(DESIGN_READS, is_its && !changes) | bit(DESIGN_WRITES, changes) | bit(DESIGN_DELAY, changes) |
                       bit(DESIGN_LOST, changes) | bit(DESIGN_REPEATED, changes) | bit(DESIGN_EFFECTS, changes);
+        bool counts = is_its && design->steps[i].kind == STEP_INCREMENT;
+        quantities |= bit(DESIGN_COUNTER_SUM, counts) | bit(DESIGN_COUNTER_MIN, counts) |
+                      bit(DESIGN_LOST_UPDATES, counts || (is_its && design->steps[i].kind == STEP_WRITE));
     }
     list_rows(lister, table_metrics, table->name, "", quantities);
 }

@@ -219,10 +219,35 @@ static void sort_ids(struct id_list *list) {
     free(room);
 }
 
-static void count_change(const struct journal *journal, uint32_t number, enum change_fate fate,
+/* The increments of one request and key that it has not taken back. */
+struct standing {
+    uint64_t key;
+    int32_t count;
+};
+
+/* A request's changes come key by key, each in the order in which they were applied. */
+static int32_t weigh(const struct journal *journal, uint32_t number, enum change_fate fate, struct standing *standing) {
+    const struct change_record *change = change_at(journal, number);
+    const struct design_step *step = step_of(journal, number);
+    int32_t times = change->times > 0 ? change->times : 1;
+    if (standing->key != change->key) {
+        *standing = (struct standing){.key = change->key};
+    }
+    if (step->kind != STEP_INCREMENT || (fate != FATE_APPLIED && fate != FATE_UNKNOWN)) {
+        return times;
+    }
+    if (step->by > 0) {
+        standing->count += times;
+        return times;
+    }
+    int32_t undone = times < standing->count ? times : standing->count;
+    standing->count -= undone;
+    return times - 2 * undone;
+}
+
+static void count_change(const struct journal *journal, uint32_t number, enum change_fate fate, int64_t effects,
                          struct request_effects *request) {
     const struct change_record *change = change_at(journal, number);
-    int64_t effects = (step_of(journal, number)->by < 0 ? -1 : 1) * (change->times > 0 ? change->times : 1);
     if (fate == FATE_APPLIED || fate == FATE_UNKNOWN) {
         request->least += fate == FATE_APPLIED || effects < 0 ? effects : 0;
         request->most += fate == FATE_APPLIED || effects > 0 ? effects : 0;
@@ -243,13 +268,18 @@ static void find_requests(const struct measures *measures, struct effects *effec
     }
     sort_ids(&ids);
     effects->requests = memory_resize(NULL, ids.count, sizeof *effects->requests);
+    effects->weights = memory_new(effects->change_count, sizeof *effects->weights);
+    struct standing standing = {0};
     for (uint32_t i = 0; i < ids.count; i++) {
-        uint64_t id = ids.items[i].key;
+        uint64_t id = ids.items[i].key, at = ids.items[i].what;
         if (i == 0 || id != ids.items[i - 1].key) {
+            standing.count = 0;
             effects->requests[effects->request_count++] =
                 (struct request_effects){.id = id, .started = requests_start(measures, id), .first = SIM_NEVER};
         }
-        count_change(journal, effects->changes[ids.items[i].what], (enum change_fate)effects->fates[ids.items[i].what],
+        enum change_fate fate = (enum change_fate)effects->fates[at];
+        effects->weights[at] = weigh(journal, effects->changes[at], fate, &standing);
+        count_change(journal, effects->changes[at], fate, effects->weights[at],
                      &effects->requests[effects->request_count - 1]);
     }
     free(ids.items);
@@ -388,11 +418,42 @@ void effects_release(struct effects *effects) {
     free(effects->requests);
     free(effects->changes);
     free(effects->fates);
+    free(effects->weights);
     free(effects->pending);
 }
 
 const struct request_effects *effects_of(const struct effects *effects, uint64_t id) {
     return bsearch(&id, effects->requests, effects->request_count, sizeof *effects->requests, compare_ids);
+}
+
+static bool is_same_operation(const struct change_record *a, const struct change_record *b) {
+    return a->key == b->key && a->task == b->task && a->version == b->version;
+}
+
+/* Without versions, only a change that was applied after the read had its reply is certainly newer. */
+uint32_t effects_overwritten(const struct journal *journal, const struct effects *effects, uint32_t index) {
+    const struct change_record *write = change_at(journal, effects->changes[index]);
+    if (write->read_at == 0 || effects->fates[index] != FATE_APPLIED || write->times == 0) {
+        return 0;
+    }
+    for (uint32_t i = index; i-- > 0 && change_at(journal, effects->changes[i])->key == write->key;) {
+        const struct change_record *before = change_at(journal, effects->changes[i]);
+        if (effects->fates[i] != FATE_APPLIED) {
+            continue;
+        }
+        bool is_newer = before->applied > write->read_at;
+        if (write->version != 0 && write->read_version != 0) {
+            /* An operation's changes of one key share their version. A failover may have discarded `before`. */
+            uint32_t own = 1;
+            while (index + own < effects->change_count &&
+                   is_same_operation(write, change_at(journal, effects->changes[index + own]))) {
+                own++;
+            }
+            is_newer = before->version > write->read_version && write->version > write->read_version + own;
+        }
+        return is_newer && before->id != write->id ? effects->changes[i] : 0;
+    }
+    return 0;
 }
 
 bool effects_are_pending(const struct effects *effects, uint64_t id) {

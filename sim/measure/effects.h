@@ -28,6 +28,9 @@ struct effects {
     uint32_t request_count;
     uint32_t *changes; /* numbers of the table's changes, ascending by key and then by the time they were applied */
     uint8_t *fates;    /* enum change_fate, parallel to `changes` */
+    /* Also parallel: the effects that a change adds if it is applied. They are negative if it takes back an earlier
+     * increment of its request and key. */
+    int32_t *weights;
     uint32_t change_count;
     uint64_t *pending; /* ids, ascending, whose work can still reach the table at the end of the run */
     uint32_t pending_count;
@@ -46,6 +49,9 @@ void effects_release(struct effects *effects);
 const struct effects *measures_effects(const struct measures *measures, uint32_t table); /* computed on first use */
 const struct request_effects *effects_of(const struct effects *effects, uint64_t id);    /* NULL: none */
 bool effects_are_pending(const struct effects *effects, uint64_t id);
+/* If `changes[index]` is a committed write that replaced another request's change, newer than what it had read: the
+ * number of that change. Otherwise 0. */
+uint32_t effects_overwritten(const struct journal *journal, const struct effects *effects, uint32_t index);
 
 /* By handler: whether the choice includes it; free() the result. */
 bool *requests_handlers(const struct service_design *design, struct endpoint_choice choice);

@@ -136,6 +136,17 @@ static void add_effects(const struct effects *effects, bool are_repeats, struct 
     }
 }
 
+static void add_lost_updates(const struct measures *measures, const struct effects *effects, struct samples *samples) {
+    const struct journal *journal = journal_of(measures->cluster);
+    for (uint32_t i = 0; i < effects->change_count; i++) {
+        const struct change_record *change = &journal->changes[effects->changes[i] - 1];
+        if (journal_judges(journal, change->key) && effects_overwritten(journal, effects, i) != 0) {
+            sim_time started = requests_start(measures, change->id);
+            add_value(samples, started != SIM_NEVER ? started : change->sent, 1);
+        }
+    }
+}
+
 /* Requests that still wait count with their age. Otherwise a backlog that never drains would not show. */
 static void add_delays(const struct measures *measures, const struct effects *effects, struct samples *samples) {
     for (uint32_t i = 0; i < effects->request_count; i++) {
@@ -228,6 +239,8 @@ static const struct samples *values_of(const struct measures *measures, const st
         add_answers(measures, metric, quantity == DESIGN_AGE, &values->samples);
     } else if (quantity == DESIGN_DELAY) {
         add_delays(measures, measures_effects(measures, metric->subject), &values->samples);
+    } else if (quantity == DESIGN_LOST_UPDATES) {
+        add_lost_updates(measures, measures_effects(measures, metric->subject), &values->samples);
     } else if (quantity == DESIGN_EFFECTS || quantity == DESIGN_REPEATED) {
         add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_REPEATED, &values->samples);
     } else {
@@ -290,6 +303,34 @@ static bool value_of_staleness(const struct measures *measures, const struct des
     return has_any;
 }
 
+/* ---- Counters ---- */
+
+/* False if a final value is unknown, or if the journal has only a share of the keys. */
+static bool value_of_counters(const struct measures *measures, uint32_t index, bool is_sum, double *value) {
+    const struct journal *journal = journal_of(measures->cluster);
+    const struct design_table *table = &journal->design->tables[index];
+    const struct effects *effects = measures_effects(measures, index);
+    uint64_t counted = UINT64_MAX; /* the last key */
+    *value = 0;
+    for (uint32_t i = 0; i < effects->change_count; i++) {
+        const struct change_record *change = &journal->changes[effects->changes[i] - 1];
+        int64_t count = 0;
+        if (change->key == counted || journal->design->steps[change->step].kind != STEP_INCREMENT) {
+            continue;
+        }
+        if (!measures_counter(measures, table->system, table->first_key + change->key, &count)) {
+            return false;
+        }
+        if (is_sum) {
+            *value += (double)count;
+        } else if (counted == UINT64_MAX || (double)count < *value) {
+            *value = (double)count;
+        }
+        counted = change->key;
+    }
+    return journal->change_count == journal->last_change;
+}
+
 /* ---- Rates, waits and levels ---- */
 
 static bool find_source(uint32_t quantity, enum tally_source *source) {
@@ -327,6 +368,10 @@ bool design_metric_value(const struct measures *measures, const struct design_me
     if (metric->table == endpoint_metrics && quantity != DESIGN_AGE && quantity != DESIGN_REJECTED) {
         return (quantity == DESIGN_LOST ? value_of_lost : value_of_staleness)(measures, metric, window, value);
     }
+    if (quantity == DESIGN_COUNTER_SUM || quantity == DESIGN_COUNTER_MIN) {
+        return value_of_counters(measures, metric->subject, quantity == DESIGN_COUNTER_SUM, value) &&
+               window_length(window) > 0;
+    }
     struct tally_choice choice = {.window = window, .detail = &metric->subject};
     if (find_source(quantity, &choice.source)) {
         choice.tally = lazy_tally(measures, window);
@@ -335,7 +380,7 @@ bool design_metric_value(const struct measures *measures, const struct design_me
     struct filter filter = {&measures->evidence, window, OP_REQUEST, FILTER_ANY, FILTER_ANY};
     struct chosen chosen = samples_choose(values_of(measures, metric, quantity), &filter);
     bool has_value = window_length(window) > 0;
-    if (quantity == DESIGN_LOST) {
+    if (quantity == DESIGN_LOST || quantity == DESIGN_LOST_UPDATES) {
         *value = chosen.count;
     } else if (quantity == DESIGN_REPEATED || quantity == DESIGN_EFFECTS) {
         *value = (double)sum_of(&chosen);

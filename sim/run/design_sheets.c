@@ -69,12 +69,30 @@ struct sheet sheet_of_endpoints(const struct run *run) {
     return sheet;
 }
 
+/* A table counts as a cache if its values expire, or if a step fills it after a miss. */
+static bool may_lose_updates(const struct service_design *design, uint32_t table) {
+    bool is_rewritten = false;
+    for (uint32_t i = 0; i < design->step_count; i++) {
+        const struct design_step *step = &design->steps[i];
+        bool reads_elsewhere = false;
+        for (uint32_t k = 0; step->is_remembered && step->table == table && k < step->other.count; k++) {
+            const struct design_step *inner = &design->steps[step->other.first + k];
+            reads_elsewhere = reads_elsewhere || (inner->use != DESIGN_NONE && inner->use != step->use);
+            if (reads_elsewhere && inner->kind == STEP_WRITE && inner->table == table) {
+                return false;
+            }
+        }
+        is_rewritten = is_rewritten || (step->is_remembered && step->table == table);
+    }
+    return is_rewritten && !design->tables[table].expires;
+}
+
 struct sheet sheet_of_tables(const struct run *run) {
     const struct service_design *design = run->scenario->design;
     struct sheet sheet = {
         .title = "Tables and topics (rates: until the run ends; delay: from a request's start to its effect)",
-        .align = "lrrrrr",
-        .columns = {"", "reads", "writes", "delay p50", "delay p99", "greatest backlog"}};
+        .align = "lrrrrrr",
+        .columns = {"", "reads", "writes", "delay p50", "delay p99", "greatest backlog", "updates lost"}};
     for (uint32_t i = 0; design != NULL && i < design->table_count; i++) {
         const struct design_table *table = &design->tables[i];
         char **cells = add_row(&sheet)->cells;
@@ -84,6 +102,7 @@ struct sheet sheet_of_tables(const struct run *run) {
         cells[3] = metric_cell(run, table->name, "/effect.delay.p50", false);
         cells[4] = metric_cell(run, table->name, "/effect.delay.p99", false);
         cells[5] = metric_cell(run, table->name, "/backlog.max", true);
+        cells[6] = may_lose_updates(design, i) ? metric_cell(run, table->name, "/updates.lost", true) : NULL;
     }
     return sheet;
 }

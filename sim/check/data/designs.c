@@ -196,10 +196,9 @@ struct key_count {
     uint32_t first, second; /* the changes that gave it two effects */
 };
 
-static void count_effect(const struct journal *journal, uint32_t number, enum change_fate fate, struct key_count *key) {
-    const struct change_record *change = &journal->changes[number - 1];
-    const struct design_step *step = &journal->design->steps[change->step];
-    int64_t effects = (step->by < 0 ? -1 : 1) * (change->times > 0 ? change->times : 1);
+static void count_effect(const struct journal *journal, uint32_t number, enum change_fate fate, int64_t effects,
+                         struct key_count *key) {
+    const struct design_step *step = &journal->design->steps[journal->changes[number - 1].step];
     if (step->kind == STEP_DELETE) {
         key->peak = key->least > key->peak ? key->least : key->peak;
         key->least = 0;
@@ -228,10 +227,10 @@ static void check_effects_per_key(const struct check_question *question, struct 
             continue;
         }
         bool counts =
-            is_of_all || step->by < 0 || step->kind == STEP_DELETE ||
+            is_of_all || effects->weights[i] < 0 || step->kind == STEP_DELETE ||
             (count > 0 && bsearch(&change->id, requests, count, sizeof *requests, compare_with_request) != NULL);
         if (counts && (effects->fates[i] == FATE_APPLIED || effects->fates[i] == FATE_UNKNOWN)) {
-            count_effect(journal, effects->changes[i], (enum change_fate)effects->fates[i], &key);
+            count_effect(journal, effects->changes[i], (enum change_fate)effects->fates[i], effects->weights[i], &key);
             result->looked_at++;
         }
         if (i + 1 == effects->change_count || journal->changes[effects->changes[i + 1] - 1].key != change->key) {
@@ -260,6 +259,54 @@ static void check_effects_per_key(const struct check_question *question, struct 
     }
     leave_open(result, open, "key");
     free(requests);
+}
+
+/* ---- Lost updates ---- */
+
+static void tell_lost_update(const struct journal *journal, uint32_t number, uint32_t replaced,
+                             struct check_result *result) {
+    const struct change_record *write = &journal->changes[number - 1], *lost = &journal->changes[replaced - 1];
+    char id[ID_WORDS_BYTES], at[VERDICT_TIME_BYTES];
+    name_request(result, write->id);
+    name_request(result, lost->id);
+    verdict_add(result, "%s read ", id_words(id, write->id));
+    add_key(result, write->key);
+    verdict_add(result, " at %s, and replaced it ", verdict_time(at, write->read_at));
+    add_change(journal, number, result);
+    verdict_add(result, ", without having seen the change of %s ", id_words(id, lost->id));
+    add_change(journal, replaced, result);
+}
+
+static void check_updates(const struct check_question *question, struct check_result *result) {
+    const struct journal *journal = journal_of(question->cluster);
+    const struct effects *effects = measures_effects(question->measures, question->subject->table);
+    const char *table = journal->design->tables[question->subject->table].name;
+    uint32_t wrong = 0, open = 0, first = 0, first_replaced = 0;
+    for (uint32_t i = 0; i < effects->change_count; i++) {
+        const struct change_record *change = &journal->changes[effects->changes[i] - 1];
+        if (!journal_judges(journal, change->key)) {
+            continue;
+        }
+        uint32_t replaced = effects_overwritten(journal, effects, i);
+        result->looked_at += effects->fates[i] == FATE_APPLIED;
+        open += effects->fates[i] == FATE_UNKNOWN && change->read_at != 0;
+        if (replaced != 0 && (wrong++ == 0 || change->applied < journal->changes[first - 1].applied)) {
+            first = effects->changes[i];
+            first_replaced = replaced;
+        }
+    }
+    if (wrong > 0) {
+        verdict_violate(result, VIOLATION_LOST, journal->changes[first - 1].applied);
+        result->count = wrong;
+        verdict_add(result,
+                    "%u of %" PRIu64 " changes of %s overwrote an update that they had not read; the first: ", wrong,
+                    result->looked_at, table);
+        tell_lost_update(journal, first, first_replaced, result);
+    } else if (result->looked_at == 0) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        verdict_add(result, "nothing changed %s", table);
+    }
+    leave_open(result, open, "write");
 }
 
 /* ---- Tables that agree ---- */
@@ -422,6 +469,8 @@ struct check_result designs_check(const struct check *check, const struct check_
         check_effects(check, question, &result);
     } else if (check->about == CHECK_ABOUT_KEYS) {
         (question->subject->table == DESIGN_NONE ? check_requests_per_key : check_effects_per_key)(question, &result);
+    } else if (check->about == CHECK_ABOUT_UPDATES) {
+        check_updates(question, &result);
     } else if (check->about == CHECK_ABOUT_TABLES) {
         check_tables(question, &result);
     } else {

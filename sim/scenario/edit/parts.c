@@ -190,7 +190,8 @@ struct users users_after(struct sketch *sketch, const struct users *users) {
 
 /* ---- Handlers and steps ---- */
 
-const char step_lists[] = "parallel background do else if_found if_missing if_exists if_full if_taken on_error";
+const char step_lists[] =
+    "parallel background do else if_found if_missing if_exists if_full if_taken if_changed on_error";
 
 /* A name in "uses" comes before the name of a system. */
 static cJSON *system_for(const struct sketch *sketch, const cJSON *service, const char *name) {

@@ -11,7 +11,7 @@ bool system_is_service(const struct system_config *system) {
 
 /* A service has these keys, and other models do not. */
 static void check_keys(struct reader *reader, const cJSON *item, const struct system_config *system) {
-    static const char *const own[] = {"endpoints", "consumes", "every"};
+    static const char *const own[] = {"endpoints", "consumes", "every", "named_keys"};
     bool is_service = system_is_service(system);
     const cJSON *use;
     for (size_t i = 0; i < sizeof own / sizeof own[0] && system->model != NULL && !is_service; i++) {
@@ -178,6 +178,7 @@ static void read_tickers(struct design_reader *reading, const cJSON *map, uint32
 static void finish_service(struct design_reader *reading, const cJSON *item, uint32_t index) {
     struct reader *reader = reading->reader;
     struct service *service = reading->services[index];
+    rows_check_named_keys(reading, json_get(item, "named_keys"));
     for (uint32_t i = service->first_handler; i < service->first_handler + service->handler_count; i++) {
         size_t mark = reader_enter(reader, reading->handlers[i].endpoint != 0 ? "endpoints" : "consumes");
         reader_enter(reader, reading->handlers[i].name);

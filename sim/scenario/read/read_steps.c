@@ -10,12 +10,12 @@ static const struct {
     const char *body, *other;    /* the keys of its lists of steps */
     uint32_t operations;         /* what it needs of its table's system */
 } kinds[STEP_KIND_COUNT] = {
-    [STEP_READ] = {"if_found if_missing", NULL, "if_found", "if_missing", 1u << OP_READ},
-    [STEP_WRITE] = {"ttl size value", .operations = 1u << OP_WRITE},
+    [STEP_READ] = {"if_found if_missing lock", NULL, "if_found", "if_missing", 1u << OP_READ},
+    [STEP_WRITE] = {"if_changed ttl size value", NULL, "if_changed", NULL, 1u << OP_WRITE},
     [STEP_APPEND] = {"size", .operations = 1u << OP_APPEND},
     [STEP_DELETE] = {.operations = 1u << OP_WRITE},
     [STEP_INSERT] = {"if_exists ttl size value", NULL, "if_exists", NULL, 1u << OP_CAS},
-    [STEP_INCREMENT] = {"by most if_full", NULL, "if_full", NULL, 1u << OP_INCREMENT},
+    [STEP_INCREMENT] = {"by most least if_full", NULL, "if_full", NULL, 1u << OP_INCREMENT},
     [STEP_LEASE] = {"ttl if_taken", "ttl", "if_taken", NULL, 1u << OP_CAS},
     [STEP_TAKE] = {"do", "do", "do", NULL, 1u << OP_READ | 1u << OP_APPEND},
     [STEP_PUBLISH] = {"size", .operations = 1u << OP_SEND},
@@ -24,7 +24,7 @@ static const struct {
     [STEP_CHANCE] = {"do else", "do", "do", .other = "else"},
     [STEP_BATCH] = {"do within", "do within", .body = "do"},
     [STEP_HOLD] = {"do", "do", .body = "do"},
-    [STEP_TRANSACTION] = {"do", "do", .body = "do"},
+    [STEP_TRANSACTION] = {"do level retries idle_timeout", "do", .body = "do"},
     [STEP_BACKGROUND] = {.body = "background"},
 };
 
@@ -63,17 +63,8 @@ static bool is_id(const cJSON *item) {
     return cJSON_IsString(item) && strcmp(item->valuestring, "id") == 0;
 }
 
-static void read_key_and_value(struct reader *reader, const cJSON *item, struct design_step *step) {
-    const cJSON *key = json_get(item, "key"), *value = json_get(item, "value");
-    step->key = key == NULL ? KEY_INHERITED : is_id(key) ? KEY_ID : KEY_DRAWN;
-    if (cJSON_IsObject(key)) {
-        step->keys.count = workload_kinds[WORKLOAD_API].keys;
-        read_keys(reader, key, "key", &step->keys);
-    } else if (step->key == KEY_DRAWN) {
-        size_t mark = reader_enter(reader, "key");
-        reader_fail_expected(reader, key, "\"id\", or a choice of keys such as {\"uniform\": {\"count\": 1000}}");
-        reader_leave(reader, mark);
-    }
+static void read_value(struct reader *reader, const cJSON *item, struct design_step *step) {
+    const cJSON *value = json_get(item, "value");
     step->writes_id = is_id(value);
     if (value != NULL && !step->writes_id) {
         size_t mark = reader_enter(reader, "value");
@@ -115,7 +106,7 @@ static void read_table(struct design_reader *reading, const cJSON *at, const str
     }
     struct design_table *table = &reading->tables[step->table];
     uint64_t needs = kinds[step->kind].operations | (uint64_t)(step->ttl > 0) << ABILITY_LIFETIMES;
-    needs |= step->most >= 0 && !table->has_bounds ? 1u << OP_CAS : 0;
+    needs |= step_is_bounded(step) && !table->has_bounds ? 1u << OP_CAS : 0;
     names_check_able(reading, at, reading->design->systems[system].uses[step->use].system, needs, step->text);
     table->expires = table->expires || step->ttl > 0;
     table->is_emptied = table->is_emptied || step->ttl > 0 || step->kind == STEP_DELETE;
@@ -194,8 +185,13 @@ static void check_branches(struct reader *reader, const cJSON *item, const struc
                     step->need, step->body.count);
     } else if (step->kind == STEP_PARALLEL && step->need > 0 && step->is_in_transaction) {
         reader_fail(reader, json_get(item, "need"), "a transaction waits for all its steps; expected no \"need\"");
-    } else if (step->kind == STEP_INCREMENT && step->body.is_given && step->most < 0) {
-        reader_fail(reader, item, "found \"if_full\" without a limit; expected \"most\"");
+    } else if (step->kind == STEP_INCREMENT && step->body.is_given && !step_is_bounded(step)) {
+        reader_fail(reader, item, "found \"if_full\" without a limit; expected \"most\" or \"least\"");
+    } else if (step->kind == STEP_INCREMENT && step->by > 0 && step->most < 0 && step_is_bounded(step)) {
+        reader_fail(reader, json_get(item, "least"),
+                    "the counter rises, so \"least\" never stops it; expected a negative \"by\"");
+    } else if (step->kind == STEP_INCREMENT && step->most >= 0 && step->least > step->most) {
+        reader_fail(reader, json_get(item, "least"), "\"least\" is above \"most\"; expected at most the same");
     } else if (step->kind == STEP_INCREMENT && step->by == 0) {
         reader_fail(reader, json_get(item, "by"), "\"by\" is 0; expected a number that changes the counter");
     } else if (step->kind == STEP_BACKGROUND && step->on_error.is_given) {
@@ -230,6 +226,7 @@ static void read_step(struct design_reader *reading, const cJSON *item, const st
                                .use = DESIGN_NONE,
                                .table = DESIGN_NONE,
                                .most = -1,
+                               .least = STEP_NO_LEAST,
                                .is_in_transaction = nesting->transaction_count > 0};
     struct nesting inner = *nesting;
     inner.parent = index;
@@ -242,8 +239,14 @@ static void read_step(struct design_reader *reading, const cJSON *item, const st
         step.kind = (enum step_kind)(kind - step_type.fields);
         step.text = kind->name;
         check_keys(reader, item, step.kind);
-        read_key_and_value(reader, item, &step);
+        rows_read_key(reading, json_get(item, "key"), &step);
+        read_value(reader, item, &step);
         read_argument(reading, item, nesting, &step);
+        if (step.kind == STEP_TRANSACTION && step.use != DESIGN_NONE) {
+            rows_read_transaction(reading, item, &step);
+        } else if (step.table != DESIGN_NONE && (step.kind == STEP_READ || step.kind == STEP_WRITE)) {
+            rows_check_step(reading, item, &step, is_in_transaction_of(nesting, step.use));
+        }
         read_inner(reading, item, inner, &step);
     }
     reading->steps[index] = step;
@@ -295,4 +298,7 @@ void read_handler_steps(struct design_reader *reading, const cJSON *item, uint32
     reading->handlers[handler].steps =
         read_list(reading, item, &(struct nesting){.handler = handler, .parent = DESIGN_NONE});
     name_draws(reading, &reading->handlers[handler], first);
+    if (reading->design->step_count > first) {
+        rows_link_reads(reading, first);
+    }
 }

@@ -79,6 +79,7 @@ static const char *const examples[] = {
     [CHECK_ABOUT_EFFECTS] = "\"of\": \"edit\", \"in\": \"search.items\"",
     [CHECK_ABOUT_KEYS] = "\"of\": \"book\", or \"in\": \"db.seats\"",
     [CHECK_ABOUT_TABLES] = "\"of\": [\"db.items\", \"search.items\"]",
+    [CHECK_ABOUT_UPDATES] = "\"in\": \"db.items\"",
     [CHECK_ABOUT_REGISTERS] = "\"of\": {\"read\": \"get\", \"write\": \"edit\"}",
 };
 
@@ -115,9 +116,10 @@ void read_subject(struct reader *reader, const cJSON *item, const struct check *
                     check->name);
         return;
     }
-    bool is_complete = about == CHECK_ABOUT_EFFECTS ? of != NULL && in != NULL
-                       : about == CHECK_ABOUT_KEYS  ? given != NULL
-                                                    : of != NULL && in == NULL;
+    bool is_complete = about == CHECK_ABOUT_EFFECTS   ? of != NULL && in != NULL
+                       : about == CHECK_ABOUT_UPDATES ? of == NULL && in != NULL
+                       : about == CHECK_ABOUT_KEYS    ? given != NULL
+                                                      : of != NULL && in == NULL;
     if (!is_complete) {
         reader_fail(reader, item, "the check \"%s\" has to say what it is about; expected for example %s", check->name,
                     examples[about]);
@@ -126,8 +128,12 @@ void read_subject(struct reader *reader, const cJSON *item, const struct check *
     struct check_subject *subject = reader_alloc(reader, 1, sizeof *subject);
     *subject = (struct check_subject){.of.system = DESIGN_NONE, .table = DESIGN_NONE, .other_table = DESIGN_NONE};
     expectation->about = subject;
-    if (about == CHECK_ABOUT_EFFECTS || about == CHECK_ABOUT_KEYS) {
+    if (about == CHECK_ABOUT_EFFECTS || about == CHECK_ABOUT_KEYS || about == CHECK_ABOUT_UPDATES) {
         subject->text = read_effects(reader->design, of, in, subject);
+        if (about == CHECK_ABOUT_UPDATES && subject->table != DESIGN_NONE &&
+            reader->design->tables[subject->table].kind != TABLE_VALUES) {
+            reader_fail(reader, in, "found \"%s\"; expected a table of values, not a list or a topic", in->valuestring);
+        }
         return;
     }
     size_t mark = reader_enter(reader, "of");

@@ -208,6 +208,15 @@ static const struct field system_fields[] = {
      .schema = "{\"type\": \"object\", \"additionalProperties\": {\"type\": \"string\"}}",
      .expected = "an object of periods and endpoints, such as {\"10s\": \"sweep\"}",
      .meaning = "For the model service: endpoints that each node calls periodically, by its wall clock"},
+    {.name = "named_keys",
+     .type = FIELD_CUSTOM,
+     .schema = "{\"type\": \"object\", \"additionalProperties\": {\"anyOf\": [{\"$ref\": \"#/$defs/keys\"}, {\"type\": "
+               "\"object\", \"required\": [\"of\", \"count\"], \"additionalProperties\": false, \"properties\": "
+               "{\"of\": {\"const\": \"request\"}, \"count\": {\"type\": \"integer\", \"minimum\": 1}}}]}}",
+     .expected =
+         "an object such as {\"to\": {\"uniform\": {\"count\": 100}}, \"host\": {\"of\": \"request\", \"count\": 10}}",
+     .meaning = "For the model service: keys that steps can name. Each is drawn once for a request, or is the "
+                "remainder of the request's key divided by \"count\""},
     {.name = "bandwidth",
      .type = FIELD_BANDWIDTH,
      .offset = offsetof(struct system_config, port_bits_per_second),

@@ -8,6 +8,7 @@
 struct use_reading {
     struct call_policy policy;
     sim_time pool_wait; /* only checked here; read_services.c takes it */
+    bool passes_deadline;
     double share;
     uint32_t count;
 };
@@ -25,6 +26,12 @@ static const struct field use_fields[] = {
      .meaning =
          "For a service: the longest wait for a connection of the \"pool\", after which the step fails. Default: "
          "until the deadline"},
+    {.name = "pass_deadline",
+     .type = FIELD_FLAG,
+     .offset = offsetof(struct use_reading, passes_deadline),
+     .preset = "true",
+     .meaning = "Whether deadlines travel with calls, as in gRPC. With false, as in most HTTP services, a call goes on "
+                "after the request's deadline, and the called system learns of no deadline"},
     {.name = "share",
      .type = FIELD_SHARE,
      .offset = offsetof(struct use_reading, share),
@@ -234,6 +241,7 @@ static struct use_config read_use(struct reader *reader, const cJSON *item, cons
         reading.policy.deadline = SIM_NEVER;
     }
     read_late_replies(reader, item, system_is_service(system), &reading.policy);
+    reading.policy.hides_deadline = !reading.passes_deadline;
     const char *text = name == NULL ? NULL : reader_text(reader, name, use_type.what);
     use.system = text == NULL ? UINT32_MAX : reader_system(reader, name, text);
     if (use.system != UINT32_MAX) {

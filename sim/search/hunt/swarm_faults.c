@@ -134,7 +134,9 @@ static void draw_argument(struct swarm_plan *plan, const struct fault_argument *
         json_set_time(what, key, (swarm_chance(draw, 0.5) ? 1 : -1) * swarm_time(draw, least, most));
         break;
     case ARGUMENT_DIST:
-        draw_lognormal(plan, what, key, least, most, 1);
+        if (most > 0) { /* without a range, it keeps its default */
+            draw_lognormal(plan, what, key, least, most, 1);
+        }
         break;
     }
 }
