@@ -141,6 +141,28 @@ static void offer_agreements(struct outline *outline) {
     }
 }
 
+/* Lost updates where a handler reads and writes a table, and the sum where counters also fall. */
+static void offer_rows(struct outline *outline) {
+    struct sketch *sketch = outline->sketch;
+    const struct service_design *design = outline->scenario->design;
+    for (uint32_t t = 0; t < design->table_count; t++) {
+        const char *name = design->tables[t].name;
+        bool is_rewritten = false, falls = false;
+        for (const struct design_step *step = design->steps; step < design->steps + design->step_count; step++) {
+            is_rewritten = is_rewritten || (step->table == t && step->is_remembered);
+            falls = falls || (step->table == t && step->kind == STEP_INCREMENT && step->by < 0);
+        }
+        if (is_rewritten && !design->tables[t].expires) {
+            offer_goal(outline, sketch_format(sketch, "No update of %s is lost", name),
+                       sketch_format(sketch, "{'check': 'no-lost-updates', 'in': '%s'}", name));
+        }
+        if (falls) {
+            offer_goal(outline, sketch_format(sketch, "The counters of %s add up to 0", name),
+                       sketch_format(sketch, "{'metric': '%s/counter.sum', 'equals': 0}", name));
+        }
+    }
+}
+
 static void offer_design_goals(struct outline *outline) {
     const struct service_design *design = outline->scenario->design;
     const struct handler *end = design->handlers + design->handler_count;
@@ -159,6 +181,7 @@ static void offer_design_goals(struct outline *outline) {
         }
     }
     offer_agreements(outline);
+    offer_rows(outline);
     offer_menu_end(outline);
 }
 

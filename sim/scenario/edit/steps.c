@@ -1,4 +1,5 @@
 /* Adding, moving, nesting and removing steps. */
+#include "sim/design/nesting.h"
 #include "sim/scenario/edit/actions.h"
 #include "sim/scenario/setting.h"
 
@@ -7,9 +8,13 @@
 static const struct {
     const char *key, *kinds, *words; /* `kinds` NULL: any step */
 } branches[] = {
-    {"if_found", "read", "if it is found"},     {"if_missing", "read", "if it is missing"},
-    {"if_exists", "insert", "if it exists"},    {"if_full", "increment", "if it is full"},
-    {"if_taken", "lease", "if another has it"}, {"else", "chance", "otherwise"},
+    {"if_found", "read", "if it is found"},
+    {"if_missing", "read", "if it is missing"},
+    {"if_exists", "insert", "if it exists"},
+    {"if_full", "increment", "if it is full"},
+    {"if_taken", "lease", "if another has it"},
+    {"else", "chance", "otherwise"},
+    {"if_changed", "write", "if it has changed since the read"},
     {"on_error", NULL, "if it fails"},
 };
 
@@ -245,6 +250,13 @@ static void offer_key(struct outline *outline, const struct step_part *step) {
     json_begin_array(outline->json, "choices");
     offer_choice(outline, "", "the request's key");
     offer_choice(outline, "id", "the request's id: a new key each time");
+    if (step->parent != NULL || text_is(tree_text(step->item, "key"), "request")) {
+        offer_choice(outline, "request", "the request's key, whatever the steps around it use");
+    }
+    const cJSON *names = tree_member(step->handler->service, "named_keys");
+    for (const cJSON *named = cJSON_IsObject(names) ? names->child : NULL; named != NULL; named = named->next) {
+        offer_choice(outline, named->string, named->string);
+    }
     json_end(outline->json);
     json_end(outline->json);
 }
@@ -266,6 +278,8 @@ void offer_step_fields(struct outline *outline, const struct step_part *step) {
         {"write insert lease", {.key = "ttl", .label = "Expires after", .type = "duration", .help = "Empty: never"}},
         {"increment", {.key = "by", .label = "By", .type = "number", .preset = "1"}},
         {"increment", {.key = "most", .label = "At most", .type = "text", .help = "Empty: no limit"}},
+        {"increment",
+         {.key = "least", .label = "At least", .type = "text", .help = "Empty: no limit", .is_more = true}},
         {"write insert append publish",
          {.key = "size", .label = "Size", .type = "text", .help = "Such as 4KiB", .is_more = true}},
     };
@@ -345,11 +359,67 @@ static void offer_kinds(struct outline *outline, const struct step_part *step) {
     if (step_is(step, "append") && system_can(outline->sketch, step->target.system, OP_CAS) &&
         table_step(&outline->parts, step->target.table, "take") == NULL) {
         offer_change(outline, "Store it once, under the request's id", step, "'kind': 'insert'");
-    } else if (step_is(step, "write") && system_can(outline->sketch, step->target.system, OP_CAS)) {
+    } else if (step_is(step, "write") && tree_member(step->item, "if_changed") == NULL &&
+               system_can(outline->sketch, step->target.system, OP_CAS)) {
         offer_change(outline, "Write only if the key is empty", step, "'kind': 'insert'");
     } else if (step_is(step, "insert") && tree_member(step->item, "if_exists") == NULL) {
         offer_change(outline, "Write even if the key has a value", step, "'kind': 'write'");
     }
+}
+
+/* The step as the reader has understood it; NULL if the scenario has mistakes. */
+static const struct design_step *step_as_read(const struct outline *outline, const struct step_part *step) {
+    const struct service_design *design = outline->scenario != NULL && step != NULL ? outline->scenario->design : NULL;
+    for (uint32_t i = 0; design != NULL && i < design->step_count; i++) {
+        if (text_is(design->steps[i].place.path, step->path)) {
+            return &design->steps[i];
+        }
+    }
+    return NULL;
+}
+
+static bool can_compare_versions(const struct outline *outline, const struct step_part *step) {
+    const struct design_step *write = step_as_read(outline, step);
+    if (write == NULL) {
+        return false;
+    }
+    const struct service_design *design = outline->scenario->design;
+    const struct design_step *transaction = design_transaction_of(design, write);
+    const struct design_table *table = &design->tables[write->table];
+    bool is_read = false;
+    for (const struct design_step *other = design->steps; other < design->steps + design->step_count; other++) {
+        is_read = is_read || (other->is_remembered && other->handler == write->handler && other->table == write->table);
+    }
+    if (transaction != NULL) {
+        return is_read && transaction->is_conversation;
+    }
+    return is_read && table->has_versions && table->consumer_count == 0 &&
+           system_can(outline->sketch, step->target.system, OP_CAS);
+}
+
+static void offer_setting(struct outline *outline, const char *label, const struct step_part *step, const char *key,
+                          const char *value) {
+    offer(outline, label, "{'do': 'set', 'setting': '%s.%s', 'value': '%s'}", step->path, key, value);
+}
+
+static void offer_isolation(struct outline *outline, const struct step_part *step) {
+    const struct design_step *own = step_as_read(outline, step);
+    const struct design_step *around = own != NULL ? design_transaction_of(outline->scenario->design, own) : NULL;
+    if (around != NULL && around->is_conversation && own->kind == STEP_READ) {
+        offer_setting(outline, own->locks ? "Do not lock the row" : "Lock the row", step, "lock",
+                      own->locks ? "" : "true");
+    }
+    if (own == NULL || !own->is_conversation) {
+        return;
+    }
+    offer_menu(outline, "Isolation");
+    offer_setting(outline, "Read committed", step, "level", "read_committed");
+    offer_setting(outline, "Repeatable read", step, "level", "repeatable_read");
+    offer_setting(outline, "Serializable", step, "level", "serializable");
+    if (own->attempts == 1) {
+        offer_setting(outline, "Run it again after an abort", step, "retries.attempts", "3");
+    }
+    offer_menu_end(outline);
 }
 
 void offer_step_actions(struct outline *outline, const struct step_part *step) {
@@ -367,6 +437,9 @@ void offer_step_actions(struct outline *outline, const struct step_part *step) {
     for (size_t i = 0; i < sizeof branches / sizeof branches[0]; i++) {
         bool is_fit = branches[i].kinds != NULL ? step_is(step, branches[i].kinds)
                                                 : !step_is(step, "sequence return compute wait background");
+        if (is_fit && text_is(branches[i].key, "if_changed")) {
+            is_fit = can_compare_versions(outline, step);
+        }
         if (is_fit && tree_member(step->item, branches[i].key) == NULL) {
             offer_change(outline, branches[i].kinds != NULL ? branches[i].words : "if it fails: go on", step,
                          sketch_format(sketch, "'branch': '%s'", branches[i].key));
@@ -374,6 +447,7 @@ void offer_step_actions(struct outline *outline, const struct step_part *step) {
     }
     offer_menu_end(outline);
     offer_kinds(outline, step);
+    offer_isolation(outline, step);
     offer_moves(outline, step);
     if (body != NULL && body->child != NULL) {
         offer_change(outline, "Remove it, but keep its steps", step, "'remove': 'shell'");
@@ -410,8 +484,9 @@ static void wrap(struct sketch *sketch, const struct step_part *step, const cJSO
 }
 
 static void add_branch(struct sketch *sketch, const struct step_part *step, const char *key) {
-    bool refuses = text_has_word("if_exists if_full if_taken", key);
-    if (text_is(key, "if_full") && tree_member(step->item, "most") == NULL) {
+    bool refuses = text_has_word("if_exists if_full if_taken if_changed", key);
+    if (text_is(key, "if_full") && tree_member(step->item, "most") == NULL &&
+        tree_member(step->item, "least") == NULL) {
         tree_put(sketch, step->item, "most", tree_new("100"));
     }
     tree_put(sketch, step->item, key, tree_new("%s", refuses ? "[{'return': 'rejected'}]" : "[]"));

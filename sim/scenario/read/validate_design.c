@@ -1,4 +1,5 @@
 /* Mistakes that only the whole design shows: a misspelt table, a topic without consumers, a cycle of calls. */
+#include "sim/design/nesting.h"
 #include "sim/scenario/read/design_reader.h"
 
 #include <stdarg.h>
@@ -72,17 +73,6 @@ static bool spreads_keys(const struct service_design *design, uint32_t system) {
     return design->systems[system].model->is_spread && design->systems[system].nodes > 1;
 }
 
-static bool is_in_own_transaction(const struct service_design *design, const struct design_step *step) {
-    for (const struct design_step *inner = step; inner->is_in_transaction; inner = &design->steps[inner->parent]) {
-        const struct design_step *outer = &design->steps[inner->parent];
-        bool is_in_body = (uint32_t)(inner - design->steps) - outer->body.first < outer->body.count;
-        if (outer->kind == STEP_TRANSACTION && outer->use == step->use && is_in_body) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void check_step(struct design_reader *reading, const struct design_step *step) {
     const struct service_design *design = reading->design;
     const struct design_table *table = step->table != DESIGN_NONE ? &reading->tables[step->table] : NULL;
@@ -97,7 +87,8 @@ static void check_step(struct design_reader *reading, const struct design_step *
                   "\"%s\" needs a transaction%s, but \"%s\" spreads its keys over its nodes; expected \"nodes\": 1, or "
                   "another store",
                   step->text, feeds ? " to record the change" : "", design->systems[target].name);
-    } else if (feeds && step->kind == STEP_WRITE && step->body.is_given && !is_in_own_transaction(design, step)) {
+    } else if (feeds && step->kind == STEP_WRITE && step->body.is_given &&
+               design_transaction_of(design, step) == NULL) {
         FAIL_STEP(reading, step, "the changes of \"%s\" are consumed; expected \"if_changed\" inside a transaction",
                   table->name);
     } else if (feeds) {
