@@ -118,7 +118,9 @@ function call(name, key, deadline = 10_000) {
     const began = performance.now();
     const port = /** @type {import('node:net').AddressInfo} */ (server.address()).port;
     return new Promise(resolve => {
-        http.get({host: '127.0.0.1', port, path: `/${name}/${key}`, signal: AbortSignal.timeout(deadline)}, response => {
+        const timer = setTimeout(() => request.destroy(), deadline);
+        const request = http.get({host: '127.0.0.1', port, path: `/${name}/${key}`}, response => {
+            clearTimeout(timer);
             let body = '';
             response.on('data', part => body += part);
             response.on('end', () => resolve({status: Number(response.statusCode), body, took: performance.now() - began}));
@@ -175,6 +177,8 @@ async function main() {
         closed(6, () => call('hot', 0)), open(15, () => call('versions', below(6))), open(15, () => call('locked', below(3))),
         open(15, () => call('retried', below(3))), open(40, () => useCache(newest)), open(20, () => call('abandoned', below(KEYS), 5000), true),
         open(15, () => call('lost', below(6))), closed(4, () => call('transfers', below(8))), open(20, () => call('bookings', below(KEYS)))]);
+    server.close();
+    server.closeAllConnections();
     while (counts.running > 0) await sleep(100);
     console.log(JSON.stringify({
         hot: {'commits': good(hot).length, 'mean latency, ms': latency(hot)},
@@ -189,7 +193,6 @@ async function main() {
                     'commits': await value(pools.hot, 'select sum(n) as n from abandoned')},
     }));
     await Promise.all([redis.quit(), ...Object.values(pools).map(pool => pool.end())]);
-    server.close();
 }
 
 main();
