@@ -1,0 +1,132 @@
+"""Runs designs as SQL, one after the other, when the first operation arrives. The argument is postgres or mysql.
+
+A table is a table of rows that exist from the start; a row counts as empty until a step changes it. The load is drawn as
+the design's workload describes it. Each design's counts go to standard error."""
+
+import json
+import random
+import sys
+import threading
+import time
+from collections import Counter
+from pathlib import Path
+from typing import Any, Dict, List
+
+from adapter import Reply, hosts, serve
+
+Json = Dict[str, Any]
+CONNECTIONS = 80
+ABORTS = ("40001", "40P01", 1213)  # a serialization failure or a deadlock
+
+
+class Rejected(Exception):
+    """The step `return`."""
+
+
+def connect() -> Any:
+    if sys.argv[1] == "postgres":
+        import psycopg2  # type: ignore
+        return psycopg2.connect(host=hosts("db")[0], user="test", dbname="postgres", sslmode="disable", gssencmode="disable",
+                                options="-c enable_seqscan=off -c enable_bitmapscan=off")
+    import pymysql  # type: ignore
+    return pymysql.connect(host=hosts("db")[0], user="root", database="test")
+
+
+def seconds(text: str) -> float:
+    return float(text[:-2]) / 1000 if text.endswith("ms") else float(text[:-1])
+
+
+def run_steps(cursor: Any, steps: List[Json], key: int, seen: Json) -> None:
+    for step in steps:
+        kind, argument = next(iter(step.items()))
+        table = argument.removeprefix("db.")
+        if kind == "wait":
+            time.sleep(seconds(argument))
+        elif kind == "return":
+            raise Rejected
+        elif kind == "read":
+            cursor.execute(f"select version from {table} where id = {key}")
+            seen[table] = cursor.fetchone()[0]
+            run_steps(cursor, step.get("if_found" if seen[table] else "if_missing", []), key, seen)
+        else:
+            condition = " and version = 0" if kind == "insert" else ""
+            cursor.execute(f"update {table} set version = version + 1 where id = {key}{condition}")
+            if cursor.rowcount == 0:
+                run_steps(cursor, step["if_exists"], key, seen)
+            elif kind == "write" and table in seen:
+                cursor.execute(f"select version from {table} where id = {key}")
+                seen["is_lost"] = cursor.fetchone()[0] > seen[table] + 1
+
+
+def request(link: Any, steps: List[Json], key: int) -> List[str]:
+    """Returns what became of the transaction."""
+    seen: Json = {}
+    try:
+        run_steps(link.cursor(), steps, key, seen)
+        link.commit()
+        return ["committed", "lost"] if seen.get("is_lost") else ["committed"]
+    except Rejected:
+        link.rollback()
+        return ["rejected"]
+    except Exception as error:
+        if (getattr(error, "pgcode", None) or error.args[0]) not in ABORTS:
+            raise
+        link.rollback()
+        return ["aborted"]
+
+
+def prepare(links: List[Any], level: str) -> None:
+    is_postgres = sys.argv[1] == "postgres"
+    for link in links:
+        link.cursor().execute(f"set session {'characteristics as ' * is_postgres}transaction isolation level {level}")
+        link.commit()
+    for table in "ab":
+        cursor = links[0].cursor()
+        cursor.execute(f"drop table if exists {table}")
+        cursor.execute(f"create table {table} (id int primary key, version int){' with (fillfactor = 10)' * is_postgres}")
+        cursor.execute(f"insert into {table} values " + ", ".join(f"({key}, 0)" for key in range(100)))
+    links[0].commit()
+
+
+def run_design(links: List[Any], design: Json, draws: random.Random) -> Dict[str, int]:
+    load, outcomes = design["workload"], []
+    blocks = [steps[0]["do"] for steps in design["systems"]["api"]["endpoints"].values()]
+    end = time.monotonic() + seconds(load["until"]) - seconds(load["from"])
+
+    def once(steps: List[Json], key: int) -> None:
+        link = links.pop()
+        outcomes.extend(["requests", *request(link, steps, key)])
+        links.append(link)
+
+    def again() -> None:
+        while time.monotonic() < end:
+            once(blocks[0], 0)
+
+    threads = []
+    for _ in range(0 if "arrivals" in load else load["clients"]):
+        threads.append(threading.Thread(target=again))
+        threads[-1].start()
+    while "arrivals" in load and time.monotonic() < end:
+        threads.append(threading.Thread(target=once, args=(draws.choice(blocks), draws.randrange(load["keys"]["uniform"]["count"]))))
+        threads[-1].start()
+        time.sleep(draws.expovariate(float(load["arrivals"]["poisson"].removesuffix("/s"))))
+    for thread in threads:
+        thread.join()
+    cursor = links[0].cursor()
+    cursor.execute("select count(*) from a join b using (id) where a.version > 0 and b.version > 0")
+    both = cursor.fetchone()[0]
+    links[0].commit()
+    return {**Counter(outcomes), "both": both}
+
+
+def write(key: int, value: int) -> Reply:
+    plan = json.loads(Path(__file__).with_name("plan.json").read_text())
+    links, draws = [connect() for _ in range(CONNECTIONS)], random.Random(plan["seed"])
+    for name, design in plan["designs"].items():
+        for level in plan["levels"]:
+            prepare(links, level.replace("_", " "))
+            print("counted", json.dumps([name, level, run_design(links, design, draws)]), file=sys.stderr)
+    return {}
+
+
+serve(write)
