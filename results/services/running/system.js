@@ -3,7 +3,7 @@
 'use strict';
 const http = require('node:http');
 const {setTimeout: sleep} = require('node:timers/promises');
-// @ts-ignore: only those who measure install it
+// @ts-ignore: it is only installed for a measurement
 const {Pool} = require('pg');
 // @ts-ignore: the same
 const {createClient} = require('redis');
