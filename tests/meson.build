@@ -521,6 +521,7 @@ foreach name : [
   'command/hunt/gameday',
   'command/hunt/goals',
   'command/hunt/why',
+  'command/run/verdicts',
   'command/sweep/rare',
   'command/base/files',
   'command/base/outputs',

@@ -50,8 +50,8 @@ const struct metric endpoint_metrics[] = {
 #define DELAY "time from a request's start until its first effect here; what still waits counts with its age"
 
 const struct metric table_metrics[] = {
-    ROW("read.throughput", UNIT_RATE, BETTER_NEITHER, "reads", "successful reads of the table per second",
-        DESIGN_READS + DESIGN_RATE),
+    ROW("read.throughput", UNIT_RATE, BETTER_NEITHER, "reads",
+        "reads of the table that were answered in time, per second", DESIGN_READS + DESIGN_RATE),
     ROW("write.throughput", UNIT_RATE, BETTER_NEITHER, "writes",
         "changes, messages or calls that the system answered, per second", DESIGN_WRITES + DESIGN_RATE),
     WORDED("effect.count", UNIT_COUNT, BETTER_NEITHER, "effects", "effects here, without those that were undone",

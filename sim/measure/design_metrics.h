@@ -41,6 +41,10 @@ bool design_consumers_value(const struct measures *measures, const struct metric
                             const struct window *window, double *value);
 void design_results_free(struct design_results *results);
 
+/* True for "effect.lost" of a table that no endpoint always leads to. It is 0 in every run, so a bound on it proves
+ * nothing. `design` may be NULL. */
+bool design_metric_is_vacuous(const struct service_design *design, const char *name);
+
 /* `argument` of a row is what it measures, plus a permille, DESIGN_MEAN or DESIGN_RATE. */
 enum { DESIGN_MEAN = 1001, DESIGN_RATE, DESIGN_STATISTICS = 1 << 10 };
 enum design_quantity {

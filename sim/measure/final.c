@@ -109,8 +109,8 @@ static bool is_discarded(const void *context, uint32_t system, const struct oper
 }
 
 struct finals final_values(const struct measures *measures) {
-    return (struct finals){measures, cluster_node_count(measures->cluster) * MOST_SIBLINGS + 1, values_of,
-                           is_discarded};
+    return (struct finals){measures, cluster_node_count(measures->cluster) * MOST_SIBLINGS + 1, values_of, is_discarded,
+                           measures->cluster};
 }
 
 /* ---- For checks of the final state ---- */

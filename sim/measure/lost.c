@@ -1,7 +1,10 @@
 /* Compares the final state with the history. */
 #include "sim/measure/lost.h"
 
+#include "sim/base/compare.h"
 #include "sim/base/memory.h"
+#include "sim/machine/cluster.h"
+#include "sim/machine/operation.h"
 #include "sim/measure/interval.h"
 
 #include <stdlib.h>
@@ -20,22 +23,99 @@ static uint64_t lost_of_counter(const struct evidence *evidence, const struct ke
     return sum > best ? (uint64_t)((sum - best + least - 1) / least) : 0;
 }
 
-/* The first acknowledged write that is missing, no matter which of the values wins in the end. If the writer of a value
- * is unknown, no write counts as missing. A list has an unknown writer if one of its elements was never
+/* The first acknowledged write that is certainly newer than the value. False if its writer is unknown, as for a list
+ * whose last element was never acknowledged. */
+static bool find_newer(const struct evidence *evidence, const struct key_history *key_history, int64_t value,
+                       uint32_t *first) {
+    const struct version *version = key_history_find_version(key_history, value);
+    const bool is_known = value == 0 || version != NULL;
+    const bool is_doubtful = value > 0 && value <= key_history->repeats_up_to;
+    *first =
+        is_known && !is_doubtful ? key_history_first_newer(evidence, key_history, version) : key_history->acked_count;
+    return is_known;
+}
+
+/* A value as a list: the elements that were appended, in ascending order, and the value that they were appended to. */
+struct final_list {
+    int64_t *elements, start;
+    uint32_t count, capacity;
+};
+
+static int compare_elements(const void *left, const void *right) {
+    return compare_signed(*(const int64_t *)left, *(const int64_t *)right);
+}
+
+/* Takes the last element off a list. The cluster knows the lists of most stores; the history knows those that were
  * acknowledged. */
-static uint32_t first_lost(const struct evidence *evidence, const struct key_history *key_history,
-                           const int64_t *values, uint32_t count, bool *is_known) {
-    uint32_t first = 0;
-    *is_known = count > 0;
-    for (uint32_t i = 0; i < count; i++) {
-        const struct version *version = key_history_find_version(key_history, values[i]);
-        uint32_t newer = key_history_first_newer(evidence, key_history, version);
-        *is_known = *is_known && (values[i] == 0 || version != NULL);
-        bool is_doubtful = values[i] > 0 && values[i] <= key_history->repeats_up_to;
-        newer = is_doubtful ? key_history->acked_count : newer;
-        first = newer > first ? newer : first;
+static bool split_list(const struct evidence *evidence, const struct key_history *key_history,
+                       const struct finals *finals, int64_t *list, int64_t *element) {
+    const struct version *version = key_history_find_version(key_history, *list);
+    const struct operation *writer = version != NULL ? &evidence->history->operations[version->operation] : NULL;
+    if (writer == NULL) {
+        return finals->cluster != NULL && cluster_list(finals->cluster, *list, list, element);
     }
-    return *is_known ? first : key_history->acked_count;
+    if (writer->kind != OP_APPEND) {
+        return false;
+    }
+    *element = writer->value;
+    *list = operation_unappend(*list, writer->value);
+    return true;
+}
+
+/* A list that can expire may start again at any time, so it counts as a plain value. */
+static bool keeps_lists(const struct evidence *evidence, const struct key_history *key_history) {
+    bool has_append = false;
+    for (uint32_t i = 0; i < key_history->count; i++) {
+        const struct operation *it = &evidence->history->operations[key_history->operations[i]];
+        if (evidence->config->workloads[it->workload].lifetime > 0) {
+            return false;
+        }
+        has_append = has_append || it->kind == OP_APPEND;
+    }
+    return has_append;
+}
+
+/* free() the result's `elements`. */
+static struct final_list list_of(const struct evidence *evidence, const struct key_history *key_history,
+                                 const struct finals *finals, int64_t value) {
+    struct final_list list = {.start = value};
+    if (!keeps_lists(evidence, key_history)) {
+        return list;
+    }
+    /* The bound only guards against a cycle of digests: even with retries, a list is far shorter. */
+    const uint64_t most = 100 * (uint64_t)key_history->count;
+    int64_t element;
+    while (list.start != 0 && list.count < most && split_list(evidence, key_history, finals, &list.start, &element)) {
+        list.elements = memory_reserve(list.elements, list.count, &list.capacity, sizeof *list.elements);
+        list.elements[list.count++] = element;
+    }
+    if (list.count > 0) {
+        qsort(list.elements, list.count, sizeof *list.elements, compare_elements);
+    }
+    return list;
+}
+
+static bool has_element(const struct final_list *list, const struct operation *write) {
+    return write->kind == OP_APPEND && list->count > 0 &&
+           bsearch(&write->value, list->elements, list->count, sizeof *list->elements, compare_elements) != NULL;
+}
+
+/* Marks the acknowledged writes that a final value has, or can have replaced. An append replaces nothing. False if the
+ * value's origin is unknown. */
+static bool mark_kept(const struct evidence *evidence, const struct key_history *key_history,
+                      const struct finals *finals, int64_t value, bool *is_kept) {
+    struct final_list list = list_of(evidence, key_history, finals, value);
+    uint32_t after_value, after_start;
+    const bool has_writer = find_newer(evidence, key_history, value, &after_value);
+    const bool has_start = find_newer(evidence, key_history, list.start, &after_start);
+    for (uint32_t i = 0; i < after_value; i++) {
+        const struct operation *write = &evidence->history->operations[key_history->acked[i]];
+        if (i < after_start || has_element(&list, write)) {
+            is_kept[i] = true;
+        }
+    }
+    free(list.elements);
+    return has_writer || has_start;
 }
 
 static void note_wrong(struct remains *remains, uint64_t count, const struct key_history *key_history, uint32_t write,
@@ -60,21 +140,31 @@ static bool is_asked(const struct filter *filter, const struct key_history *key_
     return false;
 }
 
-/* For a register: checks each write separately. */
-static void judge_writes(const struct filter *filter, const struct key_history *key_history,
-                         const struct finals *finals, uint32_t first, int64_t value, struct remains *remains) {
-    for (uint32_t i = 0; i < key_history->acked_count; i++) {
+/* For a register: checks each write separately. A write is lost only if it is missing whichever of the values wins in
+ * the end. False if the origin of a value is unknown. */
+static bool judge_writes(const struct filter *filter, const struct key_history *key_history,
+                         const struct finals *finals, const int64_t *values, uint32_t count, struct remains *remains) {
+    bool *is_kept = memory_new(key_history->acked_count, sizeof *is_kept);
+    bool is_known = true;
+    for (uint32_t i = 0; i < count && is_known; i++) {
+        if (i == 0 || values[i] != values[i - 1]) {
+            is_known = mark_kept(filter->evidence, key_history, finals, values[i], is_kept);
+        }
+    }
+    for (uint32_t i = 0; i < key_history->acked_count && is_known; i++) {
         uint32_t write = key_history->acked[i];
         if (!filter_matches_operation(filter, write)) {
             continue;
         }
         bool is_hidden =
-            i < first && finals->is_discarded != NULL &&
+            is_kept[i] && finals->is_discarded != NULL &&
             finals->is_discarded(finals->context, key_history->system, &filter->evidence->history->operations[write]);
         remains->judged++;
         remains->hidden += is_hidden;
-        note_wrong(remains, i >= first || is_hidden, key_history, write, value);
+        note_wrong(remains, !is_kept[i] || is_hidden, key_history, write, values[0]);
     }
+    free(is_kept);
+    return is_known;
 }
 
 bool lost_writes(const struct filter *filter, const struct key_histories *key_histories, const struct finals *finals,
@@ -98,10 +188,7 @@ bool lost_writes(const struct filter *filter, const struct key_histories *key_hi
             note_wrong(remains, lost_of_counter(evidence, key_history, values, count), key_history,
                        key_history->acked[0], values[0]);
         } else if (is_known) {
-            uint32_t first = first_lost(evidence, key_history, values, count, &is_known);
-            if (is_known) {
-                judge_writes(filter, key_history, finals, first, values[0], remains);
-            }
+            is_known = judge_writes(filter, key_history, finals, values, count, remains);
         }
         remains->unknown += count == 0 ? key_history->acked_count : 0;
         was_judged = was_judged || is_known;

@@ -14,11 +14,13 @@ struct finals {
     /* Whether this acknowledged write is gone from all live nodes, even as an overwritten version; false if unknown.
      * NULL: no write is discarded. */
     bool (*is_discarded)(const void *context, uint32_t system, const struct operation *write);
+    const struct cluster *cluster; /* knows the elements of lists; may be NULL */
 };
 
 /* Finds the acknowledged writes, among those that the filter selects, that are certainly lost. Suppose that a key's
  * final value comes from write f. Then any acknowledged write that was invoked after f's acknowledgement is lost,
- * because nothing later can have restored f's value. If the key holds nothing, all its writes are lost. A write that
+ * because nothing later can have restored f's value. If the key holds nothing, all its writes are lost. An append
+ * replaces nothing: for a list, f is the write that it began with, and its own elements are not lost. A write that
  * was discarded is lost, too, even if the key was written again later. Where nodes differ, a write is lost only if it
  * is lost according to each of their values. For a counter, the loss is the acknowledged sum minus the final value, in
  * units of the smallest increment. A final value without a known writer proves nothing. Counters can only be judged

@@ -1,5 +1,6 @@
 /* The values of a design's metrics. A request, and what it causes, counts in the window in which it began. */
 #include "sim/base/memory.h"
+#include "sim/load/judged.h"
 #include "sim/measure/design_metrics.h"
 #include "sim/measure/effects.h"
 #include "sim/measure/operations.h"
@@ -116,21 +117,21 @@ static void add_answers(const struct measures *measures, const struct design_met
     for (uint32_t i = 0; i < history.count; i++) {
         const struct operation *it = &history.operations[i];
         sim_time born = requests_start(measures, (uint64_t)it->result);
-        bool is_chosen =
+        bool counts =
             it->outcome == OUTCOME_OK && (metric->workload == DESIGN_NONE || it->workload == metric->workload);
-        if (is_chosen && (!are_ages || born != SIM_NEVER)) {
+        if (counts && (!are_ages || born != SIM_NEVER)) {
             add_value(samples, it->invoked, are_ages ? it->completed - born : it->expected);
         }
     }
     free(history.operations);
 }
 
-/* For each request, the number of its effects, or 1 if it has several. */
+/* For each request, the number of its effects, or whether it has several. */
 static void add_effects(const struct effects *effects, bool are_repeats, struct samples *samples) {
     for (uint32_t i = 0; i < effects->request_count; i++) {
         const struct request_effects *it = &effects->requests[i];
         int64_t count = are_repeats ? it->least > 1 : it->least;
-        if (count > 0 && it->started != SIM_NEVER) {
+        if ((are_repeats ? it->changes[0] != 0 : count > 0) && it->started != SIM_NEVER) {
             add_value(samples, it->started, count);
         }
     }
@@ -140,9 +141,10 @@ static void add_lost_updates(const struct measures *measures, const struct effec
     const struct journal *journal = journal_of(measures->cluster);
     for (uint32_t i = 0; i < effects->change_count; i++) {
         const struct change_record *change = &journal->changes[effects->changes[i] - 1];
-        if (journal_judges(journal, change->key) && effects_overwritten(journal, effects, i) != 0) {
+        const bool is_lost = journal_judges(journal, change->key) && effects_overwritten(journal, effects, i) != 0;
+        if (is_lost || effects->fates[i] == FATE_APPLIED) {
             sim_time started = requests_start(measures, change->id);
-            add_value(samples, started != SIM_NEVER ? started : change->sent, 1);
+            add_value(samples, started != SIM_NEVER ? started : change->sent, is_lost);
         }
     }
 }
@@ -186,29 +188,50 @@ static void mark_certain(const struct service_design *design, uint32_t table, bo
     }
 }
 
-/* With `asked`, only its requests count. False: no endpoint that counts always leads to the table. */
-static bool add_lost(const struct measures *measures, uint32_t table, const bool *asked, struct samples *samples) {
+static bool is_chosen(const struct measures *measures, const struct design_metric *metric, const struct window *window,
+                      const struct judged_request *request) {
+    const struct history *all = measures->evidence.history;
+    if (!window_has(window, request->started)) {
+        return false;
+    }
+    if (metric->workload == DESIGN_NONE) {
+        return true;
+    }
+    uint32_t index = history_find(all, request->id);
+    return index < all->count && all->operations[index].workload == metric->workload;
+}
+
+/* Adds the ids of the requests that lack their effect in the table. False: no request that counts owes it one. */
+static bool add_lost(const struct measures *measures, const struct design_metric *metric, const struct window *window,
+                     uint32_t table, struct samples *samples) {
     const struct service_design *design = journal_of(measures->cluster)->design;
+    bool *asked = metric->table == endpoint_metrics ? requests_handlers(design, metric->endpoint) : NULL;
     bool handlers[DESIGN_MOST_HANDLERS] = {false}, has_any = false;
     mark_certain(design, table, handlers);
     for (uint32_t h = 0; h < design->handler_count; h++) {
         if (!handlers[h] || (asked != NULL && !asked[h])) {
             continue;
         }
-        has_any = true;
         const struct effects *effects = measures_effects(measures, table);
         struct endpoint_choice choice = {design->handlers[h].endpoint, design->handlers[h].system};
         uint32_t count = 0;
         struct judged_request *requests = requests_of(measures, choice, &count);
         for (uint32_t i = 0; i < count; i++) {
+            if (!requests[i].is_owed || !is_chosen(measures, metric, window, &requests[i])) {
+                continue;
+            }
             const struct request_effects *found = effects_of(effects, requests[i].id);
-            if (requests[i].is_owed && (found == NULL || found->most < 1) &&
-                !effects_are_pending(effects, requests[i].id)) {
+            const bool has_effect = found != NULL && found->most > 0;
+            if (has_effect) {
+                has_any = true;
+            } else if (!effects_are_pending(effects, requests[i].id)) {
+                has_any = true;
                 add_value(samples, requests[i].started, (int64_t)requests[i].id);
             }
         }
         free(requests);
     }
+    free(asked);
     return has_any;
 }
 
@@ -241,38 +264,50 @@ static const struct samples *values_of(const struct measures *measures, const st
         add_delays(measures, measures_effects(measures, metric->subject), &values->samples);
     } else if (quantity == DESIGN_LOST_UPDATES) {
         add_lost_updates(measures, measures_effects(measures, metric->subject), &values->samples);
-    } else if (quantity == DESIGN_EFFECTS || quantity == DESIGN_REPEATED) {
-        add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_REPEATED, &values->samples);
     } else {
-        add_lost(measures, metric->subject, NULL, &values->samples);
-        keep_distinct(&values->samples);
+        add_effects(measures_effects(measures, metric->subject), quantity == DESIGN_REPEATED, &values->samples);
     }
     samples_sort(&values->samples);
     return &values->samples;
 }
 
-/* ---- The data of an endpoint ---- */
+/* ---- Lost and stale data ---- */
+
+/* Whether it counts the losses of a table that no endpoint always leads to. */
+static bool is_vacuous(const struct service_design *design, const struct design_metric *metric) {
+    if (metric->table != table_metrics || metric->row->argument != DESIGN_LOST) {
+        return false;
+    }
+    bool handlers[DESIGN_MOST_HANDLERS] = {false};
+    mark_certain(design, metric->subject, handlers);
+    for (uint32_t h = 0; h < design->handler_count; h++) {
+        if (handlers[h]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool design_metric_is_vacuous(const struct service_design *design, const char *name) {
+    struct design_metric metric;
+    return design != NULL && design_metric_find(design, NULL, 0, name, &metric) && is_vacuous(design, &metric);
+}
 
 static bool value_of_lost(const struct measures *measures, const struct design_metric *metric,
                           const struct window *window, double *value) {
     const struct service_design *design = journal_of(measures->cluster)->design;
-    const struct history *all = measures->evidence.history;
-    bool *asked = requests_handlers(design, metric->endpoint), has_any = false;
     struct samples lost = {0};
+    bool has_any = false;
     for (uint32_t i = 0; i < design->table_count; i++) {
-        has_any = (design->tables[i].kind <= TABLE_LISTS && add_lost(measures, i, asked, &lost)) || has_any;
+        bool counts = metric->table == endpoint_metrics ? design->tables[i].kind <= TABLE_LISTS : i == metric->subject;
+        if (counts && add_lost(measures, metric, window, i, &lost)) {
+            has_any = true;
+        }
     }
     keep_distinct(&lost);
-    *value = 0;
-    for (uint32_t i = 0; i < lost.count; i++) {
-        uint32_t index = history_find(all, (uint64_t)lost.items[i].value);
-        bool is_its = metric->workload == DESIGN_NONE ||
-                      (index < all->count && all->operations[index].workload == metric->workload);
-        *value += is_its && window_has(window, lost.items[i].invoked);
-    }
+    *value = lost.count;
     samples_free(&lost);
-    free(asked);
-    return has_any && window_length(window) > 0;
+    return has_any || (is_vacuous(design, metric) && window_length(window) > 0);
 }
 
 static bool value_of_staleness(const struct measures *measures, const struct design_metric *metric,
@@ -365,8 +400,11 @@ bool design_metric_value(const struct measures *measures, const struct design_me
         return value_of_endpoint(measures, metric, window, value);
     }
     uint32_t statistic = metric->row->argument % DESIGN_STATISTICS, quantity = metric->row->argument - statistic;
+    if (quantity == DESIGN_LOST) {
+        return value_of_lost(measures, metric, window, value);
+    }
     if (metric->table == endpoint_metrics && quantity != DESIGN_AGE && quantity != DESIGN_REJECTED) {
-        return (quantity == DESIGN_LOST ? value_of_lost : value_of_staleness)(measures, metric, window, value);
+        return value_of_staleness(measures, metric, window, value);
     }
     if (quantity == DESIGN_COUNTER_SUM || quantity == DESIGN_COUNTER_MIN) {
         return value_of_counters(measures, metric->subject, quantity == DESIGN_COUNTER_SUM, value) &&
@@ -380,10 +418,13 @@ bool design_metric_value(const struct measures *measures, const struct design_me
     struct filter filter = {&measures->evidence, window, OP_REQUEST, FILTER_ANY, FILTER_ANY};
     struct chosen chosen = samples_choose(values_of(measures, metric, quantity), &filter);
     bool has_value = window_length(window) > 0;
-    if (quantity == DESIGN_LOST || quantity == DESIGN_LOST_UPDATES) {
-        *value = chosen.count;
-    } else if (quantity == DESIGN_REPEATED || quantity == DESIGN_EFFECTS) {
+    if (quantity == DESIGN_REPEATED || quantity == DESIGN_LOST_UPDATES) {
         *value = (double)sum_of(&chosen);
+        has_value = chosen.count > 0;
+    } else if (quantity == DESIGN_EFFECTS) {
+        *value = (double)sum_of(&chosen);
+        has_value = has_value &&
+                    (chosen.count > 0 || measures->evidence.history->count > 0 || !load_is_sampled(measures->load));
     } else {
         has_value = statistic_of(&chosen, statistic, metric->row->unit, value);
     }

@@ -41,6 +41,21 @@ static bool is_counted(const struct query *query, const struct message_fate *fat
     }
 }
 
+/* Whether a message can show what the metric counts. One that was neither accepted nor received cannot be lost, and one
+ * that was never received cannot come twice or late. */
+static bool is_evidence(const struct query *query, bool is_accepted, bool is_received) {
+    switch (query->argument) {
+    case MESSAGES_LOST:
+        return is_accepted || is_received;
+    case MESSAGES_DOUBLED:
+    case MESSAGES_BEGUN_AGAIN:
+    case MESSAGES_REORDERED:
+        return is_received;
+    default:
+        return true;
+    }
+}
+
 static bool is_published_chosen(const struct query *query, const struct journal *journal,
                                 const struct published_fate *fate) {
     return (query->filter.system == FILTER_ANY || query->filter.system == published_system(journal, fate)) &&
@@ -79,7 +94,7 @@ static void count_of_services(const struct query *query, uint32_t *count, uint32
     }
     for (uint32_t i = 0; i < published.count; i++) {
         if (is_published_chosen(query, journal, &published.fates[i])) {
-            ++*count;
+            *count += is_evidence(query, true, published.fates[i].handled + published.fates[i].cut > 0);
             *wanted += is_published_counted(query, journal, &published.fates[i]);
         }
     }
@@ -93,13 +108,14 @@ bool value_messages(const struct query *query, double *value) {
     for (uint32_t i = 0; i < messages->count; i++) {
         const struct message_fate *fate = &messages->fates[i];
         if (is_chosen(query, messages, fate, is_by_sender)) {
-            count++;
-            wanted += is_counted(query, fate, &query->filter.evidence->history->operations[fate->sent]);
+            const struct operation *sent = &query->filter.evidence->history->operations[fate->sent];
+            count += is_evidence(query, sent->outcome == OUTCOME_OK, fate->handled + fate->cut > 0);
+            wanted += is_counted(query, fate, sent);
         }
     }
     count_of_services(query, &count, &wanted);
     *value = wanted;
-    return count > 0;
+    return count > 0 || wanted > 0;
 }
 
 struct ages {

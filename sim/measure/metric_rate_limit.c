@@ -17,7 +17,7 @@ bool value_limit(const struct query *query, double *value) {
             *value = query->argument == LIMIT_OVER      ? seen.over / asked
                      : query->argument == LIMIT_REFUSED ? seen.refused / asked
                                                         : (double)seen.most / config->workloads[i].limit.most;
-            return asked > 0;
+            return query->argument == LIMIT_REFUSED ? asked > 0 : seen.let_in > 0;
         }
     }
     return false;

@@ -21,6 +21,7 @@ enum { MOST_COMMANDS = 64, MOST_WORDS = 256 };
 static struct {
     const char *systems[MOST_COMMANDS];
     struct command_line commands[MOST_COMMANDS];
+    bool is_asked[MOST_COMMANDS]; /* a scenario has a system of that name that runs programs */
     size_t count;
     bool are_needed;
 } known;
@@ -154,7 +155,20 @@ void commands_are_needed(bool are_needed) {
     known.are_needed = are_needed;
 }
 
+const char *commands_next_unused(size_t *index) {
+    while (*index < known.count) {
+        const size_t at = (*index)++;
+        if (!known.is_asked[at] && known.systems[at][0] != '\0') {
+            return known.systems[at];
+        }
+    }
+    return NULL;
+}
+
 const char *command_lacks(const char *system) {
+    for (size_t i = 0; i < known.count; i++) {
+        known.is_asked[i] = known.is_asked[i] || strcmp(known.systems[i], system) == 0;
+    }
     return known.are_needed && commands_of(system) == NULL ? LACK
                "; say which one on the command line: --program ./node"
                                                            : NULL;

@@ -23,6 +23,9 @@ void commands_are_needed(bool are_needed);
 /* The error message for a system without a command; NULL: no error. "{system}" is a placeholder for its name. */
 const char *command_lacks(const char *system);
 extern const char command_lack[]; /* the beginning of that message */
+/* Walks through the names of systems that have a command, but that command_lacks was never asked about. Begin with
+ * `*index` 0; NULL ends the walk. */
+const char *commands_next_unused(size_t *index);
 
 /* Maps a text to a number that is the same in every run, and never 0. A text that spells a number from 1 to 2^53 maps
  * to that number. */

@@ -90,7 +90,7 @@ static bool may_lose_updates(const struct service_design *design, uint32_t table
 struct sheet sheet_of_tables(const struct run *run) {
     const struct service_design *design = run->scenario->design;
     struct sheet sheet = {
-        .title = "Tables and topics (rates: until the run ends; delay: from a request's start to its effect)",
+        .title = "Tables and topics (rates: answered in time; delay: from a request's start to its effect)",
         .align = "lrrrrrr",
         .columns = {"", "reads", "writes", "delay p50", "delay p99", "greatest backlog", "updates lost"}};
     for (uint32_t i = 0; design != NULL && i < design->table_count; i++) {

@@ -6,6 +6,7 @@
 #include "sim/check/data/designs.h"
 #include "sim/design/design.h"
 #include "sim/load/judged.h"
+#include "sim/measure/design_metrics.h"
 #include "sim/run/pacelc.h"
 
 #include <stdio.h>
@@ -155,8 +156,10 @@ static void drop_baseless(struct run *run, uint32_t first) {
                                         (other < i || run->checks[other].result.looked_at > 0));
         }
         check->is_baseless = is_baseless;
-        if (is_baseless) {
+        if (is_baseless && check->result.detail[0] == '\0') {
             set_inconclusive(&check->result, nothing_to_judge);
+        } else if (is_baseless) { /* the checker has said what it lacks */
+            check->result.verdict = VERDICT_INCONCLUSIVE;
         }
         if (!has_better) {
             run->checks[kept++] = *check;
@@ -293,8 +296,13 @@ static void judge_metric(struct run *run, struct run_expectation *judged) {
     struct interval interval;
     const struct window *window = run_expectation_window(run, expectation, &own, &interval);
     judged->has_value = window != NULL && measures_value(run->measures, expectation->subject, window, &judged->value);
-    if (!judged->has_value) {
-        judged->verdict = VERDICT_VIOLATED;
+    if (design_metric_is_vacuous(run->scenario->design, expectation->subject)) {
+        judged->has_value = false;
+        judged->verdict = VERDICT_INCONCLUSIVE;
+        snprintf(judged->detail, sizeof judged->detail,
+                 "no endpoint always changes this table; the check at-least-once can name one");
+    } else if (!judged->has_value) {
+        judged->verdict = VERDICT_INCONCLUSIVE;
         snprintf(judged->detail, sizeof judged->detail, "it has no samples");
     } else {
         judged->verdict = expectation_allows(expectation, judged->value) ? VERDICT_HOLDS : VERDICT_VIOLATED;
@@ -372,18 +380,20 @@ enum verdict run_judge_check(struct run *run, const struct expectation *expectat
 }
 
 /* People often change a scenario to fix the problem that it shows. So a changed scenario need not show an expected
- * violation, an effect, or a metric as bad as expected. */
-static bool may_be_gone(const struct run_expectation *judged) {
+ * violation, or an effect. Only its author knows which bounds are effects: a cap on a throughput may be a quota. An
+ * effect has also gone if nothing is left to measure, such as the time of elections. */
+static bool is_gone(const struct run *run, const struct run_expectation *judged) {
     const struct expectation *expectation = judged->expectation;
-    if (expectation->kind == EXPECT_CHECK) {
-        return expectation->is_violated;
+    if (!run->scenario->is_changed || (!expectation->is_violated && !expectation->is_effect)) {
+        return false;
     }
-    bool is_metric = expectation->kind == EXPECT_METRIC && judged->has_value;
-    bool is_above = is_metric && expectation->has_high && judged->value > expectation->high;
-    bool is_below = is_metric && expectation->has_low && judged->value < expectation->low;
-    bool is_better = metric_has_direction(expectation->subject) &&
-                     (metric_more_is_better(expectation->subject) ? is_above : is_below);
-    return expectation->is_effect || is_better;
+    if (expectation->kind == EXPECT_METRIC && !judged->has_value) {
+        return !run->was_stopped;
+    }
+    if (expectation->kind == EXPECT_CHECK && !expectation->is_violated) {
+        return false;
+    }
+    return judged->verdict == VERDICT_VIOLATED;
 }
 
 /* True for a failure that the rest of a stopped run could not have undone: a check that should hold has broken. */
@@ -415,7 +425,7 @@ static void judge_expectations(struct run *run) {
         if (run->was_stopped && judged->verdict == VERDICT_VIOLATED && !is_broken_for_good(expectation)) {
             judged->verdict = VERDICT_INCONCLUSIVE;
         }
-        judged->is_gone = scenario->is_changed && judged->verdict == VERDICT_VIOLATED && may_be_gone(judged);
+        judged->is_gone = is_gone(run, judged);
         judged->verdict = judged->is_gone ? VERDICT_HOLDS : judged->verdict;
     }
 }

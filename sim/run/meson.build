@@ -20,6 +20,7 @@ run_sources = [
   'words/answer.c',
   'words/cause.c',
   'words/check_words.c',
+  'words/consumer_troubles.c',
   'words/course.c',
   'words/expectation.c',
   'words/fault_words.c',

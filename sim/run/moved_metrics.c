@@ -1,6 +1,7 @@
 #include "sim/run/moved_metrics.h"
 
 #include "sim/measure/metric.h"
+#include "sim/run/words/goals.h"
 
 #include <math.h>
 #include <string.h>
@@ -14,6 +15,16 @@ static bool is_expected(const struct run *run, const char *name) {
         }
     }
     return false;
+}
+
+static bool has_direction(const struct scenario *scenario, const char *name) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *expectation = &scenario->expectations[i];
+        if (strcmp(expectation->subject, name) == 0 && goal_opposes_direction(expectation)) {
+            return false;
+        }
+    }
+    return metric_has_direction(name);
 }
 
 /* The group of a metric: lower ones come first. */
@@ -66,13 +77,14 @@ void moved_metrics_find(const struct run *a, const struct run *b, struct moved_m
         metric.has[0] = measures_value(first, metric.name, measures_find_window(first, "all"), &metric.values[0]);
         metric.has[1] = measures_value(second, metric.name, measures_find_window(second, "all"), &metric.values[1]);
         if ((metric.has[0] || metric.has[1]) && movement(&metric) >= 0.01 && !is_repeated(first, &metric)) {
+            metric.has_direction = has_direction(a->scenario, metric.name);
             add(a, moved, &metric);
         }
     }
 }
 
 const char *moved_metric_direction(const struct moved_metric *metric) {
-    if (!metric->has[0] || !metric->has[1] || !metric_has_direction(metric->name)) {
+    if (!metric->has[0] || !metric->has[1] || !metric->has_direction) {
         return "";
     }
     return metric_more_is_better(metric->name) == (metric->values[1] > metric->values[0]) ? "better" : "worse";

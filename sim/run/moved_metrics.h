@@ -9,6 +9,7 @@ enum { MOVED_METRICS = 12 };
 struct moved_metric {
     const char *name; /* owned by the first run */
     bool has[2];
+    bool has_direction; /* one direction is better, and no goal of the scenario says otherwise */
     double values[2];
 };
 

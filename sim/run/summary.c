@@ -193,6 +193,9 @@ static void add_expectations(const struct run *run, struct json_writer *json) {
             json_put_number(json, "value", judged->has_value ? judged->value : NAN);
         }
         json_put_string(json, "verdict", verdict_name(judged->verdict));
+        if (judged->is_gone) {
+            json_put_bool(json, "gone", true);
+        }
         if (judged->detail[0] != '\0') {
             json_put_string(json, "detail", judged->detail);
         }

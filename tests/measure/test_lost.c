@@ -22,7 +22,7 @@ static uint32_t table_of(const void *context, uint32_t system, uint64_t key, boo
 
 /* Number of lost writes; UINT64_MAX if no key can be judged. */
 static uint64_t lost(const struct made *made, const struct table *table) {
-    struct finals finals = {table, 3, table_of, NULL};
+    struct finals finals = {table, 3, table_of, NULL, NULL};
     struct filter filter = made_filter(made);
     struct key_histories key_histories = key_histories_make(&made->evidence);
     struct remains remains;
@@ -67,7 +67,7 @@ START_TEST(a_discarded_write_is_lost_though_others_came_later) {
     struct made made;
     make_history(&made);
     struct table table = {{[1] = {15}}, {[1] = 1}};
-    struct finals finals = {&table, 3, table_of, is_12_or_14};
+    struct finals finals = {&table, 3, table_of, is_12_or_14, NULL};
     struct filter filter = made_filter(&made);
     struct key_histories key_histories = key_histories_make(&made.evidence);
     struct remains remains;
@@ -181,7 +181,7 @@ START_TEST(replicas_diverge_unless_a_write_is_under_way) {
     made_add(&made, OP_WRITE, OUTCOME_INFO, 990, OPEN, 3, 33);
     struct table table = {{[1] = {1, 1, 1}, [2] = {2, 0, 2}, [3] = {33, 3, 3}, [4] = {4}},
                           {[1] = 3, [2] = 3, [3] = 3, [4] = 1}};
-    struct finals finals = {&table, 3, table_of, NULL};
+    struct finals finals = {&table, 3, table_of, NULL, NULL};
     struct remains remains;
     struct filter filter = made_filter(&made);
     struct key_histories key_histories = key_histories_make(&made.evidence);
@@ -227,7 +227,7 @@ START_TEST(replicas_may_expire_a_key_at_different_times) {
     static const uint64_t wrong[] = {3, 2}; /* among the keys 1 to 4 */
     const struct table table = {{[1] = {5, 0, 5}, [2] = {5, 0, 6}, [3] = {0, 5, 6}, [4] = {5, 5, 5}},
                                 {[1] = 3, [2] = 3, [3] = 3, [4] = 3}};
-    const struct finals finals = {&table, 3, table_of, NULL};
+    const struct finals finals = {&table, 3, table_of, NULL, NULL};
     for (int i = 0; i < 2; i++) {
         struct made made;
         made_begin(&made, 0, 1000);

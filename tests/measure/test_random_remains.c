@@ -181,7 +181,7 @@ START_TEST(what_is_lost_or_differs_is_counted) {
                 count_divergent(&held, system, key, ENDED * MS - patience, &divergent_wanted);
             }
         }
-        struct finals finals = {&held, MOST, held_by, NULL};
+        struct finals finals = {&held, MOST, held_by, NULL, NULL};
         struct filter filter = made_filter(&made);
         struct key_histories histories = key_histories_make(&made.evidence);
         lost_writes(&filter, &histories, &finals, &found);

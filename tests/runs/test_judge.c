@@ -246,9 +246,9 @@ START_TEST(a_metric_is_compared_with_its_bounds) {
 }
 END_TEST
 
-START_TEST(a_metric_without_samples_is_violated) {
+START_TEST(a_metric_without_samples_is_inconclusive) {
     execute(RAFT("'expect': [{'metric': 'cas.latency.p50', 'at_most': '1s'}]"));
-    ck_assert_int_eq(run->verdict, VERDICT_VIOLATED);
+    ck_assert_int_eq(run->verdict, VERDICT_INCONCLUSIVE);
     ck_assert(!run->expectations[0].has_value);
     ck_assert_str_eq(run->expectations[0].detail, "it has no samples");
 }
@@ -305,7 +305,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, checks_of_histories_are_only_judged_on_request);
     tcase_add_test(tests, expectations_over_seeds_are_not_for_one_run);
     tcase_add_test(tests, a_metric_is_compared_with_its_bounds);
-    tcase_add_test(tests, a_metric_without_samples_is_violated);
+    tcase_add_test(tests, a_metric_without_samples_is_inconclusive);
     tcase_add_test(tests, a_window_of_ones_own_has_its_own_samples);
     tcase_add_test(tests, what_a_fault_touched_is_counted_over_its_occurrences);
     tcase_add_test(tests, a_partition_that_stopped_no_message_touched_nothing);

@@ -19,7 +19,6 @@ static const struct {
 } bad[] = {
     {"not an object", "[1]", "bad.json:1:1: found an array; expected an object\n"},
     {"nothing in it", "{}",
-     "bad.json:1:1: 'title' is missing; expected text\n"
      "bad.json:1:1: 'duration' is missing; expected a duration such as '150ms', at least 1ns\n"
      "bad.json:1:1: 'systems' is missing; expected an object of systems, such as {'store': {'model': 'raft', 'nodes': "
      "3}}\n"},

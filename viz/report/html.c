@@ -64,14 +64,13 @@ static void add_head(const struct report *report) {
     struct text answer = {0};
     page_head(report->out, scenario->title, scenario->question, answer_of_run(run, &answer));
     text_free(&answer);
+    const char *as_expected = fact_verdict_note(report->facts);
     text_add(report->out,
              "<p><span class=\"verdict %s\">%s</span><span class=\"faint\">seed %llu, %s simulated, %s events</span>",
-             verdict_name(run->verdict), verdict_name(run->verdict), (unsigned long long)run->seed,
+             verdict_name(as_expected != NULL ? VERDICT_VIOLATED : run->verdict),
+             as_expected != NULL ? as_expected : verdict_name(run->verdict), (unsigned long long)run->seed,
              format_value(simulated, sizeof simulated, UNIT_SECONDS, fact_seconds(run->ended)),
              format_value(events, sizeof events, UNIT_COUNT, (double)run->events));
-    if (fact_verdict_note(report->facts) != NULL) {
-        text_add(report->out, "<span class=\"faint\">, %s</span>", fact_verdict_note(report->facts));
-    }
     if (next_violation(run, NULL) != NULL) {
         text_add(report->out, " <a href=\"#first-error\">jump to the first error</a>");
     }
@@ -282,7 +281,11 @@ static void add_checks(const struct report *report) {
             expectation_outcome(&run->expectations[i], &words);
             page_cell(report->out, (double)NAN, words.bytes);
             text_free(&words);
-            page_cell_verdict(report->out, run->expectations[i].verdict);
+            if (run->expectations[i].is_gone) {
+                page_cell(report->out, (double)NAN, "gone");
+            } else {
+                page_cell_verdict(report->out, run->expectations[i].verdict);
+            }
             page_row_end(report->out);
         }
         page_table_end(report->out);

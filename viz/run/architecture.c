@@ -312,6 +312,25 @@ static const struct {
     {"transactions", "transactions.wait.time.p50", " wait for a lock", UNIT_SECONDS},
 };
 
+/* The greatest backlog of the system's topics that services consume. A log itself only knows what its consumers have
+ * fetched, and not what they have finished. False: it has no such topic. */
+static bool find_backlog(const struct run *run, uint32_t system, const struct window *window, double *greatest) {
+    const struct service_design *design = run->scenario->design;
+    bool has_any = false;
+    for (uint32_t i = 0; design != NULL && i < design->table_count; i++) {
+        const struct design_table *table = &design->tables[i];
+        char *name = memory_format("%s/backlog.max", table->name);
+        double value;
+        if (table->system == system && table->has_offsets && table->consumer_count > 0 &&
+            measures_value(run->measures, name, window, &value) && (!has_any || value > *greatest)) {
+            *greatest = value;
+            has_any = true;
+        }
+        free(name);
+    }
+    return has_any;
+}
+
 static void add_model_note(struct architecture_part *part, const struct architecture *architecture,
                            const struct run *run, uint32_t system) {
     struct interval part_of_run = {architecture->from, architecture->until + 1};
@@ -320,7 +339,8 @@ static void add_model_note(struct architecture_part *part, const struct architec
         double value;
         char text[AXIS_LABEL_BYTES];
         if (strcmp(model_notes[i].model, part->model) == 0 &&
-            measures_value_of(run->measures, system, model_notes[i].metric, &window, &value)) {
+            (find_backlog(run, system, &window, &value) ||
+             measures_value_of(run->measures, system, model_notes[i].metric, &window, &value))) {
             bool is_share = model_notes[i].unit == UNIT_SHARE;
             add_note(part, false,
                      is_share ? architecture_print_share(text, sizeof text, value)

@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/base/sort.h"
+#include "sim/base/units.h"
 #include "sim/check/linear/linear.h"
 #include "sim/measure/effects.h"
 
@@ -18,6 +19,11 @@ static void name_request(struct check_result *result, uint64_t id) {
     }
 }
 
+/* "1.204 s". The story of the requests has more exact times. */
+static const char *moment(char text[static VERDICT_TIME_BYTES], sim_time at) {
+    return units_print_moment(text, VERDICT_TIME_BYTES, at);
+}
+
 /* "key 12", or "the key of request 7" */
 static void add_key(struct check_result *result, uint64_t key) {
     char text[ID_WORDS_BYTES];
@@ -32,7 +38,7 @@ static void add_change(const struct journal *journal, uint32_t number, struct ch
     const sim_time time = change->times > 0 ? change->applied : change->sent;
     verdict_name_node(result, journal->tasks[change->task].node, time);
     verdict_name_key(result, change->key);
-    verdict_add(result, "at %s by %s (%s)", verdict_time(at, time),
+    verdict_add(result, "at %s by %s (%s)", moment(at, time),
                 cluster_name(journal->cluster, journal->tasks[change->task].node),
                 journal->design->steps[change->step].text);
 }
@@ -67,9 +73,9 @@ static void tell_lost(const struct journal *journal, const struct effects *effec
     name_request(result, lost.first->id);
     verdict_add(result, "%" PRIu64 " of %" PRIu64 " requests %s no effect in %s; the first: %s, which began at %s",
                 lost.count, result->looked_at, lost.count == 1 ? "has" : "have", table, id_words(id, lost.first->id),
-                verdict_time(at, lost.first->started));
+                moment(at, lost.first->started));
     if (lost.first->is_ok) {
-        verdict_add(result, " and was answered ok at %s", verdict_time(at, lost.first->ended));
+        verdict_add(result, " and was answered ok at %s", moment(at, lost.first->ended));
     }
     if (found != NULL && found->changes[0] != 0) {
         verdict_add(result, "; its change was applied ");
@@ -128,7 +134,7 @@ static void check_effects(const struct check *check, const struct check_question
         bool is_pending = effects_are_pending(effects, it->id);
         bool is_owed = needs_one && it->is_owed && (!is_pending || least > 0);
         bool is_limited = allows_one && !(is_pending && may_undo);
-        result->looked_at += is_owed || (is_limited && (!needs_one || most > 0));
+        result->looked_at += is_owed || (is_limited && found != NULL && found->changes[0] != 0);
         note(&lost, it, is_owed && most < 1);
         note(&repeated, it, is_limited && least > 1);
         note(&open, it, (is_owed && least < 1) || (is_limited && most > 1));
@@ -145,6 +151,20 @@ static void check_effects(const struct check *check, const struct check_question
 }
 
 /* ---- Once per key ---- */
+
+/* Whether two requests have the same key. `entries` has room for twice their number. */
+static bool is_contested(const struct judged_request *requests, uint32_t count, struct sort_entry *entries) {
+    for (uint32_t i = 0; i < count; i++) {
+        entries[i] = (struct sort_entry){requests[i].key, i};
+    }
+    sort_entries(entries, entries + count, count);
+    for (uint32_t i = 1; i < count; i++) {
+        if (entries[i].key == entries[i - 1].key) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static void check_requests_per_key(const struct check_question *question, struct check_result *result) {
     uint32_t count, ok = 0, extra = 0;
@@ -178,8 +198,10 @@ static void check_requests_per_key(const struct check_question *question, struct
         verdict_add(result, "%u of %u ok requests got a key that another one already had; the first: ", extra, ok);
         add_key(result, one->key);
         verdict_add(result, " went to %s at %s, and to %s at %s", id_words(ids[0], one->id),
-                    verdict_time(times[0], one->ended), id_words(ids[1], other->id),
-                    verdict_time(times[1], other->ended));
+                    moment(times[0], one->ended), id_words(ids[1], other->id), moment(times[1], other->ended));
+    } else if (ok > 0 && !is_contested(requests, count, entries)) {
+        result->looked_at = 0;
+        verdict_add(result, "no two requests had the same key; use fewer keys");
     }
     free(entries);
     free(requests);
@@ -370,6 +392,27 @@ static void tell_difference(const struct journal *journal, const struct side sid
     }
 }
 
+/* Keys that no request has changed. They differ if only one of the tables is filled. */
+struct untouched_keys {
+    uint64_t next, end; /* those from `next` up to `end` are not counted yet, and only one table has them */
+    uint64_t count, first;
+};
+
+/* Counts the keys below `changed`, and moves past that one. Only for a judged key is it known that nothing changed
+ * it. A table may have billions of keys, so counting stops at a million. */
+static void count_untouched(const struct journal *journal, struct untouched_keys *keys, uint64_t changed) {
+    enum { MOST_COUNTED = 1000000 };
+    const uint64_t end = changed < keys->end ? changed : keys->end;
+    for (uint64_t key = keys->next; key < end && keys->count < MOST_COUNTED; key++) {
+        if (journal_judges(journal, key) && keys->count++ == 0) {
+            keys->first = key;
+        }
+    }
+    if (changed >= keys->next) {
+        keys->next = changed < keys->end ? changed + 1 : keys->end;
+    }
+}
+
 static void check_tables(const struct check_question *question, struct check_result *result) {
     const struct journal *journal = journal_of(question->cluster);
     const uint32_t tables[] = {question->subject->table, question->subject->other_table};
@@ -379,9 +422,12 @@ static void check_tables(const struct check_question *question, struct check_res
         first[i] = sides[i] = (struct side){.table = &journal->design->tables[tables[i]],
                                             .effects = measures_effects(question->measures, tables[i])};
     }
+    const uint32_t full = sides[1].table->filled > sides[0].table->filled;
+    struct untouched_keys untouched = {.next = sides[1 - full].table->filled, .end = sides[full].table->filled};
     for (;;) {
         uint64_t one = next_key(journal, &sides[0]), other = next_key(journal, &sides[1]),
                  key = one < other ? one : other;
+        count_untouched(journal, &untouched, key);
         if (key == UINT64_MAX) {
             break;
         }
@@ -404,6 +450,15 @@ static void check_tables(const struct check_question *question, struct check_res
         verdict_add(result, "%" PRIu64 " of %" PRIu64 " changed keys differ%s at the end; the first is ", wrong,
                     result->looked_at, wrong == 1 ? "s" : "");
         tell_difference(journal, first, first_key, result);
+    }
+    if (untouched.count > 0) {
+        verdict_violate(result, VIOLATION_DIVERGED, journal_now(journal));
+        verdict_add(result, "%s%" PRIu64 " initial row%s of %s %s never copied to %s; the first is ",
+                    wrong > 0 ? "\n" : "", untouched.count, untouched.count == 1 ? "" : "s", sides[full].table->name,
+                    untouched.count == 1 ? "was" : "were", sides[1 - full].table->name);
+        add_key(result, untouched.first);
+        result->count += untouched.count;
+        result->looked_at += untouched.count;
     }
     leave_open(result, open, "key");
 }

@@ -28,6 +28,11 @@ static void tell_lost(const struct history *history, const struct remains *remai
     const struct operation *write = &history->operations[remains->write];
     char at[VERDICT_TIME_BYTES], value[VALUE_BYTES], left[VALUE_BYTES];
     bool has_value = write->kind == OP_WRITE || write->kind == OP_CAS;
+    if (write->kind == OP_APPEND) { /* the value of a list is only a digest */
+        verdict_add(result, "; the first: append of %" PRId64 " to key %" PRIu64 ", acknowledged at %s", write->value,
+                    remains->key, verdict_time(at, write->completed));
+        return;
+    }
     verdict_add(result, "; the first: %s%s%s of key %" PRIu64 ", acknowledged at %s; at the end, the key has %s",
                 operation_name((enum operation_kind)write->kind), has_value ? " " : "",
                 has_value ? value_text(value, write->value) : "", remains->key, verdict_time(at, write->completed),

@@ -14,7 +14,7 @@ struct check_result rate_limit_check(const struct cluster *cluster, const struct
     struct evidence evidence = {.history = history};
     struct filter filter = {&evidence, &whole, FILTER_ANY, workload, FILTER_ANY};
     struct admitted_requests seen = admitted_requests_count(limit, &filter);
-    result.looked_at = seen.asked;
+    result.looked_at = seen.let_in > 0 ? seen.asked : 0; /* a limiter that admits nothing is not tested */
     if (seen.over > 0) {
         const struct operation *first = &history->operations[seen.first];
         char at[VERDICT_TIME_BYTES], per[VERDICT_TIME_BYTES];

@@ -214,7 +214,11 @@ void invariants_crashed(struct invariants *invariants, node_id node) {
 }
 
 struct check_result invariants_result(const struct invariants *invariants, enum invariant_kind kind) {
-    return invariants->results[kind];
+    struct check_result result = invariants->results[kind];
+    if (kind == INVARIANT_ELECTION_SAFETY && invariants->leader_of.count + invariants->leader_of.listed_count == 0) {
+        result.looked_at = 0; /* no node has ever led */
+    }
+    return result;
 }
 
 uint64_t invariants_term_at(const struct invariants *invariants, node_id node, uint64_t index) {

@@ -6,6 +6,7 @@
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/base/program.h"
 #include "sim/command/base/stopped.h"
+#include "sim/command/base/user_programs.h"
 #include "sim/run/crash.h"
 #include "sim/run/slow_run.h"
 
@@ -50,6 +51,9 @@ static enum exit_status run_command(const struct command *command, char *const *
     struct invocation line;
     stopped_remember(&line);
     enum exit_status status = options_read(command, words, count, &line) ? command->run(&line) : EXIT_INPUT;
+    if (status != EXIT_INPUT && line.operand_count > 0) {
+        user_programs_warn_of_unused(command->name);
+    }
     stopped_remember(NULL);
     options_free(&line);
     return status;

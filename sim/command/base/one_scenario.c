@@ -2,6 +2,7 @@
 
 #include "sim/base/units.h"
 #include "sim/command/base/link.h"
+#include "sim/command/base/user_programs.h"
 #include "sim/run/crash.h"
 #include "sim/run/summary.h"
 
@@ -15,6 +16,15 @@ struct scenario *single_read(const char *path, const struct scenario_options *re
         fprintf(stderr, "%s", scenario->warnings);
     }
     text_free(&errors);
+    return scenario;
+}
+
+struct scenario *single_read_only_one(const char *path, const struct scenario_options *reading) {
+    struct scenario *scenario = single_read(path, reading);
+    if (scenario != NULL && !user_programs_fit(scenario->path)) {
+        scenario_free(scenario);
+        return NULL;
+    }
     return scenario;
 }
 

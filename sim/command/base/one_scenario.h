@@ -8,6 +8,8 @@
 
 /* Reads a scenario from a file or a link (link.h). On failure, prints the errors on stderr and returns NULL. */
 struct scenario *single_read(const char *path, const struct scenario_options *reading);
+/* The same for a command that reads no other scenario, so --program may name only the systems of this one. */
+struct scenario *single_read_only_one(const char *path, const struct scenario_options *reading);
 
 /* The command that repeats the run, as typed in the current folder. */
 void single_replay(const struct scenario *scenario, const char *const *sets, uint32_t set_count,

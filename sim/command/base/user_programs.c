@@ -13,6 +13,8 @@
 /* These live as long as the process. */
 static struct text description;
 static struct text inputs; /* paths, each followed by a zero byte */
+static struct text typed;  /* the systems that the command line itself names, each followed by a space */
+static bool is_unused_told;
 
 /* Devices and pipes do not count: reading one may never end. */
 static bool names_file(const char *word) {
@@ -86,6 +88,7 @@ static enum exit_status take(const char *command, const char *value) {
     if (is_set) {
         note_program(system);
         summary_add_program(value);
+        text_add(&typed, "%s ", system);
     }
     free(system);
     return is_set ? EXIT_HELD : usage_error(command, "--program %s: %s", value, error);
@@ -98,6 +101,29 @@ bool user_programs_set(const char *command, struct option_list values) {
         status = take(command, values.items[i]);
     }
     return status == EXIT_HELD;
+}
+
+bool user_programs_fit(const char *path) {
+    size_t index = 0;
+    for (const char *name; (name = commands_next_unused(&index)) != NULL;) {
+        if (typed.bytes != NULL && text_has_word(typed.bytes, name)) {
+            fprintf(stderr,
+                    "%s: --program %s=...: no system \"%s\" runs a program; expected the name of a system with "
+                    "\"model\": \"program\"\n",
+                    path, name, name);
+            is_unused_told = true;
+            return false;
+        }
+    }
+    return true;
+}
+
+void user_programs_warn_of_unused(const char *command) {
+    size_t index = 0;
+    for (const char *name; !is_unused_told && (name = commands_next_unused(&index)) != NULL;) {
+        fprintf(stderr, "spacelike %s: warning: --program names \"%s\", but no system of that name runs a program\n",
+                command, name);
+    }
 }
 
 const char *user_programs_description(void) {

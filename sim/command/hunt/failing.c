@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/command/base/one_scenario.h"
+#include "sim/command/report/report.h"
 #include "sim/format/json.h"
 
 #include <stdio.h>
@@ -44,7 +45,7 @@ struct scenario *failing_read(const struct invocation *line) {
     const char **sets = memory_new((size_t)reading.set_count + 1, sizeof *sets);
     memcpy(sets, reading.sets, reading.set_count * sizeof *sets);
     reading.sets = sets;
-    struct scenario *scenario = single_read(line->operands[0], &reading);
+    struct scenario *scenario = single_read_only_one(line->operands[0], &reading);
     struct text set = {0};
     enum failure failure = scenario != NULL && expect_to_hold(scenario, &set) ? failure_of(scenario) : FAILS_OTHERWISE;
     if (failure != FAILS_OTHERWISE) {
@@ -56,7 +57,7 @@ struct scenario *failing_read(const struct invocation *line) {
         }
         sets[reading.set_count++] = set.bytes;
         scenario_free(scenario);
-        scenario = single_read(line->operands[0], &reading);
+        scenario = single_read_only_one(line->operands[0], &reading);
     }
     text_free(&set);
     free(sets);
@@ -87,4 +88,19 @@ struct guess_verdict failing_judge(void *context, const struct scenario *variant
     return fails == *has_failed ? (struct guess_verdict){.change = GUESS_SAME}
            : fails              ? (struct guess_verdict){GUESS_WORSE, "The run fails"}
                                 : (struct guess_verdict){GUESS_BETTER, "The run holds"};
+}
+
+void failing_tell_story(const char *path) {
+    struct scenario_options reading = {.models = built_in_models()};
+    struct text errors = {0};
+    struct scenario *scenario = scenario_read(path, &reading, &errors);
+    if (scenario != NULL) {
+        struct run_options options = {.keep_probes = true, .stop_at_violation = true};
+        struct report_style style = {.colour = wants_colour(stdout)};
+        struct run *run = run_execute(scenario, &options);
+        report_story(run, &style, stdout);
+        run_free(run);
+    }
+    scenario_free(scenario);
+    text_free(&errors);
 }

@@ -21,4 +21,7 @@ enum exit_status failing_doubt(const char *command, const struct trial *trial);
 /* Judges a variant by whether its run fails. `context` is a bool: whether the run of the scenario itself does. */
 struct guess_verdict failing_judge(void *context, const struct scenario *variant, bool is_rough);
 
+/* Runs a saved scenario that fails without a crash, and prints its story. */
+void failing_tell_story(const char *path);
+
 #endif

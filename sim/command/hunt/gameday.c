@@ -294,7 +294,7 @@ static enum exit_status play(const struct scenario *scenario, const struct gamed
 
 static enum exit_status run_gameday(const struct invocation *line) {
     const struct scenario_options reading = options_reading(line);
-    struct scenario *scenario = single_read(line->operands[0], &reading);
+    struct scenario *scenario = single_read_only_one(line->operands[0], &reading);
     if (scenario == NULL) {
         return EXIT_INPUT;
     }

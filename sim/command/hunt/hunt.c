@@ -388,7 +388,7 @@ static enum exit_status hunt_operand(const char *operand, const struct arguments
     }
     struct scenario_options reading = {
         .models = built_in_models(), .sets = arguments->sets, .set_count = arguments->set_count};
-    struct scenario *scenario = single_read(operand, &reading);
+    struct scenario *scenario = single_read_only_one(operand, &reading);
     enum exit_status status = EXIT_INPUT;
     if (scenario != NULL) {
         swarm.scenario = scenario->resolved;

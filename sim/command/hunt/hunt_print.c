@@ -2,8 +2,10 @@
 
 #include "sim/base/units.h"
 #include "sim/command/base/command.h"
+#include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/unjudged.h"
 #include "sim/format/json_write.h"
+#include "sim/host/stop.h"
 #include "sim/run/summary.h"
 #include "sim/statistics/statistics.h"
 
@@ -22,7 +24,10 @@ void hunt_tell_finding(const struct hunt_options *options, const struct hunt_fin
     if (finding->seeds > 1) {
         printf("  %" PRIu64 " seeds failed in this way\n", finding->seeds);
     }
-    printf("generated scenario:\n");
+    if (!fingerprint_is_crash(fingerprint) && path != NULL && stop_signal() == 0) {
+        failing_tell_story(path);
+    }
+    printf("\ngenerated scenario:\n");
     if (scenario != NULL) {
         swarm_describe(scenario, &drawn);
         printf("%s", drawn.bytes);

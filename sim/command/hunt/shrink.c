@@ -7,7 +7,6 @@
 #include "sim/command/base/stopped.h"
 #include "sim/command/hunt/failing.h"
 #include "sim/command/hunt/why_settings.h"
-#include "sim/command/report/report.h"
 #include "sim/format/json_write.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
@@ -56,21 +55,6 @@ static void print_size(const char *label, const struct shrink_size *size) {
     printf("%.4g s, %" PRIu64 " bytes\n", (double)size->duration / 1e9, size->bytes);
 }
 
-static void tell_story(const char *path) {
-    struct scenario_options reading = {.models = built_in_models()};
-    struct text errors = {0};
-    struct scenario *scenario = scenario_read(path, &reading, &errors);
-    if (scenario != NULL) {
-        struct run_options options = {.keep_probes = true, .stop_at_violation = true};
-        struct report_style style = {.colour = wants_colour(stdout)};
-        struct run *run = run_execute(scenario, &options);
-        report_story(run, &style, stdout);
-        run_free(run);
-    }
-    scenario_free(scenario);
-    text_free(&errors);
-}
-
 /* For a scenario that failed once and no longer does: shows which decisions differ. */
 static void explain_no_failure(const struct scenario *scenario) {
     struct decisions_difference *difference = memory_new(1, sizeof *difference);
@@ -104,7 +88,7 @@ static void print_result(const struct scenario *scenario, const struct invocatio
     }
     if (!fingerprint_is_crash(&result->fingerprint) && !is_stopped) {
         printf("\n");
-        tell_story(path);
+        failing_tell_story(path);
     }
     command_print(stdout, "\nrun it: ", "run", path);
     if (!is_stopped && strncmp(result->fingerprint.text, "expected ", 9) == 0) { /* no check broke */

@@ -96,6 +96,14 @@ static bool uses_all_options(const struct invocation *line, const struct learn_f
         usage_error(line->command, "--share and --skip are about traces, and these files have none");
         return false;
     }
+    bool has_kubernetes = false;
+    for (uint32_t i = 0; files->manifests != NULL && i < files->manifests->count; i++) {
+        has_kubernetes = has_kubernetes || files->manifests->services[i]->namespace != NULL;
+    }
+    if (files->namespace != NULL && !has_kubernetes && (files->manifests == NULL || files->manifests->count > 0)) {
+        fprintf(stderr, "spacelike %s: warning: --namespace has no effect; these files have no Kubernetes objects\n",
+                line->command);
+    }
     return true;
 }
 

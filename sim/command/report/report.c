@@ -22,6 +22,7 @@
 #include "sim/measure/evidence.h"
 #include "sim/run/words/answer.h"
 #include "sim/run/words/expectation.h"
+#include "sim/run/words/request_story.h"
 #include "sim/run/words/story.h"
 #include "sim/scenario/figure.h"
 
@@ -114,7 +115,7 @@ static void report_events(const struct run *run, const struct report_style *styl
 
 void report_story(const struct run *run, const struct report_style *style, FILE *to) {
     report_events(run, style, to);
-    report_requests(run, style, to);
+    report_requests(run, style, false, to);
 }
 
 /* ---- The picture: one line shows operations over time, and each fault and phase has its own line ---- */
@@ -406,6 +407,14 @@ static const char *counted_by(const struct run_check *check) {
     return check->about != NULL && row->about == CHECK_ABOUT_EFFECTS ? "requests" : row->counts;
 }
 
+/* The line of its expectation says why a check had nothing to judge. A design's violation has a section of its own. */
+static bool is_told_elsewhere(const struct run *run, const struct run_check *check) {
+    struct request_story story = request_story_of(run, check);
+    const bool has_story = story.count > 0;
+    request_story_free(&story);
+    return has_story || (check->is_baseless && check->about != NULL);
+}
+
 static void report_checks(const struct run *run, const struct report_style *style, FILE *to) {
     size_t width = 24;
     for (uint32_t i = 0; i < run->check_count; i++) {
@@ -418,7 +427,7 @@ static void report_checks(const struct run *run, const struct report_style *styl
     }
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
-        if (!style->is_whole && check->result.verdict == VERDICT_HOLDS) {
+        if (!style->is_whole && (check->result.verdict == VERDICT_HOLDS || is_told_elsewhere(run, check))) {
             continue;
         }
         if (!has_heading) {
@@ -444,6 +453,16 @@ static void report_checks(const struct run *run, const struct report_style *styl
     }
 }
 
+static bool misses_a_bound(const struct run *run) {
+    for (uint32_t i = 0; i < run->expectation_count; i++) {
+        const struct run_expectation *judged = &run->expectations[i];
+        if (judged->expectation->kind == EXPECT_METRIC && judged->verdict == VERDICT_VIOLATED) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void report_expectations(const struct run *run, const struct report_style *style, FILE *to) {
     if (run->expectation_count == 0) {
         return;
@@ -452,9 +471,15 @@ static void report_expectations(const struct run *run, const struct report_style
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         struct text text = {0};
         expectation_outcome(&run->expectations[i], &text);
-        fprintf(to, "  %s  ", report_verdict(run->expectations[i].verdict, style->colour));
+        fprintf(to, "  %s  ",
+                run->expectations[i].is_gone ? "gone        "
+                                             : report_verdict(run->expectations[i].verdict, style->colour));
         report_wrapped(to, text.bytes, 16, 18);
         text_free(&text);
+    }
+    if (run->scenario->is_changed && misses_a_bound(run)) {
+        fprintf(to, "  note: ");
+        report_wrapped(to, expectation_effect_hint, 8, 8);
     }
 }
 
@@ -533,8 +558,11 @@ void report_run(struct run *run, const struct report_style *style, FILE *to) {
     report_advice(run->scenario, to);
     report_guesses(run->scenario, to);
     report_waiting(run, to);
-    report_requests(run, style, to);
+    report_requests(run, style, !style->is_whole, to);
     report_design(run, style, to);
+    if (!style->is_whole && scenario->design != NULL && report_uses_are_troubled(run)) {
+        report_uses(run, style, to);
+    }
     report_events(run, style, to);
     report_picture(run, style, to);
     if (style->is_whole) {
@@ -561,8 +589,7 @@ void report_run(struct run *run, const struct report_style *style, FILE *to) {
     char events[NUMBER_BYTES], wall[NUMBER_BYTES];
     units_print_count(events, sizeof events, (double)run->events);
     units_print_duration(wall, sizeof wall, style->wall_s);
-    fprintf(to, "\n%s   trace %016llx\n", report_verdict_of_all(run->verdict, style->colour),
-            (unsigned long long)run->trace_hash);
+    fprintf(to, "\n%s   trace %016llx\n", report_headline(run, style->colour), (unsigned long long)run->trace_hash);
     fprintf(to, "speed:  %s events in %s, %.0f simulated seconds per second\n", events, wall,
             (double)run->ended / 1e9 / (style->wall_s > 0 ? style->wall_s : 1e-9));
     fprintf(to, "replay: %s%s\n", program_folder(), style->replay);

@@ -61,13 +61,17 @@ void report_endpoints(const struct run *run, FILE *to) {
     }
 }
 
-void report_requests(const struct run *run, const struct report_style *style, FILE *to) {
+void report_requests(const struct run *run, const struct report_style *style, bool with_details, FILE *to) {
     for (uint32_t c = 0; c < run->check_count; c++) {
         struct request_story story = request_story_of(run, &run->checks[c]);
         if (story.count > 0) {
             char *heading = memory_format("Why %s is violated", run->checks[c].label);
             report_heading(style, to, heading);
             free(heading);
+        }
+        if (story.count > 0 && with_details) {
+            fprintf(to, "  ");
+            report_wrapped(to, run->checks[c].result.detail, 2, 4);
         }
         for (uint32_t i = 0; i < story.count; i++) {
             fprintf(to, "  ");

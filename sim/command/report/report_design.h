@@ -8,7 +8,7 @@
 bool report_is_of_endpoints(const struct run *run, enum operation_kind kind);
 void report_endpoints(const struct run *run, FILE *to);
 /* The requests behind each violated check, and their steps. */
-void report_requests(const struct run *run, const struct report_style *style, FILE *to);
+void report_requests(const struct run *run, const struct report_style *style, bool with_details, FILE *to);
 /* Where the time goes, what is full, and the tables. */
 void report_design(const struct run *run, const struct report_style *style, FILE *to);
 

@@ -6,6 +6,7 @@
 #include "sim/load/judged.h"
 #include "sim/measure/evidence.h"
 #include "sim/measure/metric.h"
+#include "sim/run/words/consumer_troubles.h"
 #include "sim/run/words/sentence.h"
 
 #include <math.h>
@@ -13,19 +14,32 @@
 
 enum { NUMBER_BYTES = 32 };
 
-const char *report_verdict_of_all(enum verdict verdict, bool colour) {
+static bool has_violation(const struct run *run) {
+    for (uint32_t i = 0; i < run->check_count; i++) {
+        if (run->checks[i].result.verdict == VERDICT_VIOLATED) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *report_headline(const struct run *run, bool colour) {
     static const char *const bare[] = {"HOLDS", "VIOLATED", "INCONCLUSIVE"};
     static const char *const coloured[] = {TERMINAL_BOLD TERMINAL_GREEN "HOLDS" TERMINAL_PLAIN,
                                            TERMINAL_BOLD TERMINAL_RED "VIOLATED" TERMINAL_PLAIN,
                                            TERMINAL_BOLD TERMINAL_YELLOW "INCONCLUSIVE" TERMINAL_PLAIN};
-    return colour ? coloured[verdict] : bare[verdict];
+    if (run->verdict == VERDICT_HOLDS && has_violation(run)) {
+        return colour ? TERMINAL_BOLD TERMINAL_RED "VIOLATED" TERMINAL_PLAIN ", as expected" : "VIOLATED, as expected";
+    }
+    return colour ? coloured[run->verdict] : bare[run->verdict];
 }
 
 /* "6 of 6 expectations and 8 of 8 checks hold" */
 static void print_counts(const struct run *run, FILE *to) {
-    uint32_t kept = 0, held = 0, expected = 0; /* expected: violations */
+    uint32_t kept = 0, gone = 0, held = 0, expected = 0; /* expected: violations */
     for (uint32_t i = 0; i < run->expectation_count; i++) {
-        kept += run->expectations[i].verdict == VERDICT_HOLDS;
+        kept += run->expectations[i].verdict == VERDICT_HOLDS && !run->expectations[i].is_gone;
+        gone += run->expectations[i].is_gone;
     }
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
@@ -42,6 +56,9 @@ static void print_counts(const struct run *run, FILE *to) {
     fprintf(to, "  %s", words.length > 0 ? words.bytes : "no expectations");
     fprintf(to, "%s", words.length > 0 ? " hold" : "");
     text_free(&words);
+    if (gone > 0) {
+        fprintf(to, "; %u effect%s gone", gone, gone == 1 ? " is" : "s are");
+    }
     if (expected > 0) {
         fprintf(to, "; %u violation%s expected", expected, expected == 1 ? " was" : "s were");
     }
@@ -64,6 +81,13 @@ static bool is_asked(const struct run *run, const char *operation, const struct 
     return measures_value(run->measures, metric, all, &value);
 }
 
+/* The consumers of a design acknowledge by themselves. That is only news if it fails. */
+static bool is_routine(const struct run *run, uint32_t kind, const struct window *all) {
+    double share;
+    return kind == OP_ACKNOWLEDGE && run->scenario->design != NULL &&
+           measures_value(run->measures, "acknowledge.availability", all, &share) && share >= 1;
+}
+
 /* One line for each kind of operation that clients requested, apart from requests to endpoints. */
 static void print_operations(const struct run *run, FILE *to) {
     enum { COLUMNS = 4 };
@@ -77,7 +101,7 @@ static void print_operations(const struct run *run, FILE *to) {
         const char *operation = !evidence_is_asked(kind) || report_is_of_endpoints(run, (enum operation_kind)kind)
                                     ? NULL
                                     : operation_name((enum operation_kind)kind);
-        if (operation == NULL || !is_asked(run, operation, all)) {
+        if (operation == NULL || !is_asked(run, operation, all) || is_routine(run, kind, all)) {
             continue;
         }
         if (table.cell_count == 0) {
@@ -150,12 +174,23 @@ static void print_sentence(const struct run *run, FILE *to) {
     }
 }
 
+static void print_consumers(const struct run *run, FILE *to) {
+    struct text lines = {0};
+    consumer_troubles_add(run, &lines);
+    if (lines.length > 0) {
+        fprintf(to, "  ");
+        report_wrapped(to, lines.bytes, 2, 2);
+    }
+    text_free(&lines);
+}
+
 void report_summary(const struct run *run, const struct report_style *style, FILE *to) {
-    fprintf(to, "\n%s", report_verdict_of_all(run->verdict, style->colour));
+    fprintf(to, "\n%s", report_headline(run, style->colour));
     print_counts(run, to);
     print_failed(run, to);
     fprintf(to, "\n");
     print_sentence(run, to);
+    print_consumers(run, to);
     print_share(run, to);
     report_endpoints(run, to);
     print_operations(run, to);

@@ -6,7 +6,7 @@
 
 void report_summary(const struct run *run, const struct report_style *style, FILE *to);
 
-/* "HOLDS", in its colour. */
-const char *report_verdict_of_all(enum verdict verdict, bool colour);
+/* "HOLDS" or "VIOLATED, as expected", in its colour. */
+const char *report_headline(const struct run *run, bool colour);
 
 #endif

@@ -17,6 +17,18 @@ static void begin_table(struct table *table) {
     table_end_row(table);
 }
 
+bool report_uses_are_troubled(const struct run *run) {
+    for (uint32_t s = 0; s < run->scenario->system_count; s++) {
+        for (uint32_t i = 0; i < run->scenario->systems[s].use_count; i++) {
+            struct node_call_counts counts = node_calls_counts(run->cluster, s, i);
+            if (counts.attempts > counts.calls + counts.calls / 2) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 void report_uses(const struct run *run, const struct report_style *style, FILE *to) {
     struct table table = {0};
     for (uint32_t s = 0; s < run->scenario->system_count; s++) {

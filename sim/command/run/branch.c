@@ -62,7 +62,7 @@ static struct scenario *read_branch(const struct branching *branching, const cha
     reading.changes = (const char *const *)changes;
     reading.change_count = count;
     reading.change_at = at;
-    struct scenario *scenario = single_read(branching->path, &reading);
+    struct scenario *scenario = single_read_only_one(branching->path, &reading);
     for (uint32_t i = 0; i < count; i++) {
         free(changes[i]);
     }
@@ -180,7 +180,7 @@ enum exit_status branch_run(const struct branching *branching) {
         return usage_error(branching->command, "found %u branches; expected at most %d", branching->branch_count,
                            MOST_BRANCHES);
     }
-    struct scenario *base = single_read(branching->path, &branching->reading);
+    struct scenario *base = single_read_only_one(branching->path, &branching->reading);
     bool is_good = base != NULL && is_in_run(branching, base);
     for (uint32_t i = 0; i < branching->branch_count && is_good; i++) {
         scenarios[i + 1] = read_branch(branching, branching->branches[i], at);

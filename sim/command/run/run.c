@@ -356,7 +356,8 @@ static enum exit_status run_run(const struct invocation *line) {
                                             .json = arguments.json};
         return branch_run(&branching);
     }
-    struct scenario *scenario = traces_check(&arguments.traces) ? single_read(line->operands[0], &reading) : NULL;
+    struct scenario *scenario =
+        traces_check(&arguments.traces) ? single_read_only_one(line->operands[0], &reading) : NULL;
     enum exit_status status = scenario != NULL ? run_scenario(scenario, &arguments, &options) : EXIT_INPUT;
     scenario_free(scenario);
     return status;

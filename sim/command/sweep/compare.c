@@ -6,6 +6,7 @@
 #include "sim/format/json_write.h"
 #include "sim/host/stop.h"
 #include "sim/measure/measure.h"
+#include "sim/run/words/goals.h"
 #include "sim/study/sweep/sweep.h"
 #include "viz/report/html_many.h"
 
@@ -87,6 +88,9 @@ static void add_subjects(struct comparison *comparison, const struct scenario *s
             struct subject *subject = &comparison->subjects[comparison->subject_count++];
             snprintf(subject->metric, sizeof subject->metric, "%s", expectation->subject);
             snprintf(subject->window, sizeof subject->window, "%s", window);
+        }
+        for (uint32_t s = 0; s < comparison->subject_count && goal_opposes_direction(expectation); s++) {
+            comparison->subjects[s].is_opposed |= strcmp(comparison->subjects[s].metric, expectation->subject) == 0;
         }
     }
 }

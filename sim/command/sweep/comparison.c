@@ -61,7 +61,17 @@ void comparison_show_designs(const struct comparison *comparison) {
     printf("\n");
 }
 
-static void cell_difference(struct table *table, const char *metric, const struct compared *compared) {
+static bool has_direction(const struct comparison *comparison, const char *metric) {
+    for (uint32_t i = 0; i < comparison->subject_count; i++) {
+        if (comparison->subjects[i].is_opposed && strcmp(comparison->subjects[i].metric, metric) == 0) {
+            return false;
+        }
+    }
+    return metric_has_direction(metric);
+}
+
+static void cell_difference(const struct comparison *comparison, struct table *table, const char *metric,
+                            const struct compared *compared) {
     char size[NUMBER_BYTES], half[NUMBER_BYTES];
     if (compared->pairs < 2) {
         table_cell(table, "-");
@@ -76,10 +86,10 @@ static void cell_difference(struct table *table, const char *metric, const struc
     metric_print(half, sizeof half, metric, compared->difference.high - difference);
     bool is_better = metric_more_is_better(metric) == (difference > 0);
     table_cell(table, "%s%s ± %s %-7s", difference < 0 ? "-" : "+", size, half,
-               !compared->is_different         ? ""
-               : !metric_has_direction(metric) ? "differs"
-               : is_better                     ? "better"
-                                               : "worse");
+               !compared->is_different              ? ""
+               : !has_direction(comparison, metric) ? "differs"
+               : is_better                          ? "better"
+                                                    : "worse");
 }
 
 static bool show_row(const struct comparison *comparison, struct table *table, const char *metric, const char *window,
@@ -94,7 +104,7 @@ static bool show_row(const struct comparison *comparison, struct table *table, c
         char text[NUMBER_BYTES];
         table_cell(table, "%s", metric_print(text, sizeof text, metric, results[d].mean.value));
         if (d > 0) {
-            cell_difference(table, metric, &results[d]);
+            cell_difference(comparison, table, metric, &results[d]);
         }
     }
     table_end_row(table);

@@ -11,6 +11,7 @@ enum { COMPARISON_DESIGNS = 26, COMPARISON_SUBJECTS = 6 };
 /* A metric that a scenario has an expectation for, and that is therefore the scenario's subject. */
 struct subject {
     char metric[128], window[128];
+    bool is_opposed; /* a goal limits its usually better direction */
 };
 
 struct comparison {

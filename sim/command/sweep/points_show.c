@@ -81,7 +81,12 @@ static void show_checks(const struct point_summary *summary, FILE *to) {
             continue;
         }
         table_cell(&table, "%s%s", is_expectation ? "expected: " : "", check->name);
-        table_cell(&table, "%" PRIu64 " of %" PRIu64, check->held, check->judged);
+        table_cell(&table, "%" PRIu64 " of %" PRIu64, check->held - check->gone, check->judged);
+        if (check->gone > 0) {
+            table_cell(&table, "gone in %" PRIu64, check->gone);
+            table_end_row(&table);
+            continue;
+        }
         table_cell(&table, "%s", units_print_share(share, sizeof share, check->share.value));
         table_cell(&table, "(95%%: %s to %s)", units_print_share(low, sizeof low, check->share.low),
                    units_print_share(high, sizeof high, check->share.high));

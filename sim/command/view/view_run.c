@@ -277,7 +277,7 @@ enum exit_status view_scenario(const struct view_order *order) {
     if (has_choice_of_many(order) || !list_pictures(&viewed)) {
         return EXIT_INPUT;
     }
-    struct scenario *scenario = single_read(order->operand, &order->reading);
+    struct scenario *scenario = single_read_only_one(order->operand, &order->reading);
     if (scenario != NULL) {
         viewed.scenario = scenario;
         viewed.sets = order->reading.sets;

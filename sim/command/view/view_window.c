@@ -59,7 +59,7 @@ static enum exit_status show(const struct view_order *order, struct scenario *sc
 static enum exit_status read_and_show(const struct view_order *order, const char *path,
                                       const struct scenario_options *reading, uint64_t tie_salt) {
     struct run_options options = {.tie_salt = tie_salt};
-    struct scenario *scenario = single_read(path, reading);
+    struct scenario *scenario = single_read_only_one(path, reading);
     if (scenario == NULL) {
         return EXIT_INPUT;
     }

@@ -9,6 +9,9 @@
 
 enum { NUMBER_BYTES = 64 };
 
+const char expectation_effect_hint[] = "if a bound only describes the unchanged scenario, give it \"effect\": true; a "
+                                       "change may then remove that effect";
+
 static enum unit unit_of(const struct expectation *expectation) {
     return expectation->kind == EXPECT_METRIC ? metric_unit(expectation->subject) : UNIT_COUNT;
 }

@@ -17,4 +17,7 @@ void expectation_result(const struct run_expectation *judged, struct text *out);
 /* The expectation and its result: "write.availability in cut at least 90%: 98.8%" */
 void expectation_outcome(const struct run_expectation *judged, struct text *out);
 
+/* For a bound that a changed scenario misses. */
+extern const char expectation_effect_hint[];
+
 #endif

@@ -11,14 +11,17 @@ bool goal_is_wish(const struct expectation *goal) {
     if (goal->is_effect || goal->is_violated || (goal->kind != EXPECT_CHECK && goal->kind != EXPECT_METRIC)) {
         return false;
     }
-    if (goal->kind == EXPECT_CHECK || goal->goal != NULL || !metric_has_direction(goal->subject)) {
+    if (goal->kind == EXPECT_CHECK || goal->goal != NULL || !goal->has_equal || !metric_has_direction(goal->subject)) {
         return true;
     }
-    const bool wants_more = metric_more_is_better(goal->subject);
-    if (goal->has_equal) {
-        return wants_more || goal->equal == 0;
+    return metric_more_is_better(goal->subject) || goal->equal == 0;
+}
+
+bool goal_opposes_direction(const struct expectation *goal) {
+    if (goal->kind != EXPECT_METRIC || goal->is_effect || !metric_has_direction(goal->subject)) {
+        return false;
     }
-    return wants_more ? goal->has_low && !goal->has_high : goal->has_high && !goal->has_low;
+    return metric_more_is_better(goal->subject) ? goal->has_high : goal->has_low;
 }
 
 bool goal_is_missed(const struct run_expectation *judged) {

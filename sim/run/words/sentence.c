@@ -243,11 +243,6 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
     sim_time first_until;
     const bool is_time = strncmp(metric_of_requests(goal->subject), "latency", strlen("latency")) == 0;
     it->is_about_failures = strcmp(metric_of_requests(goal->subject), "availability") == 0;
-    if (!judged->has_value) {
-        it->lead = phrase_of("there is nothing to measure");
-        it->rest = phrase_of(" for the goal “%s”", goal_words(run->scenario, goal).text);
-        return;
-    }
     it->lead = metric_result_words(goal, judged->value, goal_reached_words(judged).text);
     if (teller->is_brief) { /* without the period, it is unknown whether a fault is to blame */
         it->rest = goal_window_words(run->scenario, goal);
@@ -277,22 +272,16 @@ static void tell_metric(struct teller *teller, const struct run_expectation *jud
     }
 }
 
-/* If requests fail, that matters more than the time of the others, which may even have no value. */
 static bool tell_missed_metric(struct teller *teller) {
-    const struct run_expectation *missed = NULL;
-    for (uint32_t i = teller->run->expectation_count; i-- > 0;) {
+    for (uint32_t i = 0; i < teller->run->expectation_count; i++) {
         const struct run_expectation *it = &teller->run->expectations[i];
-        if (it->expectation->kind == EXPECT_METRIC && goal_is_missed(it) &&
-            (it->has_value || missed == NULL || !missed->has_value)) {
-            missed = it;
+        if (it->expectation->kind == EXPECT_METRIC && goal_is_missed(it)) {
+            tell_metric(teller, it);
+            teller->sentence.tone = TONE_BAD;
+            return true;
         }
     }
-    if (missed == NULL || (!missed->has_value && teller->course->failed > teller->course->ok)) {
-        return false;
-    }
-    tell_metric(teller, missed);
-    teller->sentence.tone = TONE_BAD;
-    return true;
+    return false;
 }
 
 /* ---- What is worst for users ---- */
@@ -315,7 +304,7 @@ static bool is_allowed(const struct run *run, const char *sort, struct interval 
         struct window own;
         struct interval interval;
         if (goal->kind != EXPECT_METRIC || !goal_is_wish(goal) || !is_about_goals(run->scenario) ||
-            strstr(goal->subject, sort) == NULL) {
+            !run->expectations[i].has_value || strstr(goal->subject, sort) == NULL) {
             continue;
         }
         const struct window *window = run_expectation_window(run, goal, &own, &interval);

@@ -76,10 +76,12 @@ static void add_phases(const struct run *run, struct draft *draft) {
     }
 }
 
-/* That its stores elect their first leaders during a warm-up without faults says nothing about a design. */
-static bool is_start_of_design(const struct run *run, sim_time at) {
-    bool is_calm = cluster_occurrence_count(run->cluster) == 0 || cluster_occurrence(run->cluster, 0)->start > at;
-    return run->scenario->design != NULL && is_calm && at < run->scenario->warmup;
+/* Before any fault, a first election says nothing if the system has only one node, or during a design's warm-up. */
+static bool is_plain_start(const struct run *run, uint32_t system, sim_time at) {
+    if (cluster_occurrence_count(run->cluster) > 0 && cluster_occurrence(run->cluster, 0)->start <= at) {
+        return false;
+    }
+    return run->scenario->systems[system].nodes == 1 || (run->scenario->design != NULL && at < run->scenario->warmup);
 }
 
 static void add_leaders(const struct run *run, struct draft *draft) {
@@ -89,7 +91,7 @@ static void add_leaders(const struct run *run, struct draft *draft) {
         const char *name = cluster_name(run->cluster, leadership->leader);
         uint32_t system = cluster_system_of(run->cluster, leadership->leader);
         struct story_line *line;
-        if (has_led[system] || !is_start_of_design(run, leadership->from)) {
+        if (has_led[system] || !is_plain_start(run, system, leadership->from)) {
             line = add_line(draft, leadership->from);
             line->rank = has_led[system] ? STORY_EVENT : STORY_ROUTINE;
             snprintf(line->text, sizeof line->text, "%s is elected leader of term %llu", name,
@@ -172,7 +174,10 @@ static void add_violations(const struct run *run, struct draft *draft) {
         if (check->result.verdict == VERDICT_VIOLATED) {
             struct story_line *line = add_line(draft, check->result.at >= 0 ? check->result.at : run->ended);
             line->is_violation = true;
-            /* The example of a design has a story of its own. */
+            if (check->result.requests[0] != 0) { /* these requests have a story of their own */
+                snprintf(line->text, sizeof line->text, "%s is violated", check->label);
+                continue;
+            }
             int first_line = (int)strcspn(check->result.detail, check->about != NULL ? ";\n" : "\n");
             int length = snprintf(line->text, sizeof line->text, "%s is violated: %.*s",
                                   check->about != NULL ? check->label : check->name, first_line, check->result.detail);

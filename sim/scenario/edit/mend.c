@@ -34,7 +34,7 @@ static bool is_filled(const struct sketch *sketch, const char *table) {
 }
 
 static bool has_nothing_to_read(const struct sketch *sketch, const struct parts *parts, const struct step_part *step) {
-    return step_is(step, "read") && table_step(parts, step->target.table, STEPS_THAT_CHANGE) == NULL &&
+    return step_is(step, "read") && table_step(parts, step->target.table, STEPS_THAT_WRITE) == NULL &&
            !is_filled(sketch, step->target.table);
 }
 

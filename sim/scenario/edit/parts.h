@@ -120,7 +120,8 @@ const struct handler_part *table_consumer(const struct parts *parts, const char 
 
 cJSON *first_endpoint(const cJSON *service); /* other than "health"; NULL: none */
 
-#define STEPS_THAT_CHANGE "write append delete insert increment lease"
+#define STEPS_THAT_WRITE "write append insert increment lease"
+#define STEPS_THAT_CHANGE "delete " STEPS_THAT_WRITE
 #define STEPS_WITH_CHANGES "write insert increment delete" /* that a service can consume */
 #define STEPS_ON_TABLES "read take " STEPS_THAT_CHANGE
 

@@ -2,13 +2,15 @@
 #include "sim/design/nesting.h"
 #include "sim/scenario/read/design_reader.h"
 
+#include "sim/scenario/read/warnings.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 /* How the steps use a table. */
 struct table_use {
-    const struct design_step *reads, *writes; /* the first such step, or NULL */
+    const struct design_step *reads, *writes, *deletes; /* the first such step, or NULL */
 };
 
 static __attribute__((format(printf, 4, 5))) void fail_at(const struct design_reader *reading, const cJSON *at,
@@ -25,6 +27,8 @@ static __attribute__((format(printf, 4, 5))) void fail_at(const struct design_re
 
 #define FAIL_STEP(reading, step, ...)                                                                                  \
     fail_at(reading, (reading)->step_items[(step) - (reading)->steps], (step)->place.path, __VA_ARGS__)
+#define WARN_STEP(reading, step, ...)                                                                                  \
+    warn_of_no_effect((reading)->reader, (reading)->step_items[(step) - (reading)->steps], __VA_ARGS__)
 #define FAIL_HANDLER(reading, index, ...)                                                                              \
     fail_at(reading, (reading)->handler_items[index], (reading)->handlers[index].place.path, __VA_ARGS__)
 
@@ -55,7 +59,12 @@ static void check_table(struct design_reader *reading, const struct design_table
     if (is_topic && table->consumer_count == 0) {
         FAIL_STEP(reading, use.writes, "no service consumes \"%s\"; expected one with \"consumes\": {\"%s\": [...]}%s",
                   table->name, table->name, suggest(reading, table));
-    } else if (use.writes == NULL && table->consumer_count > 0) {
+    } else if (use.writes == NULL && use.deletes != NULL && use.reads == NULL) {
+        if (table->filled == 0 && table->consumer_count == 0) {
+            WARN_STEP(reading, use.deletes, "\"%s\" has no effect, because no step writes that table%s",
+                      use.deletes->text, suggest(reading, table));
+        }
+    } else if (use.writes == NULL && use.deletes == NULL && table->consumer_count > 0) {
         FAIL_HANDLER(reading, table->consumers[0], "no step %s \"%s\", so there is nothing to consume; expected one%s",
                      is_topic ? "publishes to" : "changes", table->name, suggest(reading, table));
     } else if (use.writes == NULL && table->filled == 0 && table->kind == TABLE_LISTS) {
@@ -127,7 +136,9 @@ static void check_tables(struct design_reader *reading) {
     struct table_use *uses = arena_alloc(&reading->reader->source->arena, (design->table_count + 1) * sizeof *uses);
     for (uint32_t i = design->step_count; i-- > 0;) {
         const struct design_step *step = &reading->steps[i];
-        if (step->table != DESIGN_NONE) {
+        if (step->kind == STEP_DELETE) {
+            uses[step->table].deletes = step;
+        } else if (step->table != DESIGN_NONE) {
             *(step_has_effect(step) ? &uses[step->table].writes : &uses[step->table].reads) = step;
         }
         check_step(reading, step);
@@ -153,6 +164,49 @@ static void check_scaling(struct design_reader *reading, uint32_t system) {
                 arena_format(&reading->reader->source->arena, "systems.%s.params", name),
                 "\"least\" and \"load\" scale consumers, and this service consumes nothing; expected them in the "
                 "parameters of a balancer in front of it");
+    }
+}
+
+/* ---- Settings without effect ---- */
+
+static void doubt_list(struct design_reader *reading, struct step_list steps) {
+    for (uint32_t i = 1; i < steps.count; i++) {
+        const struct design_step *step = &reading->steps[steps.first + i];
+        if (step[-1].kind == STEP_RETURN) {
+            WARN_STEP(reading, step, "\"%s\" never runs, because it follows a \"return\"", step->text);
+            return;
+        }
+    }
+}
+
+static void doubt_step(struct design_reader *reading, const struct design_step *step) {
+    const struct service *service = reading->services[reading->handlers[step->handler].system];
+    if (step->kind == STEP_HOLD && service->pools[step->use].size == 0) {
+        WARN_STEP(reading, step, "\"hold\" has no effect without a pool; set \"uses\": {\"%s\": {\"pool\": ...}}",
+                  service->system->uses[step->use].name);
+    }
+    if (step->kind != STEP_PARALLEL) { /* its steps begin together */
+        doubt_list(reading, step->body);
+    }
+    doubt_list(reading, step->other);
+    doubt_list(reading, step->on_error);
+}
+
+static void doubt_service(struct design_reader *reading, const struct service *service) {
+    const char *name = service->system->name;
+    const cJSON *item = json_get(json_get(reading->reader->source->tree, "systems"), name);
+    const cJSON *disk = json_get(item, "disk"), *batch = json_get(json_get(item, "params"), "batch");
+    bool consumes = false;
+    for (uint32_t i = service->first_handler; i < service->first_handler + service->handler_count; i++) {
+        consumes = consumes || reading->handlers[i].endpoint == 0;
+        doubt_list(reading, reading->handlers[i].steps);
+    }
+    if (disk != NULL) {
+        warn_of_no_effect(reading->reader, disk, "\"disk\" of \"%s\" has no effect; a service stores nothing", name);
+    }
+    if (batch != NULL && !consumes) {
+        warn_of_no_effect(reading->reader, batch,
+                          "\"batch\" of \"%s\" has no effect; it applies only with \"consumes\"", name);
     }
 }
 
@@ -201,7 +255,11 @@ void validate_design(struct design_reader *reading) {
     for (uint32_t i = 0; i < design->system_count; i++) {
         if (design->services[i] != NULL) {
             check_scaling(reading, i);
+            doubt_service(reading, design->services[i]);
         }
+    }
+    for (uint32_t i = 0; i < design->step_count; i++) {
+        doubt_step(reading, &reading->steps[i]);
     }
     for (uint32_t i = 0; i < design->handler_count; i++) {
         const struct handler *handler = &design->handlers[i];

@@ -1,10 +1,13 @@
 /* Warnings about settings that are valid but probably not intended; they do not stop a run. */
+#include "sim/scenario/read/warnings.h"
+
 #include "sim/design/design.h"
 #include "sim/scenario/common_name.h"
-#include "sim/scenario/read/reader.h"
 #include "sim/scenario/read/unused_parameters.h"
 
 #include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 
 /* Begins a warning with the position of `item`, as in "shop.json:12:5: ". If `item` is NULL, the warning is about the
@@ -17,6 +20,23 @@ static void add_place(const struct reader *reader, const cJSON *item, struct tex
         text_add(doubts, "%s:%" PRIu32 ":%" PRIu32 ": ", reader->source->problems.files[place.file].name,
                  place.key_line, place.key_column);
     }
+}
+
+void warn_of_no_effect(const struct reader *reader, const cJSON *item, const char *format, ...) {
+    if (json_get(reader->source->tree, "challenge") != NULL) {
+        return;
+    }
+    char what[1024];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(what, sizeof what, format, arguments);
+    va_end(arguments);
+    struct text doubts = {0};
+    text_add(&doubts, "%s", reader->scenario->warnings != NULL ? reader->scenario->warnings : "");
+    add_place(reader, item, &doubts);
+    text_add(&doubts, "warning: %s\n", what);
+    reader->scenario->warnings = arena_text(reader->arena, doubts.bytes);
+    text_free(&doubts);
 }
 
 static const cJSON *item_of_workload(const struct reader *reader, const struct workload_config *workload) {

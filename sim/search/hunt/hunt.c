@@ -43,10 +43,9 @@ struct hunt {
 
 /* ---- In the worker ---- */
 
-/* Under another fault schedule, a violation that the author expects need not occur, and a metric need not have
- * samples. */
+/* Under another fault schedule, a violation that the author expects need not occur. */
 static bool is_failure(const struct scenario *scenario, const struct trial *trial) {
-    return trial->fingerprint.text[0] != '\0' && !trial->lacks_samples &&
+    return trial->fingerprint.text[0] != '\0' &&
            (trial->expectation < 0 || scenario->expectations[trial->expectation].kind != EXPECT_CHECK);
 }
 

@@ -27,38 +27,32 @@ static void add_shape(struct fingerprint *fingerprint, const char *detail) {
 }
 
 const struct run_expectation *fingerprint_expectation(const struct run *run) {
-    const struct run_expectation *found = NULL;
     if (run_first_failure(run) != NULL) {
         return NULL;
     }
     for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
-        bool has_nothing = judged->expectation->kind == EXPECT_METRIC && !judged->has_value;
-        if (judged->verdict == VERDICT_VIOLATED && !has_nothing) {
-            return judged;
+        if (run->expectations[i].verdict == VERDICT_VIOLATED) {
+            return &run->expectations[i];
         }
-        found = found == NULL && judged->verdict == VERDICT_VIOLATED ? judged : found;
     }
-    return found;
+    return NULL;
 }
 
 const struct run_expectation *fingerprint_bound(const struct run *run) {
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         const struct run_expectation *judged = &run->expectations[i];
-        if (judged->verdict == VERDICT_VIOLATED && judged->expectation->kind == EXPECT_METRIC && judged->has_value) {
+        if (judged->verdict == VERDICT_VIOLATED && judged->expectation->kind == EXPECT_METRIC) {
             return judged;
         }
     }
     return NULL;
 }
 
-/* A metric without samples is a different failure from one that is out of bounds. */
 struct fingerprint fingerprint_of_bound(const struct run_expectation *broken) {
     struct fingerprint fingerprint;
     struct text words = {0};
     expectation_name(broken->expectation, &words);
-    snprintf(fingerprint.text, sizeof fingerprint.text, "expected %.200s%s", words.bytes,
-             broken->has_value || broken->expectation->kind != EXPECT_METRIC ? "" : ": no samples");
+    snprintf(fingerprint.text, sizeof fingerprint.text, "expected %.200s", words.bytes);
     text_free(&words);
     return fingerprint;
 }

@@ -107,7 +107,6 @@ static struct trial try_run(const struct scenario *scenario, uint64_t checker_st
         if (broken != NULL) {
             describe_found(broken, &trial);
         }
-        trial.lacks_samples = broken != NULL && broken->expectation->kind == EXPECT_METRIC && !broken->has_value;
     }
     run_free(run);
     return trial;

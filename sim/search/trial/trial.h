@@ -18,7 +18,6 @@ struct trial {
     bool lacks_memory;              /* it is inconclusive because its process had too little memory */
     struct fingerprint fingerprint; /* empty: it did not fail */
     bool is_judged;                 /* some check or expectation found something to judge */
-    bool lacks_samples;             /* only bounds on metrics without samples broke */
     bool may_mend;                  /* more time may mend the violation (quiet_time.h) */
     bool needs_clients;             /* the violated check judges how clients fare in the end */
     bool misses_bound;              /* a bound broke too, beside the check */

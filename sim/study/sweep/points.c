@@ -89,8 +89,9 @@ static bool read_metrics(struct store *store, struct point_summary *summary, str
 static bool read_checks(struct store *store, struct point_summary *summary, struct text *error) {
     sqlite3_stmt *statement;
     if (!prepare(store,
-                 "SELECT kind, name, sum(verdict='holds'), count(*) FROM checks WHERE point=? GROUP BY kind, name"
-                 " ORDER BY kind, min(number), name",
+                 "SELECT iif(kind='gone', 'expectation', kind) AS sort, name, sum(kind<>'gone' AND verdict='holds'),"
+                 " sum(kind<>'gone'), sum(kind='gone') FROM checks WHERE point=? GROUP BY sort, name"
+                 " ORDER BY sort, min(number), name",
                  summary->point, &statement, error)) {
         return false;
     }
@@ -100,7 +101,8 @@ static bool read_checks(struct store *store, struct point_summary *summary, stru
         *check = (struct point_check){.kind = copy(statement, 0),
                                       .name = copy(statement, 1),
                                       .held = (uint64_t)sqlite3_column_int64(statement, 2),
-                                      .judged = (uint64_t)sqlite3_column_int64(statement, 3)};
+                                      .judged = (uint64_t)sqlite3_column_int64(statement, 3),
+                                      .gone = (uint64_t)sqlite3_column_int64(statement, 4)};
         if (strcmp(check->kind, "pacelc") == 0) {
             check->judged = summary->runs; /* each row is a run that has this label */
         }

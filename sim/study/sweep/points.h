@@ -22,6 +22,7 @@ struct point_check {
     /* Numbers of runs; inconclusive runs count as judged, but not as held. For "pacelc": runs with this label, and all
      * runs. */
     uint64_t held, judged;
+    uint64_t gone; /* of `held`: runs that no longer show this effect */
     struct estimate share;
 };
 

@@ -116,6 +116,9 @@ void point_write(struct run *run, uint64_t point, const char *const *kept, const
         struct text name = {0};
         expectation_name(judged->expectation, &name);
         write_check(out, "expectation", name.bytes, judged->verdict, judged->detail, NAN);
+        if (judged->is_gone) {
+            write_check(out, "gone", name.bytes, judged->verdict, "", NAN);
+        }
         text_free(&name);
     }
 }

@@ -10,7 +10,9 @@ struct record_metric {
 };
 
 struct record_check {
-    const char *kind; /* "check", "expectation" or "pacelc" (a label that the run has) */
+    /* "check", "expectation", "gone" (once more an expectation whose effect is gone) or "pacelc" (a label of the run)
+     */
+    const char *kind;
     /* "linearizable", "write.availability in cut >= 0.9"; with several systems "store: log-matching". */
     const char *name;
     const char *verdict;

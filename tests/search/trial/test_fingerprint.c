@@ -78,7 +78,7 @@ static const struct expectation slow = {
 static const struct expectation unreached = {.kind = EXPECT_SOMETIMES, .subject = "two-leaders"};
 
 START_TEST(without_a_check_the_first_bound_that_broke_counts) {
-    struct run_expectation judged[] = {{&available, VERDICT_VIOLATED, .has_value = false},
+    struct run_expectation judged[] = {{&available, VERDICT_INCONCLUSIVE, .has_value = false},
                                        {&slow, VERDICT_HOLDS, .has_value = true},
                                        {&slow, VERDICT_VIOLATED, .has_value = true},
                                        {&unreached, VERDICT_VIOLATED, .has_value = false}};
@@ -88,21 +88,9 @@ START_TEST(without_a_check_the_first_bound_that_broke_counts) {
     ck_assert_str_eq(fingerprint_of(&run).text, "expected read.availability at most 50 %");
     judged[2].verdict = VERDICT_INCONCLUSIVE;
     ck_assert_str_eq(fingerprint_of(&run).text, "expected sometimes two-leaders");
-    run.expectation_count = 3; /* a metric without samples counts last, and as a failure of its own */
-    ck_assert_ptr_eq(fingerprint_expectation(&run), &judged[0]);
-    ck_assert_str_eq(fingerprint_of(&run).text, "expected write.availability at least 99 %: no samples");
     run.check_count = 1;
     ck_assert_ptr_null(fingerprint_expectation(&run));
     ck_assert_str_eq(fingerprint_of(&run).text, "linearizable");
-}
-END_TEST
-
-START_TEST(of_several_metrics_without_samples_the_first_counts) {
-    struct run_expectation judged[] = {{&slow, VERDICT_HOLDS, .has_value = false},
-                                       {&available, VERDICT_VIOLATED, .has_value = false},
-                                       {&slow, VERDICT_VIOLATED, .has_value = false}};
-    const struct run run = {.expectations = judged, .expectation_count = 3};
-    ck_assert_ptr_eq(fingerprint_expectation(&run), &judged[1]);
 }
 END_TEST
 
@@ -145,7 +133,6 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, numbers_and_examples_do_not_count);
     tcase_add_test(tests, long_words_are_cut);
     tcase_add_test(tests, without_a_check_the_first_bound_that_broke_counts);
-    tcase_add_test(tests, of_several_metrics_without_samples_the_first_counts);
     tcase_add_test(tests, a_crash_is_known_by_what_was_being_done);
     tcase_add_test(tests, its_parts);
     suite_add_tcase(suite, tests);

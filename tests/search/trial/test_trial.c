@@ -40,15 +40,14 @@ START_TEST(a_broken_bound_says_what_was_found) {
     ck_assert_uint_eq(trial.goals_judged, 3);
     ck_assert_int_eq(trial.ended, 3 * SIM_SECOND);
     ck_assert_int_eq(trial.calm, 1500 * SIM_MILLISECOND);
-    ck_assert(!trial.lacks_samples);
 }
 END_TEST
 
 START_TEST(a_bound_without_samples_is_not_judged) {
     struct trial trial = try(GROUP("nothing", "{'metric':'read.latency.max','at_most':'2ms'},"
                                               "{'metric':'write.latency.max','at_most':'2ms'}"));
-    ck_assert(trial.lacks_samples);
-    ck_assert_int_eq(trial.expectation, 1);
+    ck_assert_str_eq(trial.fingerprint.text, "");
+    ck_assert_int_eq(trial.expectation, -1);
     ck_assert_uint_eq(trial.goals_judged, 2);
 }
 END_TEST
