@@ -217,6 +217,7 @@ static void want_limit(uint32_t system, int variant) {
     (void)variant;
     const struct operation *first = NULL;
     uint32_t over = 0, most = 0;
+    bool admits = false;
     for (uint64_t user = 1; user <= 2; user++) {
         const struct operation *first_of_user = NULL;
         for (uint32_t i = 0; i < ended.history.count; i++) {
@@ -225,6 +226,7 @@ static void want_limit(uint32_t system, int variant) {
             bool is_short = it->outcome == OUTCOME_OK && it->completed - it->invoked < limit.per;
             uint32_t admitted = is_own && is_short ? admitted_with(it) : 0;
             wanted.looked_at += is_own;
+            admits = admits || (is_own && it->outcome == OUTCOME_OK);
             most = admitted > most ? admitted : most;
             over += admitted > limit.most;
             if (admitted > limit.most && (first_of_user == NULL || it->completed < first_of_user->completed)) {
@@ -233,6 +235,7 @@ static void want_limit(uint32_t system, int variant) {
         }
         first = first == NULL ? first_of_user : first;
     }
+    wanted.looked_at = admits ? wanted.looked_at : 0;
     if (first != NULL) {
         wanted_accuse(first->completed,
                       "user %d was admitted with the request of %s at %s, although 2 had been admitted within 1.000 s; "
