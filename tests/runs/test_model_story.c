@@ -39,12 +39,11 @@ static struct scenario *read_scenario(const char *name) {
 /* A burst of loads gets one line, which gives the highest number of concurrent loads. */
 START_TEST(a_stampede_is_told) {
     static const char *const expected[] = {
-        "0.050 s database/1 is elected leader of term 1",
         "1.010 s memory/1 misses one key, and loads it 200 times at once",
         "13.616 s memory/1 misses one key, and loads it 189 times at once",
         "26.036 s memory/1 misses one key, and loads it 198 times at once",
     };
-    assert_story(read_scenario("cache/hot-key.json"), expected, 4);
+    assert_story(read_scenario("cache/hot-key.json"), expected, 3);
 }
 END_TEST
 

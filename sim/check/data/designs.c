@@ -126,6 +126,7 @@ static void check_effects(const struct check *check, const struct check_question
                    (journal->design->steps[i].table == question->subject->table && journal->design->steps[i].by < 0);
     }
     struct tally lost = {0}, repeated = {0}, open = {0};
+    bool has_evidence = false; /* some request owes an effect, or has had one */
     uint32_t count;
     struct judged_request *requests = requests_of(question->measures, question->subject->of, &count);
     for (const struct judged_request *it = requests; count > 0 && it < requests + count; it++) {
@@ -134,7 +135,8 @@ static void check_effects(const struct check *check, const struct check_question
         bool is_pending = effects_are_pending(effects, it->id);
         bool is_owed = needs_one && it->is_owed && (!is_pending || least > 0);
         bool is_limited = allows_one && !(is_pending && may_undo);
-        result->looked_at += is_owed || (is_limited && found != NULL && found->changes[0] != 0);
+        result->looked_at += is_owed || (is_limited && (!needs_one || most > 0));
+        has_evidence = has_evidence || is_owed || (found != NULL && found->changes[0] != 0);
         note(&lost, it, is_owed && most < 1);
         note(&repeated, it, is_limited && least > 1);
         note(&open, it, (is_owed && least < 1) || (is_limited && most > 1));
@@ -145,6 +147,9 @@ static void check_effects(const struct check *check, const struct check_question
     }
     if (repeated.count > 0) {
         tell_repeated(journal, effects, repeated, table, result);
+    }
+    if (!has_evidence) {
+        result->looked_at = 0;
     }
     leave_open(result, open.count, "request");
     free(requests);
