@@ -26,25 +26,33 @@ size_t visible_sign(const char *at, char sign[VISIBLE_SIGN_BYTES]) {
     return length;
 }
 
+void visible_mend_utf8(char *bytes, size_t length) {
+    size_t bad;
+    for (size_t from = 0; !text_is_utf8(bytes + from, length - from, &bad); from += bad) {
+        bytes[from + bad] = '?';
+    }
+}
+
 void text_add_visible(struct text *out, const char *text) {
     char sign[VISIBLE_SIGN_BYTES];
+    const size_t before = out->length;
     text_add(out, "%s", "");
     while (*text != '\0') {
         size_t length = visible_sign(text, sign);
         text_add_bytes(out, length > 0 ? sign : text, length > 0 ? strlen(sign) : 1);
         text += length > 0 ? length : 1;
     }
+    if (out->length > before) {
+        visible_mend_utf8(out->bytes + before, out->length - before);
+    }
 }
 
 void visible_make_plain(char *text, size_t length) {
     char sign[VISIBLE_SIGN_BYTES];
-    size_t bad;
     for (size_t i = 0; i < length; i++) {
         text[i] = text[i] != '\0' ? text[i] : ' ';
     }
-    for (size_t from = 0; !text_is_utf8(text + from, length - from, &bad); from += bad) {
-        text[from + bad] = '?';
-    }
+    visible_mend_utf8(text, length);
     for (size_t i = 0; i < length; i++) {
         memset(text + i, ' ', text[i] != '\n' ? visible_sign(text + i, sign) : 0);
     }

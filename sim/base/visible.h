@@ -11,7 +11,12 @@ enum { VISIBLE_SIGN_BYTES = 4 };
  * to print in its place into `sign`. */
 size_t visible_sign(const char *at, char sign[VISIBLE_SIGN_BYTES]);
 
-void text_add_visible(struct text *out, const char *text); /* replaces invisible characters with symbols */
+/* Replaces each byte that is not UTF-8 with '?': text in another encoding, or what is left of a name that was cut
+ * inside a character. */
+void visible_mend_utf8(char *bytes, size_t length);
+
+/* Replaces invisible characters with symbols, and bytes that are not UTF-8 with '?'. */
+void text_add_visible(struct text *out, const char *text);
 /* For the output of other programs: replaces invisible characters other than newlines with blanks, and bytes that are
  * not UTF-8 with '?'. A NUL must follow the text. */
 void visible_make_plain(char *text, size_t length);

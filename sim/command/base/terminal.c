@@ -2,7 +2,7 @@
  * window, hide lines or fake a verdict. So everything that is printed to a terminal passes through here, where they
  * become visible symbols. Our own colours and cursor movements are written as marks, which become escape sequences.
  * The log of a CI job shows escape sequences too, so pipes count as terminals there. Other pipes, and files, get all
- * bytes as they are. */
+ * characters as they are. Everywhere, a byte that is not UTF-8 becomes '?'. */
 #include "sim/command/base/terminal.h"
 
 #include "sim/base/visible.h"
@@ -33,6 +33,16 @@ static void add_character(struct terminal_text *text, struct text *out) {
     char sign[VISIBLE_SIGN_BYTES];
     const char *shown = text->character;
     text->character[text->held] = '\0';
+    if (text->held < text->length) {
+        text->held = text->length = 1;
+        memcpy(text->character, "?", 2);
+    }
+    visible_mend_utf8(text->character, (size_t)text->held);
+    if (text->is_plain) {
+        text_add_bytes(out, text->character, (size_t)text->held);
+        text->held = text->length = 0;
+        return;
+    }
     bool is_layout = shown[0] == '\n' || shown[0] == '\t';
     if (!is_layout && visible_sign(shown, sign) > 0) {
         shown = sign;
@@ -43,7 +53,7 @@ static void add_character(struct terminal_text *text, struct text *out) {
     if (text->is_log && completes_command(text, shown[0])) {
         text_add(out, " ");
     }
-    text_add(out, "%s", text->held < text->length ? "?" : shown);
+    text_add(out, "%s", shown);
     text->held = text->length = 0;
 }
 
@@ -55,7 +65,7 @@ static void add_byte(struct terminal_text *text, unsigned char byte, struct text
     if (text->is_marked) {
         text->is_marked = false;
         text_add(out, "%s", sequence_of(byte));
-    } else if (byte == TERMINAL_MARK && !text->is_log) {
+    } else if (byte == TERMINAL_MARK && !text->is_log && !text->is_plain) {
         text->is_marked = true;
     } else if (continues && text->held == 0) {
         text_add(out, "?");
@@ -69,6 +79,11 @@ static void add_byte(struct terminal_text *text, unsigned char byte, struct text
 }
 
 void terminal_text_add(struct terminal_text *text, const char *bytes, size_t length, struct text *out) {
+    size_t bad;
+    if (text->is_plain && text->held == 0 && text_is_utf8(bytes, length, &bad)) {
+        text_add_bytes(out, bytes, length);
+        return;
+    }
     for (size_t i = 0; i < length; i++) {
         add_byte(text, (unsigned char)bytes[i], out);
     }

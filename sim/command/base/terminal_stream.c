@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 struct guard {
-    FILE *stream; /* NULL: this is neither a terminal nor a log */
+    FILE *stream; /* NULL: it could not be replaced */
     int file;
     struct terminal_text text;
 };
@@ -47,10 +47,10 @@ static bool may_be_log(int file) {
 
 static void guard_stream(struct guard *guard, FILE **stream, int file) {
     bool is_log = may_be_log(file);
-    FILE *guarded =
-        isatty(file) == 1 || is_log ? fopencookie(guard, "w", (cookie_io_functions_t){.write = write_guarded}) : NULL;
+    bool is_plain = !is_log && isatty(file) != 1;
+    FILE *guarded = fopencookie(guard, "w", (cookie_io_functions_t){.write = write_guarded});
     if (guarded != NULL) {
-        *guard = (struct guard){.stream = guarded, .file = file, .text = {.is_log = is_log}};
+        *guard = (struct guard){.stream = guarded, .file = file, .text = {.is_log = is_log, .is_plain = is_plain}};
         *stream = guarded;
     }
 }
@@ -58,7 +58,7 @@ static void guard_stream(struct guard *guard, FILE **stream, int file) {
 void terminal_guard(void) {
     guard_stream(&guards[0], &stdout, STDOUT_FILENO);
     guard_stream(&guards[1], &stderr, STDERR_FILENO);
-    if (guards[0].stream != NULL) {
+    if (guards[0].stream != NULL && !guards[0].text.is_plain) {
         setlinebuf(stdout);
     }
     setbuf(stderr, NULL); /* a replaced stderr must be unbuffered, like the original */
@@ -69,7 +69,7 @@ size_t terminal_stream_columns(FILE *stream) {
     const struct guard *guard = stream == guards[0].stream   ? &guards[0]
                                 : stream == guards[1].stream ? &guards[1]
                                                              : NULL;
-    if (guard == NULL || guard->text.is_log) {
+    if (guard == NULL || guard->text.is_log || guard->text.is_plain) {
         return 0;
     }
     return ioctl(guard->file, TIOCGWINSZ, &size) != 0 || size.ws_col == 0 ? TERMINAL_UNKNOWN : size.ws_col;
