@@ -143,9 +143,17 @@ struct canvas *view_canvas(const struct view_order *order, const char *title) {
     return canvas_new_scaled(order->form, order->width, order->height, scale, order->theme, title);
 }
 
+/* Scripts rely on these files, so "all" writes them even if they have nothing to show. */
+static bool is_always_written(const char *name) {
+    return text_has_word("overview stage space-time timeline latency tail latency-over-time availability staleness "
+                         "elections load pacelc witness sweep heat-map pareto designs over-seeds",
+                         name);
+}
+
 enum exit_status view_add(struct view_pictures *pictures, const struct view_order *order, const char *name,
                           struct canvas *canvas) {
-    if (order->charts != NULL && strcmp(order->charts, "all") == 0 && canvas_is_empty(canvas)) {
+    if (order->charts != NULL && strcmp(order->charts, "all") == 0 && canvas_is_empty(canvas) &&
+        !is_always_written(name)) {
         canvas_free(canvas);
         return EXIT_HELD;
     }
