@@ -1,8 +1,14 @@
 #include "sim/host/stop.h"
 
+#include "sim/base/wall_clock.h"
+#include "sim/process/folder.h"
+#include "sim/process/input_log.h"
+
+#include <errno.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 enum { SIGNAL_COUNT = 3 };
@@ -13,25 +19,55 @@ static volatile sig_atomic_t came;
 static int watchers; /* calls of stop_watch that have not ended */
 
 static const char *volatile last_words; /* NULL: the process goes on after a signal */
+static volatile pid_t speaker;          /* of the last words; its children may get the same signal */
 
-static void keep(int number) {
-    came = number;
-    if (last_words != NULL) {
-        ssize_t written = write(STDERR_FILENO, last_words, strlen(last_words));
-        (void)written;
-        signal(number, SIG_DFL);
-        raise(number); /* takes effect when this handler returns */
+/* `timeout` and job schedulers signal a process, and then its group. So signals this close together are one request. */
+static const double same_request_s = 0.25;
+static volatile double came_at; /* wall clock, s; 0: no signal has come */
+
+static _Noreturn void end_by(int number) {
+    const char *folders = life_claimed_folders();
+    if (folders != NULL) {
+        folder_remove_all(folders);
+    }
+    sigset_t own;
+    sigemptyset(&own);
+    sigaddset(&own, number);
+    signal(number, SIG_DFL);
+    sigprocmask(SIG_UNBLOCK, &own, NULL);
+    raise(number);
+    _exit(128 + number); /* the first process of a container does not die of its own signals */
+}
+
+static void end_unless_repeated(int number) {
+    if (came_at == 0 || wall_seconds() - came_at > same_request_s) {
+        end_by(number);
     }
 }
 
-void stop_watch(void) {
-    if (watchers++ > 0) {
-        return;
+static void keep(int number) {
+    const int error = errno;
+    if (came != 0) {
+        end_unless_repeated(number);
+    } else {
+        came = number;
+        came_at = wall_seconds();
     }
-    struct sigaction action = {.sa_handler =
-                                   keep}; /* without SA_RESTART, so that the signal interrupts waiting calls */
-    sigemptyset(&action.sa_mask);
-    came = 0;
+    if (last_words != NULL && speaker != getpid()) {
+        end_by(number);
+    }
+    if (last_words != NULL) {
+        ssize_t written = write(STDERR_FILENO, last_words, strlen(last_words));
+        (void)written;
+        end_by(number);
+    }
+    errno = error;
+}
+
+/* Without SA_RESTART, so that the signal interrupts waiting calls. */
+static void handle_with(void (*handler)(int)) {
+    struct sigaction action = {.sa_handler = handler};
+    sigfillset(&action.sa_mask);
     for (int i = 0; i < SIGNAL_COUNT; i++) {
         sigaction(signals[i], NULL, &before[i]);
         if (before[i].sa_handler != SIG_IGN) { /* nohup ignores SIGHUP, and it must stay ignored */
@@ -40,7 +76,20 @@ void stop_watch(void) {
     }
 }
 
+void stop_prepare(void) {
+    handle_with(end_unless_repeated);
+}
+
+void stop_watch(void) {
+    if (watchers++ > 0) {
+        return;
+    }
+    came = 0;
+    handle_with(keep);
+}
+
 void stop_watch_abruptly(const char *words) {
+    speaker = getpid();
     last_words = words;
     stop_watch();
 }
@@ -50,6 +99,9 @@ int stop_signal(void) {
 }
 
 void stop_in_worker(void) {
+    /* If its parent is ended at once, a worker has nobody to work for, and must remove its own folders. */
+    signal(SIGUSR2, end_by);
+    prctl(PR_SET_PDEATHSIG, SIGUSR2);
     for (int i = 0; i < SIGNAL_COUNT && watchers > 0; i++) {
         signal(signals[i], SIG_IGN);
     }
@@ -71,9 +123,7 @@ int stop_end(void) {
 void stop_as(int number) {
     if (number != 0) {
         fflush(stdout);
-        signal(number, SIG_DFL); /* a caller may still be watching */
-        raise(number);
-        _exit(128 + number); /* the first process of a container does not die of its own signals */
+        end_by(number);
     }
 }
 

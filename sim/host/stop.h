@@ -5,9 +5,12 @@
 
 #include <stdbool.h>
 
-/* From now on, SIGTERM, SIGINT and SIGHUP do not end the process; stop_signal reports them. Workers started after this
- * ignore them: a scheduler signals all processes of a task, but this process must end the others. Calls may be nested;
- * only the last stop_end takes effect. */
+/* Call it once, at the start: a signal that ends the process first removes the folders of its programs. */
+void stop_prepare(void);
+
+/* From now on, SIGTERM, SIGINT and SIGHUP do not end the process, unless one has come before; stop_signal reports them.
+ * Workers started after this ignore them: a scheduler signals all processes of a task, but this process must end the
+ * others. Calls may be nested; only the last stop_end takes effect. */
 void stop_watch(void);
 /* The same for work that cannot look at stop_signal: until stop_end, a signal prints `words` and ends the process. */
 void stop_watch_abruptly(const char *words);

@@ -6,4 +6,7 @@ void folder_make(const char *path);    /* creates the folder if it does not exis
 void folder_remove(const char *path);  /* removes the folder with all its contents */
 void folder_release(const char *path); /* removes the folder if it is empty */
 
+/* Removes all folders whose paths begin like this absolute one. A signal handler may call it. Only on Linux. */
+void folder_remove_all(const char *beginning);
+
 #endif

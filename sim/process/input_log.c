@@ -7,6 +7,7 @@
 #include "sim/process/folder.h"
 
 #include <dirent.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -57,12 +58,27 @@ static const char *temporary_folder(void) {
 
 #define FOLDER_OF_OWNER "spacelike-%010d-"
 
+static char claimed[PATH_MAX];
+static volatile pid_t claimant; /* a forked process has folders of its own */
+
+const char *life_claim_folders(void) {
+    if (claimant != getpid()) {
+        snprintf(claimed, sizeof claimed, "%.*s/" FOLDER_OF_OWNER, PATH_MAX / 2, temporary_folder(), (int)getpid());
+        claimant = getpid();
+    }
+    return claimed;
+}
+
+const char *life_claimed_folders(void) {
+    return claimant == getpid() ? claimed : NULL;
+}
+
 /* Several runs may exist at once, so each life has a folder of its own. Its path always has the same length, because
  * programs see it. */
 static void make_folder(struct life *life) {
     static unsigned made;
     struct text path = {0}, errors = {0};
-    text_add(&path, "%s/" FOLDER_OF_OWNER "%08x", temporary_folder(), (int)getpid(), made++);
+    text_add(&path, "%s%08x", life_claim_folders(), made++);
     folder_make(path.bytes);
     text_add(&errors, "%s/%s.log", path.bytes, life->name);
     text_add(&path, "/%s", life->name);

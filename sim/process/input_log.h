@@ -20,6 +20,10 @@ struct life *life_new(const struct process_plan *plan, const char *name);
 void life_free(struct life *life);
 /* Removes the folders of lives that a worker process did not free before it ended. `owner` is its process id. */
 void life_remove_folders_of(int owner);
+/* How the paths of this process's temporary folders begin. Call it before making one. */
+const char *life_claim_folders(void);
+/* The same for a signal handler; NULL: this process has made none. */
+const char *life_claimed_folders(void);
 
 /* Starts the program, or restarts it if it is running, and keeps the contents of its folder. `before` is NULL the first
  * time. */

@@ -6,12 +6,12 @@ if is_web
   process_package_lib = static_library('process_package', ['absent.c', 'folder.c', 'no_host.c'], include_directories: root_includes,
     build_by_default: false)
 elif has_processes
-  process_sources += ['syscalls.c', 'clock.c', 'counter.c', 'folder.c', 'memory.c', 'process.c', 'sandbox.c', 'signals.c', 'threads.c',
-    'timers.c', 'wrapper.c', 'server/addresses.c', 'server/calls.c', 'server/facts.c',
+  process_sources += ['syscalls.c', 'clock.c', 'counter.c', 'folder.c', 'folder_signal.c', 'memory.c', 'process.c',
+    'sandbox.c', 'signals.c', 'threads.c', 'timers.c', 'wrapper.c', 'server/addresses.c', 'server/calls.c', 'server/facts.c',
     'server/file_calls.c', 'server/shortcuts.c', 'server/socket_calls.c',
     'server/sockets.c', 'server/tcp.c', 'server/transfer.c', 'server/udp.c', 'server/volume.c', 'server/volume_harm.c']
 else
-  process_sources += ['absent.c', 'folder.c', 'no_host.c']
+  process_sources += ['absent.c', 'folder.c', 'folder_signal.c', 'no_host.c']
 endif
 process_lib = static_library('process', process_sources, include_directories: root_includes)
 processes = declare_dependency(link_with: process_lib, dependencies: base)

@@ -2,6 +2,7 @@
 #include "sim/process/wrapper.h"
 
 #include "sim/process/folder.h"
+#include "sim/process/input_log.h"
 #include "sim/process/process.h"
 
 #include <limits.h>
@@ -62,7 +63,8 @@ static const char *const *split(const char *texts, size_t length, const char *fi
 }
 
 void wrapper_skip(struct command_line *command) {
-    char folder[] = "/tmp/spacelike-start-XXXXXX", error[256];
+    char folder[PATH_MAX], error[256];
+    snprintf(folder, sizeof folder, "%sXXXXXX", life_claim_folders());
     struct process_identity found = {0};
     if (!is_shell_script(command->words[0]) || mkdtemp(folder) == NULL) {
         return;

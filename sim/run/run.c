@@ -1,5 +1,6 @@
 #include "sim/run/run.h"
 
+#include "sim/base/wall_clock.h"
 #include "sim/caller/node_calls.h"
 #include "sim/design/journal.h"
 #include "sim/run/branch.h"
@@ -14,6 +15,8 @@
 
 enum { CHUNK = 100000 }; /* events between two calls of the progress function */
 enum { PIECE = 4000 };   /* events that are measured together, while their operations are still in the cache */
+
+static const double program_chunk_s = 0.1;
 
 /* ---- Watching ---- */
 
@@ -280,9 +283,32 @@ void run_restore(struct run *run, const struct snapshot *snapshot) {
     world_restore(run->world, snapshot); /* this also restores the run itself, which is stored in the world */
 }
 
+static bool has_programs(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->system_count; i++) {
+        if (strcmp(scenario->systems[i].model->name, "program") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* One event of a real program can take as long as a chunk of a model's, so the wall clock ends this chunk. */
+static void advance_programs(struct run *run, sim_time until) {
+    const double ends_at = wall_seconds() + program_chunk_s;
+    for (uint32_t done = 0; done < CHUNK; done++) {
+        if (run_advance(run, until, 1) == 0 || wall_seconds() > ends_at) {
+            return;
+        }
+    }
+}
+
 static struct so_far advance_chunk(struct run *run, sim_time until) {
     bool follows = run->options.is_lean || (run->options.progress != NULL && !run->was_saved);
     struct so_far so_far = {0, 0, NAN, NAN, NAN};
+    if (run->options.progress != NULL && has_programs(run->scenario)) {
+        advance_programs(run, until);
+        return follows ? measures_follow(run->measures) : so_far;
+    }
     bool is_full = true;
     for (uint32_t done = 0; done < CHUNK && is_full; done += PIECE) {
         is_full = run_advance(run, until, PIECE) == PIECE;

@@ -1,6 +1,7 @@
 #include "sim/command/base/program.h"
 
 #include "sim/command/base/command.h"
+#include "sim/host/stop.h"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -21,6 +22,7 @@ static void occupy_standard_streams(void) {
 
 void program_prepare(void) {
     occupy_standard_streams();
+    stop_prepare();
     const struct sigaction ignored = {.sa_handler = SIG_IGN};
     sigaction(SIGXFSZ, &ignored, NULL); /* a file that grows too large causes a write error, which is reported */
 }

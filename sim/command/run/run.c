@@ -1,5 +1,6 @@
 /* spacelike run: runs one scenario with one seed. */
 #include "sim/base/memory.h"
+#include "sim/base/shell.h"
 #include "sim/base/units.h"
 #include "sim/check/isolation.h"
 #include "sim/command/base/command.h"
@@ -243,11 +244,19 @@ static struct run *run_unchanged(const struct scenario *scenario, const struct a
 }
 
 /* Prints a command that repeats the run up to this point. */
-static void tell_stop(const struct run *run) {
+static void tell_stop(const struct run *run, const struct arguments *arguments) {
+    struct text others = {0};
+    for (uint32_t i = 0; i < arguments->set_count; i++) {
+        if (strncmp(arguments->sets[i], "duration=", strlen("duration=")) != 0) {
+            shell_word(&others, arguments->sets[i]);
+            text_add(&others, " --set ");
+        }
+    }
     char ended[48], duration[48];
     stopped_tell("stopped after %s of %s; checked up to there", units_write_duration(ended, sizeof ended, run->ended),
                  units_write_duration(duration, sizeof duration, run->scenario->duration));
-    stopped_begin_again("--set", "duration=%s", ended);
+    stopped_begin_again("--set", "%sduration=%s", others.length > 0 ? others.bytes : "", ended);
+    text_free(&others);
 }
 
 /* Prints only the fault schedule on stdout, so that it can be redirected to a file. */
@@ -283,7 +292,9 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     struct run_options first = *options;
     first.is_lean = !needs_operations(arguments);
     first.series_width = first.is_lean ? report_series_width(scenario, stdout) : 0;
+    stop_watch_abruptly("stopped while the nodes were starting; nothing was simulated\n");
     struct run *run = run_prepare(scenario, &first);
+    stop_unwatch();
     stop_watch();
     struct staging *staging = arguments->faults_as != NULL ? staging_watch(run) : NULL;
     operators_watch(&arguments->operators, run);
@@ -302,7 +313,7 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     scenario_free(without);
     status = exit_worse(status, operators_write(&arguments->operators, run, notes_stream(arguments)));
     if (run->was_stopped) {
-        tell_stop(run);
+        tell_stop(run, arguments);
     }
     run_free(run);
     stop_as(stopped);
