@@ -249,7 +249,8 @@ struct port_side {
 
 struct port {
     struct port_side out, in;
-    uint8_t epoch; /* incremented whenever the port's machine loses power */
+    sim_time in_time; /* of all bits that have entered since the start of the run */
+    uint8_t epoch;    /* incremented whenever the port's machine loses power */
 };
 
 /* 64 bytes: one cache line. */

@@ -59,6 +59,7 @@ sim_time port_enter(struct cluster *cluster, node_id to, uint32_t bytes) {
     sim_time now = world_now(cluster->world), takes = duration_of(bytes, speed_of(cluster, to));
     sim_time *until = bytes > PACKET_BYTES ? &side->until : &side->short_until;
     *until = later(now, time_add(*until, takes));
+    cluster->ports[to].in_time = time_add(cluster->ports[to].in_time, takes);
     return *until;
 }
 

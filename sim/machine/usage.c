@@ -7,9 +7,12 @@ struct disk_work cluster_disk_work(const struct cluster *cluster, node_id id) {
     return disk != NULL ? (struct disk_work){disk->transfer_time, disk->sync_time} : (struct disk_work){0, 0};
 }
 
-bool cluster_is_port_busy(const struct cluster *cluster, node_id id, bool is_outgoing) {
-    const struct port *port = &cluster->ports[id];
-    return (is_outgoing ? port->out.until : port->in.until) > world_now(cluster->world);
+bool cluster_is_port_sending(const struct cluster *cluster, node_id id) {
+    return cluster->ports[id].out.until > world_now(cluster->world);
+}
+
+sim_time cluster_port_receive_time(const struct cluster *cluster, node_id id) {
+    return cluster->ports[id].in_time;
 }
 
 void cluster_tell_usage(const struct cluster *cluster, node_id id,

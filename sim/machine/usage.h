@@ -11,8 +11,11 @@ struct disk_work {
 };
 struct disk_work cluster_disk_work(const struct cluster *cluster, node_id id);
 
-/* Whether bits are passing the node's network port at this moment, in that direction. */
-bool cluster_is_port_busy(const struct cluster *cluster, node_id id, bool is_outgoing);
+/* Whether bits are leaving the node's network port at this moment. */
+bool cluster_is_port_sending(const struct cluster *cluster, node_id id);
+/* The time that the port has needed for incoming bits since the start of the run. A message is only known to the port
+ * once it has arrived, so no look at one moment could tell that. */
+sim_time cluster_port_receive_time(const struct cluster *cluster, node_id id);
 
 /* Calls the model's `usage`, if it has one and the node is up. */
 void cluster_tell_usage(const struct cluster *cluster, node_id id,

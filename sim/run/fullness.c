@@ -86,8 +86,7 @@ static void look(struct watch *watch) {
     for (node_id node = 0; node < cluster_node_count(cluster); node++) {
         const struct system_config *system = system_of(watch, node);
         watch->node = node;
-        note(watch, RESOURCE_PORT, "outgoing bandwidth", 0, cluster_is_port_busy(cluster, node, true));
-        note(watch, RESOURCE_PORT, "incoming bandwidth", 0, cluster_is_port_busy(cluster, node, false));
+        note(watch, RESOURCE_PORT, "outgoing bandwidth", 0, cluster_is_port_sending(cluster, node));
         for (uint32_t i = 0; i < system->use_count; i++) {
             const struct use_config *use = &system->uses[i];
             if (use->policy != NULL && use->policy->pool > 0) {
@@ -107,6 +106,8 @@ static void read_counters(struct watch *watch, double factor) {
         watch->node = node;
         meter_of(watch, RESOURCE_CORES, "cores", 0)->share += cores * factor;
         meter_of(watch, RESOURCE_DISK, "disk", 0)->share += (double)disk.transfers * factor;
+        meter_of(watch, RESOURCE_PORT, "incoming bandwidth", 0)->share +=
+            (double)cluster_port_receive_time(watch->cluster, node) * factor;
         meter_of(watch, RESOURCE_SYNCS, "disk syncs", 0)->share += (double)disk.syncs * factor;
     }
 }
@@ -148,6 +149,19 @@ static int fullest_first(const void *left, const void *right) {
     return a->system != b->system ? (a->system < b->system ? -1 : 1) : strcmp(a->name, b->name);
 }
 
+/* A partition is busy while its messages wait for a consumer's threads, so it is less basic than they are. */
+static bool is_more_basic(const struct resource *resource, const struct resource *other) {
+    if (resource->kind != other->kind) {
+        return resource->kind < other->kind;
+    }
+    return resource->number == 0 && other->number > 0;
+}
+
+bool resource_may_wait_for(const struct resource *resource, const struct resource *other) {
+    bool is_held = resource->kind >= RESOURCE_POOL;
+    return is_held && is_more_basic(other, resource) && (other->kind < RESOURCE_POOL || resource->number > 0);
+}
+
 /* Syncs are the cause only if nothing else is half full. */
 static void put_cause_first(const struct fullness *fullness) {
     struct resource *resources = fullness->resources;
@@ -159,7 +173,7 @@ static void put_cause_first(const struct fullness *fullness) {
     uint32_t cause = fullest;
     for (uint32_t i = fullest; i < fullness->count; i++) {
         bool is_near = resources[i].share >= resources[fullest].share * (1 - nearly_as_full);
-        cause = is_near && resources[i].kind < resources[cause].kind ? i : cause;
+        cause = is_near && is_more_basic(&resources[i], &resources[cause]) ? i : cause;
     }
     const struct resource first = resources[cause];
     memmove(&resources[1], &resources[0], cause * sizeof *resources);

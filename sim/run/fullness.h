@@ -1,7 +1,7 @@
 /* What is full: the share of each limited thing that a run uses, while its clients are active.
  *
- * Cores and disks count their busy time exactly. The others are looked at up to 2,000 times, which gives their share
- * to about a percentage point. Looking does not change the run. */
+ * Cores, disks and incoming ports count their busy time exactly. The others are looked at up to 2,000 times, which
+ * gives their share to about a percentage point. Looking does not change the run. */
 #ifndef SIM_RUN_FULLNESS_H
 #define SIM_RUN_FULLNESS_H
 
@@ -41,6 +41,9 @@ void fullness_free(struct fullness *fullness);
 
 /* The resource of the same system and name; NULL: it was not used. */
 const struct resource *fullness_find(const struct fullness *fullness, const struct resource *like);
+
+/* Whether a resource also fills up while it waits for `other`: threads for cores, or a partition for threads. */
+bool resource_may_wait_for(const struct resource *resource, const struct resource *other);
 
 void resource_words(const struct resource *resource, struct text *out); /* "cores of db/1", "partition 3 of kafka" */
 

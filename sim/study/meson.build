@@ -1,5 +1,6 @@
 sqlite = dependency('sqlite3')
 study_sources = [
+  'capacity/backlog.c',
   'capacity/capacity.c',
   'capacity/capacity_json.c',
   'capacity/load_dial.c',

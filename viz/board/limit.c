@@ -98,9 +98,12 @@ static void put_capacity(const struct search_order *order, const struct scenario
     const char *goals = bounds_metric(scenario) ? "The goals are met" : "99% of the requests succeed";
     struct sentence told = {0}, shown = {0};
     char *text = capacity->outcome != CAPACITY_UNLIMITED ? play_at(order, scenario, capacity->failed, &shown) : NULL;
-    const struct phrase failure = text != NULL && shown.tone != TONE_GOOD
-                                      ? failure_words(capacity, &shown, capacity->failed)
-                                      : phrase_of("%s", "");
+    struct phrase failure = phrase_of("%s", "");
+    if (capacity->is_backlog && shown.tone != TONE_BAD) {
+        failure = phrase_of("At %s, %s.", load_words(capacity, capacity->failed).text, capacity->failure.bytes);
+    } else if (text != NULL && shown.tone != TONE_GOOD) {
+        failure = failure_words(capacity, &shown, capacity->failed);
+    }
     if (capacity->outcome == CAPACITY_FOUND) {
         told.lead = phrase_of("%s up to %s", goals, load_words(capacity, capacity->held).text);
         told.rest = phrase_of("; your load was %s", phrase_count(capacity->own).text);

@@ -2,10 +2,14 @@
 #include "sim/study/capacity/capacity.h"
 
 #include "sim/base/memory.h"
+#include "sim/base/shell.h"
 #include "sim/base/units.h"
 #include "sim/command/base/one_scenario.h"
+#include "sim/command/base/stopped.h"
 #include "sim/command/base/table.h"
+#include "sim/command/base/terminal.h"
 #include "sim/command/report/report_guesses.h"
+#include "sim/host/stop.h"
 #include "sim/study/capacity/load_dial.h"
 #include "sim/study/sweep/grid.h"
 
@@ -13,17 +17,17 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 enum { MOST_POINTS = 1000, MOST_SHOWN = 6, WORD_BYTES = 48 };
 
-static const double nearly_full = 0.98, long_full = 0.9, half_full = 0.5;
+static const double nearly_full = 0.99, long_full = 0.9, half_full = 0.5;
 static const double notable_change = 0.1; /* of a capacity, through a guess */
 
 struct study {
     const struct invocation *line;
     struct grid grid;
     struct seed_range seeds;
+    uint64_t last_seed;          /* of the results; after an interruption, it may be before the last of `seeds` */
     struct scenario **scenarios; /* one for each point of the grid */
     struct capacity *capacities;
     uint64_t count, done;
@@ -186,10 +190,28 @@ static void print_answer(const struct study *study) {
     text_free(&out);
 }
 
+static void print_notes(const struct study *study) {
+    sim_time start_up = 0;
+    char time[48];
+    for (uint64_t point = 0; point < study->done; point++) {
+        start_up = study->capacities[point].start_up > start_up ? study->capacities[point].start_up : start_up;
+    }
+    if (!study->capacities[0].has_goals) {
+        printf(
+            "\nnote: \"expect\" bounds no metric, except with \"effect\". So this is the highest load that the system "
+            "keeps up with,\nhowever slow its replies are\n");
+    }
+    if (start_up > 0) {
+        printf("\nnote: up to %s at the start do not count, because the systems elect their leaders; \"warmup\" sets "
+               "this time\n",
+               units_print_duration(time, sizeof time, (double)start_up / 1e9));
+    }
+}
+
 static void print(const struct study *study) {
     printf("%s   ", study->scenarios[0]->title);
-    if (study->seeds.first < study->seeds.last) {
-        printf("seeds %" PRIu64 "-%" PRIu64 ", 95%% intervals\n\n", study->seeds.first, study->seeds.last);
+    if (study->seeds.first < study->last_seed) {
+        printf("seeds %" PRIu64 "-%" PRIu64 ", 95%% intervals\n\n", study->seeds.first, study->last_seed);
     } else {
         printf("seed %" PRIu64 "\n\n", study->seeds.first);
     }
@@ -198,9 +220,10 @@ static void print(const struct study *study) {
     } else {
         print_points(study);
     }
-    if (study->wanted > 0) {
+    if (study->wanted > 0 && (study->enough < study->count || study->done == study->count)) {
         print_answer(study);
     }
+    print_notes(study);
     report_guess_search(study->scenarios[deciding_point(study)], &study->guesses, study->line);
 }
 
@@ -217,7 +240,7 @@ static void print_json(const struct study *study) {
     json_begin_object_lines(&json, NULL);
     json_put_string(&json, "title", study->scenarios[0]->title);
     json_put_seed(&json, "first_seed", study->seeds.first);
-    json_put_seed(&json, "last_seed", study->seeds.last);
+    json_put_seed(&json, "last_seed", study->last_seed);
     json_put_number(&json, "load", study->wanted > 0 ? study->wanted : (double)NAN);
     if (study->enough < study->count) {
         put_settings(study, study->enough, "enough", &json);
@@ -344,8 +367,8 @@ static enum exit_status read_wanted(struct study *study) {
 
 static bool show_progress(void *context, uint64_t seed, const char *load) {
     const struct study *study = context;
-    fprintf(stderr, "\r\033[K%" PRIu64 " of %" PRIu64 ": seed %" PRIu64 " at %s", study->done + 1, study->count, seed,
-            load);
+    fprintf(stderr, TERMINAL_CLEAR "%" PRIu64 " of %" PRIu64 ": seed %" PRIu64 " at %s", study->done + 1, study->count,
+            seed, load);
     return true;
 }
 
@@ -353,33 +376,100 @@ static enum exit_status search(struct study *study) {
     struct capacity_options options = {.models = built_in_models(),
                                        .first_seed = study->seeds.first,
                                        .seed_count = (uint32_t)(study->seeds.last - study->seeds.first + 1),
-                                       .progress = isatty(STDERR_FILENO) ? show_progress : NULL,
+                                       .progress = is_terminal(stderr) ? show_progress : NULL,
                                        .context = study};
     bool stops_early = option_given(study->line, "--load"), is_good = true, has_any = false;
     struct text errors = {0};
+    study->last_seed = study->seeds.last;
     for (; study->done < study->count && is_good && !(stops_early && study->enough < study->count); study->done++) {
         struct capacity *capacity = &study->capacities[study->done];
         is_good = capacity_find(study->scenarios[study->done], &options, capacity, &errors);
+        if (!is_good && (study->done > 0 || capacity->seed_count == 0)) {
+            break; /* all points of a table have the same seeds */
+        }
+        if (!is_good) {
+            study->last_seed = study->seeds.first + capacity->seed_count - 1;
+        }
         has_any = has_any || capacity->outcome != CAPACITY_NONE;
         if (study->wanted > 0 && study->enough == study->count && capacity_is_enough(capacity, study->wanted)) {
             study->enough = study->done;
         }
     }
-    fprintf(stderr, "%s%s", options.progress != NULL ? "\r\033[K" : "", is_good ? "" : errors.bytes);
+    is_good = is_good || stop_signal() != 0;
+    fprintf(stderr, "%s%s", options.progress != NULL ? TERMINAL_CLEAR : "", is_good ? "" : errors.bytes);
     text_free(&errors);
     return !is_good ? EXIT_INPUT : (stops_early ? study->enough < study->count : has_any) ? EXIT_HELD : EXIT_BROKE;
+}
+
+/* The values of the only axis, from this point on. */
+static void tell_remaining_values(const struct study *study) {
+    struct text axis = {0}, word = {0};
+    text_add(&axis, "%s", study->grid.axes[0].path);
+    for (uint64_t point = study->done; point < study->count; point++) {
+        text_add(&axis, "%s%s", point == study->done ? "=" : ",", grid_value(&study->grid, point, 0));
+    }
+    shell_word(&word, axis.bytes);
+    stopped_go_on("--vary", "%s", word.bytes);
+    text_free(&axis);
+    text_free(&word);
+}
+
+static void tell_first_loads(const struct study *study) {
+    const struct capacity *capacity = &study->capacities[0];
+    struct text known = {0};
+    text_add(&known, "stopped before the first seed had a result");
+    if (capacity->held > 0) {
+        text_add(&known, "; %s holds", load_word(capacity, capacity->held).text);
+    }
+    if (capacity->failed > 0) {
+        text_add(&known, "; %s fails", load_word(capacity, capacity->failed).text);
+    }
+    stopped_tell("%s. A shorter \"duration\" takes less time", known.bytes);
+    if (study->seeds.first < study->seeds.last) {
+        stopped_begin_again("--seeds", "%" PRIu64, study->seeds.first);
+    }
+    text_free(&known);
+}
+
+static void tell_stop(const struct study *study, bool was_searching) {
+    const struct seed_range seeds = study->seeds;
+    if (!was_searching) {
+        stopped_tell("stopped after the capacity was found, before all guesses were tried");
+        stopped_begin_again("--seeds", "%" PRIu64, seeds.first);
+    } else if (study->done == 0) {
+        tell_first_loads(study);
+    } else if (study->last_seed < seeds.last || study->done == study->count) {
+        stopped_tell("stopped after %" PRIu64 " of %" PRIu64 " seeds", study->last_seed - seeds.first + 1,
+                     seeds.last - seeds.first + 1);
+        stopped_begin_again("--seeds", "%" PRIu64 "-%" PRIu64, seeds.first, study->last_seed);
+    } else {
+        stopped_tell("stopped after %" PRIu64 " of %" PRIu64 " points", study->done, study->count);
+        if (study->grid.axis_count == 1) {
+            tell_remaining_values(study);
+        } else {
+            stopped_begin_again("--seeds", "%" PRIu64, seeds.first);
+        }
+    }
 }
 
 static enum exit_status run_capacity(const struct invocation *line) {
     struct study study = {.line = line, .seeds = option_seeds(line, "--seeds")};
     enum exit_status status = read_points(&study);
     status = status == EXIT_HELD ? read_wanted(&study) : status;
+    stop_watch();
     status = status == EXIT_HELD ? search(&study) : status;
-    if (status != EXIT_INPUT) {
+    const bool was_searching = stop_signal() != 0;
+    if (status != EXIT_INPUT && !was_searching) {
         try_guesses(&study);
+    }
+    const int stopped = stop_end();
+    if (status != EXIT_INPUT && study.done > 0) {
         bool doubts = guess_search_doubts(study.scenarios[deciding_point(&study)], &study.guesses);
         status = status == EXIT_HELD && option_given(line, "--load") && doubts ? EXIT_INCONCLUSIVE : status;
         (option_given(line, "--json") ? print_json : print)(&study);
+    }
+    if (status != EXIT_INPUT && stopped != 0) {
+        tell_stop(&study, was_searching);
     }
     for (uint64_t point = 0; point < study.count; point++) {
         capacity_free(&study.capacities[point]);
@@ -389,6 +479,7 @@ static enum exit_status run_capacity(const struct invocation *line) {
     free(study.capacities);
     free((void *)study.scenarios);
     grid_free(&study.grid);
+    stop_as(stopped);
     return status;
 }
 
@@ -415,11 +506,11 @@ const struct command command_capacity = {
     .arguments = "SCENARIO [options]",
     .summary = "find the highest load that a design takes, and what is full then",
     .about = "Raises and lowers the load until it finds the highest at which the scenario's\n"
-             "expectations hold. Says what is full at that load (cores, threads, a pool, a\n"
-             "disk, a network port, a partition), and what would be full next. The rates of\n"
-             "several workloads keep their proportions; faults stay as they are. If the\n"
-             "scenario has guesses, it says which of their values change the capacity by 10%,\n"
-             "or decide whether --load holds.\n",
+             "expectations hold and no backlog grows. Says what is full at that load (cores,\n"
+             "threads, a pool, a disk, a network port, a partition), and what would be full\n"
+             "next. The rates of several workloads keep their proportions; faults stay as they\n"
+             "are. If the scenario has guesses, it says which of their values change the\n"
+             "capacity by 10%, or decide whether --load holds.\n",
     .notes = "Exit status 1 if no load holds, or if --load is not within the capacity; 3 if\n"
              "--load holds only with some values of a guess.\n\n"
              "examples:\n"

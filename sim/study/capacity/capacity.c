@@ -1,22 +1,32 @@
 #include "sim/study/capacity/capacity.h"
 
 #include "sim/base/memory.h"
+#include "sim/host/stop.h"
 #include "sim/run/words/expectation.h"
+#include "sim/study/capacity/backlog.h"
 #include "sim/study/capacity/load_dial.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 static const double precision = 0.02; /* bisection ends when two loads differ by at most this share */
 static const double level = 0.95;
+/* A run cannot tell a backlog that grows slowly from a steady one, so the capacity is this share below the lowest load
+ * at which one was seen to grow. */
+static const double headroom = 0.03;
+static const double full_share = 0.97;
+static const double suggested_share = 0.85;     /* of the fullest resource; most limits lie near it */
+static const double least_telling_share = 0.04; /* if nothing is busier, what limits the load may not be measured */
 
 struct search {
     const struct capacity_options *options;
     struct load_dial dial;
     struct text *errors;
     uint32_t runs;
-    bool has_failed; /* a scenario was not valid, or the search was stopped */
+    double most_failed; /* share of the operations that may fail */
+    bool has_failed;    /* a scenario was not valid, or the search was stopped */
 };
 
 /* What is known about one seed. */
@@ -24,6 +34,7 @@ struct bracket {
     uint64_t seed;
     double held, failed; /* the highest load that held, and the lowest that failed; 0: none so far */
     struct text failure;
+    bool is_backlog; /* one grows at `failed` */
     struct fullness fullness;
 };
 
@@ -35,13 +46,24 @@ static bool is_requirement(const struct expectation *expectation) {
            (expectation->kind == EXPECT_METRIC || (expectation->kind == EXPECT_CHECK && !expectation->is_violated));
 }
 
+static bool has_goals(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        if (scenario->expectations[i].kind == EXPECT_METRIC && is_requirement(&scenario->expectations[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Adds the first requirement that the run fails to `failure`. A metric without a value fails: nothing succeeded. */
 static bool meets_requirements(const struct run *run, struct text *failure) {
     for (uint32_t i = 0; i < run->expectation_count; i++) {
-        const struct run_expectation *judged = &run->expectations[i];
-        if (judged->expectation->kind == EXPECT_METRIC && is_requirement(judged->expectation) &&
-            judged->verdict != VERDICT_HOLDS) {
-            expectation_outcome(judged, failure);
+        struct run_expectation judged = run->expectations[i];
+        if (judged.expectation->kind == EXPECT_METRIC && is_requirement(judged.expectation) &&
+            !(judged.has_value && expectation_allows(judged.expectation, judged.value))) {
+            judged.verdict = VERDICT_VIOLATED; /* the run may excuse it, because its load was changed */
+            judged.is_gone = false;
+            expectation_outcome(&judged, failure);
             return false;
         }
     }
@@ -54,46 +76,123 @@ static bool meets_requirements(const struct run *run, struct text *failure) {
     return true;
 }
 
-/* Runs the scenario at `load`, and narrows the bracket. */
-static void try_load(struct search *search, struct bracket *bracket, double load) {
+/* What one run shows. */
+struct trial {
+    struct text failure; /* empty: the load holds */
+    bool is_backlog;
+    struct fullness fullness;
+    struct so_far operations;
+    uint64_t successes; /* including the warm-up */
+};
+
+static void trial_free(struct trial *trial) {
+    text_free(&trial->failure);
+    fullness_free(&trial->fullness);
+}
+
+static bool on_progress(void *context, const struct run_progress *progress) {
+    (void)progress;
+    struct backlogs *const *backlogs = (struct backlogs *const *)context;
+    if (*backlogs != NULL) {
+        backlogs_look(*backlogs);
+    }
+    return stop_signal() == 0;
+}
+
+static void stop_search(struct search *search) {
+    text_add(search->errors, "the search was stopped\n");
+    search->has_failed = true;
+}
+
+static double failed_share(struct so_far operations) {
+    return operations.failed > 0 ? (double)operations.failed / (double)(operations.ok + operations.failed) : 0;
+}
+
+/* The share of the resource that fills up first; 0: none is measured. */
+static double fullest_share(const struct fullness *fullness) {
+    double share = 0;
+    for (uint32_t i = 0; i < fullness->count; i++) {
+        share = fullness->resources[i].kind != RESOURCE_SYNCS ? fmax(share, fullness->resources[i].share) : share;
+    }
+    return share;
+}
+
+static void judge_trial(const struct search *search, const struct run *run, struct backlogs *backlogs,
+                        struct trial *trial) {
+    struct text backlog = {0};
+    trial->is_backlog = backlogs_grow(backlogs, fullest_share(&trial->fullness) >= full_share, &backlog);
+    if (meets_requirements(run, &trial->failure)) {
+        if (trial->is_backlog) {
+            text_add(&trial->failure, "%s", backlog.bytes);
+        } else if (failed_share(trial->operations) > search->most_failed) {
+            text_add(&trial->failure, "%.1f%% of the operations fail", 100 * failed_share(trial->operations));
+        }
+    }
+    text_free(&backlog);
+}
+
+/* Runs the scenario at `load`. The trial is empty if the search has failed. */
+static struct trial run_trial(struct search *search, uint64_t seed, double load) {
     const struct capacity_options *options = search->options;
+    struct trial trial = {.is_backlog = false};
     char words[48];
     load_dial_print(search->dial.counts_clients, load, words, sizeof words);
-    if (options->progress != NULL && !options->progress(options->context, bracket->seed, words)) {
-        text_add(search->errors, "the search was stopped\n");
-        search->has_failed = true;
-        return;
+    if (options->progress != NULL && !options->progress(options->context, seed, words)) {
+        stop_search(search);
+        return trial;
     }
-    struct scenario *scenario = load_dial_turn(&search->dial, options->models, load, bracket->seed, search->errors);
+    struct scenario *scenario = load_dial_turn(&search->dial, options->models, load, seed, search->errors);
     if (scenario == NULL) {
         search->has_failed = true;
-        return;
+        return trial;
     }
-    struct text failure = {0};
-    struct run *run = run_prepare(scenario, &(struct run_options){.is_one_of_many = true, .is_lean = true});
-    struct fullness fullness = fullness_measure(run);
-    run_conclude(run);
-    search->runs++;
-    if (meets_requirements(run, &failure)) {
-        if (bracket->failed == 0) {
-            load_dial_note(&search->dial, load, load_ended(run->load).ok);
-        }
-        bracket->held = load;
-        fullness_free(&bracket->fullness);
-        bracket->fullness = fullness;
+    struct backlogs *backlogs = NULL;
+    struct run *run = run_prepare(scenario, &(struct run_options){.is_one_of_many = true,
+                                                                  .is_lean = true,
+                                                                  .progress = on_progress,
+                                                                  .progress_context = (void *)&backlogs});
+    backlogs = backlogs_new(run);
+    trial.fullness = fullness_measure(run);
+    if (run->was_stopped) {
+        fullness_free(&trial.fullness);
+        stop_search(search);
     } else {
-        bracket->failed = load;
-        text_free(&bracket->failure);
-        bracket->failure = failure;
-        if (bracket->held == 0) {
-            fullness_free(&bracket->fullness);
-            bracket->fullness = fullness;
-        } else {
-            fullness_free(&fullness);
-        }
+        trial.operations = measures_follow(run->measures);
+        run_conclude(run);
+        search->runs++;
+        trial.successes = load_ended(run->load).ok;
+        judge_trial(search, run, backlogs, &trial);
     }
+    backlogs_free(backlogs);
     run_free(run);
     scenario_free(scenario);
+    return trial;
+}
+
+/* Runs the scenario at `load`, and narrows the bracket. */
+static void try_load(struct search *search, struct bracket *bracket, double load) {
+    struct trial trial = run_trial(search, bracket->seed, load);
+    if (search->has_failed) {
+        return;
+    }
+    const bool holds = trial.failure.length == 0;
+    if (holds || bracket->held == 0) {
+        fullness_free(&bracket->fullness);
+        bracket->fullness = trial.fullness;
+    } else {
+        fullness_free(&trial.fullness);
+    }
+    if (holds) {
+        if (bracket->failed == 0) {
+            load_dial_note(&search->dial, load, trial.successes);
+        }
+        bracket->held = load;
+    } else {
+        bracket->failed = load;
+        bracket->is_backlog = trial.is_backlog;
+        text_free(&bracket->failure);
+        bracket->failure = trial.failure;
+    }
 }
 
 static void bracket_free(struct bracket *bracket) {
@@ -101,20 +200,131 @@ static void bracket_free(struct bracket *bracket) {
     fullness_free(&bracket->fullness);
 }
 
+/* ---- What is no overload ---- */
+
+/* Expectations about elections are about the start, too. */
+static bool needs_start(const struct scenario *scenario) {
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *expectation = &scenario->expectations[i];
+        if (expectation->kind == EXPECT_METRIC && is_requirement(expectation) &&
+            strstr(expectation->subject, "election.") != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* When the last system has its first leader, of those that have one by `until`. */
+static sim_time ready_at(struct run *run, sim_time until) {
+    run_until(run, until);
+    run->was_stopped = true;
+    run_conclude(run);
+    sim_time *first = memory_new(run->scenario->system_count, sizeof *first), ready = 0;
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        const struct leadership *leadership = measures_leadership(run->measures, i);
+        sim_time *of_system = &first[cluster_system_of(run->cluster, leadership->leader)];
+        if (*of_system == 0 || leadership->from + 1 < *of_system) {
+            *of_system = leadership->from + 1;
+        }
+    }
+    for (uint32_t i = 0; i < run->scenario->system_count; i++) {
+        ready = first[i] > ready ? first[i] : ready;
+    }
+    free(first);
+    return ready;
+}
+
+/* Requests fail or wait at any load until the systems have elected their leaders. If the warm-up ends before that, it
+ * is extended: beyond the elections by as long as clients have waited for them, so that these are served too. */
+static void skip_start_up(struct search *search, uint64_t seed) {
+    const struct scenario *scenario = search->dial.scenario;
+    sim_time begins = scenario->duration, ends = 0;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        const struct workload_config *workload = &scenario->workloads[i];
+        begins = workload->from < begins ? workload->from : begins;
+        ends = workload->until > ends ? workload->until : ends;
+    }
+    const sim_time counts_from = scenario->warmup > begins ? scenario->warmup : begins;
+    const sim_time longest =
+        (ends < scenario->duration ? ends : scenario->duration) / 4; /* half remains to be judged */
+    search->dial.warmup = 0;
+    if (counts_from >= longest || needs_start(scenario)) {
+        return;
+    }
+    struct text errors = {0}; /* the first trial reports them */
+    struct scenario *idle = load_dial_turn(&search->dial, search->options->models, search->dial.least, seed, &errors);
+    if (idle != NULL) {
+        struct backlogs *none = NULL;
+        struct run *run = run_prepare(
+            idle,
+            &(struct run_options){.is_one_of_many = true, .progress = on_progress, .progress_context = (void *)&none});
+        const sim_time ready = ready_at(run, longest);
+        if (ready > counts_from + 1) {
+            search->dial.warmup = ((2 * ready - begins) / SIM_MILLISECOND + 1) * SIM_MILLISECOND;
+        }
+        run_free(run);
+    }
+    scenario_free(idle);
+    text_free(&errors);
+}
+
+/* Deadlines and bounded queues turn an overload into failures instead of a backlog. So without goals, hardly more may
+ * fail than at a load at which nothing is half full: one point, plus three standard errors of that share. */
+static void allow_usual_failures(struct search *search, uint64_t seed) {
+    search->most_failed = 1;
+    if (has_goals(search->dial.scenario)) {
+        return;
+    }
+    double load = load_dial_round(&search->dial, search->dial.own);
+    struct trial trial = run_trial(search, seed, load);
+    while (!search->has_failed && trial.operations.failed > 0 && fullest_share(&trial.fullness) >= 0.5 &&
+           load > search->dial.least) {
+        trial_free(&trial);
+        load = load_dial_round(&search->dial, load / 4);
+        trial = run_trial(search, seed, load);
+    }
+    const double usual = failed_share(trial.operations);
+    const double count = (double)(trial.operations.ok + trial.operations.failed + 1);
+    search->most_failed = fmin(usual + 0.01 + 3 * sqrt(usual * (1 - usual) / count), 0.5);
+    trial_free(&trial);
+}
+
 /* ---- One seed ---- */
 
-/* The next load to try; 0 if the search is over. `growth` is the share by which a step widens the range. */
-static double next_load(const struct load_dial *dial, const struct bracket *bracket, double growth) {
-    double held = bracket->held, failed = bracket->failed, step = dial->counts_clients ? 1 : 0, load;
-    if (failed == 0) {
-        load = fmax(held * (1 + growth), held + step);
-    } else if (held == 0) {
-        load = fmin(failed / (1 + growth), failed - step);
-    } else {
-        load = failed > held * (1 + precision) ? (held + failed) / 2 : held;
+/* The next load to try after `last`; 0 if the search is over. A step changes the load by at most the share `growth`,
+ * and goes at most halfway through a bracket. */
+static double next_load(const struct load_dial *dial, const struct bracket *bracket, double last, double growth) {
+    double held = bracket->held, failed = bracket->failed, step = dial->counts_clients ? 1 : 0;
+    double load = last == held ? fmax(held * (1 + growth), held + step) : fmin(failed / (1 + growth), failed - step);
+    if (held > 0 && failed > 0) {
+        if (failed <= held * (1 + precision)) {
+            return 0;
+        }
+        load = last == held ? fmin(load, (held + failed) / 2) : fmax(load, (held + failed) / 2);
     }
     load = load_dial_round(dial, load);
     return load == held || load == failed ? 0 : load;
+}
+
+/* The load at which the fullest resource would be nearly full; 0 if that is no better a step than doubling. */
+static double suggested_load(const struct load_dial *dial, const struct bracket *bracket) {
+    const double share = fullest_share(&bracket->fullness);
+    if (dial->counts_clients || bracket->failed > 0 || share < least_telling_share || share > suggested_share / 2) {
+        return 0;
+    }
+    const double load = load_dial_round(dial, bracket->held * suggested_share / share);
+    return load > bracket->held ? load : 0;
+}
+
+/* Describes a lower load than the highest that held. */
+static void step_back(struct search *search, struct bracket *bracket, double load) {
+    struct trial trial = run_trial(search, bracket->seed, load);
+    bracket->held = load;
+    if (!search->has_failed) {
+        fullness_free(&bracket->fullness);
+        bracket->fullness = trial.fullness;
+    }
+    text_free(&trial.failure);
 }
 
 static struct bracket search_seed(struct search *search, uint64_t seed, double start, double growth) {
@@ -122,8 +332,9 @@ static struct bracket search_seed(struct search *search, uint64_t seed, double s
     double load = load_dial_round(&search->dial, start);
     while (load > 0 && !search->has_failed) {
         try_load(search, &bracket, load);
-        load = next_load(&search->dial, &bracket, growth);
-        growth = fmin(2 * growth, 1);
+        const double suggested = growth == 1 ? suggested_load(&search->dial, &bracket) : 0;
+        load = suggested > 0 ? suggested : next_load(&search->dial, &bracket, load, growth);
+        growth = suggested > 0 ? (1 - suggested_share) : fmin(2 * growth, 1);
     }
     return bracket;
 }
@@ -152,7 +363,7 @@ static uint32_t find_next(const struct capacity *capacity) {
     double lowest = INFINITY;
     uint32_t next = 0;
     for (uint32_t i = 1; i < capacity->fullness.count; i++) {
-        bool only_waits = resources[i].kind >= RESOURCE_POOL && resources[0].kind < RESOURCE_POOL &&
+        bool only_waits = resource_may_wait_for(&resources[i], &resources[0]) &&
                           resources[i].share >= resources[0].share * (1 - 2 * precision);
         if (!only_waits && capacity->full_at[i] < lowest) {
             lowest = capacity->full_at[i];
@@ -179,11 +390,12 @@ static void look_ahead(struct search *search, struct capacity *capacity) {
     const struct fullness *fullness = &capacity->fullness;
     struct bracket half = {.seed = capacity->seed};
     double load = load_dial_round(&search->dial, capacity->held / 2);
-    if (load < capacity->held && fullness->count > 0) {
+    if (load < capacity->held && fullness->count > 0 && !search->has_failed) {
         try_load(search, &half, load);
     } else {
         load = 0;
     }
+    free(capacity->full_at);
     capacity->full_at = memory_new(fullness->count, sizeof *capacity->full_at);
     for (uint32_t i = 0; i < fullness->count; i++) {
         const struct resource *resource = &fullness->resources[i];
@@ -193,6 +405,10 @@ static void look_ahead(struct search *search, struct capacity *capacity) {
     if (!capacity->counts_clients) { /* closed clients keep the limiting resource busy over a wide range */
         pass_over_steady(capacity);
     }
+    if (fullness->count > 0 && isfinite(capacity->full_at[0]) && fullness->resources[0].kind >= RESOURCE_POOL) {
+        /* The first is the cause, so it does not merely wait for something else. */
+        capacity->full_at[0] = fmin(capacity->full_at[0], capacity->held / fullness->resources[0].share);
+    }
     capacity->next = find_next(capacity);
     bracket_free(&half);
 }
@@ -200,22 +416,18 @@ static void look_ahead(struct search *search, struct capacity *capacity) {
 /* ---- All seeds ---- */
 
 static bool can_search(const struct scenario *scenario, const struct load_dial *dial, struct text *errors) {
-    bool has_requirement = false;
-    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
-        const struct expectation *expectation = &scenario->expectations[i];
-        has_requirement = has_requirement || (expectation->kind == EXPECT_METRIC && is_requirement(expectation));
-    }
+    const bool has_limit = has_goals(scenario) || !dial->counts_clients; /* closed clients wait for their replies */
     if (dial->own == 0) {
         text_add(errors,
                  "%s: there is no load to raise; expected a workload with poisson, uniform or closed arrivals\n",
                  scenario->path);
-    } else if (!has_requirement) {
+    } else if (!has_limit) {
         text_add(errors,
-                 "%s: nothing says when the load is too high; expected a metric in \"expect\", such as {\"metric\": "
-                 "\"read.latency.p99\", \"at_most\": \"100ms\"}\n",
+                 "%s: nothing says when the load is too high; with closed clients, expected a metric in \"expect\" "
+                 "that is not marked \"effect\", such as {\"metric\": \"read.latency.p99\", \"at_most\": \"100ms\"}\n",
                  scenario->path);
     }
-    return dial->own > 0 && has_requirement;
+    return dial->own > 0 && has_limit;
 }
 
 static void adopt(struct capacity *capacity, struct bracket *bracket) {
@@ -226,6 +438,7 @@ static void adopt(struct capacity *capacity, struct bracket *bracket) {
     capacity->held = bracket->held;
     capacity->failed = bracket->failed;
     capacity->failure = bracket->failure;
+    capacity->is_backlog = bracket->is_backlog;
     capacity->fullness = bracket->fullness;
     if (capacity->outcome == CAPACITY_NONE) {
         fullness_free(&capacity->fullness);
@@ -236,22 +449,45 @@ static void adopt(struct capacity *capacity, struct bracket *bracket) {
 static void search_seeds(struct search *search, struct capacity *capacity) {
     const struct capacity_options *options = search->options;
     double *limits = memory_new(options->seed_count, sizeof *limits), blur = 0;
-    for (uint32_t i = 0; i < options->seed_count && capacity->outcome == CAPACITY_FOUND && !search->has_failed; i++) {
-        double start = i > 0 ? capacity->held : options->start > 0 ? options->start : search->dial.own;
+    double start = options->start > 0 ? options->start : search->dial.own;
+    for (uint32_t i = 0; i < options->seed_count && capacity->outcome == CAPACITY_FOUND; i++) {
+        skip_start_up(search, options->first_seed + i);
+        if (i == 0) {
+            allow_usual_failures(search, options->first_seed);
+        }
         struct bracket bracket = search_seed(search, options->first_seed + i, start, i > 0 ? precision : 1);
-        double half_gap = (bracket.failed - bracket.held - (search->dial.counts_clients ? 1 : 0)) / 2;
+        const double half_gap = (bracket.failed - bracket.held - (search->dial.counts_clients ? 1 : 0)) / 2;
+        start = i == 0 ? bracket.held : start;
         limits[i] = bracket.held + half_gap;
-        blur += half_gap / options->seed_count;
+        if (bracket.is_backlog && bracket.held > 0) {
+            limits[i] = fmin(bracket.held, load_dial_round(&search->dial, bracket.failed * (1 - headroom)));
+        }
+        if (i == 0 && bracket.is_backlog && limits[i] < bracket.held && !search->has_failed) {
+            step_back(search, &bracket, limits[i]);
+        }
+        if (search->has_failed) {
+            if (i == 0) {
+                capacity->held = bracket.held;
+                capacity->failed = bracket.failed;
+            }
+            bracket_free(&bracket);
+            break;
+        }
+        blur += half_gap;
+        capacity->seed_count++;
+        capacity->start_up = search->dial.warmup > capacity->start_up ? search->dial.warmup : capacity->start_up;
         if (i == 0 || bracket.held == 0 || bracket.failed == 0) {
             adopt(capacity, &bracket);
+            look_ahead(search, capacity);
         } else {
             bracket_free(&bracket);
         }
     }
-    if (capacity->outcome == CAPACITY_FOUND) {
-        capacity->load = statistics_mean_t(limits, options->seed_count, level);
-        capacity->load.low = options->seed_count > 1 ? fmax(0, capacity->load.low - blur) : -INFINITY;
-        capacity->load.high += blur;
+    const uint32_t count = capacity->seed_count;
+    if (capacity->outcome == CAPACITY_FOUND && count > 0) {
+        capacity->load = statistics_mean_t(limits, count, level);
+        capacity->load.low = count > 1 ? fmax(0, capacity->load.low - blur / count) : -INFINITY;
+        capacity->load.high += blur / count;
     } else {
         capacity->load = (struct estimate){capacity->held + capacity->failed, -INFINITY, INFINITY};
     }
@@ -262,14 +498,12 @@ bool capacity_find(const struct scenario *scenario, const struct capacity_option
                    struct text *errors) {
     assert(options->seed_count >= 1 && options->seed_count <= CAPACITY_MOST_SEEDS);
     struct search search = {.options = options, .dial = load_dial_of(scenario), .errors = errors};
-    *capacity = (struct capacity){.counts_clients = search.dial.counts_clients, .own = search.dial.own};
+    *capacity = (struct capacity){
+        .counts_clients = search.dial.counts_clients, .own = search.dial.own, .has_goals = has_goals(scenario)};
     if (!can_search(scenario, &search.dial, errors)) {
         return false;
     }
     search_seeds(&search, capacity);
-    if (!search.has_failed) {
-        look_ahead(&search, capacity);
-    }
     capacity->runs = search.runs;
     return !search.has_failed;
 }
@@ -286,7 +520,11 @@ bool capacity_holds(const struct scenario *scenario, const struct model_list *mo
     const struct capacity_options options = {.models = models};
     struct search search = {.options = &options, .dial = load_dial_of(scenario), .errors = errors};
     struct bracket bracket = {.seed = seed};
-    try_load(&search, &bracket, load);
+    skip_start_up(&search, seed);
+    allow_usual_failures(&search, seed);
+    if (!search.has_failed) {
+        try_load(&search, &bracket, load);
+    }
     bracket_free(&bracket);
     return bracket.held > 0;
 }

@@ -1,4 +1,4 @@
-/* The highest load at which a scenario's expectations hold, and what is full at that load.
+/* The highest load at which a scenario's expectations hold and no backlog grows, and what is full at that load.
  *
  * For each seed, a search widens its steps until one load holds and another fails, and then bisects. It assumes that
  * what fails at one load fails at all higher ones. Each seed gives one value, and the interval is Student's, widened by
@@ -34,11 +34,15 @@ struct capacity {
     double own;           /* the scenario's own load */
     struct estimate load; /* with a 95% interval; its ends are not finite unless several seeds found a capacity */
     uint32_t runs;
+    uint32_t seed_count; /* the seeds that are finished */
+    bool has_goals;      /* a metric is bounded; otherwise only backlogs and failing operations limit the load */
+    sim_time start_up;   /* the longest time that was not counted, because it exceeded the warm-up; 0: none */
 
     /* These describe the runs of one seed: the first, or the one that decided the outcome. */
     uint64_t seed;
     double held, failed;      /* the loads on both sides of its limit; 0: there is none */
     struct text failure;      /* the first expectation that fails at `failed`, with its value */
+    bool is_backlog;          /* a backlog grows at `failed`; `failure` names it if no expectation fails */
     struct fullness fullness; /* at `held` */
     /* For each of these resources, the load at which it would be full if nothing else were; infinite if it does not
      * grow with the load, or cannot fill up. Estimated from its share at half the load. */
@@ -46,13 +50,14 @@ struct capacity {
     uint32_t next; /* the resource after the first with the lowest `full_at`; 0: none */
 };
 
-/* Returns false, with lines in `errors`, if the scenario has no load or no expectation that could limit it, or if
- * `progress` stopped the search. Free the result with capacity_free in either case. */
+/* Returns false, with lines in `errors`, if the scenario has no load or nothing that could limit it, or if
+ * `progress` or a signal (sim/host/stop.h) stopped the search. The result is then that of the finished seeds, if there
+ * are any; otherwise it has only `held` and `failed` so far. Free it with capacity_free in either case. */
 bool capacity_find(const struct scenario *scenario, const struct capacity_options *options, struct capacity *capacity,
                    struct text *errors);
 void capacity_free(struct capacity *capacity);
 
-/* Whether the expectations hold in one run at this load. False, with `errors`, if the scenario is not valid at it. */
+/* Whether this load holds in one run. False, with `errors`, if the scenario is not valid at it. */
 bool capacity_holds(const struct scenario *scenario, const struct model_list *models, double load, uint64_t seed,
                     struct text *errors);
 

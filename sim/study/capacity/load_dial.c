@@ -2,6 +2,7 @@
 
 #include "sim/base/memory.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,6 +47,10 @@ struct load_dial load_dial_of(const struct scenario *scenario) {
     return dial;
 }
 
+bool load_dial_turns(const struct load_dial *dial, const struct workload_config *workload) {
+    return load_of(workload, dial->counts_clients) > 0;
+}
+
 void load_dial_note(struct load_dial *dial, double load, uint64_t operations) {
     if (dial->counts_clients && operations > 0) {
         double affordable = (double)(uint64_t)(load * MOST_OPERATIONS / (double)operations);
@@ -61,7 +66,7 @@ double load_dial_round(const struct load_dial *dial, double load) {
 bool load_dial_setting(const struct load_dial *dial, const struct workload_config *workload, double load,
                        struct text *out) {
     double own = load_of(workload, dial->counts_clients) / dial->own * load;
-    if (load_of(workload, dial->counts_clients) == 0) {
+    if (!load_dial_turns(dial, workload)) {
         return false;
     }
     text_add(out, "%s%s.", workload->name[0] == '\0' ? "workload" : "workloads.", workload->name);
@@ -81,14 +86,19 @@ bool load_dial_setting(const struct load_dial *dial, const struct workload_confi
 struct scenario *load_dial_turn(const struct load_dial *dial, const struct model_list *models, double load,
                                 uint64_t seed, struct text *errors) {
     const struct scenario *scenario = dial->scenario;
-    struct text *texts = memory_new(scenario->workload_count, sizeof *texts);
-    const char **sets = (const char **)memory_new(scenario->workload_count, sizeof *sets);
+    struct text *texts = memory_new(scenario->workload_count + 1, sizeof *texts);
+    const char **sets = (const char **)memory_new(scenario->workload_count + 1, sizeof *sets);
     uint32_t count = 0;
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         if (load_dial_setting(dial, &scenario->workloads[i], load, &texts[count])) {
             sets[count] = texts[count].bytes;
             count++;
         }
+    }
+    if (dial->warmup > 0) {
+        text_add(&texts[count], "warmup=%" PRId64 "ns", dial->warmup);
+        sets[count] = texts[count].bytes;
+        count++;
     }
     const struct scenario_options options = {
         .models = models, .sets = sets, .set_count = count, .has_seed = true, .seed = seed};

@@ -12,9 +12,12 @@ struct load_dial {
     bool counts_clients;
     double own;         /* the scenario's load; 0: it has none that can be changed */
     double least, most; /* the loads that are worth a run, and that a run can afford */
+    sim_time warmup;    /* in place of the scenario's own; 0: none */
 };
 
 struct load_dial load_dial_of(const struct scenario *scenario);
+
+bool load_dial_turns(const struct load_dial *dial, const struct workload_config *workload); /* it is part of the load */
 
 /* Closed clients send as fast as they are served, so only a run tells how many of them the next one can afford. */
 void load_dial_note(struct load_dial *dial, double load, uint64_t operations);
