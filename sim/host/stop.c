@@ -100,7 +100,9 @@ int stop_signal(void) {
 
 void stop_in_worker(void) {
     /* If its parent is ended at once, a worker has nobody to work for, and must remove its own folders. */
-    signal(SIGUSR2, end_by);
+    struct sigaction orphaned = {.sa_handler = end_by};
+    sigfillset(&orphaned.sa_mask);
+    sigaction(SIGUSR2, &orphaned, NULL);
     prctl(PR_SET_PDEATHSIG, SIGUSR2);
     for (int i = 0; i < SIGNAL_COUNT && watchers > 0; i++) {
         signal(signals[i], SIG_IGN);
