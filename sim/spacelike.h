@@ -19,7 +19,7 @@
 extern "C" {
 #endif
 
-#define SPACELIKE_ABI 19
+#define SPACELIKE_ABI 20
 
 typedef int64_t sim_time; /* nanoseconds since the start of the run, or a duration */
 typedef uint32_t node_id; /* id of a node or client; nodes and clients share one numbering, from 0 */
