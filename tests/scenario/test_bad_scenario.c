@@ -34,7 +34,7 @@ static const struct {
     {"unknown key of a system", SYSTEM("'nodez': 3"),
      "bad.json:3:1: systems.store: unknown key 'nodez'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "
-     "service, queue, placement, uses, endpoints, consumes, every, bandwidth; did you mean 'nodes'?\n"},
+     "service, queue, placement, uses, endpoints, consumes, every, named_keys, bandwidth; did you mean 'nodes'?\n"},
     {"feed without a graph", TOP("'workload': {'kind': 'feed'}"),
      "bad.json:3:22: workload: the model 'fake' has no operation 'post'; expected only read, write, "
      "cas\nbad.json:3:22: workload: the model 'fake' has no operation 'load'; expected only read, write, "
@@ -126,7 +126,7 @@ static const struct {
     {"another word for a key", SYSTEM("'replicas': 3"),
      "bad.json:3:1: systems.store: unknown key 'replicas'; expected one of model, like, nodes, params, disk, clock, "
      "cores, "
-     "service, queue, placement, uses, endpoints, consumes, every, bandwidth; did you mean 'nodes'?\n"},
+     "service, queue, placement, uses, endpoints, consumes, every, named_keys, bandwidth; did you mean 'nodes'?\n"},
     {"no model", HEAD "'systems': {'store': {'nodes': 5}}}",
      "bad.json:2:22: systems.store: 'model' is missing; expected the name of a model\n"},
     {"reserved system name", HEAD "'systems': {'leader': {'model': 'fake'}}}",

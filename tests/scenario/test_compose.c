@@ -311,7 +311,8 @@ static const struct {
 } bad_sets[] = {
     {"systems.store.nodez=3",
      "--set 1:1: systems.store: unknown key \"nodez\"; expected one of model, like, nodes, params, "
-     "disk, clock, cores, service, queue, placement, uses, endpoints, consumes, every, bandwidth; did you mean "
+     "disk, clock, cores, service, queue, placement, uses, endpoints, consumes, every, named_keys, bandwidth; did you "
+     "mean "
      "\"nodes\"?\n"},
     {"systems.stroe.nodes=3",
      "--set 1:1: systems.stroe: unknown system \"stroe\"; expected store; did you mean \"store\"?\n"},

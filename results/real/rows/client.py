@@ -59,7 +59,7 @@ def run_steps(cursor: Any, steps: List[Json], key: int, seen: Json) -> None:
 
 
 def request(link: Any, steps: List[Json], key: int) -> List[str]:
-    """Returns what became of the transaction."""
+    """Returns the transaction's outcome."""
     seen: Json = {}
     try:
         run_steps(link.cursor(), steps, key, seen)

@@ -64,7 +64,8 @@ static void take_members(struct inspector *to, const char *name, uint64_t bits) 
 
 static struct facts *inspect(const struct run *run, node_id node) {
     struct facts *facts = memory_new(1, sizeof *facts);
-    facts->inspector = (struct inspector){take_number, take_text, take_node, take_members};
+    facts->inspector =
+        (struct inspector){.number = take_number, .text = take_text, .node = take_node, .members = take_members};
     facts->cluster = run->cluster;
     facts->node = node;
     cluster_inspect(run->cluster, node, &facts->inspector);
