@@ -28,8 +28,8 @@ START_TEST(invisible_characters_become_signs) {
           "b\xd8\x9c",
           "\xc2\xb7"
           "a\xc2\xb7"
-          "b\xc2\xb7");                                    /* U+202E, U+2066, U+061C */
-    shows("\xe2\x80\x94\xe2\x80", "\xe2\x80\x94\xe2\x80"); /* a dash, and an incomplete character */
+          "b\xc2\xb7");                              /* U+202E, U+2066, U+061C */
+    shows("\xe2\x80\x94\xe2\x80", "\xe2\x80\x94??"); /* a dash, and an incomplete character */
 }
 END_TEST
 
