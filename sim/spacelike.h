@@ -1009,7 +1009,7 @@ struct run_plan {
  *
  * The others may be left out (0, NULL). In groups:
  *
- *   handlers       timer, reply, recover, join, admin, release, work_done, closed, stop
+ *   handlers       timer, reply, recover, join, admin, release, work_done, closed, stop, request_begins
  *   disk           disk_done, disk_read, records
  *   parameters     params_bytes, parameters, check_params, check_system, advise, advise_run, acts_at_client
  *   names          messages, timers, metrics, stories, source

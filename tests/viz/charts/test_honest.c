@@ -202,15 +202,15 @@ START_TEST(a_pareto_front_is_a_staircase) {
 }
 END_TEST
 
-START_TEST(an_expected_violation_is_told_beside_the_verdict) {
+START_TEST(an_expected_violation_is_the_headline) {
     struct made_shape shape = {.nodes = 3, .systems = 1, .clients = 1, .operations = 10};
     struct made *made = made_new(&shape);
     made->facts.verdict = VERDICT_HOLDS;
     for (int i = 0; i < 2; i++) {
         made->facts.has_violation = i == 1;
         struct canvas *canvas = draw("overview", made, CANVAS_PNG);
-        ck_assert(has_label(canvas, "HOLDS"));
-        ck_assert(has_label(canvas, "violated, as expected") == (i == 1));
+        ck_assert(has_label(canvas, "HOLDS") == (i == 0));
+        ck_assert(has_label(canvas, "VIOLATED, as expected") == (i == 1));
         canvas_free(canvas);
     }
     made_free(made);
@@ -477,7 +477,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, near_and_far_clients_are_two_bands);
     tcase_add_test(tests, a_single_operation_is_seen);
     tcase_add_test(tests, a_pareto_front_is_a_staircase);
-    tcase_add_test(tests, an_expected_violation_is_told_beside_the_verdict);
+    tcase_add_test(tests, an_expected_violation_is_the_headline);
     tcase_add_test(tests, each_objective_has_its_own_budget);
     tcase_add_test(tests, what_has_a_colour_has_its_name);
     tcase_add_test(tests, among_thousands_the_chosen_one_is_there_and_a_part_is_called_a_part);
