@@ -204,6 +204,10 @@ bool grid_add(struct grid *grid, const char *text, struct text *error) {
         text_add(error, "%s: expected path=a,b,c or path=FROM..TO:COUNT", text);
         return false;
     }
+    if (strncmp(text, "seed=", strlen("seed=")) == 0) {
+        text_add(error, "%s: every point runs with the same seeds; expected --seeds FIRST-LAST", text);
+        return false;
+    }
     struct axis *axis = add_axis(grid, text, (size_t)(equals - text), error);
     if (axis == NULL) {
         return false;
