@@ -9,6 +9,7 @@
 #include "sim/scenario/figure.h"
 #include "sim/scenario/guess.h"
 #include "sim/scenario/real_server.h"
+#include "sim/scenario/variant.h"
 #include "sim/search/shrink/shrink_internal.h"
 #include "sim/search/trial/claimed.h"
 #include "sim/search/trial/pin_faults.h"
@@ -38,13 +39,7 @@ struct shrink_size shrink_size_of(const struct scenario *scenario) {
 }
 
 static struct scenario *parse(const struct shrink *shrink, const cJSON *root) {
-    struct text text = {0}, errors = {0};
-    struct scenario_options options = {.models = shrink->options->models};
-    json_print(root, &text);
-    struct scenario *scenario = scenario_parse(text.bytes, text.length, shrink->path, &options, &errors);
-    text_free(&text);
-    text_free(&errors);
-    return scenario;
+    return scenario_of_tree(root, shrink->path, &(struct scenario_options){.models = shrink->options->models});
 }
 
 static void show(struct shrink *shrink) {

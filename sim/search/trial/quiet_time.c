@@ -3,6 +3,7 @@
 #include "sim/check/checks.h"
 #include "sim/check/progress/progress.h"
 #include "sim/format/json.h"
+#include "sim/scenario/variant.h"
 
 #include <assert.h>
 #include <string.h>
@@ -52,14 +53,10 @@ void quiet_time_add(const struct scenario *scenario, const struct trial *failed,
 struct scenario *quiet_time_scenario(const struct scenario *scenario, const struct trial *failed,
                                      const struct model_list *models) {
     const struct scenario_options options = {.models = models, .has_seed = true, .seed = scenario->seed};
-    struct text text = {0}, errors = {0};
     cJSON *root = cJSON_Parse(scenario->resolved);
     quiet_time_add(scenario, failed, root);
-    json_print(root, &text);
-    struct scenario *longer = scenario_parse(text.bytes, text.length, scenario->path, &options, &errors);
+    struct scenario *longer = scenario_of_tree(root, scenario->path, &options);
     cJSON_Delete(root);
-    text_free(&text);
-    text_free(&errors);
     return longer;
 }
 

@@ -5,6 +5,7 @@
 #include "sim/format/json.h"
 #include "sim/run/words/course.h"
 #include "sim/run/words/goals.h"
+#include "sim/scenario/variant.h"
 #include "sim/search/hunt/swarm.h"
 #include "sim/search/shrink/shrink.h"
 #include "sim/search/trial/pin_faults.h"
@@ -77,13 +78,7 @@ static cJSON *tree_of(const struct hunt *hunt, const struct variant *variant) {
 
 /* NULL if the tree is not a valid scenario. */
 static struct scenario *read_tree(const struct hunt *hunt, const cJSON *tree) {
-    const struct scenario_options options = {.models = hunt->order->models};
-    struct text text = {0}, errors = {0};
-    json_print(tree, &text);
-    struct scenario *scenario = scenario_parse(text.bytes, text.length, hunt->scenario->path, &options, &errors);
-    text_free(&text);
-    text_free(&errors);
-    return scenario;
+    return scenario_of_tree(tree, hunt->scenario->path, &(struct scenario_options){.models = hunt->order->models});
 }
 
 static void add_set(cJSON *sets, const struct phrase set) {
