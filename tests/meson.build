@@ -600,6 +600,8 @@ test('search-hunt-known_designs', find_program('search/hunt/known_designs'), arg
   timeout: 300)
 test('search-hunt-known_designs-all', find_program('search/hunt/known_designs'), args: [spacelike, '1-100', '200'], protocol: 'tap',
   suite: 'full', timeout: 3600)
+test('search-hunt-plain_systems', find_program('search/hunt/plain_systems'), args: [spacelike, '2000', '500'], protocol: 'tap',
+  suite: 'full', timeout: 3600)
 test('command-learn-walk', find_program('command/learn/walk'), args: [spacelike], protocol: 'tap', suite: 'full', timeout: 1800)
 test('search-explore-explore_counts-all', find_program('search/explore/explore_counts'), args: [spacelike, '2000000'], protocol: 'tap',
   suite: 'full', timeout: 600)
