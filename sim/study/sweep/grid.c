@@ -30,6 +30,15 @@ static struct axis *add_axis(struct grid *grid, const char *path, size_t length,
     return axis;
 }
 
+/* Only for new grids. A stored sweep may have such an axis, and must still open. */
+static bool check_path(const struct axis *axis, struct text *error) {
+    if (strcmp(axis->path, "seed") == 0) {
+        text_add(error, "seed: every point runs with the same seeds; expected --seeds FIRST-LAST instead");
+        return false;
+    }
+    return true;
+}
+
 static bool add_value(struct axis *axis, const char *value, size_t length, struct text *error) {
     if (length == 0) {
         text_add(error, "%s: a value is empty; expected path=a,b,c", axis->path);
@@ -204,12 +213,8 @@ bool grid_add(struct grid *grid, const char *text, struct text *error) {
         text_add(error, "%s: expected path=a,b,c or path=FROM..TO:COUNT", text);
         return false;
     }
-    if (strncmp(text, "seed=", strlen("seed=")) == 0) {
-        text_add(error, "%s: every point runs with the same seeds; expected --seeds FIRST-LAST", text);
-        return false;
-    }
     struct axis *axis = add_axis(grid, text, (size_t)(equals - text), error);
-    if (axis == NULL) {
+    if (axis == NULL || !check_path(axis, error)) {
         return false;
     }
     struct range range;
@@ -249,7 +254,7 @@ static char *text_of(const cJSON *item) {
 static bool add_object(struct grid *grid, const cJSON *object, bool is_verbatim, struct text *error) {
     for (const cJSON *paths = object != NULL ? object->child : NULL; paths != NULL; paths = paths->next) {
         struct axis *axis = add_axis(grid, paths->string, strlen(paths->string), error);
-        if (axis == NULL) {
+        if (axis == NULL || (!is_verbatim && !check_path(axis, error))) {
             return false;
         }
         for (const cJSON *item = paths->child; item != NULL; item = item->next) {
