@@ -107,12 +107,23 @@ static int64_t draw_on(struct fit *fit, const struct fitted_field *field) {
     return (int64_t)swarm_log_uniform(&fit->draw, 1, most + 1);
 }
 
+/* In the quiet time at the end of a run, one working repair would hide that another is broken. So a claim of
+ * convergence is also tried without each periodic task that 0 switches off. */
+static bool may_be_switched_off(const struct fit *fit, const struct fitted_field *field) {
+    const struct parameter *parameter = field->parameter;
+    return strcmp(fit->swarm->wanted->check, "convergence") == 0 && parameter->type == PARAM_DURATION &&
+           parameter->low == 0 && field->preset > 0;
+}
+
 /* Each parameter keeps its drawn value, gets its default, or is drawn again. */
 static int64_t draw_value(struct fit *fit, const struct fitted_field *field) {
     const struct parameter *parameter = field->parameter;
     uint64_t which = draw_below(&fit->draw, 3);
     if (which < 2) {
         return which == 0 ? field->drawn : field->preset;
+    }
+    if (may_be_switched_off(fit, field)) {
+        return 0;
     }
     return parameter->type == PARAM_FLAG     ? (int64_t)draw_below(&fit->draw, 2)
            : parameter->type == PARAM_CHOICE ? (int64_t)draw_below(&fit->draw, choices_of(parameter))
