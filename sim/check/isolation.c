@@ -4,6 +4,7 @@
 #include "sim/base/memory.h"
 #include "sim/check/transaction/anomaly.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -221,6 +222,32 @@ static void describe_anomaly(const struct judgement *judgement, struct check_res
     text_free(&others);
 }
 
+/* The transaction that ended last comes first, because it has completed the anomaly. */
+static void name_transactions(const struct history *history, uint16_t workload, const struct finding *finding,
+                              struct check_result *result) {
+    uint32_t count;
+    struct moment *events = list_events(history, workload, &count);
+    const struct operation *named[VERDICT_EVENTS], *last = NULL;
+    for (uint32_t i = 0; i < finding->invocation_count; i++) {
+        assert(finding->invocations[i] >= 1 && finding->invocations[i] <= count);
+        named[i] = &history->operations[events[finding->invocations[i] - 1].operation];
+        if (named[i]->outcome == OUTCOME_OK && (last == NULL || named[i]->completed > last->completed)) {
+            last = named[i];
+        }
+    }
+    if (last != NULL) {
+        verdict_name_reply(result, last);
+    }
+    for (uint32_t i = 0; i < finding->invocation_count; i++) {
+        verdict_name_reply(result, named[i]);
+    }
+    result->key_count = 0; /* a transaction's own `key` is none of the anomaly's */
+    for (uint32_t i = 0; i < finding->key_count; i++) {
+        verdict_name_key(result, (uint64_t)finding->keys[i]);
+    }
+    free(events);
+}
+
 bool isolation_judge(const struct cluster *cluster, const struct history *history, uint16_t workload,
                      enum judge_level level, struct judgement *judgement, struct text *problem) {
     struct judge_options options = {
@@ -256,6 +283,7 @@ struct check_result isolation_check(const struct cluster *cluster, const struct 
         if (judgement.verdict == VERDICT_VIOLATED && judgement.finding_count > 0) {
             verdict_violate(&result, VIOLATION_ORDER, world_now(cluster_world(cluster)));
             result.count = judgement.findings[0].count;
+            name_transactions(history, workload, &judgement.findings[0], &result);
             describe_anomaly(&judgement, &result);
         } else if (judgement.note.length > 0 && judgement.verdict == VERDICT_INCONCLUSIVE) {
             snprintf(result.detail, sizeof result.detail, "%s", judgement.note.bytes);

@@ -236,6 +236,28 @@ START_TEST(isolation_explains_one_anomaly_and_names_the_others) {
                                     "line 5: process 1 txn [[:r 1 5] [:r 2 7] [:r 2 nil]]\n"
                                     "read a value that this transaction later overwrote:\n"
                                     "line 1: process 0 txn [[:w 1 5] [:w 1 6]]\n");
+    ck_assert_uint_eq(result.event_count, 2);
+    ck_assert(result.events[0].is_client && result.events[0].who == 1 && result.events[0].at == 31 * SIM_MILLISECOND);
+    ck_assert(result.events[1].is_client && result.events[1].who == 0 && result.events[1].at == 11 * SIM_MILLISECOND);
+    ck_assert(result.key_count == 1 && result.keys[0] == 1);
+    close_cluster();
+}
+END_TEST
+
+START_TEST(a_write_skew_names_both_transactions_and_both_keys) {
+    open_cluster(1);
+    lab_start(&lab, 1);
+    const struct operation_part other = {OP_WRITE, 9, 1, 0};
+    const struct operation_part one[] = {{OP_READ, 3, 0, 0}, {OP_WRITE, 4, 5, 0}, {OP_READ, 8, 0, 0}};
+    const struct operation_part two[] = {{OP_READ, 4, 0, 0}, {OP_WRITE, 3, 6, 0}};
+    transact(2, 30, two, two, 2);
+    transact(0, 10, &other, &other, 1);
+    transact(1, 20, one, one, 3);
+    struct check_result result = isolation_check(lab.cluster, &history, 0, LEVEL_SERIALIZABLE);
+    ck_assert_uint_eq(result.event_count, 2);
+    ck_assert(result.events[0].who == 2 && result.events[0].at == 31 * SIM_MILLISECOND);
+    ck_assert(result.events[1].who == 1 && result.events[1].at == 21 * SIM_MILLISECOND);
+    ck_assert(result.key_count == 2 && result.keys[0] * result.keys[1] == 3 * 4);
     close_cluster();
 }
 END_TEST
@@ -252,6 +274,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, leaders_are_judged_while_a_majority_is_well);
     tcase_add_test(tests, leaders_that_keep_changing_while_a_majority_is_well);
     tcase_add_test(tests, isolation_explains_one_anomaly_and_names_the_others);
+    tcase_add_test(tests, a_write_skew_names_both_transactions_and_both_keys);
     suite_add_tcase(suite, tests);
     return suite;
 }

@@ -81,6 +81,10 @@ struct finding {
     const char *breaks; /* the weakest level of isolation that it violates; NULL for other models */
     uint64_t count;
     struct text example; /* lines separated by '\n' */
+    /* For transactions: the positions at which those of the example were invoked, and its keys that are numbers. */
+    uint32_t invocations[VERDICT_EVENTS];
+    int64_t keys[VERDICT_KEYS];
+    uint32_t invocation_count, key_count;
 };
 
 struct judgement {

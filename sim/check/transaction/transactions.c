@@ -108,8 +108,10 @@ static void write_edge(const struct txn_history *history, struct text *out, cons
                       : is_causal                  ? " (a transaction that read the second depends on the first)"
                                                    : " (any other order also makes a cycle)";
     const char *wrote = has_lists ? "appended" : "wrote";
-    char key[48], before[48], after[48];
-    txn_show(history, edge->key, key, sizeof key);
+    char key[48] = "", before[48], after[48];
+    if (edge->kind != EDGE_PROCESS && edge->kind != EDGE_REALTIME) {
+        txn_name_key(history, edge->key, key, sizeof key);
+    }
     txn_show(history, edge->before, before, sizeof before);
     txn_show(history, edge->after, after, sizeof after);
     switch ((enum edge_kind)edge->kind) {

@@ -127,10 +127,12 @@ void txn_check_read(struct txn_history *history, uint32_t txn, uint32_t micro, u
  * lost. */
 void txn_note_update(struct txn_history *history, uint32_t txn, uint32_t version);
 
-/* Describes the transaction: "T1 (line 3: process 0 ...)". */
+/* Describes the transaction: "T1 (line 3: process 0 ...)", and adds it to the newest finding. */
 void txn_describe(const struct txn_history *history, struct text *out, const char *name, uint32_t txn);
 
 /* Names of keys and values for messages. */
 const char *txn_show(const struct txn_history *history, value_id value, char *text, size_t size);
+/* Like txn_show, and adds the key to the newest finding. */
+const char *txn_name_key(const struct txn_history *history, value_id key, char *text, size_t size);
 
 #endif

@@ -164,7 +164,7 @@ static void tell_initial(struct causal *causal, const struct txn_contact *reader
         text_add(
             out,
             "read the initial state of key %s, although it depends on this transaction, which had written the key:\n",
-            txn_show(history, reader->key, key, sizeof key));
+            txn_name_key(history, reader->key, key, sizeof key));
         txn_describe(history, out, "", writer->txn);
     }
 }

@@ -82,7 +82,7 @@ static void check_order(struct list_orders *orders, uint32_t t, const struct mic
             txn_describe(history, out, "", t);
             txn_describe(history, out, "", orders->longest_by[micro->key]);
             text_add(out, "Their lists of key %s cannot be versions of one list: neither is a prefix of the other.\n",
-                     txn_show(history, micro->key, key, sizeof key));
+                     txn_name_key(history, micro->key, key, sizeof key));
         }
         return;
     }
@@ -100,8 +100,9 @@ static void check_elements(struct list_orders *orders, uint32_t t, uint32_t m) {
             struct text *out =
                 judgement_find(history->judgement, "duplicate elements", judge_level_names[LEVEL_READ_UNCOMMITTED]);
             if (out != NULL) {
-                char value[64];
+                char key[64], value[64];
                 txn_describe(history, out, "", t);
+                txn_name_key(history, micro->key, key, sizeof key);
                 text_add(out, "read %s twice in one list.\n", txn_show(history, element, value, sizeof value));
             }
         }
@@ -133,7 +134,7 @@ static void check_internal(struct txn_history *history, uint32_t t, uint32_t m) 
         char key[64];
         txn_describe(history, out, "", t);
         text_add(out, "read a value of key %s that does not match its own earlier reads and writes.\n",
-                 txn_show(history, micro->key, key, sizeof key));
+                 txn_name_key(history, micro->key, key, sizeof key));
     }
 }
 
@@ -161,6 +162,8 @@ static void check_dirty_updates(struct list_orders *orders, value_id key) {
             struct text *out =
                 judgement_find(history->judgement, "dirty update", judge_level_names[LEVEL_READ_COMMITTED]);
             if (out != NULL) {
+                char name[64];
+                txn_name_key(history, key, name, sizeof name);
                 txn_describe(history, out, "", version->writer);
                 text_add(out, "appended after a value of an aborted transaction:\n");
                 txn_describe(history, out, "", aborted);

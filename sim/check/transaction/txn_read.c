@@ -4,6 +4,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/memory.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -210,16 +211,45 @@ const char *txn_show(const struct txn_history *history, value_id value, char *te
     return values_show(&history->recorded->document.values, value, text, size);
 }
 
+static struct finding *newest_finding(const struct txn_history *history) {
+    assert(history->judgement->finding_count > 0);
+    return &history->judgement->findings[history->judgement->finding_count - 1];
+}
+
+static void add_key(const struct txn_history *history, value_id key) {
+    struct finding *finding = newest_finding(history);
+    const struct value *value = &history->recorded->document.values.items[key];
+    for (uint32_t i = 0; i < finding->key_count; i++) {
+        if (finding->keys[i] == value->integer) {
+            return;
+        }
+    }
+    if (value->kind == VALUE_KIND_INTEGER && finding->key_count < VERDICT_KEYS) {
+        finding->keys[finding->key_count++] = value->integer;
+    }
+}
+
+const char *txn_name_key(const struct txn_history *history, value_id key, char *text, size_t size) {
+    add_key(history, key);
+    return txn_show(history, key, text, size);
+}
+
 void txn_describe(const struct txn_history *history, struct text *out, const char *name, uint32_t txn) {
     char line[RECORDED_LINE_BYTES];
+    struct finding *finding = newest_finding(history);
+    assert(out == &finding->example);
+    if (finding->invocation_count < VERDICT_EVENTS) {
+        finding->invocations[finding->invocation_count++] = history->txns[txn].invoked;
+    }
     text_add(out, "%s%s\n", name, recorded_describe(history->recorded, history->txns[txn].recorded, line));
 }
 
 /* ---- Violations of single reads ---------------------------------------------------------------------------------- */
 
-static void describe_read(struct txn_history *history, struct text *out, uint32_t reader, const char *relation,
-                          uint32_t writer) {
+static void describe_read(struct txn_history *history, struct text *out, uint32_t reader, value_id key,
+                          const char *relation, uint32_t writer) {
     if (out != NULL) {
+        add_key(history, key);
         txn_describe(history, out, "", reader);
         if (writer != TXN_NONE) {
             text_add(out, "%s\n", relation);
@@ -236,14 +266,14 @@ void txn_check_read(struct txn_history *history, uint32_t txn, uint32_t micro, u
     }
     if (version->writer == TXN_NONE && version->failed_writer != TXN_NONE) {
         describe_read(history, judgement_find(history->judgement, "G1a", judge_level_names[LEVEL_READ_COMMITTED]), txn,
-                      "read a value that an aborted transaction wrote:", version->failed_writer);
+                      version->key, "read a value that an aborted transaction wrote:", version->failed_writer);
     } else if (version->writer == TXN_NONE) {
         struct text *out = judgement_find(history->judgement, "phantom", judge_level_names[LEVEL_READ_COMMITTED]);
         if (out != NULL) {
             txn_describe(history, out, "", txn);
             text_add(out, "read %s of key %s, which was never written.\n",
                      txn_show(history, version->value, value, sizeof value),
-                     txn_show(history, version->key, key, sizeof key));
+                     txn_name_key(history, version->key, key, sizeof key));
         }
     } else if (version->writer == txn && version->writer_micro > micro && !version->is_ambiguous) {
         struct text *out = judgement_find(history->judgement, "future read", judge_level_names[LEVEL_READ_COMMITTED]);
@@ -251,11 +281,11 @@ void txn_check_read(struct txn_history *history, uint32_t txn, uint32_t micro, u
             txn_describe(history, out, "", txn);
             text_add(out, "read %s of key %s before writing it itself.\n",
                      txn_show(history, version->value, value, sizeof value),
-                     txn_show(history, version->key, key, sizeof key));
+                     txn_name_key(history, version->key, key, sizeof key));
         }
     } else if (version->writer != txn && version->is_intermediate && is_last && !version->is_ambiguous) {
         describe_read(history, judgement_find(history->judgement, "G1b", judge_level_names[LEVEL_READ_COMMITTED]), txn,
-                      "read a value that this transaction later overwrote:", version->writer);
+                      version->key, "read a value that this transaction later overwrote:", version->writer);
     }
 }
 
@@ -275,7 +305,7 @@ void txn_note_update(struct txn_history *history, uint32_t txn, uint32_t version
             txn_describe(history, out, "", other);
             txn_describe(history, out, "", txn);
             text_add(out, "Both read the same version of key %s, and both wrote it.\n",
-                     txn_show(history, history->versions[version].key, key, sizeof key));
+                     txn_name_key(history, history->versions[version].key, key, sizeof key));
         }
     }
 }

@@ -68,7 +68,7 @@ static void check_ranges(struct txn_history *history, uint32_t t, uint32_t m) {
         char key[64];
         txn_describe(history, out, "", t);
         text_add(out, "searched two ranges that include key %s: one had it, and the other did not.\n",
-                 txn_show(history, history->micros[m].key, key, sizeof key));
+                 txn_name_key(history, history->micros[m].key, key, sizeof key));
     }
 }
 
@@ -83,7 +83,7 @@ static void check_internal(struct txn_history *history, uint32_t t, uint32_t m) 
         char key[64], value[64];
         txn_describe(history, out, "", t);
         text_add(out, "read a value of key %s other than %s, which it had read or written earlier.\n",
-                 txn_show(history, history->micros[m].key, key, sizeof key),
+                 txn_name_key(history, history->micros[m].key, key, sizeof key),
                  txn_show(history, history->micros[before - 1].value, value, sizeof value));
     }
 }
@@ -259,8 +259,8 @@ static void drop_circles(struct register_orders *orders, uint8_t tier) {
             continue;
         }
         char text[64];
-        text_add(out,
-                 "Versions of key %s that follow each other in a cycle:", txn_show(history, key, text, sizeof text));
+        text_add(out, "Versions of key %s that follow each other in a cycle:",
+                 txn_name_key(history, key, text, sizeof text));
         for (uint32_t w = v, listed = 0; w < history->version_count && listed < 6; w++) {
             if (component[w] == component[v]) {
                 text_add(out, "%s %s", listed++ == 0 ? "" : ",",

@@ -33,7 +33,7 @@ static void report_vanished(struct txn_history *history, uint32_t reader, uint32
         txn_describe(history, out, "", reader);
         text_add(out, "saw a write of this transaction, and later missed its write of %s to key %s:\n",
                  txn_show(history, history->versions[version].value, value, sizeof value),
-                 txn_show(history, history->versions[version].key, key, sizeof key));
+                 txn_name_key(history, history->versions[version].key, key, sizeof key));
         txn_describe(history, out, "", history->versions[version].writer);
     }
 }

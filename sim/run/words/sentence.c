@@ -196,6 +196,15 @@ static const struct run_check *broken_check(const struct run *run, bool is_expec
     return is_expected ? NULL : run_first_failure(run);
 }
 
+/* A checker that searches the whole history for an order names some example, which need not be the earliest. */
+static const char *moment_words(const struct run *run, const struct check_result *result, bool is_loss) {
+    if (is_loss) {
+        return "The first loss dates from";
+    }
+    bool is_any_example = result->kind == VIOLATION_ORDER && result->at >= run->ended;
+    return is_any_example ? "One example is at" : "It first happens at";
+}
+
 static bool tell_check(struct teller *teller, const struct run_check *check) {
     if (check == NULL) {
         return false;
@@ -228,9 +237,8 @@ static bool tell_check(struct teller *teller, const struct run_check *check) {
                         ? cause_in_elections(run, (struct interval){cause.fault->start, cause.fault->start})
                         : it->cause;
         it->cause = it->cause.text[0] != '\0' ? it->cause : cause_in_models(run, it->period);
-        it->cause =
-            phrase_of("%s%s%s %s.", it->cause.text, it->cause.text[0] != '\0' ? " " : "",
-                      is_loss ? "The first loss dates from" : "It first happens at", phrase_clock(cause.at).text);
+        it->cause = phrase_of("%s%s%s %s.", it->cause.text, it->cause.text[0] != '\0' ? " " : "",
+                              moment_words(run, &check->result, is_loss), phrase_clock(cause.at).text);
     }
     return true;
 }
