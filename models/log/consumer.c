@@ -297,6 +297,7 @@ static bool close_consumer(struct node *node, struct lg_node *lg, struct lg_cons
         lg_consumer_go_on(node, lg, consumer);
         return false;
     }
+    consumer->is_closing = true;
     lg_member_leave(node, lg, consumer);
     remove(node, &lg->library, consumer);
     return true;

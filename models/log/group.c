@@ -110,9 +110,11 @@ static void begin_joining(struct node *node, struct lg_group *group) {
 }
 
 static void remove_member(struct node *node, const struct lg_node *lg, struct lg_group *group,
-                          const struct lg_member *member) {
+                          const struct lg_member *member, bool is_expelled) {
     assert(group->is_joining); /* its partitions need a new owner */
-    node_probe(node, PROBE_MEASURE, LG_METRIC_EXPELLED, 1, 1);
+    if (is_expelled) {
+        node_probe(node, PROBE_MEASURE, LG_METRIC_EXPELLED, 1, 1);
+    }
     for (uint32_t p = 0; p < lg->broker.partition_count; p++) {
         group->owners[p] = group->owners[p] == member->id ? 0 : group->owners[p];
     }
@@ -218,7 +220,7 @@ void lg_on_leave(struct node *node, struct lg_node *lg, const struct message *me
     const struct lg_member *member = group != NULL ? find_caller(group, call->member, message->from) : NULL;
     if (member != NULL) {
         begin_joining(node, group);
-        remove_member(node, lg, group, member);
+        remove_member(node, lg, group, member, !call->is_closing);
         finish_joining(node, group);
     }
 }
@@ -233,7 +235,7 @@ static void look_after(struct node *node, const struct lg_node *lg, struct lg_gr
         const struct lg_member *member = &group->members[i];
         if (now - member->heard_at >= params->session_timeout || (is_over && !member->has_joined)) {
             begin_joining(node, group);
-            remove_member(node, lg, group, member);
+            remove_member(node, lg, group, member, true);
         }
     }
     if (group->is_joining) {

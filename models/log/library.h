@@ -97,6 +97,7 @@ struct lg_consumer {
     struct request acknowledge;
     struct lg_owned *owned; /* by partition */
     uint32_t owned_count, turn;
+    bool is_closing; /* it has committed, and leaves its group for good */
 };
 
 /* A transaction of a client. */

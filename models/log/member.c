@@ -16,7 +16,8 @@ static void call(struct node *node, struct lg_node *lg, const struct lg_consumer
                                     .member = consumer->id,
                                     .generation = consumer->generation,
                                     .topic = consumer->topic,
-                                    .count = count};
+                                    .count = count,
+                                    .is_closing = consumer->is_closing};
     for (uint32_t i = 0; i < count; i++) {
         call->partitions[i] = consumer->owned[i].partition;
     }

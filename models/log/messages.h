@@ -203,6 +203,7 @@ struct lg_member_call {
     uint64_t group, member;
     uint32_t generation, topic; /* topics are counted from 0 */
     uint32_t count;             /* in LG_JOIN: number of partitions that the member owns and would like to keep */
+    bool is_closing;            /* in LG_LEAVE: its client closes it, so it is not expelled */
     uint32_t partitions[];
 };
 
