@@ -206,11 +206,13 @@ int64_t node_list_append(struct node *node, int64_t list, int64_t value);
 /* A SQL database takes a transaction statement by statement. The statements only read and lock; the changes come with
  * the commit. A successful reply with `is_rejected` says that the database has aborted the transaction. */
 enum statement_kind {
-    STATEMENT_NONE,    /* the request stands alone */
-    STATEMENT_READ,    /* an OP_READ */
-    STATEMENT_LOCK,    /* an OP_READ that locks its key as a write does, and finds the newest value */
-    STATEMENT_COMMIT,  /* an OP_TRANSACTION with the changes, which may be none */
-    STATEMENT_ROLLBACK /* an OP_READ whose key means nothing */
+    STATEMENT_NONE,     /* the request stands alone */
+    STATEMENT_READ,     /* an OP_READ */
+    STATEMENT_LOCK,     /* an OP_READ that locks its key as a write does, and finds the newest value */
+    STATEMENT_COMMIT,   /* an OP_TRANSACTION with the changes, which may be none */
+    STATEMENT_ROLLBACK, /* an OP_READ whose key means nothing */
+    /* SELECT FOR UPDATE: like STATEMENT_LOCK, but only if the key has a row. `expected` is 1 if it had one at first. */
+    STATEMENT_LOCK_ROW
 };
 
 enum statement_level {
@@ -261,7 +263,7 @@ struct request {
     bool only_connects;
     /* For a statement: its enum statement_kind, and a number, not 0, that no other transaction has. The first
      * statement begins the transaction, with an enum statement_level; its `lifetime` is how long the transaction may
-     * be idle. */
+     * be idle, and its `value` is the node that runs it. */
     uint8_t statement, level;
     bool is_first_statement;
     uint32_t transaction;
@@ -1157,8 +1159,8 @@ struct model {
     bool has_offsets;
     bool starts_empty; /* for stores: it never has the scenario's initial data */
     /* The process of `peer` has ended, and its machine has closed the connection. `peer` is a node or a client that has
-     * sent something to this node. The notice travels like a message, so it may be late, repeated or lost. A machine
-     * that crashes or pauses sends none. */
+     * sent something to this node, or a node that did so through a balancer. The notice travels like a message, so it
+     * may be late, repeated or lost. A machine that crashes or pauses sends none. */
     void (*closed)(struct node *node, void *state, node_id peer);
     bool (*notices_closed)(const void *params); /* whether `closed` is called with these parameters; NULL: it is */
     /* The process is asked to stop (the fault stop-process). It is called again and again, until it returns true; then

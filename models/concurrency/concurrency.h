@@ -78,9 +78,10 @@ struct tx {
     disk_ticket ticket; /* ticket of its log record */
 
     /* For a conversation, in which `request` is the last statement. */
+    node_id owner;         /* the node that runs it, perhaps behind a balancer */
     sim_time idle_timeout; /* 0: none */
     struct reply answer;   /* to that statement, for its retries */
-    struct reply early;    /* what the statement found when it started; a version of 0: nothing */
+    struct reply early;    /* the row when the statement started; version 0: it was not noted */
 };
 
 /* A former value of a key, for older snapshots. */
@@ -180,7 +181,7 @@ bool tx_fits_in(const struct tx_database *db, struct tx *tx);
 
 /* ---- values.c ---- */
 bool tx_has_snapshots(const struct tx_params *params);
-/* The reply to the statement that the transaction has just executed, without its own changes. */
+/* The reply to the transaction's current statement, without its own changes. */
 struct reply tx_row(const struct tx_database *db, const struct tx *tx);
 int64_t tx_committed(const struct tx_database *db, uint64_t key);
 int64_t tx_value_at(const struct tx_database *db, uint64_t key, uint64_t moment);

@@ -57,6 +57,7 @@ static void begin(struct node *node, struct tx_database *db, const struct reques
     struct tx *tx = tx_open(node, db, request);
     if (tx != NULL) {
         node_table_add(node, &db->conversations, request->transaction, sizeof(uint64_t));
+        tx->owner = (node_id)request->value;
         tx->idle_timeout = request->lifetime;
         tx->early = early;
     }
@@ -109,7 +110,7 @@ void tx_on_closed(struct node *node, struct tx_database *db, node_id client) {
     for (uint32_t i = 0; i < db->count; i++) {
         struct tx *tx = db->all[i];
         bool is_open = tx->state != TX_PAST && tx->state != TX_COMMITTING;
-        if (is_open && tx->request.transaction != 0 && tx->request.from == client) {
+        if (is_open && tx->request.transaction != 0 && (tx->request.from == client || tx->owner == client)) {
             tx_release(node, db, tx, false);
             has_ended = true;
             i = UINT32_MAX; /* others may have been removed too, so the search starts again */

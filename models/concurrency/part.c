@@ -74,6 +74,26 @@ bool tx_is_statement(const struct tx_database *db, const struct operation_part *
     return !db->host->executes_requests || part->kind != OP_APPEND || part->key / TX_KEYS_OF_LOG != 1;
 }
 
+/* Whether the statement locks its key as a write does. */
+static bool locks_key(const struct tx_database *db, const struct tx *tx) {
+    if (tx->request.statement != STATEMENT_LOCK_ROW) {
+        return tx->request.statement == STATEMENT_LOCK;
+    }
+    const struct reply row = tx_row(db, tx);
+    return row.is_unwritten ? tx->request.expected != 0 : reply_has_value(&row);
+}
+
+/* Where SELECT FOR UPDATE finds no row, InnoDB's repeatable read locks the gap. That keeps inserts out, but not other
+ * locks of the gap. Here a gap is only the one key. */
+static enum tx_answer lock_gap(struct node *node, struct tx_database *db, struct tx *tx) {
+    tx->wanted.is_shared = true;
+    enum tx_answer answer = tx_lock(node, db, tx);
+    if (answer == TX_DONE) {
+        add_access(node, tx, tx->wanted);
+    }
+    return answer;
+}
+
 enum tx_answer tx_do_part(struct node *node, struct tx_database *db, struct tx *tx) {
     assert(tx->next < tx->part_count);
     struct operation_part *part = &tx->parts[tx->next];
@@ -82,13 +102,17 @@ enum tx_answer tx_do_part(struct node *node, struct tx_database *db, struct tx *
         return TX_DONE;
     }
     tx->wanted = access_of(part);
-    tx->wanted.is_write = tx->wanted.is_write || tx->request.statement == STATEMENT_LOCK;
+    bool locks = locks_key(db, tx);
+    if (!locks && tx->request.statement == STATEMENT_LOCK_ROW && tx->params.bug == TX_BUG_T01) {
+        return lock_gap(node, db, tx);
+    }
+    tx->wanted.is_write = tx->wanted.is_write || locks;
     tx->wanted.is_shared = !tx->wanted.is_write && tx->params.control == TX_LOCKS;
     enum tx_answer answer = tx_admit(node, db, tx);
     if (answer != TX_DONE) {
         return answer;
     }
-    if (tx->request.statement == STATEMENT_LOCK) {
+    if (locks) {
         if (!tx_has_locked(tx, part->key)) {
             add_access(node, tx, (struct tx_access){.low = part->key, .high = part->key, .is_locked = true});
         }

@@ -73,7 +73,8 @@ bool tx_has_locked(const struct tx *tx, uint64_t key) {
 struct reply tx_row(const struct tx_database *db, const struct tx *tx) {
     uint64_t key = tx->request.key;
     struct reply row = stored_get(&db->state->values, key);
-    if (tx_has_locked(tx, key) || tx->params.control != TX_SNAPSHOT) {
+    bool skips_snapshot = tx->request.statement == STATEMENT_LOCK_ROW && tx->params.bug == TX_BUG_T01;
+    if (skips_snapshot || tx_has_locked(tx, key) || tx->params.control != TX_SNAPSHOT) {
         return row;
     }
     if (!tx_has_snapshots(&tx->params)) {

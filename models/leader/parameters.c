@@ -89,7 +89,8 @@ const struct parameter leader_parameters[] = {
         "Isolation level of a SQL database, whose writes lock their rows until they are acknowledged."),
     SPACELIKE_PARAM_DISTRIBUTION(struct leader_params, statement_time, "0.5ms", "2ms", 0, 3600,
                                  "With level: time from one statement of a transaction to the next, and from the last "
-                                 "one to the commit. A single statement needs none."),
+                                 "one to the commit. A single statement needs none. A service takes it only "
+                                 "if the scenario sets it."),
     SPACELIKE_PARAM_DURATION(struct leader_params, deadlock_timeout, "0s", 0, 3600,
                              "With level: time for which a transaction waits for another before it looks for a "
                              "deadlock, once. PostgreSQL: 1 s."),

@@ -22,6 +22,23 @@ struct frame *conversation_of(const struct frame *frame) {
 
 /* ---- Statements ---- */
 
+/* The database's `statement_time`, if the scenario gives it, passes before each statement but the first. */
+static sim_time draw_pause(struct server *server, const struct frame *transaction) {
+    const struct dist *time = &transaction->step->time;
+    if (transaction->conversation.number == 0 || (dist_is_constant(time) && time->a == 0)) {
+        return 0;
+    }
+    return journal_draw_time(server->journal, frame_step_index(server, transaction));
+}
+
+static void act_after(struct server *server, struct frame *frame, sim_time pause, frame_action *action) {
+    if (pause > 0) {
+        frame_sleep(server, frame, pause, action);
+    } else {
+        action(server, frame);
+    }
+}
+
 void conversation_take_turn(struct server *server, struct frame *frame, frame_action *connected) {
     struct conversation *talk = &conversation_of(frame)->conversation;
     if (talk->is_talking) {
@@ -30,7 +47,7 @@ void conversation_take_turn(struct server *server, struct frame *frame, frame_ac
         return;
     }
     talk->is_talking = frame->has_turn = true;
-    connected(server, frame);
+    act_after(server, frame, draw_pause(server, conversation_of(frame)), connected);
 }
 
 void conversation_end_turn(struct server *server, struct frame *frame) {
@@ -40,12 +57,11 @@ void conversation_end_turn(struct server *server, struct frame *frame) {
     talk->is_talking = next != NULL;
     if (next != NULL) {
         next->has_turn = true;
-        frame_sleep(server, next, 0, next->connected);
+        frame_sleep(server, next, draw_pause(server, conversation_of(frame)), next->connected);
     }
 }
 
-void conversation_ask(struct server *server, struct frame *frame, enum statement_kind kind, uint64_t key,
-                      frame_answer *answered) {
+void conversation_ask(struct server *server, struct frame *frame, struct request request, frame_answer *answered) {
     struct frame *transaction = conversation_of(frame);
     struct conversation *talk = &transaction->conversation;
     assert(frame->has_turn);
@@ -53,9 +69,9 @@ void conversation_ask(struct server *server, struct frame *frame, enum statement
         frame_fail(server, frame);
         return;
     }
-    struct request request = {.kind = OP_READ, .key = key, .statement = (uint8_t)kind};
     if (talk->number == 0) {
         talk->number = journal_new_transaction(server->journal);
+        request.value = node_self(server->node);
         request.is_first_statement = true;
         request.level = (uint8_t)transaction->step->level;
         request.lifetime = transaction->step->idle_timeout;
@@ -130,16 +146,10 @@ static void on_ended(struct server *server, struct frame *transaction, const str
     frame_end(server, transaction, transaction->result);
 }
 
-void conversation_end(struct server *server, struct frame *transaction, enum step_result result) {
-    const struct conversation *talk = &transaction->conversation;
-    assert(!talk->is_talking); /* a step in a transaction waits for all steps inside it */
-    transaction->result = result;
-    struct request request = {.kind = OP_TRANSACTION, .statement = STATEMENT_COMMIT, .transaction = talk->number};
-    if (talk->is_broken) {
-        give_up(server, transaction);
-    } else if (talk->number == 0) {
-        frame_end(server, transaction, result);
-    } else if (result != RESULT_DONE && result != RESULT_OK) {
+static void send_end(struct server *server, struct frame *transaction) {
+    struct request request = {
+        .kind = OP_TRANSACTION, .statement = STATEMENT_COMMIT, .transaction = transaction->conversation.number};
+    if (transaction->result != RESULT_DONE && transaction->result != RESULT_OK) {
         request.kind = OP_READ;
         request.statement = STATEMENT_ROLLBACK;
         call_send(server, transaction, request, on_ended);
@@ -147,5 +157,18 @@ void conversation_end(struct server *server, struct frame *transaction, enum ste
         call_send(server, transaction, request, on_ended);
     } else {
         write_commit(server, transaction);
+    }
+}
+
+void conversation_end(struct server *server, struct frame *transaction, enum step_result result) {
+    const struct conversation *talk = &transaction->conversation;
+    assert(!talk->is_talking); /* a step in a transaction waits for all steps inside it */
+    transaction->result = result;
+    if (talk->is_broken) {
+        give_up(server, transaction);
+    } else if (talk->number == 0) {
+        frame_end(server, transaction, result);
+    } else {
+        act_after(server, transaction, draw_pause(server, transaction), send_end);
     }
 }

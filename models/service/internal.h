@@ -238,8 +238,7 @@ uint64_t write_changes_key(const struct service_design *design, const struct han
 struct frame *conversation_of(const struct frame *frame); /* the transaction whose statement the step is, or NULL */
 void conversation_take_turn(struct server *server, struct frame *frame, frame_action *connected);
 void conversation_end_turn(struct server *server, struct frame *frame);
-void conversation_ask(struct server *server, struct frame *frame, enum statement_kind kind, uint64_t key,
-                      frame_answer *answered);
+void conversation_ask(struct server *server, struct frame *frame, struct request request, frame_answer *answered);
 void conversation_fail(struct server *server, struct frame *frame, const struct reply *reply);    /* of any statement */
 void conversation_end(struct server *server, struct frame *transaction, enum step_result result); /* of its block */
 void conversation_on_wake(struct server *server, uint64_t tag);

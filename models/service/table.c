@@ -11,15 +11,23 @@ static uint64_t stored_key(const struct server *server, const struct frame *fram
     return table_of(server, frame->step)->first_key + frame->carried.key;
 }
 
-/* In a conversation, a step that is going to change the key locks it. */
+/* In a conversation, a step that is going to change the key locks it. A read can only lock a row that exists. */
 static void look_up(struct server *server, struct frame *frame, frame_answer *answered) {
-    uint64_t key = stored_key(server, frame);
+    struct request request = {.kind = OP_READ, .key = stored_key(server, frame)};
     if (conversation_of(frame) == NULL) {
-        call_send(server, frame, (struct request){.kind = OP_READ, .key = key}, answered);
+        call_send(server, frame, request, answered);
         return;
     }
-    bool locks = frame->step->locks || step_has_effect(frame->step);
-    conversation_ask(server, frame, locks ? STATEMENT_LOCK : STATEMENT_READ, key, answered);
+    if (frame->step->locks) {
+        const struct design_table *table = table_of(server, frame->step);
+        bool is_filled = frame->carried.key < table->filled;
+        bool has_row = table->has_counters || (is_filled && !table->is_emptied);
+        request.statement = has_row ? STATEMENT_LOCK : STATEMENT_LOCK_ROW;
+        request.expected = is_filled;
+    } else {
+        request.statement = step_has_effect(frame->step) ? STATEMENT_LOCK : STATEMENT_READ;
+    }
+    conversation_ask(server, frame, request, answered);
 }
 
 /* The value in the reply to a read; 0 if the key is empty. A store has an initial value as 0, with its size. */
@@ -100,7 +108,8 @@ static void begin_change(struct server *server, struct frame *frame) {
     if (conversation_of(frame) == NULL) {
         change(server, frame, NULL);
     } else if (frame->step->kind == STEP_APPEND) { /* an element is a new row, for which nobody else can wait */
-        conversation_ask(server, frame, STATEMENT_READ, KEYS_RESERVED, change);
+        struct request request = {.kind = OP_READ, .key = KEYS_RESERVED, .statement = STATEMENT_READ};
+        conversation_ask(server, frame, request, change);
     } else {
         look_up(server, frame, change);
     }

@@ -42,7 +42,7 @@ const struct parameter tx_parameters[] = {
     SPACELIKE_PARAM_DISTRIBUTION(
         struct tx_params, step, "0.5ms", "2ms", 0, 3600,
         "Time from one statement of a transaction to the next, and from the last one to the commit: the application's "
-        "round trip and its own work. Drawn again each time."),
+        "round trip and its own work. Drawn again each time. A service takes it only if the scenario sets it."),
     SPACELIKE_PARAM_CHOICE(struct tx_params, deadlocks, "detect", deadlock_choices, deadlock_meanings,
                            "How the database resolves transactions that wait for each other."),
     SPACELIKE_PARAM_COUNT(struct tx_params, connections, "100", 1, 10000,

@@ -104,7 +104,7 @@ struct design_step {
     enum step_key key;
     struct keys_config keys;    /* for KEY_DRAWN, KEY_NAMED and KEY_DERIVED */
     uint64_t key_name;          /* for KEY_NAMED: a hash of the service's name and the key's */
-    struct dist time;           /* for compute and wait */
+    struct dist time;           /* for compute and wait; for transaction: between its statements */
     sim_time ttl;               /* 0: unlimited */
     sim_time within;            /* for batch */
     uint32_t value_bytes;       /* 0: not given */
@@ -154,6 +154,7 @@ struct design_table {
     uint32_t consumers[DESIGN_MOST_CONSUMERS], consumer_count; /* handlers */
     bool expires;                                              /* some step gives its values a lifetime */
     bool is_emptied;                                           /* values expire, or some step deletes them */
+    bool has_counters;                                         /* some step increments it */
     bool has_bounds, has_versions, has_offsets, has_groups;    /* as in the model of its system */
 };
 

@@ -476,6 +476,7 @@ void node_lose_power(struct node *node);     /* part of a crash; a node without 
 void node_kill(struct node *node);           /* the process ends, but its machine stays up */
 /* Tells the nodes that `endpoint` has talked to that its process has ended. */
 void process_close_connections(struct cluster *cluster, node_id endpoint);
+void process_on_closed(struct node *node, const struct packet *notice);
 bool process_has_open_calls(const struct node *node);
 void process_restart(struct cluster *cluster, const struct event *event); /* restart.c */
 void node_terminate(struct node *node, sim_time delay, sim_time grace);   /* restart.c; the node must be up */

@@ -134,7 +134,7 @@ void node_run_packet(struct node *node, struct packet *packet, sim_time waited) 
         run_call(node, packet, waited);
     } else if (packet->type == node->cluster->closed_type) {
         node_enter(node, "closed", NULL);
-        node->system->model->closed(node, node->state, packet->from);
+        process_on_closed(node, packet);
     } else {
         run_message(node, packet);
     }
@@ -380,7 +380,8 @@ void cluster_check_use(const struct node *node, uint32_t use, const struct reque
         abort();
     }
     const struct model *asked = node->cluster->config->systems[system->uses[use].system].model;
-    if (request->lifetime != 0 && !asked->has_lifetimes) {
+    /* A first statement has its transaction's idle timeout there. */
+    if (request->lifetime != 0 && !request->is_first_statement && !asked->has_lifetimes) {
         refuse_ability(system, use, asked, "a value that expires");
     }
     if (request->version != 0 && !asked->has_versions) {

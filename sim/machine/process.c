@@ -224,18 +224,46 @@ static bool notices_closed(const struct system_config *system) {
     return model->closed != NULL && (model->notices_closed == NULL || model->notices_closed(system->params));
 }
 
-void process_close_connections(struct cluster *cluster, node_id endpoint) {
+static bool is_dependency(const struct cluster *cluster, node_id endpoint, uint32_t system) {
+    const struct system_config *user = endpoint < cluster_node_count(cluster) ? cluster->nodes[endpoint].system : NULL;
+    for (uint32_t i = 0; user != NULL && i < user->use_count; i++) {
+        if (user->uses[i].system == system) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `origin` is the endpoint whose process has ended, plus 1, if `from` only passes the notice on; otherwise 0. */
+static void send_notices(struct cluster *cluster, node_id from, uint64_t origin) {
     enum { NOTICE_BYTES = 32 };
-    const uint64_t nothing = 0;
+    const struct system_config *systems = cluster->config->systems;
     for (uint32_t s = 0; s < cluster->config->system_count; s++) {
-        const struct system_config *system = &cluster->config->systems[s];
-        node_id end = notices_closed(system) ? system->first_node + system->nodes : 0;
-        for (node_id to = system->first_node; to < end; to++) {
-            if (to != endpoint && net_has_link(cluster, endpoint, to)) {
+        bool is_told = origin == 0 && notices_closed(&systems[s]);
+        if (!is_told && is_dependency(cluster, from, s)) {
+            is_told = notices_closed(&systems[cluster_keeper(cluster, s)]);
+        }
+        for (node_id to = systems[s].first_node; is_told && to < systems[s].first_node + systems[s].nodes; to++) {
+            if (to != from && net_has_link(cluster, from, to)) {
                 net_send(cluster, to,
-                         packet_new(cluster, endpoint, cluster->closed_type, NOTICE_BYTES, &nothing, sizeof nothing));
+                         packet_new(cluster, from, cluster->closed_type, NOTICE_BYTES, &origin, sizeof origin));
             }
         }
+    }
+}
+
+void process_close_connections(struct cluster *cluster, node_id endpoint) {
+    send_notices(cluster, endpoint, 0);
+}
+
+/* A proxy closes its connection to the server when its client has closed the one to the proxy. */
+void process_on_closed(struct node *node, const struct packet *notice) {
+    uint64_t origin = *(const uint64_t *)(const void *)notice->body;
+    node_id peer = origin != 0 ? (node_id)(origin - 1) : notice->from;
+    if (notices_closed(node->system)) {
+        node->system->model->closed(node, node->state, peer);
+    } else {
+        send_notices(node->cluster, node->id, (uint64_t)peer + 1);
     }
 }
 

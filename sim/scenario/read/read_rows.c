@@ -138,6 +138,19 @@ static void read_level(struct design_reader *reading, const cJSON *item, uint32_
     }
 }
 
+/* The default stands for an application's round trip and work, which the steps of a service take themselves. */
+static void read_statement_time(const struct design_reader *reading, uint32_t store, struct design_step *step) {
+    const struct system_config *config = &reading->design->systems[store];
+    const cJSON *given = json_get(system_item(reading, store), "params");
+    for (const struct parameter *it = config->model->parameters; config->params != NULL && it->name != NULL; it++) {
+        if (text_has_word("statement_time step", it->name) && json_get(given, it->name) != NULL) {
+            const struct dist *time =
+                *(const struct dist *const *)(const void *)((const char *)config->params + it->offset);
+            step->time = time != NULL ? *time : step->time;
+        }
+    }
+}
+
 static void read_attempts(struct reader *reader, const cJSON *retries, struct design_step *step) {
     const cJSON *attempts = json_get(retries, "attempts");
     double count = 1;
@@ -157,6 +170,7 @@ void rows_read_transaction(struct design_reader *reading, const cJSON *item, str
     step->is_conversation = takes_statements(&reading->design->systems[store]);
     if (step->is_conversation) {
         read_level(reading, item, store, step);
+        read_statement_time(reading, store, step);
         read_attempts(reading->reader, json_get(item, "retries"), step);
         return;
     }

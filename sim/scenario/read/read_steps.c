@@ -110,6 +110,7 @@ static void read_table(struct design_reader *reading, const cJSON *at, const str
     names_check_able(reading, at, reading->design->systems[system].uses[step->use].system, needs, step->text);
     table->expires = table->expires || step->ttl > 0;
     table->is_emptied = table->is_emptied || step->ttl > 0 || step->kind == STEP_DELETE;
+    table->has_counters = table->has_counters || step->kind == STEP_INCREMENT;
     if (table->kind == TABLE_VALUES && (step->kind == STEP_APPEND || step->kind == STEP_TAKE)) {
         table->kind = TABLE_LISTS;
     }
