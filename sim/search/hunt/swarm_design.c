@@ -63,13 +63,30 @@ static cJSON *draw_crowds(struct draw *draw, sim_time from, sim_time until, int6
     return arrivals;
 }
 
+/* Two transfers deadlock only if each one's named key is the other's own key. A derived key has no choice of keys. */
+static void crowd_named_keys(struct swarm *swarm, int most) {
+    cJSON *system, *named;
+    cJSON_ArrayForEach(system, cJSON_GetObjectItemCaseSensitive(swarm->root, "systems")) {
+        cJSON_ArrayForEach(named, cJSON_GetObjectItemCaseSensitive(system, "named_keys")) {
+            cJSON *choice = named->child;
+            const cJSON *count = cJSON_IsObject(choice) ? json_get(choice, "count") : NULL;
+            if (count != NULL && cJSON_IsNumber(count) && count->valuedouble > most) {
+                cJSON_Delete(cJSON_DetachItemViaPointer(named, choice));
+                cJSON_AddNumberToObject(cJSON_AddObjectToObject(named, "uniform"), "count", most);
+            }
+        }
+    }
+}
+
 static void crowd_workload(struct swarm *swarm, const struct workload_config *config, cJSON *workload) {
     static const int key_counts[] = {1, 1, 2, 8};
     struct draw draw = swarm_topic(swarm, "crowds");
     int64_t size = draw_between(&draw, 2, 8);
+    int key_count = key_counts[draw_below(&draw, 4)];
     cJSON *keys = cJSON_CreateObject();
-    cJSON_AddNumberToObject(cJSON_AddObjectToObject(keys, "uniform"), "count", key_counts[draw_below(&draw, 4)]);
+    cJSON_AddNumberToObject(cJSON_AddObjectToObject(keys, "uniform"), "count", key_count);
     replace(workload, "keys", keys);
+    crowd_named_keys(swarm, key_count);
     sim_time stop = swarm->end - swarm->quiet_period, until = config->until < stop ? config->until : stop;
     sim_time from = config->from > SWARM_FAULTS_BEGIN ? config->from : SWARM_FAULTS_BEGIN; /* stores have started */
     if (json_get(swarm->root, "phases") != NULL || from >= until) { /* phases set the rates themselves */
