@@ -316,6 +316,18 @@ void node_reply_after(struct node *node, disk_ticket ticket, const struct reques
  * operation by its `session` and `sequence`; with the sequence 0, each call counts as another execution. */
 void node_applied(struct node *node, const struct request *operation, int64_t result);
 
+enum lock_event {
+    LOCK_WAITS,
+    LOCK_GRANTED,
+    LOCK_GIVEN_UP, /* the wait has ended without the lock, or the transaction was aborted when it got it */
+    LOCK_DEADLOCK  /* the waiting transaction was aborted to break a deadlock */
+};
+
+/* Reports that an operation begins or ceases to wait for the lock of a key, so that reports of services can name both
+ * sides. `holder` is the last request of the transaction in its way; NULL for LOCK_GRANTED and LOCK_GIVEN_UP. */
+void node_note_lock(struct node *node, enum lock_event event, uint64_t key, const struct request *waiter,
+                    const struct request *holder);
+
 /* Calls a dependency: entry number `use` of the model's table `uses`. Like a client library, it finds the right node
  * (the leader, or the nearest one), follows redirects, waits, retries, and gives up, as the scenario specifies for that
  * dependency. Unless this node crashes, exactly one reply comes to the model's `reply` handler, with `call` = `tag`:

@@ -121,6 +121,7 @@ struct tx_database {
     uint32_t snapshots;              /* open transactions that read from a snapshot */
     struct node_table conversations; /* names of those that have begun or were rolled back, so that none begins late */
     struct node_table early_reads;
+    bool serves_steps; /* a service has sent a statement or a change */
 };
 
 /* ---- run.c: the life of a transaction ---- */
@@ -174,6 +175,8 @@ bool tx_overlap(const struct tx_access *a, const struct tx_access *b);
 
 /* ---- locks.c ---- */
 enum tx_answer tx_lock(struct node *node, struct tx_database *db, struct tx *tx);
+/* Reports an event of its wait for `wanted`. */
+void tx_note_lock(struct node *node, const struct tx_database *db, const struct tx *tx, enum lock_event event);
 
 /* ---- snapshot.c ---- */
 /* Whether there is still a serial order that explains all reads if this transaction commits. */

@@ -137,7 +137,7 @@ static bool has_hot_row(const struct tx_database *db) {
 
 void tx_usage(const struct tx_database *db,
               void (*tell)(void *context, const char *name, uint32_t number, double share), void *context) {
-    if (db->conversations.count > 0) {
+    if (db->serves_steps) {
         tell(context, "hot row", 0, has_hot_row(db));
     }
 }

@@ -26,15 +26,22 @@ static bool holds_already(const struct tx *tx) {
     return false;
 }
 
-/* Whether `other` holds a lock that `tx` needs. */
-static bool is_in_the_way(const struct tx *other, const struct tx *tx) {
-    if (other == tx || other->state == TX_PAST) {
-        return false;
-    }
+static bool holds_wanted(const struct tx *other, const struct tx *tx) {
     for (uint32_t i = 0; i < other->access_count; i++) {
         if (exclude_each_other(&other->accesses[i], &tx->wanted)) {
             return true;
         }
+    }
+    return false;
+}
+
+/* Whether `other` holds a lock that `tx` needs, or is ahead in its queue. */
+static bool is_in_the_way(const struct tx *other, const struct tx *tx) {
+    if (other == tx || other->state == TX_PAST) {
+        return false;
+    }
+    if (holds_wanted(other, tx)) {
+        return true;
     }
     bool was_first = other->state == TX_WAITING && (tx->place == 0 || other->place < tx->place);
     return was_first && exclude_each_other(&other->wanted, &tx->wanted) && !holds_already(tx);
@@ -105,6 +112,29 @@ static void wound_younger(struct node *node, struct tx_database *db, const struc
 
 /* ---- Asking ---- */
 
+/* The transaction that holds the lock, or else the one that `tx` queues behind. Of several that share the lock, one
+ * that waits itself is the likelier cause of trouble. */
+static const struct tx *find_holder(const struct tx_database *db, const struct tx *tx) {
+    const struct tx *holder = NULL, *ahead = NULL;
+    for (uint32_t i = 0; i < db->count; i++) {
+        const struct tx *other = db->all[i];
+        bool holds = other != tx && other->state != TX_PAST && holds_wanted(other, tx);
+        if (holds && (holder == NULL || other->state == TX_WAITING)) {
+            holder = other;
+        }
+        if (other->began == tx->waits_for) {
+            ahead = other;
+        }
+    }
+    assert(ahead != NULL);
+    return holder != NULL ? holder : ahead;
+}
+
+void tx_note_lock(struct node *node, const struct tx_database *db, const struct tx *tx, enum lock_event event) {
+    bool has_holder = event == LOCK_WAITS || event == LOCK_DEADLOCK;
+    node_note_lock(node, event, tx->wanted.low, &tx->request, has_holder ? &find_holder(db, tx)->request : NULL);
+}
+
 enum tx_answer tx_lock(struct node *node, struct tx_database *db, struct tx *tx) {
     const struct tx_params *params = db->params;
     if (params->deadlocks == TX_WOUND_WAIT) {
@@ -114,13 +144,19 @@ enum tx_answer tx_lock(struct node *node, struct tx_database *db, struct tx *tx)
         if (!is_in_the_way(db->all[i], tx)) {
             continue;
         }
-        if (params->deadlocks == TX_DETECT && is_search_due(node, db, tx, db->all[i]) && is_in_circle(db, tx)) {
+        bool is_deadlock =
+            params->deadlocks == TX_DETECT && is_search_due(node, db, tx, db->all[i]) && is_in_circle(db, tx);
+        tx->waits_for = db->all[i]->began;
+        if (is_deadlock) {
+            if (tx->place == 0) {
+                tx_note_lock(node, db, tx, LOCK_WAITS);
+            }
+            tx_note_lock(node, db, tx, LOCK_DEADLOCK);
             tx_measure(node, db, TX_METRIC_DEADLOCKS, 1);
             return TX_ABORT;
         }
         /* Wound-wait: a transaction waits only for older ones, or for a commit, so there is no cycle. */
         assert(params->deadlocks != TX_WOUND_WAIT || db->all[i]->state == TX_COMMITTING || is_older(db->all[i], tx));
-        tx->waits_for = db->all[i]->began;
         return TX_WAIT;
     }
     return TX_DONE;

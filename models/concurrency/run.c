@@ -48,6 +48,9 @@ static void wake(struct tx_database *db, const struct tx *tx) {
 void tx_release(struct node *node, struct tx_database *db, struct tx *tx, bool has_committed) {
     assert(tx->state != TX_PAST && db->open > 0);
     assert(!has_committed || tx->decided > tx->began);
+    if (tx->place != 0) {
+        tx_note_lock(node, db, tx, LOCK_GIVEN_UP);
+    }
     tx->ended = ++db->clock;
     db->open--;
     db->snapshots -= tx_has_snapshots(&tx->params);
@@ -71,6 +74,9 @@ void tx_drop_all(struct node *node, struct tx_database *db, struct reply reply) 
         struct tx *tx = db->all[0];
         if (tx->state == TX_RUNNING || tx->state == TX_WAITING) {
             node_reply(node, &tx->request, reply);
+        }
+        if (tx->state == TX_WAITING) {
+            tx_note_lock(node, db, tx, LOCK_GIVEN_UP);
         }
         forget(node, db, tx);
     }
@@ -128,6 +134,7 @@ static void go_on_after(struct node *node, struct tx_database *db, struct tx *tx
     const struct tx_params *params = db->params;
     if (tx->place != 0) {
         tx_measure(node, db, TX_METRIC_WAIT, (uint64_t)(now - tx->waits_since));
+        tx_note_lock(node, db, tx, LOCK_GRANTED);
         tx->place = 0;
         wake(db, tx); /* the lock it waited for was released at once */
     }
@@ -150,7 +157,7 @@ static void go_on_after(struct node *node, struct tx_database *db, struct tx *tx
     tx->due = is_sent_along ? now : now + node_draw_time(node, db->host->stream, params->step);
 }
 
-static void wait(struct tx_database *db, struct tx *tx, sim_time now) {
+static void wait(struct node *node, struct tx_database *db, struct tx *tx, sim_time now) {
     assert(tx->waits_for != 0 && tx->waits_for != tx->began);
     /* Bernstein and Goodman: with timestamps, only earlier transactions are waited for, so there is no deadlock. */
     assert(db->params->control != TX_TIMESTAMPS || tx->waits_for < tx->began);
@@ -158,6 +165,7 @@ static void wait(struct tx_database *db, struct tx *tx, sim_time now) {
     if (tx->place == 0) {
         tx->place = ++db->clock;
         tx->waits_since = now;
+        tx_note_lock(node, db, tx, LOCK_WAITS);
     }
     tx->state = TX_WAITING;
     tx->due = tx->request.deadline != 0 ? tx->request.deadline : SIM_NEVER;
@@ -181,7 +189,7 @@ static void act(struct node *node, struct tx_database *db, struct tx *tx) {
         go_on_after(node, db, tx, now);
         break;
     case TX_WAIT:
-        wait(db, tx, now);
+        wait(node, db, tx, now);
         break;
     case TX_ABORT:
         tx_abort(node, db, tx);
@@ -295,6 +303,7 @@ struct tx *tx_open(struct node *node, struct tx_database *db, const struct reque
     }
     db->all[db->count++] = tx;
     db->open++;
+    db->serves_steps = db->serves_steps || request->transaction != 0 || request->effect != 0;
     return tx;
 }
 

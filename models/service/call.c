@@ -17,6 +17,9 @@ void call_send(struct server *server, struct frame *frame, struct request reques
         request.from = origin->from; /* these two let a cancellation of the origin end the call */
         request.call = origin->call;
     }
+    if (request.statement != STATEMENT_NONE) {
+        request.id = frame->carried.id;
+    }
     frame->answered = answered;
     frame->change = request.effect;
     frame->task->may_have_changed |=

@@ -70,7 +70,7 @@ void conversation_ask(struct server *server, struct frame *frame, struct request
         return;
     }
     if (talk->number == 0) {
-        talk->number = journal_new_transaction(server->journal);
+        talk->number = journal_new_transaction(server->journal, transaction->record_index);
         request.value = node_self(server->node);
         request.is_first_statement = true;
         request.level = (uint8_t)transaction->step->level;

@@ -32,7 +32,10 @@ struct journal_state {
     } * lives; /* by node: its records since its last crash begin here */
     uint64_t batches;
     uint32_t transactions;
-    bool *are_rewritten; /* by table: a handler reads it and writes it, so versions matter */
+    uint32_t *transaction_records; /* by number, less 1; only if steps are kept */
+    uint32_t transaction_capacity, lock_wait_capacity, deadlock_capacity;
+    struct number_map open_waits; /* indices of lock waits, plus 1, by the session and sequence of their statement */
+    bool *are_rewritten;          /* by table: a handler reads it and writes it, so versions matter */
     /* The rest is only used if a share of the keys is judged. */
     const struct load *load; /* NULL: all are judged */
     bool is_lean;
@@ -209,10 +212,21 @@ static void crash_task(struct journal *journal, uint32_t record, node_id node) {
     }
 }
 
+static void end_lock_waits(struct journal *journal, node_id node) {
+    for (uint32_t i = 0; i < journal->lock_wait_count; i++) {
+        struct lock_wait *wait = &journal->lock_waits[i];
+        if (wait->node == node && wait->ended == SIM_NEVER) {
+            wait->ended = journal_now(journal);
+            wait->outcome = LOCK_GIVEN_UP;
+        }
+    }
+}
+
 static void on_crash(void *context, node_id node) {
     struct journal *journal = context;
     struct lifetime *life = &journal->state->lives[node];
     if (journal->design->services[cluster_system_of(journal->cluster, node)] == NULL) {
+        end_lock_waits(journal, node);
         return;
     }
     for (; life->first_task < journal->task_count; life->first_task++) {
@@ -234,8 +248,14 @@ uint64_t journal_new_batch(struct journal *journal) {
     return id_make(ID_BATCH, ++journal->state->batches);
 }
 
-uint32_t journal_new_transaction(struct journal *journal) {
-    return ++journal->state->transactions;
+uint32_t journal_new_transaction(struct journal *journal, uint32_t record) {
+    struct journal_state *state = journal->state;
+    if (journal->keeps_steps) {
+        state->transaction_records = arena_array_reserve(state->arena, state->transaction_records, state->transactions,
+                                                         &state->transaction_capacity, sizeof(uint32_t));
+        state->transaction_records[state->transactions] = record;
+    }
+    return ++state->transactions;
 }
 
 void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member) {
@@ -407,6 +427,92 @@ static void on_confirmed(void *context, node_id node, const struct request *requ
     journal_note_success(context, node, request, result);
 }
 
+/* ---- Locks ---- */
+
+/* False: no service has sent the request, or it is not judged. */
+static bool find_party(const struct journal *journal, const struct request *request, struct lock_party *party) {
+    const struct design_step *steps = journal->design->steps;
+    if (request->transaction != 0) {
+        uint32_t record = journal->state->transaction_records[request->transaction - 1];
+        if (record == DESIGN_NONE) {
+            return false;
+        }
+        *party = (struct lock_party){journal->steps[record].id, steps[journal->steps[record].step].handler, record};
+        return true;
+    }
+    if (request->effect == 0 || journal->state->load != NULL) { /* with a share of the keys, its change may be gone */
+        return false;
+    }
+    const struct change_record *change = journal_change(journal, request->effect);
+    *party = (struct lock_party){change->id, steps[change->step].handler, DESIGN_NONE};
+    return true;
+}
+
+static uint32_t table_with(const struct service_design *design, uint32_t system, uint64_t key) {
+    uint32_t found = DESIGN_NONE;
+    for (uint32_t i = 0; i < design->table_count; i++) {
+        const struct design_table *table = &design->tables[i];
+        if (table->system == system && table->first_key <= key &&
+            (found == DESIGN_NONE || table->first_key > design->tables[found].first_key)) {
+            found = i;
+        }
+    }
+    return found;
+}
+
+static void begin_lock_wait(struct journal *journal, node_id node, uint64_t key, const struct request *waiter,
+                            const struct request *holder) {
+    struct lock_wait wait = {.began = journal_now(journal), .ended = SIM_NEVER, .node = node, .outcome = LOCK_WAITS};
+    wait.table = table_with(journal->design, cluster_system_of(journal->cluster, node), key);
+    if (wait.table != DESIGN_NONE && find_party(journal, waiter, &wait.waiter) &&
+        find_party(journal, holder, &wait.holder)) {
+        wait.key = key - journal->design->tables[wait.table].first_key;
+        APPEND(journal, lock_waits, lock_wait, wait);
+        *number_map_add(&journal->state->open_waits, journal->state->arena, identity_of(waiter)) =
+            journal->lock_wait_count;
+    }
+}
+
+static void add_deadlock(struct journal *journal, node_id node, uint64_t key, const struct request *waiter,
+                         const struct request *holder) {
+    const uint32_t system = cluster_system_of(journal->cluster, node);
+    struct deadlock_record deadlock = {.id = waiter->id,
+                                       .holder_id = holder->id,
+                                       .at = journal_now(journal),
+                                       .table = table_with(journal->design, system, key),
+                                       .holder_table = table_with(journal->design, system, holder->key),
+                                       .node = node};
+    if (deadlock.table != DESIGN_NONE) {
+        deadlock.key = key - journal->design->tables[deadlock.table].first_key;
+        APPEND(journal, deadlocks, deadlock, deadlock);
+    }
+}
+
+static void on_lock(void *context, node_id node, enum lock_event event, uint64_t key, const struct request *waiter,
+                    const struct request *holder) {
+    struct journal *journal = context;
+    if (event == LOCK_DEADLOCK) {
+        add_deadlock(journal, node, key, waiter, holder);
+    }
+    if (!journal->keeps_steps) {
+        return;
+    }
+    if (event == LOCK_WAITS) {
+        begin_lock_wait(journal, node, key, waiter, holder);
+        return;
+    }
+    uint32_t place = number_map_take(&journal->state->open_waits, identity_of(waiter));
+    if (place == 0) {
+        return;
+    }
+    struct lock_wait *wait = &journal->lock_waits[place - 1];
+    wait->ended = journal_now(journal);
+    wait->outcome = (uint8_t)event;
+    if (holder != NULL) {
+        find_party(journal, holder, &wait->holder);
+    }
+}
+
 /* ---- Limits ---- */
 
 uint32_t journal_count_loop(struct journal *journal, uint64_t id) {
@@ -497,7 +603,7 @@ struct journal *journal_new(struct cluster *cluster, const struct service_design
         }
     }
     cluster_observe(cluster, (struct cluster_observer){.context = journal, .crashed = on_crash});
-    cluster_set_effect_hooks(cluster, (struct effect_hooks){journal, on_sent, on_applied, on_confirmed});
+    cluster_set_effect_hooks(cluster, (struct effect_hooks){journal, on_sent, on_applied, on_confirmed, on_lock});
     return journal;
 }
 

@@ -90,6 +90,32 @@ struct exchange_record {
     bool is_ok;
 };
 
+/* A transaction, or a statement outside any, that waits for a lock or holds it. */
+struct lock_party {
+    uint64_t id;
+    uint32_t handler;
+    uint32_t record; /* of the step `transaction`, or DESIGN_NONE */
+};
+
+/* A statement that had to wait for a row. Others may have had the row in between, if they came earlier. */
+struct lock_wait {
+    struct lock_party waiter, holder;
+    uint64_t key;          /* the table's */
+    sim_time began, ended; /* SIM_NEVER: not yet */
+    uint32_t table;
+    node_id node;    /* the database's */
+    uint8_t outcome; /* enum lock_event */
+};
+
+/* A transaction that the database has aborted, because it waited in a cycle. */
+struct deadlock_record {
+    uint64_t id, holder_id; /* 0: unknown */
+    uint64_t key;           /* the table's */
+    sim_time at;
+    uint32_t table, holder_table; /* what each of them waited for; the second may be DESIGN_NONE */
+    node_id node;                 /* the database's */
+};
+
 /* A batch has an id of its own. Its effects count for each member. */
 struct batch_member {
     uint64_t batch, member;
@@ -109,6 +135,9 @@ struct journal {
     struct batch_member *members;      /* by batch */
     struct exchange_record *exchanges; /* by end */
     struct task_record *unjudged;      /* the tasks that are not in `tasks`, once they are no longer busy */
+    struct lock_wait *lock_waits;      /* by beginning; only if `keeps_steps` */
+    struct deadlock_record *deadlocks; /* by time */
+    uint32_t lock_wait_count, deadlock_count;
     uint32_t task_count, step_count, change_count, sample_count, member_count, exchange_count, unjudged_count;
     uint32_t last_change; /* its number */
     bool *is_watched; /* by table: its store reports what it applies, so a change without a report was not applied */
@@ -156,8 +185,9 @@ void journal_handle(struct journal *journal, uint32_t change, uint32_t rank);
 int64_t journal_backlog(const struct journal *journal, uint32_t table, uint32_t rank);
 void journal_add_sample(struct journal *journal, enum sample_kind kind, uint32_t subject, int64_t value);
 void journal_add_exchange(struct journal *journal, enum operation_kind kind, sim_time took, bool is_ok);
-uint64_t journal_new_batch(struct journal *journal);       /* returns its id */
-uint32_t journal_new_transaction(struct journal *journal); /* returns its number, from 1 */
+uint64_t journal_new_batch(struct journal *journal); /* returns its id */
+/* Returns its number, from 1. `record` is what journal_begin_step has returned for the step. */
+uint32_t journal_new_transaction(struct journal *journal, uint32_t record);
 void journal_add_member(struct journal *journal, uint64_t batch, uint64_t member);
 uint32_t journal_count_loop(struct journal *journal, uint64_t id); /* how often it was called for this id */
 bool journal_drain(struct node *node); /* the node refuses new requests; true once it has answered the others */

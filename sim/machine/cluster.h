@@ -239,6 +239,8 @@ struct effect_hooks {
     void (*applied)(void *context, node_id node, const struct request *operation, int64_t result,
                     const struct node_table *store);
     void (*confirmed)(void *context, node_id node, const struct request *request, int64_t result); /* by REPLY_OK */
+    void (*lock)(void *context, node_id node, enum lock_event event, uint64_t key, const struct request *waiter,
+                 const struct request *holder);
 };
 void cluster_set_effect_hooks(struct cluster *cluster, struct effect_hooks effect_hooks);
 const struct effect_hooks *cluster_effect_hooks(const struct cluster *cluster);

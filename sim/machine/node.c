@@ -240,6 +240,14 @@ void node_applied(struct node *node, const struct request *operation, int64_t re
     }
 }
 
+void node_note_lock(struct node *node, enum lock_event event, uint64_t key, const struct request *waiter,
+                    const struct request *holder) {
+    const struct effect_hooks *hooks = &node->cluster->effect_hooks;
+    if (hooks->lock != NULL) {
+        hooks->lock(hooks->context, node->id, event, key, waiter, holder);
+    }
+}
+
 /* Changes the reply inside its packet: a processor stalls when it copies what was just written in smaller pieces. */
 static struct packet *reply_packet(struct node *node, const struct request *request, const struct reply *given) {
     struct packet *packet = packet_new(node->cluster, node->id, TYPE_REPLY, 0, given, sizeof *given);

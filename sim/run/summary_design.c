@@ -1,7 +1,10 @@
 #include "sim/run/summary_design.h"
 
 #include "sim/run/handler_times.h"
+#include "sim/run/words/lock_words.h"
 #include "sim/run/words/request_story.h"
+
+#include <stdlib.h>
 
 static void add_part(const struct handler *handler, const struct time_part *part, struct json_writer *json) {
     static const char *const kinds[] = {
@@ -19,6 +22,32 @@ static void add_part(const struct handler *handler, const struct time_part *part
     json_put_count(json, "failures", part->failed);
     json_end(json);
     text_free(&name);
+}
+
+static void add_lock_waits(const struct run *run, const struct handler *waiter, struct json_writer *json) {
+    const struct service_design *design = run->scenario->design;
+    struct lock_groups groups = lock_groups_of(run);
+    json_begin_array(json, "lock_waits");
+    for (uint32_t i = 0; i < groups.count; i++) {
+        const struct lock_group *group = &groups.items[i];
+        if (&design->handlers[group->waiter] != waiter) {
+            continue;
+        }
+        struct text holder = {0};
+        handler_words(design, &design->handlers[group->holder], &holder);
+        json_begin_object(json, NULL);
+        json_put_string(json, "table", design->tables[group->table].name);
+        json_put_string(json, "holder", holder.bytes);
+        json_put_count(json, "count", group->count);
+        json_put_seconds(json, "mean_s", group->total / group->count);
+        json_put_count(json, "failures", group->failed);
+        json_put_count(json, "deadlocks", group->deadlocks);
+        json_put_string(json, "text", lock_group_words(run, group).text);
+        json_end(json);
+        text_free(&holder);
+    }
+    json_end(json);
+    free(groups.items);
 }
 
 void summary_add_handlers(const struct run *run, struct json_writer *json) {
@@ -40,6 +69,9 @@ void summary_add_handlers(const struct run *run, struct json_writer *json) {
             add_part(times->handler, &times->parts[i], json);
         }
         json_end(json);
+        if (journal_of(run->cluster)->lock_wait_count > 0) {
+            add_lock_waits(run, times->handler, json);
+        }
         json_end(json);
     }
     json_end(json);

@@ -2,6 +2,7 @@
 
 #include "sim/export/trace/choose.h"
 #include "sim/run/design_sheets.h"
+#include "sim/run/words/lock_words.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/waterfall.h"
 #include "viz/report/html_page.h"
@@ -74,6 +75,18 @@ static void add_slowest(const struct run *run, struct text *out) {
     text_free(&error);
 }
 
+static void add_locks(const struct run *run, struct text *out) {
+    struct lock_groups groups = lock_groups_of(run);
+    const uint32_t count = lock_groups_choose(&groups);
+    if (count > 0) {
+        text_add(out, "<h3>%s</h3>\n", LOCK_WORDS_TITLE);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        page_paragraph(out, "request", lock_group_words(run, &groups.items[i]).text);
+    }
+    free(groups.items);
+}
+
 void html_design(const struct run *run, const struct fullness *fullness, struct text *out) {
     struct architecture *architecture = architecture_of_run(run, -1);
     page_section(out, "design", "The design");
@@ -84,6 +97,7 @@ void html_design(const struct run *run, const struct fullness *fullness, struct 
     add_titled(sheet_of_times(run, true), out);
     add_slowest(run, out);
     add_titled(sheet_of_fullness(fullness, false), out);
+    add_locks(run, out);
     add_titled(sheet_of_tables(run), out);
     page_section_end(out);
 }

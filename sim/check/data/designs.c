@@ -336,6 +336,49 @@ static void check_updates(const struct check_question *question, struct check_re
     leave_open(result, open, "write");
 }
 
+/* ---- Deadlocks ---- */
+
+static void tell_deadlock(const struct journal *journal, const struct deadlock_record *deadlock,
+                          struct check_result *result) {
+    char id[ID_WORDS_BYTES], at[VERDICT_TIME_BYTES];
+    name_request(result, deadlock->id);
+    name_request(result, deadlock->holder_id);
+    verdict_name_node(result, deadlock->node, deadlock->at);
+    verdict_add(result, "%s was aborted at %s, while it waited for ",
+                deadlock->id != 0 ? id_words(id, deadlock->id) : "a statement", moment(at, deadlock->at));
+    add_key(result, deadlock->key);
+    verdict_add(result, " of %s behind %s", journal->design->tables[deadlock->table].name,
+                deadlock->holder_id != 0 ? id_words(id, deadlock->holder_id) : "another one");
+}
+
+static void check_deadlocks(const struct check_question *question, struct check_result *result) {
+    const struct journal *journal = journal_of(question->cluster);
+    const uint32_t table = question->subject->table;
+    const struct deadlock_record *first = NULL;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < journal->deadlock_count; i++) {
+        const struct deadlock_record *deadlock = &journal->deadlocks[i];
+        if ((deadlock->table == table || deadlock->holder_table == table) && count++ == 0) {
+            first = deadlock;
+        }
+    }
+    const struct effects *effects = measures_effects(question->measures, table);
+    result->looked_at = count;
+    for (uint32_t i = 0; i < effects->change_count; i++) {
+        result->looked_at += effects->fates[i] == FATE_APPLIED;
+    }
+    if (first != NULL) {
+        verdict_violate(result, VIOLATION_STUCK, first->at);
+        result->count = count;
+        verdict_add(result, "%u deadlock%s %s; the first: ", count, count == 1 ? " involves" : "s involve",
+                    journal->design->tables[table].name);
+        tell_deadlock(journal, first, result);
+    } else if (result->looked_at == 0) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        verdict_add(result, "nothing changed %s", journal->design->tables[table].name);
+    }
+}
+
 /* ---- Tables that agree ---- */
 
 /* One table's side of a key. */
@@ -529,6 +572,8 @@ struct check_result designs_check(const struct check *check, const struct check_
         check_effects(check, question, &result);
     } else if (check->about == CHECK_ABOUT_KEYS) {
         (question->subject->table == DESIGN_NONE ? check_requests_per_key : check_effects_per_key)(question, &result);
+    } else if (strcmp(check->name, "no-deadlocks") == 0) {
+        check_deadlocks(question, &result);
     } else if (check->about == CHECK_ABOUT_UPDATES) {
         check_updates(question, &result);
     } else if (check->about == CHECK_ABOUT_TABLES) {

@@ -4,6 +4,7 @@
 #include "sim/command/base/table.h"
 #include "sim/design/design.h"
 #include "sim/run/design_sheets.h"
+#include "sim/run/words/lock_words.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -86,8 +87,22 @@ void report_requests(const struct run *run, const struct report_style *style, bo
     }
 }
 
+static void print_locks(const struct run *run, const struct report_style *style, FILE *to) {
+    struct lock_groups groups = lock_groups_of(run);
+    const uint32_t count = style->is_whole ? groups.count : lock_groups_choose(&groups);
+    if (count > 0) {
+        report_heading(style, to, LOCK_WORDS_TITLE);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        fprintf(to, "  ");
+        report_wrapped(to, lock_group_words(run, &groups.items[i]).text, 2, 4);
+    }
+    free(groups.items);
+}
+
 void report_design(const struct run *run, const struct report_style *style, FILE *to) {
     print_section(sheet_of_times(run, style->is_whole), style, to);
     print_section(sheet_of_fullness(style->fullness, style->is_whole), style, to);
+    print_locks(run, style, to);
     print_section(sheet_of_tables(run), style, to);
 }

@@ -173,6 +173,9 @@ static void tell(struct inquiry *it, const struct run_check *check, uint64_t id,
         cause->words = phrase_of("Two requests for the same key both went through: neither saw the other.");
     } else if (strcmp(check->name, "no-lost-updates") == 0) {
         cause->words = phrase_of("A request wrote back what it had read, and another one had changed it in between.");
+    } else if (strcmp(check->name, "no-deadlocks") == 0) {
+        cause->words = phrase_of("Transactions waited for each other in a cycle.");
+        cause->is_certain = true;
     } else if (strcmp(check->name, "tables-agree") == 0) {
         if (!tell_crash(it, cause) && !tell_failure(it, cause)) {
             cause->words = phrase_of("A change reached one table, but was lost or overwritten in the other.");

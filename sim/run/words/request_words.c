@@ -66,7 +66,8 @@ static void add_change(const struct design_step *step, const struct own_part *ow
     text_add(out, "%s", own->result == RESULT_FAILED ? " (but got no confirmation)" : "");
 }
 
-static void add_action(const struct design_step *step, const struct own_part *own, struct text *out) {
+static void add_action(const struct service_design *design, const struct design_step *step, const struct own_part *own,
+                       struct text *out) {
     const struct verb *verb = &verbs[step->kind];
     const char *object = object_of(step);
     if (own->change != NULL && own->change->times > 0) {
@@ -76,9 +77,10 @@ static void add_action(const struct design_step *step, const struct own_part *ow
     } else if (own->result == RESULT_CRASHED || own->result == RESULT_OPEN) {
         text_add(out, "began to %s %s", verb->to_do, object);
     } else if (step->kind == STEP_READ) {
+        bool misses_lock = step->locks && own->found == 0 && !design->tables[step->table].has_counters;
         text_add(out, "found ");
         add_value(own->found, out);
-        text_add(out, " in %s", object);
+        text_add(out, " in %s%s", object, misses_lock ? " (so it had no row to lock)" : "");
     } else if (step->kind == STEP_CALL) {
         text_add(out, "called %s%s", object,
                  own->result == RESULT_REJECTED ? " (rejected)"
@@ -91,6 +93,21 @@ static void add_action(const struct design_step *step, const struct own_part *ow
     }
 }
 
+static void add_lock_wait(const struct journal *journal, const struct step_record *record, const struct own_part *own,
+                          struct text *out) {
+    char id[ID_WORDS_BYTES];
+    for (uint32_t i = 0; i < journal->lock_wait_count && journal->lock_waits[i].began <= own->ended; i++) {
+        const struct lock_wait *wait = &journal->lock_waits[i];
+        if (wait->waiter.id == record->id && wait->began >= record->began && wait->key == record->key &&
+            wait->table == journal->design->steps[record->step].table && wait->holder.id != 0) {
+            text_add(out, " (%s %s)",
+                     wait->outcome == LOCK_DEADLOCK ? "in a deadlock with" : "it waited for the lock of",
+                     id_words(id, wait->holder.id));
+            return;
+        }
+    }
+}
+
 void request_step_words(const struct request_work *work, uint32_t place, struct text *out) {
     const struct step_record *record = record_at(work, place);
     const struct design_step *step = &work->journal->design->steps[record->step];
@@ -99,7 +116,8 @@ void request_step_words(const struct request_work *work, uint32_t place, struct 
     if (record->got_no_connection) {
         text_add(out, "got no connection for \"%s\"", step->text);
     } else if (verbs[step->kind].done != NULL) {
-        add_action(step, &own, out);
+        add_action(work->journal->design, step, &own, out);
+        add_lock_wait(work->journal, record, &own, out);
     } else if ((step->kind == STEP_COMPUTE || step->kind == STEP_WAIT) && own.ended != SIM_NEVER) {
         text_add(out, "%s for %s", step->kind == STEP_WAIT ? "waited" : "computed",
                  units_print_duration(time, sizeof time, (double)(own.ended - record->began) / 1e9));

@@ -5,6 +5,7 @@
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/fault_words.h"
 #include "sim/run/words/goals.h"
+#include "sim/run/words/lock_words.h"
 #include "sim/run/words/metric_words.h"
 #include "sim/run/words/model_story.h"
 #include "sim/run/words/trouble.h"
@@ -176,6 +177,7 @@ static void explain(struct teller *teller, struct interval period, bool is_about
             period.until < first_fault(teller->run) ? period.until : first_fault(teller->run); /* the load alone */
     }
     it->cause = cause_in_elections(teller->run, period);
+    it->cause = it->cause.text[0] != '\0' ? it->cause : lock_cause_words(teller->run, period, is_about_time);
     it->cause = it->cause.text[0] != '\0' ? it->cause : cause_in_notes(teller, period, true);
     it->cause = it->cause.text[0] != '\0' || !is_about_time ? it->cause : cause_in_steps(teller->run);
     it->cause = it->cause.text[0] != '\0' ? it->cause : cause_in_notes(teller, period, false);

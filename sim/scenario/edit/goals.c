@@ -1,5 +1,6 @@
 /* Goals: the expectations of a scenario. */
 #include "sim/design/design.h"
+#include "sim/design/nesting.h"
 #include "sim/format/json_rewrite.h"
 #include "sim/load/history.h"
 #include "sim/scenario/edit/actions.h"
@@ -141,20 +142,29 @@ static void offer_agreements(struct outline *outline) {
     }
 }
 
-/* Lost updates where a handler reads and writes a table, and the sum where counters also fall. */
+/* Lost updates where a handler reads and writes a table, deadlocks where a transaction locks it, and the sum where
+ * counters also fall. */
 static void offer_rows(struct outline *outline) {
     struct sketch *sketch = outline->sketch;
     const struct service_design *design = outline->scenario->design;
     for (uint32_t t = 0; t < design->table_count; t++) {
         const char *name = design->tables[t].name;
-        bool is_rewritten = false, falls = false;
+        bool is_rewritten = false, falls = false, is_locked = false;
         for (const struct design_step *step = design->steps; step < design->steps + design->step_count; step++) {
             is_rewritten = is_rewritten || (step->table == t && step->is_remembered);
             falls = falls || (step->table == t && step->kind == STEP_INCREMENT && step->by < 0);
+            if (step->table == t && (step->locks || step_has_effect(step))) {
+                const struct design_step *transaction = design_transaction_of(design, step);
+                is_locked = is_locked || (transaction != NULL && transaction->is_conversation);
+            }
         }
         if (is_rewritten && !design->tables[t].expires) {
             offer_goal(outline, sketch_format(sketch, "No update of %s is lost", name),
                        sketch_format(sketch, "{'check': 'no-lost-updates', 'in': '%s'}", name));
+        }
+        if (is_locked && design->tables[t].kind == TABLE_VALUES) {
+            offer_goal(outline, sketch_format(sketch, "No transactions deadlock on %s", name),
+                       sketch_format(sketch, "{'check': 'no-deadlocks', 'in': '%s'}", name));
         }
         if (falls) {
             offer_goal(outline, sketch_format(sketch, "The counters of %s add up to 0", name),

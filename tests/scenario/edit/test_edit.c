@@ -237,6 +237,43 @@ START_TEST(each_shipped_scenario_has_an_outline_and_keeps_its_text) {
 }
 END_TEST
 
+#define BANK(steps)                                                                                                    \
+    "{\"title\": \"t\", \"duration\": \"3s\", \"tables\": {\"db.t\": {\"filled\": true}}, \"systems\": {"              \
+    "\"api\": {\"model\": \"service\", \"endpoints\": {\"go\": " steps "}}, \"db\": {\"like\": \"postgres\"}},"        \
+    "\"workload\": {\"kind\": \"api\", \"target\": \"api\", \"clients\": 20, \"arrivals\": {\"poisson\": \"50/s\"},"   \
+    "\"keys\": {\"uniform\": {\"count\": 4}}}}"
+
+START_TEST(a_lost_update_is_a_goal_and_has_three_repairs) {
+    static const char *const repairs[][2] = {
+        {"systems.api.endpoints.go.0.do.0", "Lock the row"},
+        {"systems.api.endpoints.go.0", "Isolation/Repeatable read"},
+        {"systems.api.endpoints.go.0.do.2", "+ Branch/if it has changed since the read"}};
+    drawing_open_text(&drawing, BANK("[{\"transaction\": \"db\", \"do\": "
+                                     "[{\"read\": \"db.t\"}, {\"wait\": \"20ms\"}, {\"write\": \"db.t\"}]}]"));
+    drawing_click(&drawing, "add_goal", "More/No update of db.t is lost");
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "no-lost-updates").verdict, VERDICT_VIOLATED);
+    drawing_click(&drawing, repairs[_i][0], repairs[_i][1]);
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "no-lost-updates").verdict, VERDICT_HOLDS);
+    drawing_click(&drawing, "systems.api.endpoints.go.0", "Isolation/Run it again after an abort");
+    EXPECT_TEXT("\"retries\": {\"attempts\": 3}");
+    drawing_click(&drawing, "add_goal", "More/No transactions deadlock on db.t");
+    ck_assert_int_eq(whole_run_judged(drawing.text, 1, "no-deadlocks").verdict, VERDICT_HOLDS);
+}
+END_TEST
+
+START_TEST(a_lock_needs_a_transaction_and_a_sum_needs_a_falling_counter) {
+    drawing_open_text(&drawing, BANK("[{\"read\": \"db.t\"}, {\"increment\": \"db.n\"}]"));
+    ck_assert_ptr_null(drawing_find(drawing.outline, "label", "Lock the row"));
+    ck_assert_ptr_null(drawing_find(drawing.outline, "label", "The counters of db.n add up to 0"));
+    set("systems.api.endpoints.go.1.by", "-10");
+    set("systems.api.endpoints.go.1.least", "-50");
+    drawing_click(&drawing, "systems.api.endpoints.go.1", "+ Branch/if it is full");
+    drawing_click(&drawing, "add_goal", "More/The counters of db.n add up to 0");
+    EXPECT_TEXT("\"db.n/counter.sum\"");
+    EXPECT_NO_TEXT("\"most\"");
+}
+END_TEST
+
 static void close_drawing(void) {
     drawing_close(&drawing);
 }
@@ -248,6 +285,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_url_shortener_is_drawn_broken_and_repaired);
     tcase_add_test(tests, boxes_can_come_before_their_arrows);
     tcase_add_test(tests, an_outbox_keeps_the_message_of_a_crashed_server);
+    tcase_add_loop_test(tests, a_lost_update_is_a_goal_and_has_three_repairs, 0, 3);
+    tcase_add_test(tests, a_lock_needs_a_transaction_and_a_sum_needs_a_falling_counter);
     tcase_add_test(tests, a_value_changes_only_its_own_bytes);
     tcase_add_test(tests, new_names_leave_no_old_one_behind);
     tcase_add_test(tests, a_removed_box_takes_along_what_named_it);
