@@ -569,6 +569,7 @@ foreach server : ['etcd', 'redis', 'postgres', 'nats', 'zookeeper']
     suite: 'full', timeout: 1200)
 endforeach
 test('study-real', find_program('study/real/models_and_servers'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+test('study-real-rows', find_program('study/real/rows'), args: spacelike, protocol: 'tap', suite: 'quick')
 test('study-real-servers', find_program('study/real/models_and_servers'), protocol: 'tap', suite: 'full', timeout: 1200,
   args: [spacelike, 'etcd/latency', 'redis/restart', 'postgres/repeatable-read', 'nginx/hang', 'haproxy/kill'])
 test('models-program_templates', find_program('models/program_templates'), args: [spacelike, 'python'], protocol: 'tap', suite: 'quick',

@@ -1,10 +1,10 @@
 """Runs designs as SQL, one after the other, when the first operation arrives. The argument is postgres or mysql.
 
-A table is a table of rows that exist from the start; a row counts as empty until a step changes it. The load is drawn as
-the design's workload describes it. Each design's counts go to standard error."""
+The rows of `a` and `b` exist from the start, and count as empty until a step changes them. Those of `seats` do not exist,
+but each lies between two others, so that it has a gap of its own. The requests are those of the model's run. Each design's
+counts go to standard error."""
 
 import json
-import random
 import sys
 import threading
 import time
@@ -36,6 +36,15 @@ def seconds(text: str) -> float:
     return float(text[:-2]) / 1000 if text.endswith("ms") else float(text[:-1])
 
 
+def run_on_seats(cursor: Any, step: Json, key: int, seen: Json) -> None:
+    if "read" in step:
+        cursor.execute(f"select version from seats where id = {2 * key + 1} for update")
+        run_steps(cursor, step["if_found"] if cursor.fetchall() else [], key, seen)
+        return
+    conflict = "conflict (id) do update set" if sys.argv[1] == "postgres" else "duplicate key update"
+    cursor.execute(f"insert into seats values ({2 * key + 1}, 1) on {conflict} version = seats.version + 1")
+
+
 def run_steps(cursor: Any, steps: List[Json], key: int, seen: Json) -> None:
     for step in steps:
         kind, argument = next(iter(step.items()))
@@ -44,6 +53,8 @@ def run_steps(cursor: Any, steps: List[Json], key: int, seen: Json) -> None:
             time.sleep(seconds(argument))
         elif kind == "return":
             raise Rejected
+        elif table == "seats":
+            run_on_seats(cursor, step, key, seen)
         elif kind == "read":
             cursor.execute(f"select version from {table} where id = {key}")
             seen[table] = cursor.fetchone()[0]
@@ -80,52 +91,56 @@ def prepare(links: List[Any], level: str) -> None:
     for link in links:
         link.cursor().execute(f"set session {'characteristics as ' * is_postgres}transaction isolation level {level}")
         link.commit()
-    for table in "ab":
+    for table, keys in [("a", range(100)), ("b", range(100)), ("seats", range(0, 202, 2))]:
         cursor = links[0].cursor()
         cursor.execute(f"drop table if exists {table}")
         cursor.execute(f"create table {table} (id int primary key, version int){' with (fillfactor = 10)' * is_postgres}")
-        cursor.execute(f"insert into {table} values " + ", ".join(f"({key}, 0)" for key in range(100)))
+        cursor.execute(f"insert into {table} values " + ", ".join(f"({key}, 0)" for key in keys))
     links[0].commit()
 
 
-def run_design(links: List[Any], design: Json, draws: random.Random) -> Dict[str, int]:
-    load, outcomes = design["workload"], []
-    blocks = [steps[0]["do"] for steps in design["systems"]["api"]["endpoints"].values()]
-    end = time.monotonic() + seconds(load["until"]) - seconds(load["from"])
+def run_design(links: List[Any], design: Json) -> Dict[str, int]:
+    outcomes = []
+    blocks = {name: steps[0]["do"] for name, steps in design["systems"]["api"]["endpoints"].items()}
+    first, start = next(iter(blocks.values())), time.monotonic()
 
     def once(steps: List[Json], key: int) -> None:
         link = links.pop()
         outcomes.extend(["requests", *request(link, steps, key)])
         links.append(link)
 
-    def again() -> None:
-        while time.monotonic() < end:
-            once(blocks[0], 0)
+    def again(length: float) -> None:
+        while time.monotonic() < start + length:
+            once(first, 0)
 
-    threads = []
-    for _ in range(0 if "arrivals" in load else load["clients"]):
-        threads.append(threading.Thread(target=again))
-        threads[-1].start()
-    while "arrivals" in load and time.monotonic() < end:
-        threads.append(threading.Thread(target=once, args=(draws.choice(blocks), draws.randrange(load["keys"]["uniform"]["count"]))))
-        threads[-1].start()
-        time.sleep(draws.expovariate(float(load["arrivals"]["poisson"].removesuffix("/s"))))
+    threads, load = [], design.get("workload")
+    if load is not None and "arrivals" not in load:
+        for _ in range(load["clients"]):
+            threads.append(threading.Thread(target=again, args=(seconds(load["until"]) - seconds(load["from"]),)))
+            threads[-1].start()
+    else:
+        for at, endpoint, key in design["requests"]:
+            time.sleep(max(start + at - time.monotonic(), 0))
+            threads.append(threading.Thread(target=once, args=(blocks.get(endpoint, first), key)))
+            threads[-1].start()
     for thread in threads:
         thread.join()
     cursor = links[0].cursor()
     cursor.execute("select count(*) from a join b using (id) where a.version > 0 and b.version > 0")
     both = cursor.fetchone()[0]
+    cursor.execute("select coalesce(sum(version - 1), 0) from seats where version > 0")
+    twice = int(cursor.fetchone()[0])
     links[0].commit()
-    return {**Counter(outcomes), "both": both}
+    return {**Counter(outcomes), "both": both, "twice": twice}
 
 
 def write(key: int, value: int) -> Reply:
     plan = json.loads(Path(__file__).with_name("plan.json").read_text())
-    links, draws = [connect() for _ in range(CONNECTIONS)], random.Random(plan["seed"])
+    links = [connect() for _ in range(CONNECTIONS)]
     for name, design in plan["designs"].items():
         for level in plan["levels"]:
             prepare(links, level.replace("_", " "))
-            print("counted", json.dumps([name, level, run_design(links, design, draws)]), file=sys.stderr)
+            print("counted", json.dumps([name, level, run_design(links, design)]), file=sys.stderr)
     return {}
 
 
