@@ -29,11 +29,11 @@ static const struct tool tools[] = {
      .is_long = true},
     {.name = "example",
      .meaning = "Return a complete scenario to start from.",
-     .arguments =
-         {{.name = "name",
-           .meaning = "web-shop, event-pipeline, job-queue, multi-region-store, url-shortener, chat, "
-                      "ticket-booking, notifications, video-transcoding, metrics-ingestion, job-scheduler or checkout",
-           .is_needed = true}},
+     .arguments = {{.name = "name",
+                    .meaning = "web-shop, event-pipeline, job-queue, multi-region-store, url-shortener, chat, "
+                               "ticket-booking, notifications, video-transcoding, metrics-ingestion, job-scheduler, "
+                               "checkout or money-transfer",
+                    .is_needed = true}},
      .is_long = true},
     {.name = "validate",
      .meaning = "Check a scenario for mistakes, with line, column and what was expected.",

@@ -28,7 +28,8 @@ static const char *const starts[] = {NULL,
                                      "new/video-transcoding.jsonc",
                                      "new/web-shop.jsonc",
                                      "practice/url-shortener.json",
-                                     "raft/leader-crash.json"};
+                                     "raft/leader-crash.json",
+                                     "new/money-transfer.jsonc"};
 enum { START_COUNT = sizeof starts / sizeof starts[0] };
 
 struct walk {

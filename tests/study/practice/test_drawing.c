@@ -12,7 +12,8 @@
 #include "tests/check_main.h"
 
 static const char *const names[] = {"url-shortener", "chat",          "checkout",          "ticket-booking",
-                                    "job-scheduler", "notifications", "metrics-ingestion", "video-transcoding"};
+                                    "job-scheduler", "notifications", "metrics-ingestion", "video-transcoding",
+                                    "money-transfer"};
 
 static struct model_list models;
 static struct scenario *challenge;
@@ -125,6 +126,8 @@ static const struct {
      {"systems.scheduler.endpoints.tick.1.write=db.other", "expect=null"},
      "",
      "It lacks something that the challenge's goals, faults or load name: expect.0.in"},
+    {"money-transfer", {"systems.bank.endpoints.transfer.1.wait=0ms"}, "", "It breaks a rule: The fraud check"},
+    {"money-transfer", {"systems.bank.endpoints.transfer.2.key=request"}, "", "It breaks a rule: It gives 10"},
     /* A polite refusal after the form does not count as a sale. */
     {"ticket-booking",
      {"systems.seats.endpoints.sell=[{\"insert\": \"db.sold\", \"if_exists\": [{\"return\": \"rejected\"}]}]"},
