@@ -558,7 +558,7 @@ endforeach
 test('models-program_mistakes', find_program('models/program_mistakes'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_limits', find_program('models/program_limits'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 test('models-program_verdicts', find_program('models/program_verdicts'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
-foreach name : ['network', 'disk']
+foreach name : ['network', 'sockets', 'disk']
   test('models-server_' + name, find_program('models/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 endforeach
 test('models-server_commands', find_program('models/server_commands'), args: spacelike, protocol: 'tap', suite: 'strict', timeout: 600)

@@ -39,22 +39,15 @@ static void tell_life(struct node *node, struct machine_event event) {
 
 /* A packet to an address that no server or client has is lost. */
 static void send_packet(struct node *node, const struct wire *wire) {
-    node_id to = wire_is_local(wire->to) ? node_self(node) : wire->to - WIRE_FIRST_ADDRESS;
+    node_id to = wire->to - WIRE_FIRST_ADDRESS;
     if (has_network(outside_peer(node, to))) {
         node_send(node, to,
                   (struct outgoing){PROGRAM_PACKET, wire->length + HEADER_BYTES, wire, sizeof *wire + wire->length});
     }
 }
 
-static void refuse(struct node *node, const struct message *message) {
-    struct wire reply;
-    if (message->type == PROGRAM_PACKET && wire_refuse(message->body, &reply)) {
-        send_packet(node, &reply);
-    }
-}
-
 static void compare_packet(const struct program_state *state, const struct wire *wire, const struct text *bytes) {
-    static const char *const kinds[] = {"connect", "accept", "data", "acknowledgement", "reset", "datagram"};
+    static const char *const kinds[] = {"connect", "accept", "data", "acknowledgement", "reset", "datagram", "refusal"};
     const struct node *to = outside_peer(state->node, wire->to - WIRE_FIRST_ADDRESS);
     struct text line = {0};
     text_add(&line, "at %" PRId64 " ns, %s from port %u to port %u", outside_now(state->node), kinds[wire->kind],
@@ -71,7 +64,7 @@ static void compare_packet(const struct program_state *state, const struct wire 
     text_free(&line);
 }
 
-/* `state`: NULL if the process is being killed. */
+/* `state`: NULL if the process is killed. */
 static void forward_packets(struct node *node, const struct program_state *state) {
     struct process *process = life_process(life_of(node));
     const struct wire *wire;
@@ -87,9 +80,40 @@ static void forward_packets(struct node *node, const struct program_state *state
     text_free(&bytes);
 }
 
+/* The machine looks after the sockets of a process that is paused or killed. */
+static void follow_machine(struct node *node, const struct program_state *state) {
+    const struct process *process = life_process(life_of(node));
+    forward_packets(node, state);
+    outside_set_alarm(node, process != NULL ? process_sockets_wake_at(process) : SIM_NEVER);
+}
+
 static void kill_process(struct node *node) {
     tell_life(node, (struct machine_event){.kind = MACHINE_KILL});
-    forward_packets(node, NULL);
+    follow_machine(node, NULL);
+}
+
+static void hand_over(struct node *node, const struct message *message, bool is_paused) {
+    void **lasting = node_lasting(node);
+    assert(message->body_bytes >= sizeof(struct wire));
+    const struct moment *next =
+        life_deliver(lasting[LIFE], lasting[MOMENT], message->body, is_paused, node_monotonic(node), node_wall(node));
+    lasting[MOMENT] = (void *)(uintptr_t)next; // NOLINT(performance-no-int-to-ptr)
+}
+
+/* A machine that has run no process since it got power has no sockets. */
+static void receive_killed(struct node *node, const struct message *message) {
+    struct wire reply;
+    if (message->type != PROGRAM_PACKET) {
+        return;
+    }
+    if (life_of(node) != NULL) {
+        hand_over(node, message, true);
+    }
+    if (life_of(node) != NULL && life_process(life_of(node)) != NULL) {
+        follow_machine(node, NULL);
+    } else if (wire_refuse(message->body, &reply)) {
+        send_packet(node, &reply);
+    }
 }
 
 /* ---- The disk ---- */
@@ -142,7 +166,7 @@ static bool harm(struct node *node, enum outside_harm kind, uint64_t key, uint32
     }
     if (kind == OUTSIDE_KILL) {
         kill_process(node);
-    } else if (program_role(node) == PROGRAM_SERVER) {
+    } else {
         tell_life(node, (struct machine_event){.kind = MACHINE_HARM,
                                                .disk = disk_of(node, outside_durable(node)),
                                                .harm = harms[kind],
@@ -204,16 +228,12 @@ static void forward_log(const struct program_state *state) {
 
 /* False: the program has ended. */
 static bool deliver(struct program_state *state, const struct message *message, bool is_paused) {
-    assert(message->body_bytes >= sizeof(struct wire));
     if (state->has_ended) {
-        refuse(state->node, message);
+        receive_killed(state->node, message);
         return false;
     }
-    void **lasting = node_lasting(state->node);
     server_notice_disk(state);
-    const struct moment *next = life_deliver(lasting[LIFE], lasting[MOMENT], message->body, is_paused,
-                                             node_monotonic(state->node), node_wall(state->node));
-    lasting[MOMENT] = (void *)(uintptr_t)next; // NOLINT(performance-no-int-to-ptr)
+    hand_over(state->node, message, is_paused);
     return true;
 }
 
@@ -222,7 +242,7 @@ static bool receive_paused(struct node *node, void *memory, const struct message
     struct program_state *state = memory;
     state->node = node;
     if (message->type == PROGRAM_PACKET && deliver(state, message, true)) {
-        forward_packets(node, state);
+        follow_machine(node, state);
         if (!state->has_unseen_packets) {
             node_arm(node, PROGRAM_WAKE, 1);
         }
@@ -231,8 +251,20 @@ static bool receive_paused(struct node *node, void *memory, const struct message
     return message->type == PROGRAM_PACKET;
 }
 
+/* While the program runs, its own timer also serves its sockets. That timer is overdue at the end of a pause in which
+ * the alarm has rung, so the program sees what has changed. */
+static void on_alarm(struct node *node, void *memory) {
+    const struct program_state *state = memory;
+    bool is_killed = state == NULL || state->has_ended;
+    if (has_network(node) && life_of(node) != NULL && (is_killed || outside_is_paused(node))) {
+        tell_life(node, (struct machine_event){.kind = MACHINE_ALARM});
+        follow_machine(node, NULL);
+    }
+}
+
 void server_attach(struct node *node) {
-    static const struct outside_hooks hooks = {harm, refuse, receive_paused, .delivers_in_order = true};
+    static const struct outside_hooks hooks = {harm, receive_killed, receive_paused, on_alarm,
+                                               .delivers_in_order = true};
     outside_attach(node, &hooks);
 }
 
@@ -266,6 +298,8 @@ void server_follow(struct program_state *state) {
     forward_syncs(state->node);
     if (state->has_ended) {
         kill_process(state->node);
+    } else if (outside_is_paused(state->node)) { /* it has started during a pause */
+        follow_machine(state->node, state);
     }
 }
 

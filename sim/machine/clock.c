@@ -92,6 +92,10 @@ static sim_time true_delay(const struct clock *clock, sim_time local_delay) {
     return delay < SIM_NEVER ? (sim_time)delay : SIM_NEVER - 1;
 }
 
+sim_time node_true_delay(const struct node *node, sim_time left) {
+    return node->is_drifting ? true_delay(node->clock, left) : left;
+}
+
 /* Without drift, the true time left equals the clock time left, so deadlines need no storage of their own. */
 void node_arm_locally(struct node *node, uint32_t timer, sim_time left) {
     struct world *world = node->cluster->world;

@@ -54,6 +54,10 @@ static void on_restart(void *context, const struct event *event) {
     process_restart(context, event);
 }
 
+static void on_alarm(void *context, const struct event *event) {
+    outside_tell_alarm(cluster_node(context, event->node));
+}
+
 static void on_booted(void *context, const struct event *event) {
     struct cluster *cluster = context;
     node_booted(&cluster->nodes[event->node]);
@@ -198,6 +202,7 @@ struct cluster *cluster_new(struct world *world, const struct cluster_config *co
     world_on(world, EVENT_RESEND, on_resend, cluster);
     world_on(world, EVENT_READ, on_read, cluster);
     world_on(world, EVENT_RESTART, on_restart, cluster);
+    world_on(world, EVENT_ALARM, on_alarm, cluster);
     return cluster;
 }
 
@@ -590,7 +595,7 @@ bool cluster_event_is_delivery(const struct event *event, node_id *from) {
 }
 
 bool cluster_event_is_own(const struct event *event) {
-    return event->kind >= EVENT_DELIVER && event->kind <= EVENT_RESTART;
+    return event->kind >= EVENT_DELIVER && event->kind <= EVENT_ALARM;
 }
 
 void cluster_name_kind(struct cluster *cluster, uint8_t kind, const char *what) {
@@ -643,6 +648,9 @@ void cluster_describe(const struct cluster *cluster, sim_time at, const struct e
         break;
     case EVENT_RESTART:
         snprintf(text, size, "%.9f s  %s is killed, or starts again", seconds, node);
+        break;
+    case EVENT_ALARM:
+        snprintf(text, size, "%.9f s  a timer of the sockets fires at %s", seconds, node);
         break;
     case EVENT_FAULT_START:
         snprintf(text, size, "%.9f s  fault %s begins", seconds, cluster->config->faults[(uint32_t)event->word].name);

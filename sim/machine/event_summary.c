@@ -50,6 +50,10 @@ struct event_summary cluster_event_summary(const struct cluster *cluster, const 
         summary.kind = EVENT_SUMMARY_TIMER;
         summary.name = cluster->nodes[event->node].system->model->timers[event->small];
         break;
+    case EVENT_ALARM:
+        summary.kind = EVENT_SUMMARY_TIMER;
+        summary.name = "sockets";
+        break;
     case EVENT_SERVED:
         summary.kind = EVENT_SUMMARY_SERVICE;
         break;

@@ -25,7 +25,8 @@ enum {
     EVENT_SEGMENT,
     EVENT_RESEND,
     EVENT_READ,
-    EVENT_RESTART
+    EVENT_RESTART,
+    EVENT_ALARM
 };
 
 /* ---- Packets: messages, requests and replies in flight ---- */
@@ -410,6 +411,7 @@ struct cluster {
     const struct model *outside_model; /* the model that has attached `outside`; NULL: none */
     const struct outside_hooks *outside;
     uint64_t outside_terms;
+    struct timer *alarms; /* by node (outside_set_alarm); NULL: none was set so far */
     struct outside_line *log_lines;
     uint32_t log_count, log_capacity;
     size_t log_bytes;
@@ -450,6 +452,7 @@ static inline sim_time time_of(double ns) {
 bool outside_tell_harm(struct node *node, enum outside_harm harm, uint64_t key, uint32_t count);
 bool outside_tell_paused(struct node *node, const struct packet *packet);
 void outside_tell_refusal(struct node *node, const struct packet *packet);
+void outside_tell_alarm(struct node *node);
 
 /* node.c */
 void *node_take(struct node *node, size_t bytes); /* like node_alloc, but not zeroed */
@@ -497,6 +500,7 @@ struct clock *clock_of(struct node *node);                /* creates it if neces
 void node_set_clock_rate(struct node *node, int64_t ppb); /* also moves the armed timers */
 void node_jump_clock(struct node *node, sim_time by);     /* moves only the wall clock */
 /* `left` is measured on the node's monotonic clock. */
+sim_time node_true_delay(const struct node *node, sim_time left);
 void node_arm_locally(struct node *node, uint32_t timer, sim_time left);
 
 /* core.c */

@@ -80,6 +80,35 @@ void outside_tell_refusal(struct node *node, const struct packet *packet) {
     }
 }
 
+/* ---- Alarms ---- */
+
+bool outside_is_paused(const struct node *node) {
+    return node->pauses > 0;
+}
+
+void outside_set_alarm(struct node *node, sim_time at) {
+    struct cluster *cluster = node->cluster;
+    if (cluster->alarms == NULL) {
+        cluster->alarms = arena_alloc(cluster->arena, cluster->node_count * sizeof *cluster->alarms);
+        for (node_id id = 0; id < cluster->node_count; id++) {
+            timer_init(&cluster->alarms[id], EVENT_ALARM, id, 0, 0);
+        }
+    }
+    if (at == SIM_NEVER) {
+        timer_cancel(&cluster->alarms[node->id]);
+        return;
+    }
+    sim_time left = at - node_monotonic(node);
+    timer_arm(cluster->world, &cluster->alarms[node->id],
+              time_add(outside_now(node), node_true_delay(node, left > 0 ? left : 1)));
+}
+
+void outside_tell_alarm(struct node *node) {
+    if (node->system->model == node->cluster->outside_model && !node->is_dark) {
+        node->cluster->outside->alarm(node, node->state);
+    }
+}
+
 /* ---- Logs ---- */
 
 void outside_add_line(struct node *node, const char *line, size_t length) {

@@ -18,10 +18,17 @@ struct outside_hooks {
     void (*refuse)(struct node *node, const struct message *message);
     /* A message has reached a paused node. False: it has to wait for the end of the pause. */
     bool (*receive_paused)(struct node *node, void *state, const struct message *message);
+    /* The node's pause has begun, or its alarm has rung. `state` is NULL if the node is down. */
+    void (*alarm)(struct node *node, void *state);
     bool delivers_in_order; /* for topics: its protocol promises that each consumer gets all messages, in order */
 };
 
 void outside_attach(struct node *node, const struct outside_hooks *hooks); /* for all nodes of this node's model */
+
+/* Sets the machine's one alarm to a time on its monotonic clock; SIM_NEVER: none. Unlike a timer, it rings while the
+ * node is paused or down, as long as the machine has power. */
+void outside_set_alarm(struct node *node, sim_time at);
+bool outside_is_paused(const struct node *node);
 
 bool outside_delivers_in_order(const struct cluster *cluster, uint32_t system); /* false without hooks */
 

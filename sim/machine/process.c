@@ -409,6 +409,7 @@ void node_pause(struct node *node) {
     if (node->pauses++ == 0) {
         tell_pause(node, true);
         cores_pause(node);
+        outside_tell_alarm(node);
     }
 }
 

@@ -35,15 +35,22 @@ bool wire_is_local(uint32_t address) {
 }
 
 bool wire_refuse(const struct wire *wire, struct wire *reply) {
-    /* A socket is forgotten as soon as its own stream has arrived, so the end of the other stream is no error. */
-    bool is_end = wire->kind == WIRE_DATA && wire->length == 0 && wire->is_last;
+    bool is_datagram = wire->kind == WIRE_DATAGRAM;
     *reply = (struct wire){.connection = wire->connection,
-                           .received = is_end ? wire->at + 1 : 0,
                            .from = wire->to,
                            .to = wire->from,
                            .from_port = wire->to_port,
                            .to_port = wire->from_port,
-                           .kind = is_end ? WIRE_ACK : WIRE_RESET,
+                           .kind = is_datagram ? WIRE_UNREACHABLE : WIRE_RESET,
                            .is_to_server = !wire->is_to_server};
-    return wire->kind == WIRE_CONNECT || wire->kind == WIRE_ACCEPT || wire->kind == WIRE_DATA;
+    /* Only so many closed sockets are remembered, so the end of a stream is no error. */
+    if (wire->kind == WIRE_DATA && wire->length == 0 && wire->is_last) {
+        reply->kind = WIRE_ACK;
+        reply->received = wire->at + 1;
+        reply->is_last = true;
+    }
+    if (wire->kind == WIRE_ACK) {
+        return !wire->is_last;
+    }
+    return wire->kind != WIRE_RESET && wire->kind != WIRE_UNREACHABLE;
 }

@@ -6,12 +6,18 @@
 #include "sim/base/text.h"
 #include "sim/process/process.h"
 
+/* The sockets of a machine. They outlive its processes, until it loses power. */
+struct network;
+struct network *network_new(void);
+void network_free(struct network *network); /* NULL is allowed */
+
 struct host {
-    struct text name;      /* "db-2" */
-    struct text names;     /* the text of /etc/hosts */
-    struct text variables; /* added to the program's environment, one on each line */
-    uint32_t address;      /* IPv4, in this processor's byte order; 0: the program has no network */
-    bool is_server;        /* its standard output goes to its log, and its folder is a volume */
+    struct text name;        /* "db-2" */
+    struct text names;       /* the text of /etc/hosts */
+    struct text variables;   /* added to the program's environment, one on each line */
+    uint32_t address;        /* IPv4, in this processor's byte order; 0: the program has no network */
+    bool is_server;          /* its standard output goes to its log, and its folder is a volume */
+    struct network *network; /* whoever starts the machine's processes makes it and frees it */
 };
 
 /* Describes node number `index` of a system. Then add all nodes that it can reach, in order, itself included. */
@@ -29,7 +35,8 @@ enum wire_kind {
     WIRE_DATA, /* without bytes, it only asks for an acknowledgement */
     WIRE_ACK,
     WIRE_RESET,
-    WIRE_DATAGRAM
+    WIRE_DATAGRAM,
+    WIRE_UNREACHABLE /* no socket has taken a datagram */
 };
 
 /* A packet's header. Its bytes follow. Places in a stream count from 0, and the end of the stream takes one place. */
@@ -41,8 +48,10 @@ struct wire {
     uint32_t from, to;   /* addresses */
     uint32_t length;
     uint16_t from_port, to_port;
-    uint32_t kind; /* enum wire_kind */
-    uint16_t is_to_server, is_last;
+    uint16_t kind;               /* enum wire_kind */
+    uint8_t hops, traffic_class; /* of a datagram: its time to live, and its type of service */
+    uint16_t is_to_server;
+    uint16_t is_last; /* the stream ends here; in an acknowledgement: the end of the opposite stream has arrived */
 };
 
 bool wire_is_local(uint32_t address); /* whether it is a loopback address */
@@ -51,8 +60,9 @@ bool wire_refuse(const struct wire *wire, struct wire *reply);
 
 /* Like process_run, after a packet has arrived. */
 void process_deliver(struct process *process, const struct wire *wire, sim_time monotonic, sim_time wall);
-/* For a paused process: only its machine receives the packet. */
+/* For a paused or killed process: only its machine receives the packet (NULL: none), and sends what is due. */
 void process_deliver_paused(struct process *process, const struct wire *wire, sim_time monotonic);
+sim_time process_sockets_wake_at(const struct process *process); /* when more is due; SIM_NEVER: never */
 /* The next packet that the process has sent, valid until the next call for this process; NULL: none. */
 const struct wire *process_next_packet(struct process *process);
 /* The next new line of its log, like process_read. */
@@ -61,8 +71,8 @@ const char *process_read_log(struct process *process, size_t *length);
 const char *process_last_real_fact(const struct process *process);
 /* Sends SIGTERM to the program's first process, which gets it at the next process_run. */
 void process_terminate(struct process *process);
-/* Kills the process while its machine stays up. Its last packets close its connections. */
-void process_kill(struct process *process);
+/* Kills the process while its machine stays up. The machine closes its connections. */
+void process_kill(struct process *process, sim_time monotonic);
 
 /* ---- Disks ---- */
 

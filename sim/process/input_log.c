@@ -134,6 +134,14 @@ static const struct moment *add_moment(struct life *life, enum moment_kind kind,
     return added;
 }
 
+/* Ends the process, and forgets its machine's connections. */
+static void cut_power(struct life *life) {
+    process_end(life->process);
+    network_free(life->host.network);
+    life->process = NULL;
+    life->host.network = NULL;
+}
+
 static void start_process(struct life *life, const struct moment *moment) {
     struct process_plan plan = life->plan;
     plan.folder = life->folder;
@@ -142,6 +150,9 @@ static void start_process(struct life *life, const struct moment *moment) {
     plan.wall = moment->wall;
     plan.seed += moment->starts; /* each start of the program gets different random numbers */
     process_end(life->process);
+    if (plan.host != NULL && life->host.network == NULL) {
+        life->host.network = network_new();
+    }
     if (life->host.is_server) {
         plan.volume = life->volume = life->volume != NULL ? life->volume : volume_new(life->folder);
         volume_start(life->volume);
@@ -149,21 +160,29 @@ static void start_process(struct life *life, const struct moment *moment) {
     life->process = process_start(&plan, life->error, sizeof life->error);
 }
 
+static void tell_process(struct process *process, const struct machine_event *event, sim_time monotonic) {
+    if (event->kind == MACHINE_KILL) {
+        process_kill(process, monotonic);
+    } else if (event->kind == MACHINE_TERMINATE) {
+        process_terminate(process);
+    } else if (event->kind == MACHINE_ALARM) {
+        process_deliver_paused(process, NULL, monotonic);
+    }
+}
+
 static void undergo(struct life *life, const struct moment *moment) {
     const struct machine_event *event = (const void *)moment->line;
     life->at = moment;
-    if (event->kind == MACHINE_KILL || event->kind == MACHINE_TERMINATE) {
-        if (life->process != NULL) {
-            (event->kind == MACHINE_KILL ? process_kill : process_terminate)(life->process);
-        }
-        return;
+    if (life->process != NULL) {
+        tell_process(life->process, event, moment->monotonic);
     }
-    volume_set_disk(life->volume, event->disk);
     if (event->kind == MACHINE_HARM && event->harm != VOLUME_CORRUPT) {
-        process_end(life->process);
-        life->process = NULL;
+        cut_power(life);
     }
-    if (event->kind == MACHINE_HARM) {
+    if ((event->kind == MACHINE_DISK || event->kind == MACHINE_HARM) && life->host.is_server) {
+        volume_set_disk(life->volume, event->disk);
+    }
+    if (event->kind == MACHINE_HARM && life->host.is_server) {
         volume_harm(life->volume, event->harm, event->seed, event->count, moment->monotonic);
     }
 }
@@ -202,6 +221,7 @@ static void return_to(struct life *life, const struct moment *moment) {
     if (life->owner != getpid()) {
         life->process = NULL; /* the process belongs to the simulator from which this one was forked */
         life->volume = NULL;
+        life->host.network = NULL;
         life->at = NULL;
         life->owner = getpid();
         make_folder(life);
@@ -218,9 +238,8 @@ static void return_to(struct life *life, const struct moment *moment) {
     for (const struct moment *it = moment; it != NULL; it = it->before) {
         past[--at] = it;
     }
-    process_end(life->process);
+    cut_power(life);
     volume_free(life->volume);
-    life->process = NULL;
     life->volume = NULL;
     empty_folder(life);
     for (size_t i = 0; i < count; i++) {
@@ -332,7 +351,7 @@ void life_explain_end(const struct life *life, struct text *out) {
 
 void life_free(struct life *life) {
     if (life->owner == getpid()) {
-        process_end(life->process);
+        cut_power(life);
         volume_free(life->volume);
         folder_remove(life->folder);
         unlink(life->errors);

@@ -34,7 +34,8 @@ const struct moment *life_go_on(struct life *life, const struct moment *before, 
 
 /* For servers and their clients. */
 struct machine_event {
-    enum { MACHINE_KILL, MACHINE_TERMINATE, MACHINE_DISK, MACHINE_HARM } kind; /* only a kill concerns clients */
+    /* At an alarm, the sockets of a paused or killed process send what is due. */
+    enum { MACHINE_KILL, MACHINE_TERMINATE, MACHINE_DISK, MACHINE_HARM, MACHINE_ALARM } kind;
     struct disk_state disk;
     enum volume_harm harm; /* this and the rest: as for volume_harm */
     uint64_t seed;

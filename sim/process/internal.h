@@ -127,8 +127,6 @@ struct process {
     uint32_t runs;
     const struct host *host; /* as in the plan */
     struct volume *volume;
-    struct socket *sockets, *retired; /* oldest first; and newest first */
-    uint32_t ports_used;
     pid_t shortcut_user;     /* the process whose files the shared pages describe */
     uint32_t shortcuts_left; /* in this turn */
     uint32_t direct_writes;  /* writes without a stop since the sockets were last read */
@@ -227,7 +225,6 @@ void shortcuts_notice(struct process *process, pid_t group); /* after its thread
 /* server/sockets.c */
 bool sockets_collect(struct process *process); /* call it when all threads wait; true: one may now continue */
 sim_time sockets_next(const struct process *process);
-void sockets_free(struct process *process);
 
 /* server/file_calls.c */
 /* The path by which we reach a name of the program. `folder` is one of its files, or AT_FDCWD. */

@@ -10,6 +10,7 @@ elif has_processes
     'sandbox.c', 'signals.c', 'threads.c', 'timers.c', 'wrapper.c', 'server/addresses.c', 'server/calls.c', 'server/facts.c',
     'server/file_calls.c', 'server/shortcuts.c', 'server/socket_calls.c',
     'server/sockets.c', 'server/tcp.c', 'server/transfer.c', 'server/udp.c', 'server/volume.c', 'server/volume_harm.c']
+  process_sources += ['server/interfaces.c', 'server/options.c', 'server/pairs.c', 'server/ports.c']
 else
   process_sources += ['absent.c', 'folder.c', 'folder_signal.c', 'no_host.c']
 endif

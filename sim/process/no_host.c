@@ -28,8 +28,21 @@ void process_terminate(struct process *process) {
     (void)process;
 }
 
-void process_kill(struct process *process) {
+void process_kill(struct process *process, sim_time monotonic) {
+    (void)process, (void)monotonic;
+}
+
+sim_time process_sockets_wake_at(const struct process *process) {
     (void)process;
+    return SIM_NEVER;
+}
+
+struct network *network_new(void) {
+    return NULL;
+}
+
+void network_free(struct network *network) {
+    (void)network;
 }
 
 struct volume *volume_new(const char *folder) {

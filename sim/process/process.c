@@ -227,7 +227,6 @@ void process_end(struct process *process) {
         space_close(&process->spaces[i]);
     }
     close_all((const int[]){process->input, process->input_end, process->output, process->log}, 4);
-    sockets_free(process);
     text_free(&process->packets);
     text_free(&process->logged);
     for (uint32_t i = 0; i < process->timer_count; i++) {

@@ -32,6 +32,7 @@ def outcome(call, *arguments):
         return errno.errorcode[error.errno]
 def listener(port, family=net.AF_INET):
     made = net.socket(family)
+    made.setsockopt(net.SOL_SOCKET, net.SO_REUSEADDR, 1)
     made.bind(("", port))
     made.listen()
     return made

@@ -96,6 +96,9 @@ enum call_result host_call(struct process *process, struct thread *thread) {
     if (use_of(thread->call) != USE_NONE) {
         return borrow_and_use(process, thread);
     }
+    if (interfaces_are_asked(thread)) {
+        return interfaces_control(process, thread);
+    }
     switch (thread->call) {
     case SYS_socket:
         return socket_create(process, thread);

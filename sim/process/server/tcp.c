@@ -1,8 +1,8 @@
 /* TCP: streams that arrive whole and in order, over packets that may be lost, repeated or overtaken. Timeouts and
  * numbers of tries are Linux's defaults (tcp(7)).
  *
- * It is simpler than the real one. The handshake has two packets. A packet may hold up to WINDOW bytes. There is no
- * congestion control, and the first retransmission always comes after 200 ms, whatever the round trip. */
+ * It is simpler than the real one. A packet may hold up to WINDOW bytes. There is no congestion control, and the first
+ * retransmission always comes after 200 ms, whatever the round trip. */
 #define _GNU_SOURCE
 #include "sim/process/server/socket.h"
 
@@ -15,16 +15,20 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 
 enum {
     SEGMENT = 65536,
-    WINDOW = 4 * SEGMENT, /* most bytes between the sending program's buffer and the receiving program's */
-    PLUG = 65536,         /* with this many bytes in its buffer, a socket is not writable */
-    CONNECT_TRIES = 6,
-    DATA_TRIES = 15
+    WINDOW = 4 * SEGMENT,   /* most bytes between the sending program's buffer and the receiving program's */
+    PLUG = 65536,           /* with this many bytes in its buffer, a socket is not writable */
+    LONGEST_BACKLOG = 4096, /* somaxconn: listen(2) */
+    ACCEPT_TRIES = 5,       /* tcp_synack_retries */
+    DATA_TRIES = 15,        /* tcp_retries2 */
+    ORPHAN_TRIES = 8        /* tcp_orphan_retries */
 };
 static const sim_time first_wait = 200 * SIM_MILLISECOND, longest_wait = 120 * SIM_SECOND;
+static const sim_time lingering = 60 * SIM_SECOND; /* TIME_WAIT, and tcp_fin_timeout */
 
 struct segment {
     struct segment *next;
@@ -69,6 +73,7 @@ static void start_timer(const struct process *process, struct socket *socket, si
 /* A packet of data has the bytes of `out` from `from` on. */
 static void emit(struct process *process, struct socket *socket, enum wire_kind kind, size_t from) {
     size_t length = kind == WIRE_DATA ? socket->out.length - from : 0;
+    bool is_last = kind == WIRE_DATA && socket->has_sent_last && !socket->is_last_acknowledged;
     socket->owes_ack = false;
     socket_send(process,
                 (struct wire){.connection = socket->connection,
@@ -80,41 +85,51 @@ static void emit(struct process *process, struct socket *socket, enum wire_kind 
                               .length = (uint32_t)length,
                               .from_port = (uint16_t)socket->own.port,
                               .to_port = (uint16_t)socket->peer.port,
-                              .kind = kind,
+                              .kind = (uint16_t)kind,
                               .is_to_server = !socket->is_server,
-                              .is_last = kind == WIRE_DATA && socket->has_sent_last && !socket->is_last_acknowledged},
+                              .is_last = kind == WIRE_ACK ? socket->has_last : is_last},
                 length > 0 ? socket->out.bytes + from : NULL);
 }
 
 static void fail(const struct process *process, struct socket *socket, int error) {
     shortcuts_forget_files(process);
-    socket_close_end(socket);
+    if (socket->state == SOCKET_HALF_OPEN) { /* the program never hears of it */
+        socket->listener = NULL;
+    }
+    socket->is_refused = socket->state == SOCKET_CONNECTING;
     socket->state = SOCKET_BROKEN;
     socket->error = error;
     socket->retry_at = SIM_NEVER;
+    socket_close_with_error(process, socket);
 }
 
 void tcp_reset(struct process *process, struct socket *socket) {
-    emit(process, socket, WIRE_RESET, 0);
-    fail(process, socket, 0);
+    if (socket->state != SOCKET_BROKEN) {
+        emit(process, socket, WIRE_RESET, 0);
+        fail(process, socket, ECONNRESET);
+    }
+}
+
+/* A socket is not writable while it listens or connects. */
+static void plug_in(int theirs) {
+    static const char plug[PLUG];
+    send(theirs, plug, sizeof plug, MSG_DONTWAIT | MSG_NOSIGNAL);
+}
+
+void tcp_listen(struct socket *socket, int theirs, uint32_t backlog) {
+    if (socket->state == SOCKET_FRESH) {
+        plug_in(theirs);
+    }
+    socket->state = SOCKET_LISTENING;
+    socket->backlog = backlog < LONGEST_BACKLOG ? backlog : LONGEST_BACKLOG;
 }
 
 void tcp_connect(struct process *process, struct socket *socket, int theirs) {
-    static const char plug[PLUG];
-    send(theirs, plug, sizeof plug, MSG_DONTWAIT | MSG_NOSIGNAL); /* not writable before it is connected */
+    plug_in(theirs);
     socket->connection = draw_u64(&process->random);
     socket->state = SOCKET_CONNECTING;
     emit(process, socket, WIRE_CONNECT, 0);
     start_timer(process, socket, SIM_SECOND);
-}
-
-static bool resets_at_close(const struct socket *socket) {
-    const struct option *option = socket_option(socket, SOL_SOCKET, SO_LINGER);
-    struct linger linger = {0};
-    if (option != NULL) {
-        memcpy(&linger, option->value, sizeof linger);
-    }
-    return linger.l_onoff != 0 && linger.l_linger == 0;
 }
 
 /* Sends what the program has written. True: its buffer may have been full, so that a thread waits for room. */
@@ -125,7 +140,7 @@ static bool drain(struct process *process, struct socket *socket, short events) 
     while (is_more && !socket->has_sent_last && !is_window_full(socket)) {
         ssize_t count = recv(socket->end, bytes, sizeof bytes, 0);
         bool has_unread = count < 0 && errno == ECONNRESET; /* the program has closed the socket before reading all */
-        if (has_unread || (count == 0 && (events & POLLHUP) != 0 && resets_at_close(socket))) {
+        if (has_unread || (count == 0 && socket->is_closed && socket_resets_at_close(socket))) {
             tcp_reset(process, socket);
             return false;
         }
@@ -135,13 +150,19 @@ static bool drain(struct process *process, struct socket *socket, short events) 
         size_t from = socket->out.length;
         text_add_bytes(&socket->out, bytes, (size_t)count);
         socket->has_sent_last = count == 0;
+        socket->has_ended_first = count == 0 && !socket->has_last;
         emit(process, socket, WIRE_DATA, from);
         is_more = count == SEGMENT || (events & POLLRDHUP) != 0;
+    }
+    bool is_stuck = is_window_full(socket) || socket->has_sent_last; /* so the loop has not seen the close */
+    if (is_stuck && ((events & POLLERR) != 0 ||
+                     (socket->is_closed && socket_resets_at_close(socket) && socket_is_orphan(process, socket)))) {
+        tcp_reset(process, socket);
+        return false;
     }
     if (socket->retry_at == SIM_NEVER && needs_answer(socket)) {
         start_timer(process, socket, first_wait);
     }
-    socket->is_closed = socket->has_sent_last && (events & POLLHUP) != 0;
     size_t taken = socket->out.length - before;
     bool may_have_been_full = taken >= SEGMENT / 4 || (taken > 0 && socket->writes >= 16); /* small writes take more */
     socket->writes = is_window_full(socket) ? socket->writes : 0;
@@ -164,12 +185,13 @@ static bool pass_on(struct socket *socket) {
     return sent > 0;
 }
 
-void tcp_hand_over(struct socket *socket) {
+void tcp_hand_over(const struct process *process, struct socket *socket) {
+    socket->listener->queued--;
     socket->listener = NULL;
-    if (socket->state == SOCKET_BROKEN) {
-        socket_close_end(socket);
-    }
     pass_on(socket);
+    if (socket->state == SOCKET_BROKEN) {
+        socket_close_with_error(process, socket);
+    }
 }
 
 static void take(struct socket *socket, const struct wire *wire) {
@@ -220,9 +242,10 @@ static void take_acknowledgement(const struct process *process, struct socket *s
         socket->retry_at = SIM_NEVER;
     } else if (has_progressed) {
         start_timer(process, socket, first_wait);
-    } else if (socket->out.length == 0 && is_window_full(socket)) { /* the peer lives, but its program does not read */
-        socket->tries = 0;
-        socket->waits_since = process->now;
+    } else if (socket->out.length == 0 && is_window_full(socket) && socket->tries > 0) {
+        /* The peer lives, but its program does not read. Only an orphan gives up then, when its waits stop growing. */
+        bool gives_up = socket->wait == longest_wait && socket_is_orphan(process, socket);
+        socket->tries = gives_up ? DATA_TRIES : 0;
     }
 }
 
@@ -233,47 +256,88 @@ static struct socket *find(struct socket *list, const struct wire *wire) {
     return list;
 }
 
+static bool is_full(const struct socket *listener) {
+    return listener->queued > listener->backlog;
+}
+
 /* False: no socket listens there. */
 static bool admit(struct process *process, const struct wire *wire) {
-    const struct endpoint place = {wire->to, wire->to_port};
-    struct socket *listener = process->sockets;
-    while (listener != NULL && !(listener->state == SOCKET_LISTENING && socket_listens_at(listener, place))) {
-        listener = listener->next;
-    }
-    if (listener == NULL) {
-        return false;
-    }
-    if (send(listener->end, "", 1, MSG_NOSIGNAL) != 1) { /* one byte for each connection makes the listener readable */
-        return true;                                     /* its queue is full, so the peer has to try again */
+    struct socket *listener = port_receiver(process, wire);
+    if (listener == NULL || is_full(listener)) { /* with a full queue, the peer has to try again */
+        return listener != NULL;
     }
     struct socket *socket = socket_add(process);
     socket->listener = listener;
-    socket->state = SOCKET_OPEN;
+    socket->state = SOCKET_HALF_OPEN;
     socket->is_server = socket->is_reported = true;
     socket->is_six = listener->is_six;
     socket->connection = wire->connection;
-    socket->own = place;
+    socket->own = (struct endpoint){wire->to, wire->to_port};
     socket->peer = (struct endpoint){wire->from, wire->from_port};
-    socket->option_count = listener->option_count;
-    memcpy(socket->options, listener->options, sizeof socket->options);
+    options_copy(socket, listener);
     emit(process, socket, WIRE_ACCEPT, 0);
+    start_timer(process, socket, SIM_SECOND);
     return true;
 }
 
-bool tcp_deliver(struct process *process, const struct wire *wire) {
-    struct socket *socket = find(process->sockets, wire);
-    struct wire reply;
-    if (socket == NULL && wire->kind == WIRE_CONNECT && find(process->retired, wire) == NULL && admit(process, wire)) {
-        return true;
-    }
-    if (socket == NULL || socket->state == SOCKET_BROKEN) {
-        if (wire_refuse(wire, &reply)) {
-            socket_send(process, reply, NULL);
+/* Completes the handshake (RFC 9293, 3.5). False: the listener's queue is full, so the packet is dropped. */
+static bool establish(const struct process *process, struct socket *socket) {
+    if (socket->state == SOCKET_CONNECTING) {
+        char plug[PLUG];
+        recv(socket->end, plug, sizeof plug, 0);
+    } else {
+        /* One byte for each connection makes the listener readable. */
+        if (is_full(socket->listener) || send(socket->listener->end, "", 1, MSG_NOSIGNAL) != 1) {
+            return false;
         }
-        return false;
+        socket->listener->queued++;
+        socket_move_to_end(process, socket); /* the program accepts them in this order */
     }
-    if (wire->kind == WIRE_CONNECT) {
-        emit(process, socket, WIRE_ACCEPT, 0);
+    socket->state = SOCKET_OPEN;
+    socket->retry_at = SIM_NEVER;
+    return true;
+}
+
+static bool has_new_bytes(const struct socket *socket, const struct wire *wire) {
+    return wire->kind == WIRE_DATA && !socket->has_last && wire->at + wire->length > socket->received;
+}
+
+bool tcp_lingers(const struct process *process, const struct socket *retired) {
+    return retired->has_ended_first && retired->state == SOCKET_OPEN && process->now < retired->heard_at + lingering;
+}
+
+/* For a packet that belongs to no open connection. */
+static void answer_stray(struct process *process, const struct wire *wire) {
+    struct socket *retired = find(process->host->network->retired, wire);
+    if (retired != NULL && tcp_lingers(process, retired)) {
+        if (wire->kind == WIRE_RESET) {
+            retired->has_ended_first = false;
+        } else if (has_new_bytes(retired, wire)) {
+            retired->has_ended_first = false;
+            emit(process, retired, WIRE_RESET, 0);
+        } else if (wire->kind == WIRE_DATA) {
+            if (wire->is_last && !retired->has_last) {
+                retired->has_last = true;
+                retired->received++;
+                retired->heard_at = process->now;
+            }
+            emit(process, retired, WIRE_ACK, 0);
+        }
+        return;
+    }
+    if (retired == NULL && wire->kind == WIRE_CONNECT && admit(process, wire)) {
+        return;
+    }
+    bool is_late_ack = retired != NULL && retired->state == SOCKET_OPEN && wire->kind == WIRE_ACK;
+    if (!is_late_ack) {
+        socket_refuse(process, wire);
+    }
+}
+
+bool tcp_deliver(struct process *process, const struct wire *wire) {
+    struct socket *socket = find(process->host->network->open, wire);
+    if (socket == NULL || socket->state == SOCKET_BROKEN) {
+        (socket == NULL ? answer_stray : socket_refuse)(process, wire);
         return false;
     }
     if (wire->kind == WIRE_RESET) {
@@ -283,19 +347,21 @@ bool tcp_deliver(struct process *process, const struct wire *wire) {
                                                 : ECONNRESET);
         return true;
     }
-    bool is_noticed = socket->state == SOCKET_CONNECTING || is_window_full(socket) || wire->kind == WIRE_DATA;
-    if (socket->state == SOCKET_CONNECTING) {
-        char plug[PLUG];
-        recv(socket->end, plug, sizeof plug, 0);
-        socket->state = SOCKET_OPEN;
+    bool is_new = socket->state != SOCKET_OPEN;
+    if (wire->kind == WIRE_CONNECT || (wire->kind == WIRE_ACCEPT && !is_new)) { /* our answer was lost */
+        emit(process, socket, is_new ? WIRE_ACCEPT : WIRE_ACK, 0);
+        return false;
     }
+    if (is_new && !establish(process, socket)) {
+        return false;
+    }
+    bool is_noticed = is_new || is_window_full(socket) || wire->kind == WIRE_DATA;
     take_acknowledgement(process, socket, wire);
-    if (wire->kind == WIRE_DATA && socket->is_closed && !socket->has_last &&
-        wire->at + wire->length > socket->received) {
+    socket->owes_ack = socket->owes_ack || wire->kind != WIRE_ACK;
+    if (socket->is_closed && has_new_bytes(socket, wire)) {
         tcp_reset(process, socket);
     } else if (wire->kind == WIRE_DATA) {
         take_in_order(socket, wire);
-        socket->owes_ack = true;
         pass_on(socket);
     }
     return is_noticed;
@@ -303,45 +369,84 @@ bool tcp_deliver(struct process *process, const struct wire *wire) {
 
 /* ---- Timers ---- */
 
-static sim_time limit_of(const struct socket *socket) {
-    int milliseconds = socket_number(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, 0);
-    return socket->retry_at != SIM_NEVER && milliseconds > 0 ? socket->waits_since + milliseconds * SIM_MILLISECOND
-                                                             : SIM_NEVER;
+static sim_time user_timeout(const struct socket *socket) { /* 0: none */
+    return socket->state != SOCKET_HALF_OPEN ? socket_number(socket, IPPROTO_TCP, TCP_USER_TIMEOUT) * SIM_MILLISECOND
+                                             : 0;
 }
 
 static sim_time probe_time(const struct socket *socket) {
-    if (socket->state != SOCKET_OPEN || socket->retry_at != SIM_NEVER || socket->has_sent_last ||
-        socket_number(socket, SOL_SOCKET, SO_KEEPALIVE, 0) == 0) {
+    if (socket->state != SOCKET_OPEN || socket_number(socket, SOL_SOCKET, SO_KEEPALIVE) == 0) {
         return SIM_NEVER;
     }
-    return socket->heard_at + socket_number(socket, IPPROTO_TCP, TCP_KEEPIDLE, 7200) * SIM_SECOND +
-           socket_number(socket, IPPROTO_TCP, TCP_KEEPINTVL, 75) * SIM_SECOND * socket->probes;
+    sim_time idle_at = socket->heard_at + socket_number(socket, IPPROTO_TCP, TCP_KEEPIDLE) * SIM_SECOND;
+    return idle_at > socket->probe_at ? idle_at : socket->probe_at;
 }
 
 sim_time tcp_next(const struct socket *socket) {
-    sim_time limit = limit_of(socket);
-    return socket->retry_at == SIM_NEVER ? probe_time(socket) : limit < socket->retry_at ? limit : socket->retry_at;
+    if (socket->retry_at == SIM_NEVER) {
+        return probe_time(socket);
+    }
+    sim_time timeout = user_timeout(socket);
+    return timeout > 0 && socket->waits_since + timeout < socket->retry_at ? socket->waits_since + timeout
+                                                                           : socket->retry_at;
 }
 
-static void on_timer(struct process *process, struct socket *socket) {
-    bool is_connecting = socket->state == SOCKET_CONNECTING, is_probe = socket->retry_at == SIM_NEVER;
-    if (is_probe ? (int)socket->probes++ >= socket_number(socket, IPPROTO_TCP, TCP_KEEPCNT, 9)
-                 : ++socket->tries > (is_connecting ? CONNECT_TRIES : DATA_TRIES) || limit_of(socket) <= process->now) {
+/* TCP_USER_TIMEOUT replaces the number of probes, but not their times: tcp(7). */
+static void probe(struct process *process, struct socket *socket) {
+    sim_time timeout = user_timeout(socket);
+    if (timeout > 0 ? socket->probes > 0 && process->now - socket->heard_at >= timeout
+                    : (int)socket->probes >= socket_number(socket, IPPROTO_TCP, TCP_KEEPCNT)) {
+        emit(process, socket, WIRE_RESET, 0);
         fail(process, socket, ETIMEDOUT);
         return;
     }
-    if (!is_probe) {
+    socket->probes++;
+    socket->probe_at = process->now + socket_number(socket, IPPROTO_TCP, TCP_KEEPINTVL) * SIM_SECOND;
+    emit(process, socket, WIRE_DATA, 0);
+}
+
+/* Whether the peer's window is full, but nothing waits for it to open. */
+static bool has_sent_all(const struct socket *socket) {
+    int unsent = 0;
+    return socket->state == SOCKET_OPEN && socket->out.length == 0 && !socket->has_sent_last && !socket->is_closed &&
+           ioctl(socket->end, FIONREAD, &unsent) == 0 && unsent == 0;
+}
+
+static bool is_out_of_tries(const struct process *process, const struct socket *socket) {
+    if (socket->state == SOCKET_CONNECTING) {
+        return (int)socket->tries >= socket_number(socket, IPPROTO_TCP, TCP_SYNCNT);
+    }
+    if (socket->state == SOCKET_HALF_OPEN) {
+        return socket->tries >= ACCEPT_TRIES;
+    }
+    return user_timeout(socket) == 0 &&
+           (socket->tries >= DATA_TRIES || (socket->tries >= ORPHAN_TRIES && socket_is_orphan(process, socket)));
+}
+
+static void retransmit(struct process *process, struct socket *socket) {
+    sim_time timeout = user_timeout(socket);
+    if (timeout > 0 && has_sent_all(socket)) {
+        socket->waits_since = process->now;
+    }
+    if ((timeout > 0 && socket->waits_since + timeout <= process->now) || is_out_of_tries(process, socket)) {
+        fail(process, socket, ETIMEDOUT);
+    } else if (socket->retry_at <= process->now) {
+        socket->tries++;
         socket->wait = 2 * socket->wait < longest_wait ? 2 * socket->wait : longest_wait;
         socket->retry_at = process->now + socket->wait;
+        emit(process, socket,
+             socket->state == SOCKET_OPEN ? WIRE_DATA
+             : socket->is_server          ? WIRE_ACCEPT
+                                          : WIRE_CONNECT,
+             0);
     }
-    emit(process, socket, is_connecting ? WIRE_CONNECT : WIRE_DATA, 0);
 }
 
 bool tcp_collect(struct process *process, struct socket *socket, short events) {
     bool has_changed = socket->state == SOCKET_OPEN && events != 0 && drain(process, socket, events);
     has_changed = (socket->in.length > 0 && pass_on(socket)) || has_changed;
     if (tcp_next(socket) <= process->now) {
-        on_timer(process, socket);
+        (socket->retry_at == SIM_NEVER ? probe : retransmit)(process, socket);
         has_changed = has_changed || socket->state == SOCKET_BROKEN;
     }
     if (socket->owes_ack && socket->state == SOCKET_OPEN) {
@@ -351,7 +456,8 @@ bool tcp_collect(struct process *process, struct socket *socket, short events) {
 }
 
 bool tcp_is_over(const struct socket *socket) {
-    return socket->state == SOCKET_BROKEN
-               ? socket->listener == NULL
-               : socket->is_closed && (socket->state != SOCKET_OPEN || !needs_answer(socket));
+    if (socket->state == SOCKET_BROKEN) {
+        return socket->listener == NULL;
+    }
+    return socket->is_closed && (socket->state != SOCKET_OPEN || socket->is_last_acknowledged);
 }

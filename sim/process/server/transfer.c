@@ -32,7 +32,8 @@ static bool get_message(const struct process *process, const struct thread *thre
     transfer->address = (uintptr_t)header.msg_name;
     transfer->address_size = header.msg_namelen;
     transfer->size_place = thread->words[1] + offsetof(struct msghdr, msg_namelen);
-    transfer->has_control = header.msg_controllen > 0;
+    transfer->control = (uintptr_t)header.msg_control;
+    transfer->control_size = header.msg_controllen;
     return get_pieces(process, thread, (uintptr_t)header.msg_iov, header.msg_iovlen, transfer);
 }
 
@@ -48,7 +49,7 @@ bool transfer_get(const struct process *process, const struct thread *thread, st
     transfer->flags = flags_of(thread);
     transfer->address = has_address ? words[4] : 0;
     transfer->address_size = transfer->size_place = words[5];
-    transfer->has_control = false;
+    transfer->control = transfer->control_size = 0;
     transfer->bytes = 0;
     switch (thread->call) {
     case SYS_readv:
@@ -99,12 +100,6 @@ static bool may_block(const struct thread *thread, int theirs) {
     return (flags_of(thread) & MSG_DONTWAIT) == 0 && file_is_blocking(theirs);
 }
 
-static enum call_result report_error(const struct thread *thread, struct socket *socket) {
-    int error = socket->error;
-    socket->error = 0;
-    return syscall_answer(thread, -error);
-}
-
 /* ---- Reading ---- */
 
 /* For MSG_WAITALL: takes what has arrived, and waits for the rest. */
@@ -126,21 +121,36 @@ static enum call_result read_all(struct process *process, struct thread *thread,
                                         : syscall_answer(thread, (long)thread->moved);
 }
 
+static enum call_result await_input(struct process *process, struct thread *thread, const struct socket *socket,
+                                    int theirs) {
+    return may_block(thread, theirs) ? host_await(process, thread, POLLIN, socket_patience(socket, SO_RCVTIMEO))
+                                     : syscall_find_nothing(process, thread);
+}
+
 enum call_result transfer_read(struct process *process, struct thread *thread, struct socket *socket, int theirs) {
     int unread = 0;
-    if (socket != NULL && !socket->is_datagram && socket->state <= SOCKET_LISTENING) {
-        return syscall_answer(thread, -ENOTCONN);
+    if (socket != NULL) {
+        socket->last_number = (int)thread->words[0];
     }
-    if (events_of(theirs, POLLIN) == 0) {
-        return may_block(thread, theirs) ? host_await(process, thread, POLLIN, socket_patience(socket, SO_RCVTIMEO))
-                                         : syscall_find_nothing(process, thread);
+    if (socket != NULL && (flags_of(thread) & MSG_ERRQUEUE) != 0) { /* that queue is always empty */
+        return syscall_answer(thread, -EAGAIN);
     }
     if (socket != NULL && socket->is_datagram) {
-        return syscall_answer(thread, udp_receive(process, thread, socket, theirs));
+        long result = udp_receive(process, thread, socket, theirs);
+        return result == -EAGAIN ? await_input(process, thread, socket, theirs) : syscall_answer(thread, result);
     }
-    if (socket != NULL && socket->error != 0 && socket->error != EPIPE && thread->moved == 0 &&
-        ioctl(theirs, FIONREAD, &unread) == 0 && unread == 0) {
-        return report_error(thread, socket);
+    if (socket != NULL && socket->state <= SOCKET_LISTENING) {
+        return syscall_answer(thread, -ENOTCONN);
+    }
+    if (socket != NULL && socket_is_local(process, socket) && events_of(theirs, POLLIN) == 0) {
+        sockets_collect(process); /* the program may just have closed the peer */
+    }
+    if (events_of(theirs, POLLIN) == 0) {
+        return await_input(process, thread, socket, theirs);
+    }
+    if (socket != NULL && socket->error != 0 && thread->moved == 0 && ioctl(theirs, FIONREAD, &unread) == 0 &&
+        unread == 0) { /* a reset after the end of the stream concerns only writes */
+        return syscall_answer(thread, socket->error == EPIPE ? 0 : -socket_take_error(socket, theirs));
     }
     return socket != NULL && (flags_of(thread) & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL && may_block(thread, theirs)
                ? read_all(process, thread, socket, theirs)
@@ -180,7 +190,7 @@ static enum call_result write_blocking(struct process *process, struct thread *t
     if ((events != 0 && transfer->bytes <= PIPE_BUF) || !is_stream(process, theirs, status)) {
         return CALL_GOES_ON;
     }
-    if (events != 0 && (transfer->has_control || thread->call == SYS_sendfile)) {
+    if (events != 0 && (transfer->control_size > 0 || thread->call == SYS_sendfile)) {
         return CALL_GOES_ON;
     }
     while (events == POLLOUT && thread->moved < transfer->bytes) {
@@ -197,23 +207,56 @@ static enum call_result write_blocking(struct process *process, struct thread *t
                : host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO));
 }
 
+/* For bytes that have to arrive before the call returns, and for a call with an address, which TCP ignores. */
+static enum call_result write_here(struct process *process, struct thread *thread, const struct socket *socket,
+                                   int theirs, const struct transfer *transfer) {
+    char bytes[PIECE];
+    int error = 0;
+    while (error == 0 && thread->moved < transfer->bytes) {
+        size_t size = transfer_copy(process, thread, transfer, thread->moved, bytes, sizeof bytes, false);
+        ssize_t count = size > 0 ? write_now(theirs, false, bytes, size) : 0;
+        error = count > 0 ? 0 : size == 0 ? EFAULT : errno;
+        thread->moved += count > 0 ? (size_t)count : 0;
+    }
+    sockets_collect(process);
+    if (error == EAGAIN && may_block(thread, theirs)) {
+        return host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO));
+    }
+    if (error == 0 || thread->moved > 0) {
+        return syscall_answer(thread, (long)thread->moved);
+    }
+    return error == EPIPE && transfer->address == 0 ? CALL_GOES_ON : syscall_answer(thread, -error); /* for SIGPIPE */
+}
+
 enum call_result transfer_write(struct process *process, struct thread *thread, struct socket *socket, int theirs,
                                 const struct stat *status) {
     struct transfer transfer;
     if (socket != NULL && socket->is_datagram) {
-        return syscall_answer(thread, udp_send(process, thread, socket));
+        return syscall_answer(thread, socket->is_netlink ? netlink_send(process, thread, socket)
+                                                         : udp_send(process, thread, socket, theirs));
     }
     if (socket != NULL && socket->state <= SOCKET_LISTENING) {
         return syscall_answer(thread, -EPIPE);
     }
-    if (socket != NULL && socket->error != 0 && thread->moved == 0) {
-        return report_error(thread, socket);
+    if (socket != NULL && (flags_of(thread) & MSG_OOB) != 0) { /* the byte would be lost */
+        return syscall_answer(thread, -EOPNOTSUPP);
+    }
+    if (socket != NULL && socket->state == SOCKET_CONNECTING) {
+        return may_block(thread, theirs) ? host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO))
+                                         : syscall_answer(thread, -EAGAIN);
+    }
+    int pending = socket != NULL && thread->moved == 0 ? socket_take_error(socket, theirs) : 0;
+    if (pending != 0 && pending != EPIPE) { /* for that one, the kernel sends SIGPIPE */
+        return syscall_answer(thread, -pending);
     }
     if (!transfer_get(process, thread, &transfer)) {
         return syscall_answer(thread, -EFAULT);
     }
     if (socket != NULL) {
         socket->writes++;
+        if (thread->call != SYS_sendfile && (socket_is_local(process, socket) || transfer.address != 0)) {
+            return write_here(process, thread, socket, theirs, &transfer);
+        }
     } else if (transfer.address != 0) {
         long error = address_check_local(process, thread, transfer.address, transfer.address_size);
         if (error != 0) {

@@ -1,0 +1,185 @@
+/* The two ends of a socket: a pair of Unix sockets, of which the program gets one. We keep no handle for its end,
+ * because the kernel then tells us when the program has closed it. */
+#define _GNU_SOURCE
+#include "sim/process/server/socket.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/ptrace.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+/* ---- Giving an end to the program ---- */
+
+/* Makes the thread execute another call after its own has returned. Signals must not come in between. */
+static long call_in(const struct thread *thread, long call, uint64_t first, uint64_t second, uint64_t third) {
+    struct user_regs_struct registers = thread->registers;
+    uint64_t mask = 0, all = UINT64_MAX;
+    int status = 0;
+    registers.rip -= 2; /* the length of the instruction */
+    registers.orig_rax = UINT64_MAX;
+    registers.rax = (uint64_t)call;
+    registers.rdi = first;
+    registers.rsi = second;
+    registers.rdx = third;
+    ptrace(PTRACE_GETSIGMASK, thread->id, sizeof mask, &mask);
+    ptrace(PTRACE_SETSIGMASK, thread->id, sizeof all, &all);
+    ptrace(PTRACE_SETREGS, thread->id, NULL, &registers);
+    for (int stops = 0; stops < 2; stops += status >> 16 != PTRACE_EVENT_SECCOMP) { /* before and after the call */
+        ptrace(PTRACE_SYSCALL, thread->id, NULL, NULL);
+        if (!thread_await_stop(thread->id, &status)) {
+            return -ESRCH;
+        }
+    }
+    ptrace(PTRACE_SETSIGMASK, thread->id, sizeof mask, &mask);
+    return ptrace(PTRACE_GETREGS, thread->id, NULL, &registers) == 0 ? (long)registers.rax : -ESRCH;
+}
+
+static void close_in(const struct thread *thread, int file) {
+    call_in(thread, SYS_close, (unsigned)file | (uint64_t)DIRECT_CALL << 32, 0, 0);
+}
+
+long socket_give(const struct process *process, const struct thread *thread, struct socket *socket, int flags) {
+    struct user_regs_struct registers = thread->registers;
+    struct stat status = {0};
+    int pair[2], size = SOCKET_BUFFER / 2; /* the kernel doubles it */
+    registers.orig_rax = SYS_socketpair;
+    registers.rdi = AF_UNIX;
+    registers.rsi =
+        (unsigned)((socket->is_datagram ? SOCK_SEQPACKET : SOCK_STREAM) | (flags & (SOCK_NONBLOCK | SOCK_CLOEXEC)));
+    registers.rdx = 0;
+    registers.r10 = space_of(process, thread->group)->program.arguments;
+    long result = syscall_make(thread, &registers);
+    if (result < 0 || !memory_get(process, thread->group, registers.r10, pair, sizeof pair)) {
+        return result < 0 ? result : -EFAULT;
+    }
+    int theirs = file_borrow(process, thread->group, pair[0]);
+    socket->end = file_borrow(process, thread->group, pair[1]);
+    fstat(theirs, &status);
+    socket->inode = status.st_ino;
+    socket->last_number = pair[0];
+    setsockopt(theirs, SOL_SOCKET, SO_SNDBUF, &size, sizeof size);
+    setsockopt(socket->end, SOL_SOCKET, SO_SNDBUF, &size, sizeof size);
+    fcntl(socket->end, F_SETFL, O_NONBLOCK);
+    close(theirs);
+    close_in(thread, pair[1]);
+    return pair[0];
+}
+
+long socket_replace(const struct process *process, const struct thread *thread, struct socket *socket, int theirs) {
+    uint32_t number = (uint32_t)thread->words[0];
+    long made = socket_give(process, thread, socket, file_is_blocking(theirs) ? 0 : SOCK_NONBLOCK);
+    if (made < 0) {
+        return made;
+    }
+    bool closes_at_exec = call_in(thread, SYS_fcntl, number, F_GETFD, 0) == FD_CLOEXEC;
+    long result = call_in(thread, SYS_dup3, (uint64_t)made, number, closes_at_exec ? O_CLOEXEC : 0);
+    close_in(thread, (int)made);
+    socket->last_number = (int)number;
+    return result < 0 ? result : 0;
+}
+
+/* ---- Finding the program's end ---- */
+
+/* Our handle for the file, if it is a socket; otherwise -1. */
+static int borrow_socket(const struct process *process, uint32_t space, int number, ino_t *inode) {
+    struct stat status;
+    int file = process->spaces[space].handle >= 0 ? file_borrow(process, process->spaces[space].group, number) : -1;
+    if (file >= 0 && (fstat(file, &status) != 0 || !S_ISSOCK(status.st_mode))) {
+        close(file);
+        file = -1;
+    }
+    *inode = file >= 0 ? status.st_ino : 0;
+    return file;
+}
+
+static int borrow_number(const struct process *process, const struct socket *socket, int number) {
+    for (uint32_t i = 0; i < process->space_count; i++) {
+        ino_t inode;
+        int file = borrow_socket(process, i, number, &inode);
+        if (file >= 0 && inode == socket->inode) {
+            return file;
+        }
+        if (file >= 0) {
+            close(file);
+        }
+    }
+    return -1;
+}
+
+/* -1: the program has closed it. */
+static int borrow(const struct process *process, const struct socket *socket) {
+    int file = socket->inode != 0 ? borrow_number(process, socket, socket->last_number) : -1;
+    for (int number = 0; file < 0 && socket->inode != 0 && number < MOST_FILES; number++) {
+        file = borrow_number(process, socket, number);
+    }
+    return file;
+}
+
+bool socket_is_orphan(const struct process *process, const struct socket *socket) {
+    int theirs = socket->is_closed ? borrow(process, socket) : -1;
+    if (theirs >= 0) {
+        close(theirs);
+    }
+    return socket->is_closed && theirs < 0;
+}
+
+struct held pairs_held(const struct process *process) {
+    struct held held = {0};
+    struct text inodes = {0};
+    for (uint32_t i = 0; i < process->space_count; i++) {
+        for (int number = 0; process->spaces[i].handle >= 0 && number < MOST_FILES; number++) {
+            ino_t inode;
+            int file = borrow_socket(process, i, number, &inode);
+            if (file >= 0) {
+                text_add_bytes(&inodes, (const char *)&inode, sizeof inode);
+                held.count++;
+                close(file);
+            }
+        }
+    }
+    held.inodes = (void *)inodes.bytes;
+    return held;
+}
+
+bool pairs_hold(const struct held *held, const struct socket *socket) {
+    for (size_t i = 0; i < held->count; i++) {
+        if (held->inodes[i] == socket->inode) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Closing our end ---- */
+
+/* A forked simulator has a copy of our end, so closing alone would not reach the program. */
+void socket_close_end(struct socket *socket) {
+    if (socket->end >= 0) {
+        shutdown(socket->end, SHUT_RDWR);
+        close(socket->end);
+        socket->end = -1;
+    }
+}
+
+/* The kernel gives a Unix socket an error if its peer is closed with unread bytes. */
+void socket_close_with_error(const struct process *process, struct socket *socket) {
+    int theirs = socket->end >= 0 && !socket->is_closed ? borrow(process, socket) : -1;
+    if (theirs >= 0) {
+        send(theirs, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
+        close(theirs);
+    }
+    socket_close_end(socket);
+}
+
+int socket_take_error(struct socket *socket, int theirs) {
+    int error = socket->error, kernels;
+    socket->error = 0;
+    if (error != 0 && socket->is_datagram) {
+        udp_forget_error(theirs);
+    } else if (error != 0) {
+        getsockopt(theirs, SOL_SOCKET, SO_ERROR, &kernels, &(socklen_t){sizeof kernels});
+    }
+    return error;
+}
