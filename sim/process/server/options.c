@@ -115,9 +115,19 @@ bool socket_resets_at_close(const struct socket *socket) {
     return linger.l_onoff != 0 && linger.l_linger == 0;
 }
 
-sim_time socket_patience(const struct socket *socket, int name) {
-    const struct option *option = socket != NULL ? find(socket, SOL_SOCKET, name) : NULL;
+/* The kernel has rounded the time up to its own tick. Rounding on to a multiple of all ticks in use gives the same
+ * result on every machine. */
+static struct timeval kernel_patience(int theirs, int name) {
+    const suseconds_t step = 20000;
     struct timeval time = {0};
+    getsockopt(theirs, SOL_SOCKET, name, &time, &(socklen_t){sizeof time});
+    time.tv_usec = (time.tv_usec + step - 1) / step * step;
+    return time;
+}
+
+sim_time socket_patience(const struct socket *socket, int theirs, int name) {
+    const struct option *option = socket != NULL ? find(socket, SOL_SOCKET, name) : NULL;
+    struct timeval time = socket != NULL ? (struct timeval){0} : kernel_patience(theirs, name);
     if (option != NULL) {
         memcpy(&time, option->value, sizeof time);
     }

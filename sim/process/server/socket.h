@@ -123,7 +123,8 @@ long option_tell(const struct process *process, const struct thread *thread, str
 void options_copy(struct socket *to, const struct socket *from);
 int socket_number(const struct socket *socket, int level, int name); /* the option's value, or its default */
 bool socket_resets_at_close(const struct socket *socket);
-sim_time socket_patience(const struct socket *socket, int name); /* SO_RCVTIMEO or SO_SNDTIMEO; SIM_NEVER: none */
+/* SO_RCVTIMEO or SO_SNDTIMEO; SIM_NEVER: none. `socket` is NULL for a Unix socket or a pipe. */
+sim_time socket_patience(const struct socket *socket, int theirs, int name);
 
 /* tcp.c */
 void tcp_listen(struct socket *socket, int theirs, uint32_t backlog);

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <linux/netlink.h>
 #include <poll.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 
@@ -155,7 +156,10 @@ static long accept_from(const struct process *process, const struct thread *thre
     }
     long result = socket_give(process, thread, socket, thread->call == SYS_accept4 ? (int)thread->words[3] : 0);
     if (result >= 0) {
-        recv(theirs, &token, 1, MSG_DONTWAIT);
+        int tokens = 0; /* the listener stays readable until its queue is empty */
+        if (ioctl(theirs, FIONREAD, &tokens) == 0 && (uint32_t)tokens >= listener->queued) {
+            recv(theirs, &token, 1, MSG_DONTWAIT);
+        }
         address_put(process, thread, socket, socket->peer, thread->words[1], thread->words[2]);
         tcp_hand_over(process, socket);
     }
@@ -176,7 +180,7 @@ static enum call_result call_local(struct process *process, struct thread *threa
     }
     bool is_accept = thread->call == SYS_accept || thread->call == SYS_accept4;
     return is_accept && file_is_blocking(theirs) && !is_readable(theirs)
-               ? host_await(process, thread, POLLIN, SIM_NEVER)
+               ? host_await(process, thread, POLLIN, socket_patience(NULL, theirs, SO_RCVTIMEO))
                : CALL_GOES_ON;
 }
 
@@ -202,13 +206,13 @@ enum call_result socket_call(struct process *process, struct thread *thread, str
         }
         result = connect_to(process, thread, socket, theirs);
         return (result == -EINPROGRESS || result == -EALREADY) && file_is_blocking(theirs)
-                   ? host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO))
+                   ? host_await(process, thread, POLLOUT, socket_patience(socket, theirs, SO_SNDTIMEO))
                    : syscall_answer(thread, result);
     case SYS_accept:
     case SYS_accept4:
         result = accept_from(process, thread, socket, theirs);
         return result == -EAGAIN && file_is_blocking(theirs)
-                   ? host_await(process, thread, POLLIN, socket_patience(socket, SO_RCVTIMEO))
+                   ? host_await(process, thread, POLLIN, socket_patience(socket, theirs, SO_RCVTIMEO))
                    : syscall_answer(thread, result);
     case SYS_getsockname:
         return syscall_answer(thread, address_put(process, thread, socket, socket->own, words[1], words[2]));

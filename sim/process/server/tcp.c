@@ -116,6 +116,11 @@ static void plug_in(int theirs) {
     send(theirs, plug, sizeof plug, MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
+static void unplug(const struct socket *socket) {
+    char plug[PLUG];
+    recv(socket->end, plug, sizeof plug, 0);
+}
+
 void tcp_listen(struct socket *socket, int theirs, uint32_t backlog) {
     if (socket->state == SOCKET_FRESH) {
         plug_in(theirs);
@@ -283,13 +288,12 @@ static bool admit(struct process *process, const struct wire *wire) {
 /* Completes the handshake (RFC 9293, 3.5). False: the listener's queue is full, so the packet is dropped. */
 static bool establish(const struct process *process, struct socket *socket) {
     if (socket->state == SOCKET_CONNECTING) {
-        char plug[PLUG];
-        recv(socket->end, plug, sizeof plug, 0);
+        unplug(socket);
     } else {
-        /* One byte for each connection makes the listener readable. */
-        if (is_full(socket->listener) || send(socket->listener->end, "", 1, MSG_NOSIGNAL) != 1) {
+        if (is_full(socket->listener)) {
             return false;
         }
+        send(socket->listener->end, "", 1, MSG_NOSIGNAL); /* this wakes the program; its buffer takes a few hundred */
         socket->listener->queued++;
         socket_move_to_end(process, socket); /* the program accepts them in this order */
     }
@@ -443,6 +447,9 @@ static void retransmit(struct process *process, struct socket *socket) {
 }
 
 bool tcp_collect(struct process *process, struct socket *socket, short events) {
+    if (socket->state == SOCKET_LISTENING && socket->is_closed) { /* after shutdown, it must not show an error */
+        unplug(socket);
+    }
     bool has_changed = socket->state == SOCKET_OPEN && events != 0 && drain(process, socket, events);
     has_changed = (socket->in.length > 0 && pass_on(socket)) || has_changed;
     if (tcp_next(socket) <= process->now) {

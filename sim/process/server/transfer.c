@@ -100,6 +100,11 @@ static bool may_block(const struct thread *thread, int theirs) {
     return (flags_of(thread) & MSG_DONTWAIT) == 0 && file_is_blocking(theirs);
 }
 
+static bool is_stream_socket(int theirs) {
+    int type = 0;
+    return getsockopt(theirs, SOL_SOCKET, SO_TYPE, &type, &(socklen_t){sizeof type}) == 0 && type == SOCK_STREAM;
+}
+
 /* ---- Reading ---- */
 
 /* For MSG_WAITALL: takes what has arrived, and waits for the rest. */
@@ -108,22 +113,31 @@ static enum call_result read_all(struct process *process, struct thread *thread,
     struct transfer transfer;
     char bytes[PIECE];
     ssize_t count = 1;
-    if (!transfer_get(process, thread, &transfer)) {
+    int error = 0;
+    /* Only the kernel can pass files in control messages. */
+    if (!transfer_get(process, thread, &transfer) ||
+        (socket == NULL && (transfer.control_size > 0 || !is_stream_socket(theirs)))) {
         return CALL_GOES_ON;
     }
     while (thread->moved < transfer.bytes && count > 0) {
         size_t left = transfer.bytes - thread->moved;
         count = recv(theirs, bytes, left < sizeof bytes ? left : sizeof bytes, MSG_DONTWAIT);
+        error = count < 0 ? errno : 0;
         thread->moved +=
             transfer_copy(process, thread, &transfer, thread->moved, bytes, count > 0 ? (size_t)count : 0, true);
     }
-    return count < 0 && errno == EAGAIN ? host_await(process, thread, POLLIN, socket_patience(socket, SO_RCVTIMEO))
-                                        : syscall_answer(thread, (long)thread->moved);
+    if (error == EAGAIN) {
+        return host_await(process, thread, POLLIN, socket_patience(socket, theirs, SO_RCVTIMEO));
+    }
+    if (transfer.address != 0) { /* a stream names no sender */
+        memory_put(process, thread->group, transfer.size_place, &(socklen_t){0}, sizeof(socklen_t));
+    }
+    return syscall_answer(thread, thread->moved == 0 ? -error : (long)thread->moved);
 }
 
 static enum call_result await_input(struct process *process, struct thread *thread, const struct socket *socket,
                                     int theirs) {
-    return may_block(thread, theirs) ? host_await(process, thread, POLLIN, socket_patience(socket, SO_RCVTIMEO))
+    return may_block(thread, theirs) ? host_await(process, thread, POLLIN, socket_patience(socket, theirs, SO_RCVTIMEO))
                                      : syscall_find_nothing(process, thread);
 }
 
@@ -152,7 +166,7 @@ enum call_result transfer_read(struct process *process, struct thread *thread, s
         unread == 0) { /* a reset after the end of the stream concerns only writes */
         return syscall_answer(thread, socket->error == EPIPE ? 0 : -socket_take_error(socket, theirs));
     }
-    return socket != NULL && (flags_of(thread) & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL && may_block(thread, theirs)
+    return (flags_of(thread) & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL && may_block(thread, theirs)
                ? read_all(process, thread, socket, theirs)
                : CALL_GOES_ON;
 }
@@ -173,24 +187,38 @@ static ssize_t write_now(int file, bool is_pipe, const char *bytes, size_t size)
 
 static bool is_stream(const struct process *process, int theirs, const struct stat *status) {
     struct stat output;
-    int type = 0;
     if (S_ISFIFO(status->st_mode)) { /* process_run makes room in the standard output */
         return fstat(process->output, &output) == 0 && output.st_ino != status->st_ino;
     }
-    return getsockopt(theirs, SOL_SOCKET, SO_TYPE, &type, &(socklen_t){sizeof type}) == 0 && type == SOCK_STREAM;
+    return is_stream_socket(theirs);
+}
+
+/* Like events_of. But poll calls a socket writable only up to a quarter of its buffer, while a write may fill all. */
+static short room_of(int theirs) {
+    short events = events_of(theirs, POLLOUT);
+    int used = 0, size = 0;
+    if (events == 0 && getsockopt(theirs, SOL_SOCKET, SO_SNDBUF, &size, &(socklen_t){sizeof size}) == 0 &&
+        ioctl(theirs, TIOCOUTQ, &used) == 0 && used >= size / 4 && used + 1 < size) {
+        return POLLOUT;
+    }
+    return events;
 }
 
 static enum call_result write_blocking(struct process *process, struct thread *thread, const struct socket *socket,
                                        int theirs, const struct stat *status, const struct transfer *transfer) {
     char bytes[PIECE];
-    short events = events_of(theirs, POLLOUT);
+    bool needs_kernel = transfer->control_size > 0 || thread->call == SYS_sendfile;
+    short events = needs_kernel && transfer->bytes > PIPE_BUF ? events_of(theirs, POLLOUT) : room_of(theirs);
     if ((events & (POLLERR | POLLHUP)) != 0) { /* the kernel reports the error, and sends SIGPIPE */
         return thread->moved > 0 ? syscall_answer(thread, (long)thread->moved) : CALL_GOES_ON;
+    }
+    if (events == 0 && S_ISSOCK(status->st_mode)) {
+        return host_await(process, thread, POLLOUT, socket_patience(socket, theirs, SO_SNDTIMEO));
     }
     if ((events != 0 && transfer->bytes <= PIPE_BUF) || !is_stream(process, theirs, status)) {
         return CALL_GOES_ON;
     }
-    if (events != 0 && (transfer->control_size > 0 || thread->call == SYS_sendfile)) {
+    if (events != 0 && needs_kernel) {
         return CALL_GOES_ON;
     }
     while (events == POLLOUT && thread->moved < transfer->bytes) {
@@ -200,11 +228,11 @@ static enum call_result write_blocking(struct process *process, struct thread *t
             return thread->moved > 0 ? syscall_answer(thread, (long)thread->moved) : CALL_GOES_ON;
         }
         thread->moved += (size_t)count;
-        events = events_of(theirs, POLLOUT);
+        events = room_of(theirs);
     }
     return thread->moved == transfer->bytes
                ? syscall_answer(thread, (long)thread->moved)
-               : host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO));
+               : host_await(process, thread, POLLOUT, socket_patience(socket, theirs, SO_SNDTIMEO));
 }
 
 /* For bytes that have to arrive before the call returns, and for a call with an address, which TCP ignores. */
@@ -220,7 +248,7 @@ static enum call_result write_here(struct process *process, struct thread *threa
     }
     sockets_collect(process);
     if (error == EAGAIN && may_block(thread, theirs)) {
-        return host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO));
+        return host_await(process, thread, POLLOUT, socket_patience(socket, theirs, SO_SNDTIMEO));
     }
     if (error == 0 || thread->moved > 0) {
         return syscall_answer(thread, (long)thread->moved);
@@ -242,8 +270,9 @@ enum call_result transfer_write(struct process *process, struct thread *thread, 
         return syscall_answer(thread, -EOPNOTSUPP);
     }
     if (socket != NULL && socket->state == SOCKET_CONNECTING) {
-        return may_block(thread, theirs) ? host_await(process, thread, POLLOUT, socket_patience(socket, SO_SNDTIMEO))
-                                         : syscall_answer(thread, -EAGAIN);
+        return may_block(thread, theirs)
+                   ? host_await(process, thread, POLLOUT, socket_patience(socket, theirs, SO_SNDTIMEO))
+                   : syscall_answer(thread, -EAGAIN);
     }
     int pending = socket != NULL && thread->moved == 0 ? socket_take_error(socket, theirs) : 0;
     if (pending != 0 && pending != EPIPE) { /* for that one, the kernel sends SIGPIPE */
