@@ -17,7 +17,7 @@ struct host {
     struct text variables;   /* added to the program's environment, one on each line */
     uint32_t address;        /* IPv4, in this processor's byte order; 0: the program has no network */
     bool is_server;          /* its standard output goes to its log, and its folder is a volume */
-    struct network *network; /* whoever starts the machine's processes makes it and frees it */
+    struct network *network; /* the caller of process_start makes it and frees it */
 };
 
 /* Describes node number `index` of a system. Then add all nodes that it can reach, in order, itself included. */
