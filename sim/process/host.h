@@ -45,6 +45,7 @@ struct wire {
     uint64_t at;         /* place of the first byte */
     uint64_t received;   /* places of the opposite stream that the sender has received */
     uint64_t passed;     /* how many of those bytes it has passed on to its program */
+    uint64_t urgent;     /* the place after the last urgent byte; 0: none */
     uint32_t from, to;   /* addresses */
     uint32_t length;
     uint16_t from_port, to_port;

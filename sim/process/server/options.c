@@ -189,7 +189,7 @@ static void time_probes(const struct process *process, struct socket *socket, co
     }
 }
 
-long option_set(const struct process *process, const struct thread *thread, struct socket *socket) {
+long option_set(const struct process *process, const struct thread *thread, struct socket *socket, int theirs) {
     const uint64_t *words = thread->words;
     struct option given = {(int)words[1], (int)words[2], (uint32_t)words[4], {0}};
     const struct rule rule = rule_of(given.level, given.name);
@@ -214,6 +214,9 @@ long option_set(const struct process *process, const struct thread *thread, stru
     }
     time_probes(process, socket, &given);
     socket->options[known != NULL ? (size_t)(known - socket->options) : socket->option_count++] = given;
+    if (rule.form == FORM_BUFFER) {
+        socket_size_buffers(socket, theirs);
+    }
     return 0;
 }
 

@@ -40,10 +40,26 @@ static void close_in(const struct thread *thread, int file) {
     call_in(thread, SYS_close, (unsigned)file | (uint64_t)DIRECT_CALL << 32, 0, 0);
 }
 
+/* Beyond the usual size, the real machine's limit would count. In less than the least, a small write could block. */
+static int size_buffer(const struct socket *socket, int name, int file) {
+    enum { LEAST_BUFFER = 16384 };
+    int size = socket_number(socket, SOL_SOCKET, name), least = socket->is_datagram ? SOCKET_BUFFER : LEAST_BUFFER;
+    size = size > least ? size : least;
+    size = size < SOCKET_BUFFER ? size : SOCKET_BUFFER;
+    setsockopt(file, SOL_SOCKET, SO_SNDBUF, &(int){size / 2}, sizeof size); /* the kernel doubles it */
+    return size;
+}
+
+void socket_size_buffers(struct socket *socket, int theirs) {
+    int size = size_buffer(socket, SO_SNDBUF, theirs);
+    socket->small_buffer = size < SOCKET_BUFFER ? (uint32_t)size : 0;
+    size_buffer(socket, SO_RCVBUF, socket->end);
+}
+
 long socket_give(const struct process *process, const struct thread *thread, struct socket *socket, int flags) {
     struct user_regs_struct registers = thread->registers;
     struct stat status = {0};
-    int pair[2], size = SOCKET_BUFFER / 2; /* the kernel doubles it */
+    int pair[2];
     registers.orig_rax = SYS_socketpair;
     registers.rdi = AF_UNIX;
     registers.rsi =
@@ -59,8 +75,7 @@ long socket_give(const struct process *process, const struct thread *thread, str
     fstat(theirs, &status);
     socket->inode = status.st_ino;
     socket->last_number = pair[0];
-    setsockopt(theirs, SOL_SOCKET, SO_SNDBUF, &size, sizeof size);
-    setsockopt(socket->end, SOL_SOCKET, SO_SNDBUF, &size, sizeof size);
+    socket_size_buffers(socket, theirs);
     fcntl(socket->end, F_SETFL, O_NONBLOCK);
     close(theirs);
     close_in(thread, pair[1]);

@@ -67,6 +67,8 @@ struct socket {
     struct text out;       /* sent, but not acknowledged */
     uint64_t acknowledged; /* place of the first byte of `out` */
     uint64_t peer_passed;  /* bytes that the peer has passed on to its program */
+    uint64_t urgent;       /* as in a packet */
+    uint32_t small_buffer; /* size of its send buffer, if the program has reduced it; otherwise 0 */
     uint32_t writes;       /* calls since our end was last read */
     bool has_sent_last, is_last_acknowledged;
     bool has_ended_first; /* its stream has ended before the peer's, so TIME_WAIT follows */
@@ -74,6 +76,8 @@ struct socket {
     uint64_t received;
     struct segment *early;
     bool has_last, has_passed_last, owes_ack;
+    bool has_urgent_byte; /* one that was taken out of the stream, and waits for MSG_OOB */
+    char urgent_byte;
     sim_time retry_at, wait, waits_since, heard_at;
     sim_time probe_at; /* earliest time of the next keepalive probe */
     uint32_t tries, probes;
@@ -100,6 +104,7 @@ void socket_refuse(struct process *process, const struct wire *wire); /* a packe
 long socket_give(const struct process *process, const struct thread *thread, struct socket *socket, int flags);
 /* The same, but the end replaces the file of the call's first argument. Returns 0 or a negative error. */
 long socket_replace(const struct process *process, const struct thread *thread, struct socket *socket, int theirs);
+void socket_size_buffers(struct socket *socket, int theirs); /* as SO_SNDBUF and SO_RCVBUF say */
 struct held { /* the sockets that the program has open; the caller frees `inodes` */
     ino_t *inodes;
     size_t count;
@@ -118,7 +123,7 @@ struct socket *port_receiver(const struct process *process, const struct wire *w
 uint32_t socket_source(const struct process *process, const struct socket *socket, uint32_t to);
 
 /* options.c. Results are those of the system calls. */
-long option_set(const struct process *process, const struct thread *thread, struct socket *socket);
+long option_set(const struct process *process, const struct thread *thread, struct socket *socket, int theirs);
 long option_tell(const struct process *process, const struct thread *thread, struct socket *socket, int theirs);
 void options_copy(struct socket *to, const struct socket *from);
 int socket_number(const struct socket *socket, int level, int name); /* the option's value, or its default */
@@ -136,6 +141,7 @@ bool tcp_collect(struct process *process, struct socket *socket, short events);
 sim_time tcp_next(const struct socket *socket);
 bool tcp_is_over(const struct socket *socket);
 bool tcp_lingers(const struct process *process, const struct socket *retired); /* TIME_WAIT: it keeps its port */
+void tcp_mark_urgent(struct socket *socket); /* the last byte that the program has written */
 void tcp_reset(struct process *process, struct socket *socket);
 void tcp_free(struct socket *socket);
 

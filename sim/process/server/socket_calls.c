@@ -223,6 +223,6 @@ enum call_result socket_call(struct process *process, struct thread *thread, str
     case SYS_getsockopt:
         return syscall_answer(thread, option_tell(process, thread, socket, theirs));
     default:
-        return syscall_answer(thread, option_set(process, thread, socket));
+        return syscall_answer(thread, option_set(process, thread, socket, theirs));
     }
 }

@@ -55,7 +55,8 @@ void tcp_free(struct socket *socket) {
 /* ---- Sending ---- */
 
 static bool is_window_full(const struct socket *socket) {
-    return !socket->has_sent_last && socket->acknowledged + socket->out.length - socket->peer_passed >= WINDOW;
+    uint64_t window = socket->small_buffer > 0 ? socket->small_buffer : WINDOW;
+    return !socket->has_sent_last && socket->acknowledged + socket->out.length - socket->peer_passed >= window;
 }
 
 /* A full window needs an answer too, because the packet that opens it may be lost. */
@@ -80,6 +81,7 @@ static void emit(struct process *process, struct socket *socket, enum wire_kind 
                               .at = socket->acknowledged + from,
                               .received = socket->received,
                               .passed = socket->received - socket->has_last - socket->in.length,
+                              .urgent = socket->urgent,
                               .from = socket->own.address,
                               .to = socket->peer.address,
                               .length = (uint32_t)length,
@@ -137,6 +139,12 @@ void tcp_connect(struct process *process, struct socket *socket, int theirs) {
     start_timer(process, socket, SIM_SECOND);
 }
 
+void tcp_mark_urgent(struct socket *socket) {
+    int unsent = 0;
+    ioctl(socket->end, FIONREAD, &unsent);
+    socket->urgent = socket->acknowledged + socket->out.length + (uint64_t)unsent;
+}
+
 /* Sends what the program has written. True: its buffer may have been full, so that a thread waits for room. */
 static bool drain(struct process *process, struct socket *socket, short events) {
     char bytes[SEGMENT];
@@ -170,6 +178,7 @@ static bool drain(struct process *process, struct socket *socket, short events) 
     }
     size_t taken = socket->out.length - before;
     bool may_have_been_full = taken >= SEGMENT / 4 || (taken > 0 && socket->writes >= 16); /* small writes take more */
+    may_have_been_full = may_have_been_full || (taken > 0 && socket->small_buffer > 0);
     socket->writes = is_window_full(socket) ? socket->writes : 0;
     return may_have_been_full;
 }
@@ -203,7 +212,16 @@ static void take(struct socket *socket, const struct wire *wire) {
     assert(wire->at <= socket->received);
     if (!socket->has_last && wire->at + wire->length >= socket->received) {
         size_t known = socket->received - wire->at;
-        text_add_bytes(&socket->in, (const char *)(wire + 1) + known, wire->length - known);
+        const char *bytes = (const char *)(wire + 1);
+        if (wire->urgent > socket->received && wire->urgent <= wire->at + wire->length &&
+            socket_number(socket, SOL_SOCKET, SO_OOBINLINE) == 0) {
+            size_t place = wire->urgent - 1 - wire->at;
+            text_add_bytes(&socket->in, bytes + known, place - known);
+            socket->urgent_byte = bytes[place];
+            socket->has_urgent_byte = true;
+            known = place + 1;
+        }
+        text_add_bytes(&socket->in, bytes + known, wire->length - known);
         socket->has_last = wire->is_last;
         socket->received = wire->at + wire->length + wire->is_last;
     }

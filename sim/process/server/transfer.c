@@ -135,6 +135,18 @@ static enum call_result read_all(struct process *process, struct thread *thread,
     return syscall_answer(thread, thread->moved == 0 ? -error : (long)thread->moved);
 }
 
+static long read_urgent(const struct process *process, const struct thread *thread, struct socket *socket) {
+    struct transfer transfer;
+    if (!socket->has_urgent_byte) {
+        return -EINVAL;
+    }
+    if (!transfer_get(process, thread, &transfer)) {
+        return -EFAULT;
+    }
+    socket->has_urgent_byte = (transfer.flags & MSG_PEEK) != 0;
+    return (long)transfer_copy(process, thread, &transfer, 0, &socket->urgent_byte, 1, true);
+}
+
 static enum call_result await_input(struct process *process, struct thread *thread, const struct socket *socket,
                                     int theirs) {
     return may_block(thread, theirs) ? host_await(process, thread, POLLIN, socket_patience(socket, theirs, SO_RCVTIMEO))
@@ -155,6 +167,9 @@ enum call_result transfer_read(struct process *process, struct thread *thread, s
     }
     if (socket != NULL && socket->state <= SOCKET_LISTENING) {
         return syscall_answer(thread, -ENOTCONN);
+    }
+    if ((flags_of(thread) & MSG_OOB) != 0) { /* such a read never blocks */
+        return socket != NULL ? syscall_answer(thread, read_urgent(process, thread, socket)) : CALL_GOES_ON;
     }
     if (socket != NULL && socket_is_local(process, socket) && events_of(theirs, POLLIN) == 0) {
         sockets_collect(process); /* the program may just have closed the peer */
@@ -235,9 +250,9 @@ static enum call_result write_blocking(struct process *process, struct thread *t
                : host_await(process, thread, POLLOUT, socket_patience(socket, theirs, SO_SNDTIMEO));
 }
 
-/* For bytes that have to arrive before the call returns, and for a call with an address, which TCP ignores. */
-static enum call_result write_here(struct process *process, struct thread *thread, const struct socket *socket,
-                                   int theirs, const struct transfer *transfer) {
+/* For bytes that have to arrive before the call returns, urgent ones, and a call with an address, which TCP ignores. */
+static enum call_result write_here(struct process *process, struct thread *thread, struct socket *socket, int theirs,
+                                   const struct transfer *transfer) {
     char bytes[PIECE];
     int error = 0;
     while (error == 0 && thread->moved < transfer->bytes) {
@@ -245,6 +260,9 @@ static enum call_result write_here(struct process *process, struct thread *threa
         ssize_t count = size > 0 ? write_now(theirs, false, bytes, size) : 0;
         error = count > 0 ? 0 : size == 0 ? EFAULT : errno;
         thread->moved += count > 0 ? (size_t)count : 0;
+    }
+    if ((transfer->flags & MSG_OOB) != 0 && error == 0 && thread->moved > 0) {
+        tcp_mark_urgent(socket);
     }
     sockets_collect(process);
     if (error == EAGAIN && may_block(thread, theirs)) {
@@ -266,9 +284,6 @@ enum call_result transfer_write(struct process *process, struct thread *thread, 
     if (socket != NULL && socket->state <= SOCKET_LISTENING) {
         return syscall_answer(thread, -EPIPE);
     }
-    if (socket != NULL && (flags_of(thread) & MSG_OOB) != 0) { /* the byte would be lost */
-        return syscall_answer(thread, -EOPNOTSUPP);
-    }
     if (socket != NULL && socket->state == SOCKET_CONNECTING) {
         return may_block(thread, theirs)
                    ? host_await(process, thread, POLLOUT, socket_patience(socket, theirs, SO_SNDTIMEO))
@@ -283,7 +298,8 @@ enum call_result transfer_write(struct process *process, struct thread *thread, 
     }
     if (socket != NULL) {
         socket->writes++;
-        if (thread->call != SYS_sendfile && (socket_is_local(process, socket) || transfer.address != 0)) {
+        if (thread->call != SYS_sendfile &&
+            (socket_is_local(process, socket) || transfer.address != 0 || (transfer.flags & MSG_OOB) != 0)) {
             return write_here(process, thread, socket, theirs, &transfer);
         }
     } else if (transfer.address != 0) {
