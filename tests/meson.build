@@ -561,6 +561,17 @@ test('models-program_verdicts', find_program('models/program_verdicts'), args: s
 foreach name : ['network', 'sockets', 'disk']
   test('models-server_' + name, find_program('models/server_' + name), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
 endforeach
+test('models-server_linux', find_program('models/server_linux'), args: spacelike, protocol: 'tap', suite: 'quick', timeout: 300)
+foreach part : [
+  ['python-part', 'strict', 'python test_select test_epoll test_fcntl test_time test_mmap test_os test_posix'],
+  ['python-sockets', 'full', 'python test_poll test_selectors test_socket test_httpservers test_ssl'],
+  ['python-asyncio', 'full', 'python test_asyncio.test_streams test_asyncio.test_events test_asyncio.test_subprocess'],
+  ['python-processes', 'full', 'python test_signal test_threading test_tempfile test_subprocess'],
+  ['go', 'full', 'go os os/signal net'],
+]
+  test('models-server_suites-' + part[0], find_program('models/server_suites'), args: [spacelike] + part[2].split(), protocol: 'tap',
+    suite: part[1], timeout: 1200)
+endforeach
 test('models-server_commands', find_program('models/server_commands'), args: spacelike, protocol: 'tap', suite: 'strict', timeout: 600)
 test('models-server_walk', find_program('models/server_walk'), args: spacelike, protocol: 'tap', suite: 'strict', timeout: 300)
 test('models-server_walk-hunt', find_program('models/server_walk'), args: [spacelike, 'hunt'], protocol: 'tap', suite: 'full', timeout: 1200)

@@ -2,6 +2,7 @@
 
 #include "models/program/model.h"
 
+#include "sim/machine/outside.h"
 #include "sim/process/commands.h"
 #include "sim/process/determinism.h"
 #include "sim/process/input_log.h"
@@ -196,6 +197,24 @@ static uint64_t hash_of(const char *line, size_t length) {
     return hash;
 }
 
+/* What the program could not do here, although it may on a real machine. */
+static void tell_limits(struct program_state *state, struct process *process) {
+    const char *line;
+    size_t length;
+    while ((line = process_read_refusal(process, &length)) != NULL) {
+        outside_add_refusal(state->node, line, length);
+    }
+    if ((process_doubts(process) & PROCESS_HAS_HUNG) != 0 && !state->has_ended) {
+        struct text note = {0};
+        text_add(&note, "the run ends here, through no fault of the program on %s: it %s", state->name,
+                 process_end_reason(process));
+        program_note(note.bytes);
+        text_free(&note);
+        state->has_ended = true;
+        outside_give_up(state->node);
+    }
+}
+
 /* Forwards the program's output, and schedules the next time that it wakes without input. */
 void program_follow(struct program_state *state) {
     struct process *process = life_process(life_of(state));
@@ -205,6 +224,9 @@ void program_follow(struct program_state *state) {
         node_fold(state->node, hash_of(line, length));
         twins_compare(state->name, life_of(state), line, length, process);
         handle_line(state, line, length);
+    }
+    if (process != NULL) {
+        tell_limits(state, process);
     }
     bool is_gone = process == NULL || process_end_reason(process) != NULL;
     state->has_ended = state->has_ended || (is_gone && state->is_stopping);
@@ -247,6 +269,10 @@ static void on_start(struct node *node, void *memory) {
     }
     server_boot(state);
     set_moment(state, life_start(life_of(state), moment_of(state), node_monotonic(node), node_wall(node)));
+    if (life_process(life_of(state)) != NULL && !process_gets_own_files(life_process(life_of(state)))) {
+        program_note(
+            "this machine allows no mount namespace, so programs have no /tmp, /var, /run or /dev/shm of their own");
+    }
     state->count_began = node_monotonic(node);
     state->last_id = (uint64_t)(life_starts(moment_of(state)) - 1) * REQUESTS_IN_A_LIFE;
     program_follow(state);

@@ -262,8 +262,13 @@ static void on_alarm(struct node *node, void *memory) {
     }
 }
 
+/* A program may wait for a date. */
+static void notice_jump(struct node *node) {
+    node_arm(node, PROGRAM_WAKE, 1);
+}
+
 void server_attach(struct node *node) {
-    static const struct outside_hooks hooks = {harm, receive_killed, receive_paused, on_alarm,
+    static const struct outside_hooks hooks = {harm, receive_killed, receive_paused, on_alarm, notice_jump,
                                                .delivers_in_order = true};
     outside_attach(node, &hooks);
 }

@@ -83,6 +83,7 @@ void node_jump_clock(struct node *node, sim_time by) {
     struct clock *clock = clock_of(node);
     keep_past(node, clock);
     clock->wall_offset += by;
+    outside_tell_jump(node);
 }
 
 /* The true time that it takes the clock to advance by `local_delay`, rounded up. */

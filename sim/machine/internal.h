@@ -415,6 +415,9 @@ struct cluster {
     struct outside_line *log_lines;
     uint32_t log_count, log_capacity;
     size_t log_bytes;
+    struct outside_line *refusals;
+    uint32_t refusal_count, refusal_capacity;
+    bool has_given_up;
 };
 
 /* Notes that `element` was appended to the list `before`, so that readers of the new list can find its elements
@@ -453,6 +456,7 @@ bool outside_tell_harm(struct node *node, enum outside_harm harm, uint64_t key, 
 bool outside_tell_paused(struct node *node, const struct packet *packet);
 void outside_tell_refusal(struct node *node, const struct packet *packet);
 void outside_tell_alarm(struct node *node);
+void outside_tell_jump(struct node *node);
 
 /* node.c */
 void *node_take(struct node *node, size_t bytes); /* like node_alloc, but not zeroed */

@@ -109,6 +109,12 @@ void outside_tell_alarm(struct node *node) {
     }
 }
 
+void outside_tell_jump(struct node *node) {
+    if (node->system->model == node->cluster->outside_model && node->is_up) {
+        node->cluster->outside->notice_jump(node);
+    }
+}
+
 /* ---- Logs ---- */
 
 void outside_add_line(struct node *node, const char *line, size_t length) {
@@ -132,4 +138,34 @@ void outside_add_line(struct node *node, const char *line, size_t length) {
 
 struct outside_log outside_log(const struct cluster *cluster) {
     return (struct outside_log){cluster->log_lines, cluster->log_count};
+}
+
+/* ---- What the simulator cannot do ---- */
+
+void outside_add_refusal(struct node *node, const char *line, size_t length) {
+    struct cluster *cluster = node->cluster;
+    char *text = arena_alloc(cluster->arena, length + 1);
+    visible_make_plain(memcpy(text, line, length), length);
+    for (uint32_t i = 0; i < cluster->refusal_count; i++) {
+        if (cluster->refusals[i].node == node->id && strcmp(cluster->refusals[i].text, text) == 0) {
+            return;
+        }
+    }
+    cluster->refusals = arena_array_reserve(cluster->arena, cluster->refusals, cluster->refusal_count,
+                                            &cluster->refusal_capacity, sizeof *cluster->refusals);
+    cluster->refusals[cluster->refusal_count++] =
+        (struct outside_line){outside_now(node), node->id, cluster_name(cluster, node->id), text};
+}
+
+struct outside_log outside_refusals(const struct cluster *cluster) {
+    return (struct outside_log){cluster->refusals, cluster->refusal_count};
+}
+
+void outside_give_up(struct node *node) {
+    node->cluster->has_given_up = true;
+    world_stop(node->cluster->world);
+}
+
+bool outside_has_given_up(const struct cluster *cluster) {
+    return cluster->has_given_up;
 }

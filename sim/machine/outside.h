@@ -20,6 +20,7 @@ struct outside_hooks {
     bool (*receive_paused)(struct node *node, void *state, const struct message *message);
     /* The node's pause has begun, or its alarm has rung. `state` is NULL if the node is down. */
     void (*alarm)(struct node *node, void *state);
+    void (*notice_jump)(struct node *node); /* of the wall clock of a node that is up */
     bool delivers_in_order; /* for topics: its protocol promises that each consumer gets all messages, in order */
 };
 
@@ -57,6 +58,14 @@ struct outside_log {
 enum { OUTSIDE_LOG_MIB = 256 }; /* later lines are left out, and the log says so */
 void outside_add_line(struct node *node, const char *line, size_t length);
 struct outside_log outside_log(const struct cluster *cluster); /* valid until the run goes on */
+
+/* The calls and paths that the simulator has refused to programs. Each is listed once for a node. */
+void outside_add_refusal(struct node *node, const char *line, size_t length);
+struct outside_log outside_refusals(const struct cluster *cluster);
+
+/* Ends the run, because the simulator cannot go on with this node's program. That is no verdict about the program. */
+void outside_give_up(struct node *node);
+bool outside_has_given_up(const struct cluster *cluster);
 
 sim_time outside_now(const struct node *node);        /* the true time */
 disk_ticket outside_durable(const struct node *node); /* the last write that a power failure would keep */

@@ -112,7 +112,9 @@ static void set_breakpoints(const struct process *process, pid_t group, const ch
             strstr(mapped, name) == NULL) {
             continue;
         }
-        const struct places *places = find_places(forms, mapped, from, end - start);
+        char reached[sizeof line + sizeof path];
+        snprintf(reached, sizeof reached, "/proc/%d/root%s", (int)group, mapped);
+        const struct places *places = find_places(forms, reached, from, end - start);
         for (uint32_t i = 0; places != NULL && i < places->count; i++) {
             memory_put(process, group, start + places->offsets[i], &breakpoint, sizeof breakpoint);
         }

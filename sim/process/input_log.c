@@ -2,9 +2,11 @@
 #include "sim/process/input_log.h"
 
 #include "sim/base/hash.h"
+#include "sim/base/memory.h"
 #include "sim/base/visible.h"
 #include "sim/process/commands.h"
 #include "sim/process/folder.h"
+#include "sim/process/machine.h"
 
 #include <dirent.h>
 #include <limits.h>
@@ -33,7 +35,7 @@ struct life {
     pid_t owner;             /* a forked simulator has no processes of its own at first */
     struct moment **moments; /* all moments, so that they can be freed */
     size_t count, capacity;
-    char *name, *folder, *errors; /* of this owner */
+    char *name, *machine, *folder, *errors; /* of this owner */
     char error[200];
 };
 
@@ -82,9 +84,11 @@ static void make_folder(struct life *life) {
     folder_make(path.bytes);
     text_add(&errors, "%s/%s.log", path.bytes, life->name);
     text_add(&path, "/%s", life->name);
+    free(life->machine);
     free(life->folder);
     free(life->errors);
-    life->folder = path.bytes;
+    life->machine = path.bytes;
+    life->folder = memory_format("%s" MACHINE_HOME_FOLDER, path.bytes);
     life->errors = errors.bytes;
 }
 
@@ -107,9 +111,8 @@ void life_remove_folders_of(int owner) {
 }
 
 static void empty_folder(const struct life *life) {
-    folder_remove(life->folder);
+    folder_remove(life->machine);
     unlink(life->errors);
-    folder_make(life->folder);
 }
 
 /* ---- Moments ---- */
@@ -145,6 +148,8 @@ static void cut_power(struct life *life) {
 static void start_process(struct life *life, const struct moment *moment) {
     struct process_plan plan = life->plan;
     plan.folder = life->folder;
+    plan.machine = life->machine;
+    plan.name = life->name;
     plan.errors = life->errors;
     plan.monotonic = moment->monotonic;
     plan.wall = moment->wall;
@@ -153,8 +158,14 @@ static void start_process(struct life *life, const struct moment *moment) {
     if (plan.host != NULL && life->host.network == NULL) {
         life->host.network = network_new();
     }
+    machine_make(life->machine);
+    if (life->host.is_server && life->volume == NULL) {
+        char *disk = memory_format("%s" MACHINE_DISK_FOLDER, life->machine);
+        life->volume = volume_new(disk);
+        free(disk);
+    }
     if (life->host.is_server) {
-        plan.volume = life->volume = life->volume != NULL ? life->volume : volume_new(life->folder);
+        plan.volume = life->volume;
         volume_start(life->volume);
     }
     life->process = process_start(&plan, life->error, sizeof life->error);
@@ -178,6 +189,9 @@ static void undergo(struct life *life, const struct moment *moment) {
     }
     if (event->kind == MACHINE_HARM && event->harm != VOLUME_CORRUPT) {
         cut_power(life);
+    }
+    if (event->kind == MACHINE_HARM && event->harm != VOLUME_CORRUPT && life->host.is_server) {
+        machine_lose_power(life->machine);
     }
     if ((event->kind == MACHINE_DISK || event->kind == MACHINE_HARM) && life->host.is_server) {
         volume_set_disk(life->volume, event->disk);
@@ -209,8 +223,9 @@ static void skip_output(const struct life *life) {
     struct process *process = life->process;
     size_t length;
     uint64_t bytes;
-    while (process != NULL && (process_read(process, &length) != NULL || process_next_packet(process) != NULL ||
-                               process_read_log(process, &length) != NULL)) {
+    while (process != NULL &&
+           (process_read(process, &length) != NULL || process_next_packet(process) != NULL ||
+            process_read_log(process, &length) != NULL || process_read_refusal(process, &length) != NULL)) {
     }
     while (life->volume != NULL && volume_next_sync(life->volume, &bytes)) {
     }
@@ -285,11 +300,16 @@ struct volume *life_volume(const struct life *life) {
 /* A packet may begin or end within the path. Such a piece is hidden if it has one of the digits that differ. */
 void life_hide_folder(const struct life *life, const char *bytes, size_t length, struct text *out) {
     const char *folder = life->folder, *end = bytes + length, *found;
-    size_t whole = strlen(folder), digits_end = (size_t)(strrchr(folder, '/') - folder), digits = digits_end;
+    size_t whole = strlen(folder), digits_end = (size_t)(strrchr(life->machine, '/') - life->machine),
+           digits = digits_end;
     while (digits > 0 && strchr("0123456789abcdef-", folder[digits - 1]) != NULL) {
         digits--;
     }
     out->length = 0;
+    if (life->process != NULL && process_gets_own_files(life->process)) {
+        text_add_bytes(out, bytes, length);
+        return;
+    }
     for (size_t from = 1; from < digits_end && out->length == 0; from++) {
         if (whole - from <= length && memcmp(bytes, folder + from, whole - from) == 0) {
             text_add(out, ".");
@@ -353,11 +373,10 @@ void life_free(struct life *life) {
     if (life->owner == getpid()) {
         cut_power(life);
         volume_free(life->volume);
-        folder_remove(life->folder);
-        unlink(life->errors);
-        char *end = strrchr(life->folder, '/');
+        empty_folder(life);
+        char *end = strrchr(life->machine, '/');
         *end = '\0';
-        folder_release(life->folder);
+        folder_release(life->machine);
     }
     for (size_t i = 0; i < life->count; i++) {
         free(life->moments[i]);
@@ -365,6 +384,7 @@ void life_free(struct life *life) {
     host_free(&life->host);
     free(life->moments);
     free(life->name);
+    free(life->machine);
     free(life->folder);
     free(life->errors);
     free(life);

@@ -46,7 +46,7 @@ const struct moment *life_deliver(struct life *life, const struct moment *before
 const struct moment *life_undergo(struct life *life, const struct moment *before, const struct machine_event *event,
                                   sim_time monotonic, sim_time wall); /* the program does not run */
 struct volume *life_volume(const struct life *life);                  /* NULL: it is not a server */
-/* Sets `out` to the bytes, with "." for the path of the program's folder, which differs between runs. */
+/* Sets `out` to the bytes, with "." for the path of the program's folder, if that differs between runs. */
 void life_hide_folder(const struct life *life, const char *bytes, size_t length, struct text *out);
 
 uint32_t life_starts(const struct moment *moment); /* number of starts up to that moment */

@@ -1,7 +1,8 @@
 /* Shared by the files of this folder: a process, its threads, and the job of each file.
  *
- * process.c starts a program and passes its input and output. threads.c runs its threads one at a time. calls.c answers
- * their system calls. clock.c gives them a clock that needs no system call. sandbox.c restricts what they may do. */
+ * process.c starts a program and passes its input and output. threads.c runs its threads one at a time. syscalls.c and
+ * the folder calls/ answer their system calls. clock.c gives them a clock that needs no system call. namespaces.c,
+ * sandbox.c and filter.c restrict what they see and may do. */
 #ifndef SIM_PROCESS_INTERNAL_H
 #define SIM_PROCESS_INTERNAL_H
 
@@ -10,18 +11,29 @@
 #include "sim/process/host.h"
 #include "sim/process/process.h"
 
+#include <sys/stat.h>
 #include <sys/types.h>
 #include <sys/user.h>
+#include <time.h>
 
 enum thread_state {
     THREAD_READY,   /* runnable, but not running */
     THREAD_WAITING, /* in a system call whose condition is not true yet */
     THREAD_OUTSIDE, /* blocked in the kernel on something that is not simulated; it resumes by itself */
+    THREAD_VFORKED, /* until its child has ended, or runs another program */
     THREAD_LEFT     /* a process's first thread that has ended before the others; the kernel keeps it */
+};
+
+/* When a waiting thread tries its call again. */
+enum when_again {
+    RETRY_NEVER,
+    RETRY_WHEN_WOKEN,
+    RETRY_AFTER_OTHERS /* whenever another thread has made a call, which may have released a lock */
 };
 
 struct thread {
     pid_t id, group; /* `group` is the process that the thread belongs to; a program may start other processes */
+    pid_t number;    /* the id that the program knows */
     enum thread_state state;
     int signal;        /* signal to deliver when the thread continues; 0: none */
     uint64_t turn;     /* scheduling order: among threads in the same state, the lowest runs next */
@@ -31,13 +43,23 @@ struct thread {
     sim_time lead;     /* how far clock reads had moved the clock ahead when the wait began; below 0: it may end late */
     bool is_woken;     /* another thread has made this waiting thread's condition true */
     bool is_repeated;  /* the call was tried and found nothing, so it keeps waiting with the same timeout */
+    bool is_resting;   /* before its call, because the program has made too many without waiting */
+    bool is_like_last; /* its last call that stopped was the same */
     bool is_signalled; /* a signal has arrived during the call */
-    pid_t forked;      /* what its unfinished fork has to return; 0: it is in none */
-    bool is_monitor;   /* Go's monitor thread */
-    short awaited;     /* events of poll for which it waits at a socket or pipe (host_await); 0: none */
-    size_t moved;      /* bytes that this call has already read or written */
-    uint64_t sync;     /* the sync for which it waits; 0: none */
-    long result;       /* of the call, once that sync is done */
+    bool goes_first;   /* it must take a signal before another thread does */
+    bool is_stopped;   /* by SIGSTOP, until SIGCONT */
+    bool is_on_wall;   /* `until` moves if the wall clock jumps */
+    bool is_made;      /* the call in which it waits has a result already */
+    enum when_again retry;
+    uint64_t tried_at;                 /* the process's `progress` when it last tried the call */
+    uint8_t avoided;                   /* processors, with one bit for each: sched_setaffinity(2) */
+    pid_t vforked;                     /* its child, in the state THREAD_VFORKED */
+    pid_t forked;                      /* what its unfinished fork has to return; 0: it is in none */
+    bool is_monitor;                   /* Go's monitor thread */
+    short awaited;                     /* events of poll for which it waits at a socket or pipe (host_await); 0: none */
+    size_t moved;                      /* bytes that this call has already read or written */
+    uint64_t sync;                     /* the sync for which it waits; 0: none */
+    long result;                       /* of the call, once that sync is done, or the time for retries is over */
     struct user_regs_struct registers; /* the registers at the beginning of the call */
 };
 
@@ -62,8 +84,11 @@ struct shared_page {
 struct address_space {
     pid_t group;
     pid_t parent; /* the process that started this process; 0: the parent is not one of the program's processes */
-    int memory;   /* /proc/PID/mem */
-    int handle;   /* from pidfd_open */
+    pid_t number; /* the id that the program knows */
+    sim_time started_at;
+    int news;                 /* the status that tells its parent of a stop, or of the end of one; 0: none */
+    int memory;               /* /proc/PID/mem */
+    int handle;               /* from pidfd_open */
     int set, set_number;      /* our handle for the epoll set that it has used last (-1: none), and its own number */
     struct shared_page *page; /* NULL: it has ended */
     /* Every thread blocks some pending signal, so only a call that waits for signals can receive it. */
@@ -92,9 +117,20 @@ struct timer {
     uint64_t clock; /* CLOCK_REALTIME, ... */
     /* Expiry time on the process's clock (SIM_NEVER: not set), and repeat interval (0: the timer fires once). */
     sim_time until, interval;
-    int signal;     /* 0: none */
-    pid_t thread;   /* the thread that gets the signal; 0: any */
-    uint64_t value; /* the value sent with the signal */
+    bool is_on_wall; /* `until` moves if the wall clock jumps */
+    int signal;      /* 0: none */
+    pid_t thread;    /* the thread that gets the signal; 0: any */
+    uint64_t value;  /* the value sent with the signal */
+};
+
+/* What stat tells about a file that a program has made or changed. The times are on the wall clock. */
+struct stamp {
+    struct timespec accessed, modified, changed;
+};
+
+/* Namespaces that a program has for itself. */
+struct namespaces {
+    bool has_mounts, has_ids, has_network;
 };
 
 struct process {
@@ -115,8 +151,22 @@ struct process {
     struct text said; /* its output, from `said_at` on */
     size_t said_at;
     struct draw random;
-    uint32_t random_files; /* number of files created so far in place of /dev/urandom */
-    char *folder;
+    bool has_random_device; /* it may have opened one */
+    bool has_used_terminal; /* since its last stop */
+    struct namespaces namespaces;
+    pid_t init;                  /* the first process of its namespace; 0: none */
+    char *machine;               /* as in the plan */
+    char *folder;                /* the real path */
+    char *name;                  /* of its machine */
+    struct text shown;           /* outside_files.c: names that it has shown, each between two newlines */
+    struct stamped_file *stamps; /* of files outside the volume */
+    uint32_t stamp_count, stamp_capacity;
+    struct timespec began; /* real time; later times of files are not shown */
+    struct ipc_object *objects;
+    uint32_t object_count, object_capacity;
+    uint64_t progress;    /* counts calls that were no retries, and ends of threads */
+    struct text refusals; /* one on each line; those from `refusals_at` on are new */
+    size_t refusals_at;
     uint64_t memory_bytes;
     uint32_t seconds;
     uint32_t idle_calls; /* calls that found nothing to do since the last input or output */
@@ -125,14 +175,18 @@ struct process {
     bool is_polling;     /* it polls instead of blocking */
     bool loads_library;  /* the last file that the process opened is the C++ library */
     uint32_t runs;
-    const struct host *host; /* as in the plan */
+    uint32_t stops;              /* since threads began to run */
+    sim_time rest, rest_ends_at; /* the last one after too many calls */
+    const struct host *host;     /* as in the plan */
     struct volume *volume;
     pid_t shortcut_user;     /* the process whose files the shared pages describe */
     uint32_t shortcuts_left; /* in this turn */
     uint32_t direct_writes;  /* writes without a stop since the sockets were last read */
     struct text packets;     /* sent, from `packets_at` on */
     size_t packets_at;
-    int log;            /* for reading its standard error; -1: it has no host */
+    int log; /* for reading its standard error; -1: it has no host */
+    dev_t log_device;
+    ino_t log_inode;
     bool has_logged;    /* the log may have grown */
     struct text logged; /* read from the log, from `logged_at` on */
     size_t logged_at;
@@ -150,31 +204,56 @@ enum { ARGUMENT_BYTES = 4096 };
 /* The monotonic clock at the start of a run. It is not 0, because programs may subtract from it. */
 #define MONOTONIC_START (1000 * SIM_SECOND)
 
-/* threads.c */
+/* threads.c, waiting.c and stops.c */
 bool thread_await_stop(pid_t id, int *status); /* for stops that happen at once; false: the thread is gone */
 struct thread *thread_add(struct process *process, pid_t id, pid_t group);
 void threads_run(struct process *process);
+/* Collects the threads of a process that the kernel is ending. All pointers to threads become invalid. */
+void threads_end_group(struct process *process, pid_t group);
+struct thread *thread_find(const struct process *process, pid_t id); /* NULL: none */
+uint32_t threads_in_group(const struct process *process, pid_t group);
 bool threads_are_outside(const struct process *process); /* whether a thread is blocked in the kernel */
 void threads_kill(struct process *process);              /* also waits until the threads are gone */
 void process_stop(struct process *process, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* calls.c */
+/* calls/time.c */
 sim_time clocks_now(struct process *process); /* the clock that threads' timeouts use */
+sim_time clocks_wall(struct process *process);
 /* Converts a time on one of the program's clocks to the clock of clocks_now. */
 sim_time clocks_from(const struct process *process, uint64_t clock, sim_time time);
 /* The time that is `delay` from now. */
 sim_time clocks_after(struct process *process, sim_time delay);
+void clocks_notice_jump(struct process *process, sim_time by); /* of the wall clock */
+
+/* syscalls.c */
 enum call_result {
     CALL_GOES_ON, /* the thread continues at once, with or without the real call */
     CALL_WAITS,   /* it waits until syscall_is_ready */
     CALL_YIELDS,  /* the thread continues after the other threads that are ready */
-    CALL_LEAVES   /* it has ended */
+    CALL_LEAVES,  /* it has ended, but the kernel keeps it */
+    CALL_EXITS,   /* its whole process ends */
+    CALL_KILLS,   /* it has ended processes, perhaps its own, so pointers to threads are no longer valid */
+    CALL_EXECUTES /* it may replace its program, which ends the other threads of its process */
 };
 /* Ends the system call of a stopped thread with this result, without executing the call. */
 enum call_result syscall_answer(const struct thread *thread, long result);
 /* Makes the call of a stopped thread with these registers instead of its own, and returns the result. The original
  * argument registers are restored, because programs rely on that. */
 long syscall_make(const struct thread *thread, const struct user_regs_struct *changed);
+/* The same, with one argument changed. */
+long syscall_make_with(const struct thread *thread, int word, uint64_t value);
+/* Lets the call go on with these registers. It costs a stop only if they differ from the thread's own. */
+enum call_result syscall_pass(const struct thread *thread, const struct user_regs_struct *changed);
+void registers_set(struct user_regs_struct *registers, int word, uint64_t value);
+/* Copies an argument of at most ARGUMENT_BYTES into the thread's memory, and returns its place there; 0: it failed. */
+uint64_t syscall_supply(const struct process *process, const struct thread *thread, const void *bytes, size_t size);
+/* Fails the call with this error, and notes it for reports. `what` follows the call's name; NULL: nothing. */
+enum call_result syscall_refuse(struct process *process, const struct thread *thread, int error, const char *what);
+void syscall_note_refusal(struct process *process, const struct thread *thread, int error, const char *what);
+enum call_result syscall_wait(struct thread *thread, sim_time until);
+/* After a form of the call that cannot block has failed: waits, and tries again. At `until`, it ends with `result`. */
+enum call_result syscall_wait_to_retry(struct process *process, struct thread *thread, enum when_again retry,
+                                       sim_time until, long result);
 /* Decides how to handle the system call at which the thread has stopped. */
 enum call_result syscall_begin(struct process *process, struct thread *thread);
 /* Whether the condition that the thread waits for is true now. */
@@ -182,22 +261,22 @@ bool syscall_is_ready(struct process *process, const struct thread *thread);
 /* Ends the call of a waiting thread that is ready, was signalled, or has waited until its timeout. Returns false if it
  * has to wait again. */
 bool syscall_end(struct process *process, struct thread *thread);
-enum call_result syscall_read(struct process *process, struct thread *thread); /* read and readv */
 /* Handles a non-blocking call that found nothing to do. */
 enum call_result syscall_find_nothing(struct process *process, struct thread *thread);
 /* Makes a thread repeat its completed system call when it continues. */
 void syscall_repeat(const struct thread *thread);
-/* Wakes up to `most` threads, and returns their number. */
-long futex_wake(struct process *process, const struct thread *waker, uint64_t place, uint32_t most, uint32_t bits);
 sim_time syscall_wakes_at(const struct process *process, const struct thread *thread); /* in simulated time */
 /* Ends a call after a signal, so that the kernel restarts it if the program's handler requests that. */
 void syscall_restart(const struct thread *thread);
-/* Wakes threads that may wait for the thread `id`, which has ended. */
-void syscalls_notice_exit(struct process *process, pid_t id, pid_t group);
 
-/* Our own handle for a file that the process has open; -1 if the process has no file with this number. */
+/* calls/futex.c: wakes up to `most` threads, and returns their number. */
+long futex_wake(struct process *process, const struct thread *waker, uint64_t place, uint32_t most, uint32_t bits);
+
+/* calls/polling.c: our own handle for a file that the process has open; -1 if the process has no file with this number.
+ */
 int file_borrow(const struct process *process, pid_t group, int file);
 bool file_is_blocking(int file);
+bool file_allows(int file, int mode); /* O_RDONLY or O_WRONLY */
 
 /* server/calls.c */
 void host_start(struct process *process, const struct process_plan *plan);
@@ -208,12 +287,6 @@ bool host_is_ready(struct process *process, const struct thread *thread);
 bool host_end(struct process *process, struct thread *thread);
 void files_allow_many(void); /* we keep a handle for each file and socket of a server */
 
-/* server/facts.c */
-const char *host_file(const struct process *process, const char *name); /* its replacement's text; NULL: none */
-bool host_rename(const struct process *process, const struct thread *thread, char *name, size_t size); /* false: no */
-enum call_result fact_call(struct process *process, struct thread *thread);    /* passes other calls on to file_call */
-void fact_note(struct process *process, const char *call, const char *answer); /* for process_last_real_fact */
-
 /* server/shortcuts.c */
 bool shortcut_install(const struct process *process, const struct thread *thread); /* true: the call is repeated */
 /* Lets later reads and writes of the call's file pass without a stop, if it does not block. */
@@ -223,35 +296,35 @@ void shortcuts_offer(struct process *process, const struct thread *thread, bool 
 void shortcuts_notice(struct process *process, pid_t group); /* after its thread has stopped */
 
 /* server/sockets.c */
-bool sockets_collect(struct process *process); /* call it when all threads wait; true: one may now continue */
 sim_time sockets_next(const struct process *process);
+bool sockets_collect(struct process *process); /* call it when all threads wait; true: one may now continue */
 
 /* server/file_calls.c */
-/* The path by which we reach a name of the program. `folder` is one of its files, or AT_FDCWD. */
-void file_path(const struct thread *thread, int folder, const char *name, char *path, size_t size);
-/* Tells the volume about a call that opens this name. True: the call has been made, with these registers. */
-bool file_open(const struct process *process, const struct thread *thread, const char *name, int flags,
-               const struct user_regs_struct *registers);
+enum call_result file_call(struct process *process, struct thread *thread); /* syncs, mappings and sizes */
+/* Call it after a file was cut or extended. `status` is from before. */
+void file_note_size(struct process *process, const struct stat *status, off_t size);
 
-/* signals.c */
-enum call_result signal_send(struct process *process, const struct thread *thread);            /* kill, tkill, tgkill */
-enum call_result signal_set_owner(const struct process *process, const struct thread *thread); /* F_SETOWN */
+/* calls/signals.c */
 /* Sends a signal to a process, or to one of its threads (0: any thread that accepts it). With a `value`, it is a
  * timer's signal. On failure, returns false and sets errno. */
 bool signal_raise(struct process *process, pid_t group, pid_t thread, int signal, const uint64_t *value);
 /* Wakes the thread that receives a signal sent by the kernel. */
 void signal_notice(struct process *process, pid_t group, pid_t thread, int signal);
-/* Whether the thread has a pending signal that is not in the blocked set at `place`. */
-bool signal_is_pending(const struct process *process, const struct thread *thread, uint64_t place);
+void signals_notice_pending(struct process *process); /* the same for all signals that are pending */
+bool signal_is_killing(pid_t group);                  /* whether the kernel is ending the process */
+/* Whether a signal is pending that the thread does not block in its current call. */
+bool signal_is_pending(const struct process *process, const struct thread *thread);
 /* Whether a signal may be pending that all threads of the process block. `is_checked`: asks the kernel. */
 bool signal_may_be_blocked(const struct process *process, pid_t group, bool is_checked);
-bool signal_is_deadly(pid_t group, int signal); /* whether the process ends if this signal reaches it */
+enum signal_effect { SIGNAL_IS_HARMLESS, SIGNAL_IS_CAUGHT, SIGNAL_STOPS, SIGNAL_KILLS };
+enum signal_effect signal_effect_of(pid_t group, int signal);
+void signal_stop(struct process *process, pid_t group, int signal); /* until SIGCONT */
 
-/* timers.c */
-enum call_result timers_handle(struct process *process, const struct thread *thread);
+/* calls/timers.c */
 bool timers_end(struct process *process);            /* fires the timers that are due; returns false if none was due */
 sim_time timers_next(const struct process *process); /* when the next timer fires */
-void timers_forget(struct process *process, pid_t group); /* removes the timers of a process that has ended */
+/* Removes the timers of a process that has ended, or those that another program does not inherit. */
+void timers_forget(struct process *process, pid_t group, bool has_ended);
 
 /* clock.c */
 bool clock_install(struct process *process, struct thread *thread, struct address_space *space);
@@ -268,11 +341,20 @@ void counter_notice_open(struct process *process, const struct thread *thread, c
  * is given the value and continues. */
 bool counter_read(struct process *process, const struct thread *thread, int signal);
 
+/* calls/ids.c. A process has three ids: the real one; a number that the program knows, which is the same in every run;
+ * and the one that the kernel expects in the program's calls, which is its number if it has a namespace for ids. */
+pid_t id_of_number(const struct process *process, pid_t number); /* 0: none of the program's processes or threads */
+/* The number of a process whose id the kernel has told the program; 0: as above. */
+pid_t id_from_kernel(const struct process *process, pid_t id);
+struct kernel_ids {
+    pid_t parent; /* real */
+    pid_t inner;  /* in its own namespace */
+    bool has_ended;
+};
+struct kernel_ids ids_read(pid_t id); /* all zeros: it does not exist */
+
 /* memory.c */
 struct address_space *space_of(const struct process *process, pid_t group);
-/* Programs see process ids that are the same in every run. These two leave other ids unchanged. */
-pid_t group_of_number(const struct process *process, pid_t number);
-pid_t number_of_group(const struct process *process, pid_t group);
 void space_forget_set(struct address_space *space);
 void space_close(struct address_space *space); /* when its process has ended, or runs another program */
 bool memory_get(const struct process *process, pid_t group, uint64_t address, void *bytes, size_t size);
@@ -280,8 +362,15 @@ bool memory_get(const struct process *process, pid_t group, uint64_t address, vo
 bool memory_get_text(const struct process *process, pid_t group, uint64_t address, char *text, size_t size);
 bool memory_put(const struct process *process, pid_t group, uint64_t address, const void *bytes, size_t size);
 
-/* sandbox.c: in the new process, before the program starts. Returns NULL, or the system call that failed, and sets
- * errno. */
-const char *sandbox_enter(const struct process_plan *plan);
+/* namespaces.c */
+struct namespaces namespaces_for(const struct process_plan *plan); /* those that this machine allows */
+/* Like fork, into new namespaces. Both the new process and `*init` (0: none) are children of the caller. */
+pid_t namespaces_fork(const struct process_plan *plan, struct namespaces wanted, pid_t *init);
+void namespaces_end(pid_t init, bool waits); /* it can wait only if all other processes in them were collected */
+
+/* In the new process, before the program starts. They return NULL, or the system call that failed, and set errno. */
+const char *namespaces_furnish(const struct process_plan *plan, struct namespaces namespaces);
+const char *sandbox_enter(const struct process_plan *plan, struct namespaces namespaces);
+const char *filter_install(const struct process_plan *plan, struct namespaces namespaces);
 
 #endif

@@ -15,16 +15,6 @@ struct address_space *space_of(const struct process *process, pid_t group) {
     return NULL;
 }
 
-pid_t group_of_number(const struct process *process, pid_t number) {
-    uint32_t index = (uint32_t)number - PROCESS_NUMBER;
-    return index < process->space_count ? process->spaces[index].group : number;
-}
-
-pid_t number_of_group(const struct process *process, pid_t group) {
-    const struct address_space *space = space_of(process, group);
-    return space != NULL ? PROCESS_NUMBER + (pid_t)(space - process->spaces) : group;
-}
-
 void space_forget_set(struct address_space *space) {
     if (space->set >= 0) {
         close(space->set);

@@ -24,6 +24,16 @@ const char *process_last_real_fact(const struct process *process) {
     return NULL;
 }
 
+const char *process_read_refusal(struct process *process, size_t *length) {
+    (void)process, (void)length;
+    return NULL;
+}
+
+bool process_gets_own_files(const struct process *process) {
+    (void)process;
+    return true;
+}
+
 void process_terminate(struct process *process) {
     (void)process;
 }

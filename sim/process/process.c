@@ -1,6 +1,9 @@
 /* Starting a program, and passing lines to and from it. */
 #define _GNU_SOURCE
-#include "sim/process/internal.h"
+#include "sim/process/calls/calls.h"
+
+#include "sim/base/memory.h"
+#include "sim/process/machine.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -33,7 +36,7 @@ static bool is_passed_on(const char *variable) {
 
 extern char **environ;
 
-static char **environment_of(const struct process_plan *plan) {
+static char **environment_of(const struct process_plan *plan, struct namespaces namespaces) {
     char *own = strdup(plan->host != NULL ? plan->host->variables.bytes : "");
     size_t count = 0;
     while (environ[count] != NULL) {
@@ -41,7 +44,7 @@ static char **environment_of(const struct process_plan *plan) {
     }
     char **variables = calloc(count + strlen(own) + 3, sizeof *variables);
     struct text temporary = {0};
-    text_add(&temporary, "TMPDIR=%s", plan->folder);
+    text_add(&temporary, "TMPDIR=%s", namespaces.has_mounts ? MACHINE_HOME : plan->folder);
     size_t kept = 0;
     variables[kept++] = temporary.bytes;
     variables[kept++] = strdup("LANG=C.UTF-8");
@@ -63,7 +66,8 @@ struct failure {
 };
 
 /* Runs in the new process. It reports errors through the pipe `errors`, which closes when the program starts. */
-static void become_program(const struct process_plan *plan, const int files[3], int errors) {
+static void become_program(const struct process_plan *plan, struct namespaces namespaces, const int files[3],
+                           int errors) {
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
@@ -72,13 +76,16 @@ static void become_program(const struct process_plan *plan, const int files[3], 
     }
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     setpgid(0, 0);
-    bool is_ready =
-        dup2(files[0], 0) == 0 && dup2(files[1], 1) == 1 && dup2(files[2], 2) == 2 && chdir(plan->folder) == 0;
-    char **variables = plan->environment != NULL ? (char **)(uintptr_t)plan->environment : environment_of(plan);
+    bool is_ready = dup2(files[0], 0) == 0 && dup2(files[1], 1) == 1 && dup2(files[2], 2) == 2;
+    char **variables =
+        plan->environment != NULL ? (char **)(uintptr_t)plan->environment : environment_of(plan, namespaces);
     struct failure failure = {0};
     if (is_ready) {
-        bool is_traced = ptrace(PTRACE_TRACEME, 0, NULL, NULL) == 0 && raise(SIGSTOP) == 0;
-        failure.refused = is_traced ? sandbox_enter(plan) : "ptrace";
+        failure.refused = namespaces_furnish(plan, namespaces);
+    }
+    if (is_ready && failure.refused == NULL) {
+        bool is_traced = ptrace(PTRACE_TRACEME, 0, NULL, NULL) == 0 && kill(getpid(), SIGSTOP) == 0;
+        failure.refused = is_traced ? sandbox_enter(plan, namespaces) : "ptrace";
     }
     if (is_ready && failure.refused == NULL) {
         execvpe(plan->command[0], (char *const *)(uintptr_t)plan->command, variables);
@@ -146,6 +153,26 @@ static void leave_processor(void) {
     }
 }
 
+/* Files that were changed after the machine's folder was made count as the program's. */
+static void describe_machine(struct process *process, const struct process_plan *plan, int errors) {
+    struct stat status = {0};
+    char *real = realpath(plan->folder, NULL);
+    process->folder = real != NULL ? real : memory_text(plan->folder);
+    process->machine = plan->machine != NULL ? memory_text(plan->machine) : NULL;
+    process->name = memory_text(plan->name != NULL ? plan->name : "node");
+    process->namespaces = namespaces_for(plan);
+    fstat(errors, &status);
+    process->log_device = status.st_dev;
+    process->log_inode = status.st_ino;
+    char *made = memory_format("%s" MACHINE_MADE_FOLDER, plan->machine != NULL ? plan->machine : plan->folder);
+    if (stat(made, &status) == 0) {
+        process->began = status.st_ctim;
+    } else {
+        clock_gettime(CLOCK_REALTIME_COARSE, &process->began);
+    }
+    free(made);
+}
+
 static struct process *start(const struct process_plan *plan, struct failure *failure) {
     enum { INPUT, INPUT_END, OUTPUT, OUTPUT_END, FAILURE, FAILURE_END, ERRORS, FILE_COUNT };
     int files[FILE_COUNT] = {-1, -1, -1, -1, -1, -1, -1};
@@ -156,9 +183,10 @@ static struct process *start(const struct process_plan *plan, struct failure *fa
     process->wall = plan->wall;
     process->memory_bytes = plan->memory_bytes;
     process->seconds = plan->seconds;
-    process->folder = strdup(plan->folder);
     files[ERRORS] = open(plan->errors, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+    describe_machine(process, plan, files[ERRORS]);
     host_start(process, plan);
+    outside_files_show_start(process, plan->command[0]);
     if (files[ERRORS] >= 0 && pipe2(files + INPUT, O_CLOEXEC) == 0 && pipe2(files + OUTPUT, O_CLOEXEC) == 0 &&
         pipe2(files + FAILURE, O_CLOEXEC) == 0) {
         fcntl(files[INPUT], F_SETPIPE_SZ, 1 << 20);
@@ -168,10 +196,11 @@ static struct process *start(const struct process_plan *plan, struct failure *fa
         process->input = files[INPUT_END];
         process->input_end = files[INPUT];
         process->output = files[OUTPUT];
-        pid_t id = fork();
+        pid_t id = namespaces_fork(plan, process->namespaces, &process->init);
         if (id == 0) {
             int output = plan->host != NULL && plan->host->is_server ? files[ERRORS] : files[OUTPUT_END];
-            become_program(plan, (const int[]){files[INPUT], output, files[ERRORS]}, files[FAILURE_END]);
+            become_program(plan, process->namespaces, (const int[]){files[INPUT], output, files[ERRORS]},
+                           files[FAILURE_END]);
         }
         *failure = id > 0 ? begin(process, id, files[FAILURE]) : (struct failure){errno, "fork"};
     } else {
@@ -222,6 +251,8 @@ void process_end(struct process *process) {
         return;
     }
     threads_kill(process);
+    namespaces_end(process->init, (process->doubts & PROCESS_HAS_HUNG) == 0);
+    ipc_remove_all(process);
     leave_processor();
     for (uint32_t i = 0; i < process->space_count; i++) {
         space_close(&process->spaces[i]);
@@ -239,6 +270,11 @@ void process_end(struct process *process) {
     free(process->threads);
     free(process->timers);
     free(process->spaces);
+    text_free(&process->shown);
+    text_free(&process->refusals);
+    free(process->stamps);
+    free(process->machine);
+    free(process->name);
     free(process->folder);
     free(process);
 }
@@ -308,6 +344,7 @@ static void check_memory(struct process *process) {
 
 void process_run(struct process *process, sim_time monotonic, sim_time wall) {
     sim_time shown = process->now + process->moved;
+    clocks_notice_jump(process, (wall - monotonic) - (process->wall - process->now));
     process->now = monotonic;
     process->wall = wall;
     process->moved = shown > monotonic ? shown - monotonic : 0;

@@ -21,6 +21,9 @@ struct process_plan {
     /* The program's environment variables, such as "LANG=C"; ends with NULL; NULL: the usual variables. */
     const char *const *environment;
     const char *folder;       /* the process starts in this folder, and may write only there */
+    /* A folder from machine_make, of which `folder` is a part; NULL: the program shares /tmp and the like with us. */
+    const char *machine;
+    const char *name;         /* of its machine; NULL: "node" */
     const char *errors;       /* file to which the process's standard error is appended */
     const struct host *host;  /* for servers and their clients (host.h); NULL: the program has no network */
     struct volume *volume;    /* for servers; NULL: all that is written to the folder is durable */
@@ -33,7 +36,8 @@ struct process_plan {
 /* Reasons why a program may behave differently in another run: bits of process_doubts. */
 enum process_doubt {
     PROCESS_WAITED_OUTSIDE = 1, /* a thread waited for something that is not simulated, such as a child process */
-    PROCESS_WAS_INTERRUPTED = 2 /* a thread used up its time slice and was preempted */
+    PROCESS_WAS_INTERRUPTED = 2, /* a thread used up its time slice and was preempted */
+    PROCESS_HAS_HUNG = 4 /* we waited in vain for the kernel, and ended the program; that is not its fault */
 };
 
 /* NULL if the program cannot be started; `error` says why, as a sentence without its subject. */
@@ -61,6 +65,10 @@ struct process_identity {
     size_t words_length, variables_length;
 };
 bool process_identify(const struct process *process, struct process_identity *identity);
+/* The next call that was refused, such as "io_setup (ENOSYS)", like process_read. Each is told once. */
+const char *process_read_refusal(struct process *process, size_t *length);
+/* Whether the kernel has let it have its own /tmp, /var, /run and /dev/shm. */
+bool process_gets_own_files(const struct process *process);
 unsigned process_doubts(const struct process *process); /* bits of enum process_doubt */
 
 #endif

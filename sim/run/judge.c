@@ -6,6 +6,7 @@
 #include "sim/check/data/designs.h"
 #include "sim/design/design.h"
 #include "sim/load/judged.h"
+#include "sim/machine/outside.h"
 #include "sim/measure/design_metrics.h"
 #include "sim/run/pacelc.h"
 
@@ -461,6 +462,9 @@ void run_conclude(struct run *run) {
     run->events = world_events(run->world);
     judge_checks(run);
     judge_expectations(run);
+    if (outside_has_given_up(run->cluster)) {
+        run->verdict = VERDICT_INCONCLUSIVE;
+    }
     for (uint32_t i = 0; i < run->expectation_count; i++) {
         bool is_left = run->options.is_one_of_many && run->expectations[i].expectation->kind == EXPECT_SOMETIMES;
         run->verdict = is_left ? run->verdict : worse_of(run->verdict, run->expectations[i].verdict);

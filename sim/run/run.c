@@ -3,6 +3,7 @@
 #include "sim/base/wall_clock.h"
 #include "sim/caller/node_calls.h"
 #include "sim/design/journal.h"
+#include "sim/machine/outside.h"
 #include "sim/run/branch.h"
 #include "sim/run/crash.h"
 #include "sim/run/slow_run.h"
@@ -329,6 +330,7 @@ void run_until(struct run *run, sim_time until) {
             return;
         }
     }
+    run->was_stopped = run->was_stopped || outside_has_given_up(run->cluster);
 }
 
 struct run *run_execute(const struct scenario *scenario, const struct run_options *options) {

@@ -7,6 +7,7 @@
 
 #include "sim/base/shell.h"
 #include "sim/design/journal.h"
+#include "sim/machine/outside.h"
 #include "sim/run/pacelc.h"
 #include "sim/run/summary_budget.h"
 #include "sim/run/summary_design.h"
@@ -250,6 +251,22 @@ static void add_absences(const struct run *run, struct json_writer *json) {
 }
 
 /* Adds the calls between systems since the start. */
+static void add_refusals(const struct run *run, struct json_writer *json) {
+    const struct outside_log refusals = outside_refusals(run->cluster);
+    if (refusals.count == 0) {
+        return;
+    }
+    json_begin_array_lines(json, "refused");
+    for (const struct outside_line *it = refusals.lines; it < refusals.lines + refusals.count; it++) {
+        json_begin_object(json, NULL);
+        json_put_string(json, "node", it->name);
+        json_put_seconds(json, "at_s", it->at);
+        json_put_string(json, "call", it->text);
+        json_end(json);
+    }
+    json_end(json);
+}
+
 static void add_uses(const struct run *run, struct json_writer *json) {
     json_begin_array_lines(json, "uses");
     for (uint32_t s = 0; s < run->scenario->system_count; s++) {
@@ -316,6 +333,7 @@ void summary_json(struct run *run, const char *replay, const struct summary_host
     add_expectations(run, &json);
     add_faults(run, &json);
     add_absences(run, &json);
+    add_refusals(run, &json);
     add_uses(run, &json);
     add_guesses(run->scenario, &json);
     summary_add_budgets(run, &json);

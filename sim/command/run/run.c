@@ -18,6 +18,7 @@
 #include "sim/export/faults/staging.h"
 #include "sim/format/output.h"
 #include "sim/host/stop.h"
+#include "sim/machine/outside.h"
 #include "sim/process/commands.h"
 #include "sim/process/determinism.h"
 #include "sim/run/crash.h"
@@ -312,7 +313,7 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     run_free(unchanged);
     scenario_free(without);
     status = exit_worse(status, operators_write(&arguments->operators, run, notes_stream(arguments)));
-    if (run->was_stopped) {
+    if (run->was_stopped && !outside_has_given_up(run->cluster)) {
         tell_stop(run, arguments);
     }
     run_free(run);

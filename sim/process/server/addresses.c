@@ -3,13 +3,12 @@
 #define _GNU_SOURCE
 #include "sim/process/server/socket.h"
 
+#include "sim/process/calls/calls.h"
+
 #include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
 #include <linux/netlink.h>
 #include <netinet/in.h>
 #include <stddef.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
@@ -100,23 +99,13 @@ long address_put(const struct process *process, const struct thread *thread, con
     return is_done ? 0 : -EFAULT;
 }
 
-/* Other names would reach the services of the real machine, or other nodes. So would abstract names. */
-long address_check_local(const struct process *process, const struct thread *thread, uint64_t place, uint64_t size) {
+long address_check_local(struct process *process, const struct thread *thread, uint64_t place, uint64_t size) {
     union any_address given;
-    char path[PATH_MAX], real[PATH_MAX], folder[PATH_MAX];
-    if (!get(process, thread, place, size, &given) || realpath(process->folder, folder) == NULL) {
+    if (!get(process, thread, place, size, &given)) {
         return -EFAULT;
     }
-    if (given.local.sun_family != AF_UNIX || given.local.sun_path[0] == '\0') {
-        return -EACCES;
+    if (given.local.sun_family != AF_UNIX) {
+        return 0; /* the kernel reports the error */
     }
-    file_path(thread, AT_FDCWD, given.bytes + offsetof(struct sockaddr_un, sun_path), path, sizeof path);
-    if (realpath(path, real) == NULL) { /* a new name: its folder counts */
-        *strrchr(path, '/') = '\0';
-        if (realpath(path, real) == NULL) {
-            return -ENOENT;
-        }
-    }
-    size_t length = strlen(folder);
-    return strncmp(real, folder, length) == 0 && (real[length] == '/' || real[length] == '\0') ? 0 : -EACCES;
+    return path_check_socket(process, thread, given.bytes + offsetof(struct sockaddr_un, sun_path));
 }

@@ -1,9 +1,11 @@
 /* The additional system calls at which servers and their clients stop: who handles each, and how a thread waits for a
  * socket or the disk. */
 #define _GNU_SOURCE
+#include "sim/process/calls/calls.h"
 #include "sim/process/server/socket.h"
 #include "sim/process/server/volume.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -56,16 +58,20 @@ static enum call_result use_file(struct process *process, struct thread *thread,
     if (use_of(thread->call) == USE_SOCKET) {
         return S_ISSOCK(status.st_mode) ? socket_call(process, thread, socket, theirs) : CALL_GOES_ON;
     }
-    if (socket != NULL ? !socket->is_datagram && socket->state == SOCKET_OPEN : !S_ISREG(status.st_mode)) {
+    if (socket != NULL ? !socket->is_datagram && socket->state == SOCKET_OPEN
+                       : !S_ISREG(status.st_mode) && !S_ISCHR(status.st_mode)) {
         shortcut_allow_file(process, thread, theirs);
+    }
+    if (S_ISCHR(status.st_mode) && use_of(thread->call) == USE_WRITE && isatty(theirs)) {
+        process->has_used_terminal = true;
     }
     if (use_of(thread->call) == USE_READ) {
         return S_ISSOCK(status.st_mode)  ? transfer_read(process, thread, socket, theirs)
                : S_ISREG(status.st_mode) ? CALL_GOES_ON
-                                         : syscall_read(process, thread);
+                                         : polling_read(process, thread);
     }
     return S_ISREG(status.st_mode) ? file_write(process, thread, theirs, &status)
-           : S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode)
+           : S_ISSOCK(status.st_mode) || (S_ISFIFO(status.st_mode) && file_allows(theirs, O_WRONLY))
                ? transfer_write(process, thread, socket, theirs, &status)
                : CALL_GOES_ON;
 }
@@ -96,9 +102,6 @@ enum call_result host_call(struct process *process, struct thread *thread) {
     if (use_of(thread->call) != USE_NONE) {
         return borrow_and_use(process, thread);
     }
-    if (interfaces_are_asked(thread)) {
-        return interfaces_control(process, thread);
-    }
     switch (thread->call) {
     case SYS_socket:
         return socket_create(process, thread);
@@ -107,16 +110,11 @@ enum call_result host_call(struct process *process, struct thread *thread) {
     case SYS_dup2:
     case SYS_dup3:
         return forget_file(process, thread, (uint32_t)thread->words[1]);
-    case SYS_close_range:
-        space_forget_set(space_of(process, thread->group));
-        /* fall through */
-    case SYS_fcntl: /* these two stop only if they may make a file block, or give it an owner */
-    case SYS_ioctl:
-        shortcuts_forget_files(process);
-        return thread->call == SYS_fcntl && (int)thread->words[1] == F_SETOWN ? signal_set_owner(process, thread)
-                                                                              : CALL_GOES_ON;
     default:
-        return fact_call(process, thread);
+        assert(thread->call == SYS_close_range);
+        space_forget_set(space_of(process, thread->group));
+        shortcuts_forget_files(process);
+        return CALL_GOES_ON;
     }
 }
 

@@ -3,6 +3,7 @@
 #define _GNU_SOURCE
 #include "sim/process/server/volume.h"
 
+#include "sim/process/calls/calls.h"
 #include "sim/process/server/socket.h"
 
 #include <errno.h>
@@ -15,30 +16,6 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-void file_path(const struct thread *thread, int folder, const char *name, char *path, size_t size) {
-    static const char own[] = "/proc/self/";
-    if (strncmp(name, own, sizeof own - 1) == 0) {
-        snprintf(path, size, "/proc/%d/%s", (int)thread->id, name + sizeof own - 1);
-    } else if (name[0] == '/') {
-        snprintf(path, size, "%s", name);
-    } else if (folder == AT_FDCWD) {
-        snprintf(path, size, "/proc/%d/cwd/%s", (int)thread->id, name);
-    } else {
-        snprintf(path, size, "/proc/%d/fd/%d/%s", (int)thread->id, folder, name);
-    }
-}
-
-/* The path in argument number `word`. It is relative to the folder in the argument before it, if `has_folder`. */
-static bool get_path(const struct process *process, const struct thread *thread, int word, bool has_folder,
-                     char path[PATH_MAX]) {
-    char name[PATH_MAX - 64];
-    if (!memory_get_text(process, thread->group, thread->words[word], name, sizeof name)) {
-        return false;
-    }
-    file_path(thread, has_folder ? (int)thread->words[word - 1] : AT_FDCWD, name, path, PATH_MAX);
-    return true;
-}
-
 /* NULL: the file is not in the volume. */
 static struct inode *inode_of(const struct process *process, const struct thread *thread, uint64_t file,
                               struct stat *status) {
@@ -46,6 +23,9 @@ static struct inode *inode_of(const struct process *process, const struct thread
     snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)thread->id, (int)file);
     if (stat(path, status) != 0) {
         status->st_mode = 0;
+        return NULL;
+    }
+    if (process->volume == NULL) {
         return NULL;
     }
     struct inode *inode = volume_find(process->volume, status);
@@ -155,6 +135,9 @@ enum call_result file_write(struct process *process, struct thread *thread, int 
                               : volume_find(process->volume, status);
     struct transfer transfer;
     if (inode == NULL || !transfer_get(process, thread, &transfer)) {
+        if (!place_is_log(process, status)) {
+            stamp_change(process, status, STAMP_CONTENTS);
+        }
         process->has_logged = true;
         return CALL_GOES_ON;
     }
@@ -170,7 +153,7 @@ enum call_result file_write(struct process *process, struct thread *thread, int 
         return syscall_answer(thread, -ENOSPC);
     }
     volume_write(process->volume, inode, from, to);
-    inode->changed_at = process->volume->wall;
+    stamp_change(process, status, STAMP_CONTENTS);
     if (!is_synced) {
         return CALL_GOES_ON;
     }
@@ -193,97 +176,49 @@ static enum call_result allocate(const struct volume *volume, const struct threa
         return syscall_answer(thread, -ENOSPC);
     }
     inode->reserved = !is_freed && to > inode->reserved ? to : inode->reserved;
-    inode->changed_at = volume->wall;
     if (is_changed || to > size) {
         volume_write(volume, inode, is_changed || from > size ? from : size, is_shifted ? VOLUME_END : to);
     }
     return CALL_GOES_ON;
 }
 
-static enum call_result resize(const struct process *process, const struct thread *thread) {
-    const uint64_t *words = thread->words;
+void file_note_size(struct process *process, const struct stat *status, off_t size) {
+    struct inode *inode = process->volume != NULL ? volume_find(process->volume, status) : NULL;
+    if (inode != NULL) {
+        inode->reserved = size <= status->st_size ? 0 : inode->reserved;
+        volume_truncate(process->volume, inode, size < status->st_size ? size : status->st_size);
+    }
+    stamp_change(process, status, STAMP_CONTENTS);
+}
+
+static enum call_result resize(struct process *process, const struct thread *thread) {
     struct stat status;
-    char path[PATH_MAX];
-    struct inode *inode = thread->call != SYS_truncate ? inode_of(process, thread, words[0], &status)
-                          : get_path(process, thread, 0, false, path) && stat(path, &status) == 0
-                              ? volume_find(process->volume, &status)
-                              : NULL;
-    if (inode == NULL || inode->kind != S_IFREG || (off_t)words[1] < 0) {
+    struct inode *inode = inode_of(process, thread, thread->words[0], &status);
+    if (inode == NULL || inode->kind != S_IFREG || (off_t)thread->words[1] < 0) {
         return CALL_GOES_ON;
     }
     if (thread->call == SYS_fallocate) {
+        stamp_change(process, &status, STAMP_CONTENTS);
         return allocate(process->volume, thread, inode, status.st_size);
     }
-    if (syscall_make(thread, &thread->registers) != 0) { /* a call that fails cuts nothing off */
-        return CALL_GOES_ON;
-    }
-    inode->reserved = (off_t)words[1] <= status.st_size ? 0 : inode->reserved;
-    volume_truncate(process->volume, inode, (off_t)words[1] < status.st_size ? (off_t)words[1] : status.st_size);
-    return CALL_GOES_ON;
-}
-
-/* ---- Names ---- */
-
-bool file_open(const struct process *process, const struct thread *thread, const char *name, int flags,
-               const struct user_regs_struct *registers) {
-    char path[PATH_MAX], real[PATH_MAX];
-    struct stat status;
-    if (process->volume == NULL || (flags & (O_CREAT | O_TRUNC)) == 0) {
-        return false;
-    }
-    file_path(thread, thread->call == SYS_openat ? (int)thread->words[0] : AT_FDCWD, name, path, sizeof path);
-    if (stat(path, &status) == 0) {
-        struct inode *inode = volume_find(process->volume, &status);
-        if (inode != NULL && inode->kind == S_IFREG && (flags & (O_TRUNC | O_EXCL)) == O_TRUNC) {
-            volume_truncate(process->volume, inode, 0);
-        }
-        return false;
-    }
-    if (syscall_make(thread, registers) >= 0 && realpath(path, real) != NULL) {
-        volume_note_name(process->volume, real, false);
-    }
-    return true;
-}
-
-/* Which arguments of a call are the names that it changes. */
-static const struct naming {
-    long call;
-    int first, second; /* -1: none */
-    bool has_folders;
-} namings[] = {
-    {SYS_rename, 0, 1, false},  {SYS_renameat, 1, 3, true},  {SYS_renameat2, 1, 3, true},  {SYS_link, 1, -1, false},
-    {SYS_linkat, 3, -1, true},  {SYS_symlink, 1, -1, false}, {SYS_symlinkat, 2, -1, true}, {SYS_mkdir, 0, -1, false},
-    {SYS_mkdirat, 1, -1, true}, {SYS_unlink, 0, -1, false},  {SYS_unlinkat, 1, -1, true},  {SYS_rmdir, 0, -1, false},
-    {SYS_mknod, 0, -1, false},  {SYS_mknodat, 1, -1, true},
-};
-
-static enum call_result change_names(const struct process *process, const struct thread *thread) {
-    char first[PATH_MAX], second[PATH_MAX];
-    for (const struct naming *it = namings; it < namings + sizeof namings / sizeof namings[0]; it++) {
-        if (it->call == thread->call && get_path(process, thread, it->first, it->has_folders, first) &&
-            (it->second < 0 || get_path(process, thread, it->second, it->has_folders, second)) &&
-            syscall_make(thread, &thread->registers) == 0) {
-            volume_note_name(process->volume, first, false);
-            if (it->second >= 0) {
-                volume_note_name(process->volume, second, true);
-            }
-        }
+    if (syscall_make(thread, &thread->registers) == 0) { /* a call that fails cuts nothing off */
+        file_note_size(process, &status, (off_t)thread->words[1]);
     }
     return CALL_GOES_ON;
 }
+
+/* ---- All calls. Only the syncs stop for a program without a volume, because they would wait for the real disk. ----
+ */
 
 enum call_result file_call(struct process *process, struct thread *thread) {
-    char name[PATH_MAX - 64];
-    if (process->volume == NULL) {
-        return CALL_GOES_ON;
-    }
     switch (thread->call) {
     case SYS_fsync:
     case SYS_fdatasync:
         return sync_file(process, thread);
     case SYS_sync:
     case SYS_syncfs:
-        return await_sync(thread, volume_sync(process->volume, NULL), 0);
+        return process->volume != NULL ? await_sync(thread, volume_sync(process->volume, NULL), 0)
+                                       : syscall_answer(thread, 0);
     case SYS_sync_file_range:
         return sync_nothing(thread);
     case SYS_msync:
@@ -295,16 +230,7 @@ enum call_result file_call(struct process *process, struct thread *thread) {
             note_mappings(process, thread, false);
         }
         return CALL_GOES_ON;
-    case SYS_truncate:
-    case SYS_ftruncate:
-    case SYS_fallocate:
-        return resize(process, thread);
-    case SYS_creat:
-        if (memory_get_text(process, thread->group, thread->words[0], name, sizeof name)) {
-            file_open(process, thread, name, O_CREAT | O_TRUNC, &thread->registers);
-        }
-        return CALL_GOES_ON;
     default:
-        return change_names(process, thread);
+        return resize(process, thread);
     }
 }

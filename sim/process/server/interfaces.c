@@ -228,7 +228,7 @@ static void answer_request(const struct process *process, const struct socket *s
 
 static void take_address(const struct process *process, const struct thread *thread, struct socket *socket) {
     if (socket->own.port == 0) {
-        socket->own.port = (uint32_t)number_of_group(process, thread->group);
+        socket->own.port = (uint32_t)space_of(process, thread->group)->number;
     }
 }
 

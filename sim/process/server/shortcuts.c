@@ -207,7 +207,7 @@ void shortcuts_offer(struct process *process, const struct thread *thread, bool 
     }
     for (uint32_t i = 0; i < process->thread_count && count < MOST_FUTEXES; i++) {
         const struct thread *other = &process->threads[i];
-        if (other->state == THREAD_WAITING && other->call == SYS_futex && !other->is_woken &&
+        if (other->state == THREAD_WAITING && other->call == SYS_futex && !other->is_woken && !other->is_resting &&
             other->group == thread->group && other->words[0] % 2 == 0) {
             page->futexes[count++] = other->words[0];
         }

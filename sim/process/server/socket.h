@@ -166,8 +166,8 @@ struct in6_addr address_as_six(uint32_t address);
 uint32_t address_of_six(const struct in6_addr *six);
 long address_put(const struct process *process, const struct thread *thread, const struct socket *socket,
                  struct endpoint told, uint64_t place, uint64_t size_place);
-/* For a real Unix socket: refuses names outside the program's folder. */
-long address_check_local(const struct process *process, const struct thread *thread, uint64_t place, uint64_t size);
+/* For a real Unix socket: refuses names outside the node's own files. */
+long address_check_local(struct process *process, const struct thread *thread, uint64_t place, uint64_t size);
 
 /* transfer.c: the arguments of any call that reads or writes, in one form. */
 enum { MOST_PIECES = 1024 };

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <linux/netlink.h>
 #include <poll.h>
+#include <stdio.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -29,7 +30,9 @@ enum call_result socket_create(struct process *process, struct thread *thread) {
         return CALL_GOES_ON;
     }
     if (error != 0) {
-        return syscall_answer(thread, -error);
+        char kind[64];
+        snprintf(kind, sizeof kind, "of family %d, type %d and protocol %d", family, type, (int)thread->words[2]);
+        return syscall_refuse(process, thread, error, kind);
     }
     struct socket *socket = socket_add(process);
     socket->is_datagram = type != SOCK_STREAM;

@@ -8,6 +8,7 @@
 #include "sim/process/server/volume.h"
 
 #include "sim/base/memory.h"
+#include "sim/process/calls/calls.h"
 
 #include <assert.h>
 #include <dirent.h>
@@ -36,7 +37,7 @@ struct inode *volume_adopt(struct volume *volume, const char *path, const struct
     inode->file = open(path, O_CLOEXEC | (inode->kind == S_IFREG ? O_RDONLY : O_PATH | O_NOFOLLOW));
     inode->cut = VOLUME_END;
     inode->serial = volume->serials++;
-    inode->changed_at = volume->wall;
+    inode->stamp = stamp_at(volume->wall);
     if (inode->kind == S_IFREG) {
         posix_fadvise(inode->file, 0, 0, POSIX_FADV_RANDOM); /* reading ahead would turn holes into data */
         volume_write(volume, inode, 0, VOLUME_END);
@@ -70,7 +71,6 @@ void volume_write(const struct volume *volume, struct inode *inode, off_t from, 
 }
 
 void volume_truncate(const struct volume *volume, struct inode *inode, off_t size) {
-    inode->changed_at = volume->wall;
     inode->cut = size < inode->cut ? size : inode->cut;
     volume_write(volume, inode, size, VOLUME_END);
 }
@@ -168,7 +168,6 @@ void volume_note_name(struct volume *volume, const char *path, bool is_joined) {
     struct inode *folder = stat(own, &status) == 0 ? volume_find(volume, &status) : NULL;
     *slash = '/';
     if (folder != NULL) {
-        folder->changed_at = volume->wall;
         add_to_journal(volume, folder, own, is_joined);
     }
     free(own);
@@ -191,6 +190,14 @@ static void commit_name(struct volume *volume, struct name change) {
     change.inode->links++;
     volume->names = memory_reserve(volume->names, volume->name_count, &volume->name_capacity, sizeof change);
     volume->names[volume->name_count++] = change;
+}
+
+void volume_take_name(struct volume *volume, const char *path) {
+    const uint32_t count = volume->journal_count;
+    volume_note_name(volume, path, false);
+    if (volume->journal_count > count) {
+        commit_name(volume, volume->journal[--volume->journal_count]);
+    }
 }
 
 void volume_commit_names(struct volume *volume, uint32_t count) {
@@ -361,7 +368,6 @@ void volume_read_again(struct volume *volume) {
     forget_all(volume);
     stat(volume->folder, &status);
     volume->device = status.st_dev;
-    volume->made_at = volume->made_at != 0 ? volume->made_at : status.st_ctime;
     read_folder(volume, volume_adopt(volume, volume->folder, &status), volume->folder);
     commit(volume, volume_sync(volume, NULL));
     volume->syncs = volume->syncs_taken; /* the simulated disk has nothing to do */

@@ -28,12 +28,12 @@ struct inode {
     } * dirty; /* what may have changed since then */
     uint32_t dirty_count, dirty_capacity;
     sim_time dirty_since;
-    off_t reserved;      /* the end of the space that fallocate has promised */
-    uint32_t serial;     /* it replaces `number` for the program */
-    sim_time changed_at; /* on the wall clock */
-    bool is_unnamed;     /* made with O_TMPFILE, so it may still get a name */
-    bool is_mapped;      /* the program can change it without a system call */
-    char *made_path;     /* where volume_harm has made it again; NULL: not yet */
+    off_t reserved;  /* the end of the space that fallocate has promised */
+    uint32_t serial; /* it replaces `number` for the program */
+    struct stamp stamp;
+    bool is_unnamed; /* made with O_TMPFILE, so it may still get a name */
+    bool is_mapped;  /* the program can change it without a system call */
+    char *made_path; /* where volume_harm has made it again; NULL: not yet */
 };
 
 struct name {
@@ -66,7 +66,6 @@ struct volume {
     uint64_t bytes;              /* written by syncs that were not passed on yet */
     struct disk_state disk;
     sim_time now, wall, flush_at;
-    time_t made_at; /* in real time */
     uint32_t serials;
     bool has_read_only_mapping; /* a shared one, which mprotect may make writable */
     struct draw corruption;
@@ -80,6 +79,7 @@ void volume_write(const struct volume *volume, struct inode *inode, off_t from, 
 void volume_truncate(const struct volume *volume, struct inode *inode, off_t size);
 /* Notes what the name at this path refers to now. */
 void volume_note_name(struct volume *volume, const char *path, bool is_joined);
+void volume_take_name(struct volume *volume, const char *path); /* the same, and it is durable at once */
 /* Begins a sync of a file or folder (NULL: of everything), and returns its number. */
 uint64_t volume_sync(struct volume *volume, struct inode *inode);
 /* Like volume_sync, for a part of a file. */
@@ -92,6 +92,5 @@ void volume_read_again(struct volume *volume); /* forgets everything, and takes 
 
 /* file_calls.c */
 enum call_result file_write(struct process *process, struct thread *thread, int theirs, const struct stat *status);
-enum call_result file_call(struct process *process, struct thread *thread); /* any other call about files */
 
 #endif

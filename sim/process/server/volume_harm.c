@@ -8,6 +8,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/process/folder.h"
+#include "sim/process/machine.h"
 
 #include <fcntl.h>
 #include <limits.h>
@@ -168,14 +169,13 @@ static void read_made_files(struct volume *volume) {
     struct made {
         struct stat status;
         uint32_t serial;
-        sim_time changed_at;
+        struct stamp stamp;
         off_t reserved;
     } *made = memory_new(volume->inode_count, sizeof *made);
     uint32_t count = 0;
     for (uint32_t i = 0; i < volume->inode_count; i++) {
         const struct inode *inode = volume->inodes[i];
-        made[count] =
-            (struct made){.serial = inode->serial, .changed_at = inode->changed_at, .reserved = inode->reserved};
+        made[count] = (struct made){.serial = inode->serial, .stamp = inode->stamp, .reserved = inode->reserved};
         count += inode->made_path != NULL && lstat(inode->made_path, &made[count].status) == 0;
     }
     volume_read_again(volume);
@@ -183,7 +183,7 @@ static void read_made_files(struct volume *volume) {
         struct inode *inode = volume_find(volume, &made[i].status);
         if (inode != NULL) {
             inode->serial = made[i].serial;
-            inode->changed_at = made[i].changed_at;
+            inode->stamp = made[i].stamp;
             inode->reserved = made[i].reserved;
         }
     }
@@ -199,7 +199,7 @@ void volume_harm(struct volume *volume, enum volume_harm harm, uint64_t seed, ui
     }
     if (harm == VOLUME_WIPE) {
         folder_remove(volume->folder);
-        folder_make(volume->folder);
+        machine_make_disk(volume->folder);
         volume->corruptions = 0;
     } else {
         lose_power(volume, harm == VOLUME_TORN, &draw, now);

@@ -22,7 +22,7 @@ struct process *process_start(const struct process_plan *plan, char *error, size
         snprintf(error, size, "cannot be started: servers and their clients do not run in a page");
         return NULL;
     }
-    uint32_t number = page_program_start(plan->folder, strlen(plan->folder), plan->errors, strlen(plan->errors),
+    uint32_t number = page_program_start(plan->machine, strlen(plan->machine), plan->errors, strlen(plan->errors),
                                          (uint32_t)(plan->seed ^ plan->seed >> 32));
     if (number == 0) {
         snprintf(error, size, "cannot be started: this page has no program");

@@ -3,7 +3,7 @@
  *
  * A timer's file is really an eventfd: reading it gives the same number, and other calls can wait for it. */
 #define _GNU_SOURCE
-#include "sim/process/internal.h"
+#include "sim/process/calls/calls.h"
 
 #include <errno.h>
 #include <linux/kcmp.h>
@@ -36,9 +36,60 @@ static void drop(struct process *process, struct timer *timer) {
     *timer = process->timers[--process->timer_count];
 }
 
+/* If the kernel cannot compare files, the number at which we last saw the timer's file decides. */
+static bool is_file_of(const struct timer *timer, pid_t group, int number) {
+    const long order = syscall(SYS_kcmp, getpid(), group, KCMP_FILE, timer->file, number);
+    if (order < 0 && errno != EBADF && errno != ESRCH) {
+        return timer->group == group && timer->number == number;
+    }
+    return order == 0;
+}
+
+/* Whether the program still has the timer's file open. It may have moved to another number, or another process. */
+static bool is_open(const struct process *process, struct timer *timer) {
+    if (is_file_of(timer, timer->group, timer->number)) {
+        return true;
+    }
+    for (uint32_t i = 0; i < process->space_count; i++) {
+        const struct address_space *space = &process->spaces[i];
+        for (int number = 0; space->memory >= 0 && number < MOST_FILES; number++) {
+            if (is_file_of(timer, space->group, number)) {
+                timer->group = space->group;
+                timer->number = number;
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static struct timer *find_file(const struct process *process, pid_t group, int number) {
+    for (uint32_t i = process->timer_count; i-- > 0;) {
+        if (process->timers[i].kind == TIMER_FILE && is_file_of(&process->timers[i], group, number)) {
+            return &process->timers[i];
+        }
+    }
+    return NULL;
+}
+
+void timers_forget(struct process *process, pid_t group, bool has_ended) {
+    for (uint32_t i = process->timer_count; i-- > 0;) {
+        struct timer *timer = &process->timers[i];
+        if (timer->group != group) {
+            continue;
+        }
+        const bool stays = timer->kind == TIMER_FILE ? is_open(process, timer) && !(has_ended && timer->group == group)
+                                                     : timer->kind == TIMER_ALARM && !has_ended;
+        if (!stays) {
+            drop(process, timer);
+        }
+    }
+}
+
 static void add(struct process *process, struct timer added) {
     struct timer *before = find(process, added.kind, added.group, added.number);
-    if (before != NULL) {
+    if (before != NULL &&
+        (!is_open(process, before) || find(process, added.kind, added.group, added.number) == before)) {
         drop(process, before); /* the old timer's file was closed, and its number was reused */
     }
     if (process->timer_count == process->timer_capacity) {
@@ -47,14 +98,6 @@ static void add(struct process *process, struct timer added) {
     }
     added.until = SIM_NEVER;
     process->timers[process->timer_count++] = added;
-}
-
-void timers_forget(struct process *process, pid_t group) {
-    for (uint32_t i = process->timer_count; i-- > 0;) {
-        if (process->timers[i].group == group) {
-            drop(process, &process->timers[i]);
-        }
-    }
 }
 
 sim_time timers_next(const struct process *process) {
@@ -67,16 +110,10 @@ sim_time timers_next(const struct process *process) {
 
 /* ---- Expiry ---- */
 
-/* Whether the process still has the timer's file open under this number. */
-static bool is_open(const struct timer *timer) {
-    long order = syscall(SYS_kcmp, getpid(), timer->group, KCMP_FILE, timer->file, timer->number);
-    return order == 0 || (order < 0 && errno != EBADF);
-}
-
 /* Fires the timer. Returns false if it is no longer needed. */
-static bool end(struct process *process, const struct timer *timer, uint64_t times) {
+static bool end(struct process *process, struct timer *timer, uint64_t times) {
     if (timer->kind == TIMER_FILE) {
-        return is_open(timer) && write(timer->file, &times, sizeof times) == sizeof times;
+        return is_open(process, timer) && write(timer->file, &times, sizeof times) == sizeof times;
     }
     if (timer->signal != 0) {
         signal_raise(process, timer->group, timer->thread, timer->signal,
@@ -113,18 +150,10 @@ static sim_time left_of(struct process *process, const struct timer *timer) {
 /* `value` 0 disarms the timer. Programs use no simulated processor time, so a timer on that clock never expires. */
 static void set(struct process *process, struct timer *timer, sim_time value, sim_time interval, bool is_absolute) {
     timer->interval = interval;
-    bool is_of_processor_time = timer->clock == CLOCK_PROCESS_CPUTIME_ID || timer->clock == CLOCK_THREAD_CPUTIME_ID;
-    timer->until = value == 0 || is_of_processor_time ? SIM_NEVER
-                   : is_absolute                      ? clocks_from(process, timer->clock, value)
-                                                      : clocks_after(process, value);
-}
-
-static sim_time time_of(struct timespec time) {
-    return time.tv_sec < SIM_NEVER / SIM_SECOND - 1 ? (sim_time)time.tv_sec * SIM_SECOND + time.tv_nsec : SIM_NEVER;
-}
-
-static struct timespec timespec_of(sim_time time) {
-    return (struct timespec){.tv_sec = time / SIM_SECOND, .tv_nsec = time % SIM_SECOND};
+    timer->is_on_wall = is_absolute && time_is_wall(timer->clock);
+    timer->until = value == 0 || time_is_of_processor(timer->clock) ? SIM_NEVER
+                   : is_absolute                                    ? clocks_from(process, timer->clock, value)
+                                                                    : clocks_after(process, value);
 }
 
 /* timerfd_settime and timer_settime: the new setting is at `words[2]`, and the old one is returned at `words[3]`. */
@@ -133,6 +162,9 @@ static long change(struct process *process, const struct thread *thread, struct 
     if (!memory_get(process, thread->group, thread->words[2], &new, sizeof new) ||
         (thread->words[3] != 0 && !memory_put(process, thread->group, thread->words[3], &old, sizeof old))) {
         return -EFAULT;
+    }
+    if (time_of(new.it_value) < 0 || time_of(new.it_interval) < 0) {
+        return -EINVAL;
     }
     struct pollfd unread = {.fd = timer->file, .events = POLLIN};
     uint64_t times;
@@ -175,14 +207,6 @@ static struct timer *alarm_of(struct process *process, const struct thread *thre
     return find(process, TIMER_ALARM, thread->group, 0);
 }
 
-static sim_time time_of_value(struct timeval time) {
-    return time_of((struct timespec){.tv_sec = time.tv_sec, .tv_nsec = time.tv_usec * 1000});
-}
-
-static struct timeval timeval_of(sim_time time) {
-    return (struct timeval){.tv_sec = time / SIM_SECOND, .tv_usec = time % SIM_SECOND / 1000};
-}
-
 /* setitimer and getitimer. Timers on processor time never expire, because programs use no simulated processor time. */
 static long use_alarm(struct process *process, const struct thread *thread) {
     bool is_set = thread->call == SYS_setitimer;
@@ -196,6 +220,10 @@ static long use_alarm(struct process *process, const struct thread *thread) {
     if ((old_place != 0 && !memory_put(process, thread->group, old_place, &old, sizeof old)) ||
         (is_set && thread->words[1] != 0 && !memory_get(process, thread->group, thread->words[1], &new, sizeof new))) {
         return -EFAULT;
+    }
+    if ((uint32_t)thread->words[0] > ITIMER_PROF || time_of_value(new.it_value) < 0 ||
+        time_of_value(new.it_interval) < 0) {
+        return -EINVAL;
     }
     if (is_set && is_real) {
         set(process, timer, time_of_value(new.it_value), time_of_value(new.it_interval), false);
@@ -221,6 +249,12 @@ static long create_signal(struct process *process, const struct thread *thread) 
         !memory_put(process, thread->group, thread->words[2], &number, sizeof number)) {
         return -EFAULT;
     }
+    const struct thread *taker =
+        event.sigev_notify == SIGEV_THREAD_ID ? thread_of_number(process, event._sigev_un._tid) : NULL;
+    if ((event.sigev_notify == SIGEV_THREAD_ID && (taker == NULL || taker->group != thread->group)) ||
+        (event.sigev_notify != SIGEV_NONE && (event.sigev_signo <= 0 || event.sigev_signo >= NSIG))) {
+        return -EINVAL;
+    }
     add(process,
         (struct timer){.kind = TIMER_SIGNAL,
                        .group = thread->group,
@@ -228,7 +262,7 @@ static long create_signal(struct process *process, const struct thread *thread) 
                        .file = -1,
                        .clock = thread->words[0],
                        .signal = event.sigev_notify == SIGEV_NONE ? 0 : event.sigev_signo,
-                       .thread = event.sigev_notify == SIGEV_THREAD_ID ? event._sigev_un._tid : 0,
+                       .thread = taker != NULL ? taker->id : 0,
                        .value = has_event ? (uint64_t)(uintptr_t)event.sigev_value.sival_ptr : (uint64_t)number});
     return 0;
 }
@@ -237,7 +271,8 @@ static long create_signal(struct process *process, const struct thread *thread) 
 
 static long use_timer(struct process *process, const struct thread *thread) {
     bool is_file = thread->call == SYS_timerfd_settime || thread->call == SYS_timerfd_gettime;
-    struct timer *timer = find(process, is_file ? TIMER_FILE : TIMER_SIGNAL, thread->group, (int)thread->words[0]);
+    struct timer *timer = is_file ? find_file(process, thread->group, (int)thread->words[0])
+                                  : find(process, TIMER_SIGNAL, thread->group, (int)thread->words[0]);
     if (timer == NULL) {
         return -EINVAL;
     }
@@ -255,7 +290,7 @@ static long use_timer(struct process *process, const struct thread *thread) {
     }
 }
 
-enum call_result timers_handle(struct process *process, const struct thread *thread) {
+enum call_result timers_handle(struct process *process, struct thread *thread) {
     switch (thread->call) {
     case SYS_timerfd_create:
         create_file(process, thread);

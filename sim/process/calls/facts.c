@@ -1,0 +1,224 @@
+/* What a program learns about its machine. Servers send such facts to each other, so we replace them where we can. The
+ * others are noted, to explain two runs that differ. */
+#define _GNU_SOURCE
+#include "sim/process/calls/calls.h"
+
+#include "sim/process/server/volume.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <sys/sysinfo.h>
+#include <sys/times.h>
+#include <sys/utsname.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+/* ---- Real facts ---- */
+
+void fact_note(struct process *process, const char *call, const char *answer) {
+    snprintf(process->real_fact, sizeof process->real_fact,
+             "at %" PRId64 ".%06" PRId64 " s on its clock, %s gave it %.100s", process->now / SIM_SECOND,
+             process->now % SIM_SECOND / SIM_MICROSECOND, call, answer);
+    for (char *at = process->real_fact; *at != '\0'; at++) {
+        *at = *at >= ' ' && *at < 127 ? *at : '?';
+    }
+}
+
+const char *process_last_real_fact(const struct process *process) {
+    return process->real_fact[0] != '\0' ? process->real_fact : NULL;
+}
+
+/* ---- Files that describe the machine ---- */
+
+static const sim_time tick = 10 * SIM_MILLISECOND; /* the unit of times in /proc */
+
+/* The process whose folder in /proc has this name; NULL: none. `*rest` is the name inside that folder. */
+static const struct address_space *space_of_name(const struct process *process, const char *name, const char **rest) {
+    char *end;
+    if (strncmp(name, "/proc/", 6) != 0) {
+        return NULL;
+    }
+    const long number = strtol(name + 6, &end, 10);
+    *rest = end;
+    return number > 0 && number <= INT32_MAX ? space_of(process, id_of_number(process, (pid_t)number)) : NULL;
+}
+
+/* Without a namespace, a number may be that of any real process. */
+bool fact_rename(const struct process *process, const char *name, char *renamed, size_t size) {
+    const char *rest;
+    const struct address_space *space = process->namespaces.has_ids ? NULL : space_of_name(process, name, &rest);
+    return space != NULL && (size_t)snprintf(renamed, size, "/proc/%d%s", (int)space->group, rest) < size;
+}
+
+/* The real one has processor times and the size of the memory. Its 52 fields are described in proc(5). */
+static void add_status(const struct process *process, const struct address_space *space, struct text *text) {
+    char path[48], name[32] = "";
+    snprintf(path, sizeof path, "/proc/%d/comm", (int)space->group);
+    FILE *file = fopen(path, "rbe");
+    if (file != NULL) {
+        name[fread(name, 1, sizeof name - 1, file)] = '\0';
+        fclose(file);
+    }
+    const struct address_space *leader = space_of(process, getpgid(space->group));
+    text_add(text, "%d (%.*s) %c %d %d %d 0 -1 0 0 0 0 0 0 0 0 0 20 0 %u 0 %" PRId64 " 0 0 0 ", space->number,
+             (int)strcspn(name, "\n"), name, space->memory >= 0 ? 'R' : 'Z', id_of_parent(process, space),
+             leader != NULL ? leader->number : 0, PROCESS_NUMBER, threads_in_group(process, space->group),
+             (space->started_at + MONOTONIC_START) / tick);
+    text_add(text, "0 0 0 0 0 0 0 0 0 0 0 0 17 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n");
+}
+
+static void add_uuid(struct draw *draw, struct text *text) {
+    const uint64_t high = draw_u64(draw), low = draw_u64(draw);
+    text_add(text, "%08x-%04x-4%03x-a%03x-%012" PRIx64 "\n", (unsigned)(high >> 32), (unsigned)(high >> 16 & 0xffff),
+             (unsigned)(high & 0xfff), (unsigned)(low >> 52), low & UINT64_C(0xffffffffffff));
+}
+
+static void add_machine_file(struct process *process, const char *name, struct text *text) {
+    const sim_time up = process->now + MONOTONIC_START;
+    const uint64_t memory = process->memory_bytes >> 10;
+    if (strcmp(name, "/proc/meminfo") == 0) { /* as in tell_memory */
+        text_add(text,
+                 "MemTotal: %" PRIu64 " kB\nMemFree: %" PRIu64 " kB\nMemAvailable: %" PRIu64
+                 " kB\nBuffers: 0 kB\nCached: 0 kB\nSwapTotal: 0 kB\nSwapFree: 0 kB\n",
+                 memory, memory / 2, memory / 2);
+    } else if (strcmp(name, "/proc/stat") == 0) {
+        text_add(text,
+                 "cpu  0 0 0 %" PRId64 " 0 0 0 0 0 0\ncpu0 0 0 0 %" PRId64 " 0 0 0 0 0 0\ncpu1 0 0 0 %" PRId64
+                 " 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime %" PRId64 "\nprocesses 0\nprocs_running 1\nprocs_blocked 0\n",
+                 2 * (up / tick), up / tick, up / tick, (process->wall + WALL_START - up) / SIM_SECOND);
+    } else if (strcmp(name, "/proc/uptime") == 0) {
+        text_add(text, "%" PRId64 ".%02d 0.00\n", up / SIM_SECOND, (int)(up % SIM_SECOND / tick));
+    } else if (strcmp(name, "/proc/loadavg") == 0) {
+        text_add(text, "0.00 0.00 0.00 1/1 %d\n", PROCESS_NUMBER);
+    } else if (strcmp(name, "/proc/sys/kernel/random/uuid") == 0) {
+        add_uuid(&process->random, text);
+    } else if (strcmp(name, "/sys/devices/system/cpu/online") == 0) {
+        text_add(text, "0-1\n");
+    } else if (strcmp(name, "/proc/sys/kernel/hostname") == 0 || strcmp(name, "/etc/hostname") == 0) {
+        text_add(text, "%s\n", process->name);
+    }
+}
+
+static void add_network_file(const struct host *host, const char *name, struct text *text) {
+    if (strcmp(name, "/etc/hosts") == 0) {
+        text_add(text, "%s", host->names.bytes);
+    } else if (strcmp(name, "/etc/nsswitch.conf") == 0) {
+        text_add(text, "passwd: files\ngroup: files\nhosts: files\n");
+    } else if (strcmp(name, "/etc/resolv.conf") == 0) {
+        text_add(text, "\n");
+    }
+}
+
+bool fact_file(struct process *process, const struct thread *thread, const char *name, struct text *text) {
+    const char *rest;
+    const struct address_space *space = space_of_name(process, name, &rest);
+    if (space != NULL && strcmp(rest, "/stat") == 0) {
+        add_status(process, space, text);
+    } else if (strcmp(name, "/proc/self/stat") == 0) {
+        add_status(process, space_of(process, thread->group), text);
+    } else {
+        add_machine_file(process, name, text);
+    }
+    if (process->host != NULL) {
+        add_network_file(process->host, name, text);
+    }
+    return text->length > 0;
+}
+
+/* ---- Calls ---- */
+
+static enum call_result tell(const struct process *process, const struct thread *thread, uint64_t place,
+                             const void *bytes, size_t size) {
+    return syscall_answer(thread, memory_put(process, thread->group, place, bytes, size) ? 0 : -EFAULT);
+}
+
+static enum call_result tell_name(const struct process *process, const struct thread *thread) {
+    struct utsname names;
+    uname(&names);
+    memset(names.nodename, 0, sizeof names.nodename);
+    snprintf(names.nodename, sizeof names.nodename, "%s", process->name);
+    return tell(process, thread, thread->words[0], &names, sizeof names);
+}
+
+/* Half of 2^24 blocks are free. */
+static enum call_result tell_space(const struct process *process, const struct thread *thread) {
+    uint64_t unused = process->volume != NULL && process->volume->disk.is_full ? 0 : 1 << 23;
+    const uint64_t counts[] = {1 << 24, unused, unused, 1 << 20, 1 << 19}; /* f_blocks to f_ffree */
+    if (syscall_make(thread, &thread->registers) == 0) {
+        memory_put(process, thread->group, thread->words[1] + offsetof(struct statfs, f_blocks), counts, sizeof counts);
+    }
+    return CALL_GOES_ON;
+}
+
+/* The machine has as much memory as the program may use, and half of it is free. */
+static enum call_result tell_memory(const struct process *process, const struct thread *thread) {
+    const struct sysinfo told = {.uptime = (process->now + MONOTONIC_START) / SIM_SECOND,
+                                 .totalram = process->memory_bytes,
+                                 .freeram = process->memory_bytes / 2,
+                                 .procs = 1,
+                                 .mem_unit = 1};
+    return tell(process, thread, thread->words[0], &told, sizeof told);
+}
+
+static enum call_result tell_ticks(const struct process *process, const struct thread *thread) {
+    memory_put(process, thread->group, thread->words[0], &(struct tms){0}, sizeof(struct tms));
+    return syscall_answer(thread, (process->now + MONOTONIC_START) / tick);
+}
+
+/* Reports two processors, although only one thread runs at a time. With one processor, Go's threads would wait for each
+ * other for milliseconds, as they do on real single-processor machines. A choice between them is only stored. */
+static long use_processors(const struct process *process, const struct thread *thread) {
+    const uint64_t both = 3;
+    struct thread *meant = thread_find(
+        process, (pid_t)thread->words[0] != 0 ? id_of_number(process, (pid_t)thread->words[0]) : thread->id);
+    uint8_t chosen = 0;
+    if (meant == NULL) {
+        return -ESRCH;
+    }
+    if (thread->call == SYS_sched_setaffinity) {
+        if (!memory_get(process, thread->group, thread->words[2], &chosen, sizeof chosen) || (chosen & both) == 0) {
+            return -EINVAL;
+        }
+        meant->avoided = (uint8_t)(both & ~(uint64_t)chosen);
+        return 0;
+    }
+    const uint64_t allowed = both & ~(uint64_t)meant->avoided;
+    if (thread->words[1] < sizeof allowed) {
+        return -EINVAL;
+    }
+    return memory_put(process, thread->group, thread->words[2], &allowed, sizeof allowed) ? (long)sizeof allowed
+                                                                                          : -EFAULT;
+}
+
+enum call_result fact_call(struct process *process, struct thread *thread) {
+    switch (thread->call) {
+    case SYS_uname:
+        return tell_name(process, thread);
+    case SYS_getrusage:
+        return tell(process, thread, thread->words[1], &(struct rusage){0}, sizeof(struct rusage));
+    case SYS_statfs:
+    case SYS_fstatfs:
+        return tell_space(process, thread);
+    case SYS_sysinfo:
+        return tell_memory(process, thread);
+    case SYS_times:
+        return tell_ticks(process, thread);
+    case SYS_getcpu:
+        memory_put(process, thread->group, thread->words[0], &(unsigned){0}, sizeof(unsigned));
+        memory_put(process, thread->group, thread->words[1], &(unsigned){0}, sizeof(unsigned));
+        return syscall_answer(thread, 0);
+    case SYS_getcwd:
+        if (!process->namespaces.has_mounts) {
+            fact_note(process, "getcwd", "the path of its folder");
+        }
+        return CALL_GOES_ON;
+    default:
+        return syscall_answer(thread, use_processors(process, thread));
+    }
+}

@@ -1,0 +1,193 @@
+/* Where a name leads for a program, whose root and working folder are not ours, and whether it may change that place.
+ */
+#define _GNU_SOURCE
+#include "sim/process/calls/calls.h"
+
+#include "sim/process/machine.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <linux/openat2.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+const char *place_name(const struct place *place) {
+    return place->path + place->seen_at;
+}
+
+bool place_is_log(const struct process *process, const struct stat *status) {
+    return status->st_dev == process->log_device && status->st_ino == process->log_inode;
+}
+
+static bool is_own(const struct process *process, const struct place *place) {
+    const char *name = place_name(place);
+    if (name[0] != '/' || strncmp(name, "/memfd:", 7) == 0 ||
+        (place->exists && place_is_log(process, &place->status))) {
+        return true; /* pipes and sockets have no path */
+    }
+    if (!process->namespaces.has_mounts) {
+        return path_is_inside(name, process->folder);
+    }
+    if (path_is_inside(name, "/dev/pts") || strcmp(name, "/dev/ptmx") == 0 || strcmp(name, "/dev/tty") == 0) {
+        return true;
+    }
+    return machine_area_of(name) != NULL;
+}
+
+/* ---- Names that stand for an open file ---- */
+
+static bool read_link(const char *link, char *path, size_t size) {
+    const ssize_t length = readlink(link, path, size - 1);
+    path[length > 0 ? length : 0] = '\0';
+    return length > 0;
+}
+
+static void link_of(const struct thread *thread, int file, char *link, size_t size) {
+    if (file == AT_FDCWD) {
+        snprintf(link, size, "/proc/%d/cwd", (int)thread->id);
+    } else {
+        snprintf(link, size, "/proc/%d/fd/%d", (int)thread->id, file);
+    }
+}
+
+/* Returns the rest of a name such as /dev/fd/3/rest, and sets the file. Other names stay as they are. */
+static const char *skip_file(const char *name, int *file) {
+    static const char *const folders[] = {"/proc/self/fd/", "/proc/thread-self/fd/", "/dev/fd/"};
+    static const char *const standard[] = {"/dev/stdin", "/dev/stdout", "/dev/stderr"};
+    for (int i = 0; i < 3; i++) {
+        const size_t length = strlen(folders[i]);
+        char *rest;
+        if (strcmp(name, standard[i]) == 0) {
+            *file = i;
+            return "";
+        }
+        if (strncmp(name, folders[i], length) == 0 && name[length] >= '0' && name[length] <= '9') {
+            *file = (int)strtol(name + length, &rest, 10);
+            return rest + strspn(rest, "/");
+        }
+    }
+    return name;
+}
+
+bool place_join(const struct thread *thread, int folder, const char *name, char *path, size_t size) {
+    char link[64];
+    path[0] = '\0';
+    if (name[0] != '/') {
+        link_of(thread, folder, link, sizeof link);
+        if (!read_link(link, path, size)) {
+            errno = EBADF;
+            return false;
+        }
+        if (path[0] != '/') {
+            errno = ENOTDIR;
+            return false;
+        }
+    }
+    const size_t length = strlen(path);
+    errno = ENAMETOOLONG;
+    return (size_t)snprintf(path + length, size - length, "%s%s", name[0] != '/' ? "/" : "", name) < size - length;
+}
+
+/* ---- Looking a name up ---- */
+
+/* Links such as /proc/self/cwd would lead to our own files. */
+static int open_as_program(const struct place *place, const char *path, int flags) {
+    struct open_how how = {.flags = (unsigned)(flags | O_PATH | O_CLOEXEC),
+                           .resolve = RESOLVE_IN_ROOT | RESOLVE_NO_MAGICLINKS};
+    char root_path[64];
+    long file;
+    snprintf(root_path, sizeof root_path, "%.*s/", (int)place->seen_at, place->path);
+    const int root = open(root_path, O_PATH | O_CLOEXEC);
+    do { /* it fails if any program renames something at that moment */
+        file = syscall(SYS_openat2, root, path, &how, sizeof how);
+    } while (file < 0 && errno == EAGAIN);
+    if (file < 0 && place->seen_at == 0 && (errno == ENOSYS || errno == EPERM)) {
+        file = open(path, (int)how.flags);
+    }
+    const int error = errno;
+    close(root);
+    errno = error;
+    return (int)file;
+}
+
+static bool describe(const char *link, struct place *place) {
+    return read_link(link, place->path + place->seen_at, sizeof place->path - place->seen_at) &&
+           stat(link, &place->status) == 0;
+}
+
+static bool find_existing(const char *path, int flags, struct place *place) {
+    char link[64];
+    const int file = open_as_program(place, path, flags);
+    if (file < 0) {
+        return false;
+    }
+    snprintf(link, sizeof link, "/proc/self/fd/%d", file);
+    const bool is_found = describe(link, place);
+    close(file);
+    return is_found;
+}
+
+/* Finds the folder of a name that does not exist, and adds the name's last part. */
+static bool find_new(char *path, struct place *place) {
+    char *slash;
+    while ((slash = strrchr(path, '/')) != path && slash[1] == '\0') {
+        *slash = '\0';
+    }
+    *slash = '\0';
+    if (!find_existing(slash == path ? "/" : path, O_DIRECTORY, place)) {
+        return false;
+    }
+    const size_t length = strlen(place->path) - (strcmp(place_name(place), "/") == 0);
+    errno = ENAMETOOLONG;
+    return (size_t)snprintf(place->path + length, sizeof place->path - length, "/%s", slash + 1) <
+           sizeof place->path - length;
+}
+
+static bool find_name(char path[PATH_MAX], bool follows, struct place *place) {
+    char target[PATH_MAX];
+    for (;;) { /* the kernel has found no loop of links */
+        place->exists = find_existing(path, follows ? 0 : O_NOFOLLOW, place);
+        if (place->exists || errno != ENOENT || !find_new(path, place)) {
+            return place->exists;
+        }
+        if (!follows || !read_link(place->path, target, sizeof target)) {
+            return true;
+        }
+        const char *name = place_name(place); /* of a link that leads nowhere yet */
+        const int kept = target[0] == '/' ? 0 : (int)(strrchr(name, '/') + 1 - name);
+        if (snprintf(path, PATH_MAX, "%.*s%s", kept, name, target) >= PATH_MAX) {
+            errno = ENAMETOOLONG;
+            return false;
+        }
+    }
+}
+
+bool place_find(const struct process *process, const struct thread *thread, int folder, const char *name, bool follows,
+                struct place *place) {
+    char path[PATH_MAX];
+    int file = folder;
+    const char *rest = skip_file(name, &file);
+    place->seen_at = 0;
+    if (process->namespaces.has_mounts) {
+        place->seen_at = (size_t)snprintf(place->path, sizeof place->path, "/proc/%d/root", (int)thread->id);
+    }
+    if (rest[0] == '\0' && rest != name && !follows) { /* the link itself is meant */
+        rest = name;
+    }
+    if (rest[0] == '\0') {
+        link_of(thread, file, path, sizeof path);
+        place->exists = describe(path, place);
+        if (!place->exists) {
+            errno = EBADF;
+            return false;
+        }
+    } else if (!place_join(thread, file, rest, path, sizeof path) || !find_name(path, follows, place)) {
+        return false;
+    }
+    place->is_own = is_own(process, place);
+    return true;
+}
