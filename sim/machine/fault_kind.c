@@ -445,6 +445,9 @@ const char *fault_story(const struct fault_config *fault) {
         [PARTITION_BRIDGE] = "leaves one node as the only bridge between two halves: {} and the rest",
         [PARTITION_ONE_WAY] = "stops messages in one direction, from {}",
     };
+    if (fault->kind == FAULT_PARTITION && fault->form == PARTITION_GROUPS && fault->group_count > 2) {
+        return "splits the network into several groups, and cuts off {}";
+    }
     return fault->kind == FAULT_PARTITION ? partitions[fault->form] : fault_kinds[fault->kind].story;
 }
 

@@ -100,6 +100,33 @@ static void group_clients_with_regions(struct cluster *cluster, struct active_fa
     }
 }
 
+/* The group with most nodes; the last of several such groups. */
+static int32_t largest_group(const struct cluster *cluster, const struct active_fault *fault) {
+    int32_t largest = 0;
+    uint32_t most = 0;
+    for (int32_t group = 0; group < (int32_t)fault->config->group_count; group++) {
+        uint32_t count = 0;
+        for (node_id id = 0; id < cluster->node_count; id++) {
+            count += fault->groups[id] == group;
+        }
+        if (count >= most) {
+            most = count;
+            largest = group;
+        }
+    }
+    return largest;
+}
+
+/* The affected nodes are the isolated ones, the smaller half, or the first of two groups. Of more groups, all but the
+ * largest are affected. */
+static void mark_affected(const struct cluster *cluster, struct active_fault *fault) {
+    const bool has_many = fault->config->form == PARTITION_GROUPS && fault->config->group_count > 2;
+    const int32_t rest = has_many ? largest_group(cluster, fault) : 1;
+    for (node_id id = 0; id < cluster->endpoint_count; id++) {
+        fault->from[id] = fault->groups[id] >= 0 && fault->groups[id] != rest;
+    }
+}
+
 void partition_begin(struct cluster *cluster, struct active_fault *fault, uint64_t fault_hash, uint64_t use) {
     const struct fault_config *config = fault->config;
     if (config->form == PARTITION_ONE_WAY) {
@@ -124,10 +151,7 @@ void partition_begin(struct cluster *cluster, struct active_fault *fault, uint64
         return;
     }
     group_clients_with_regions(cluster, fault);
-    for (node_id id = 0; id < cluster->endpoint_count; id++) {
-        fault->from[id] =
-            fault->groups[id] == 0; /* the affected nodes: the isolated ones, the first group, or the smaller half */
-    }
+    mark_affected(cluster, fault);
 }
 
 /* On a ring, a node reaches the nodes at most `reach` places away. Together they form the smallest majority of odd
