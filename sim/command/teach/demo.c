@@ -4,6 +4,7 @@
 #include "sim/command/report/report.h"
 #include "sim/run/summary.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -35,6 +36,15 @@ static enum exit_status run_story(const char *name, const char *introduction) {
     return status;
 }
 
+static bool can_open_window(void) {
+#ifdef SPACELIKE_WINDOW
+    const char *x11 = getenv("DISPLAY"), *wayland = getenv("WAYLAND_DISPLAY");
+    return (x11 != NULL && x11[0] != '\0') || (wayland != NULL && wayland[0] != '\0');
+#else
+    return false;
+#endif
+}
+
 static enum exit_status run_demo(const struct invocation *line) {
     (void)line;
     enum exit_status first =
@@ -49,6 +59,12 @@ static enum exit_status run_demo(const struct invocation *line) {
     printf("\nNow change something:  %sspacelike run scenarios/raft/leader-partition.json --set systems.store.nodes=3\n"
            "More scenarios:        ls %s/raft\n",
            program_folder(), access("scenarios/raft", R_OK) == 0 ? "scenarios" : scenario_folder());
+    if (can_open_window()) {
+        printf("Watch it in a window:  %sspacelike view scenarios/raft/leader-partition.json\n", program_folder());
+    } else {
+        printf("Watch it in a browser: %sspacelike page scenarios/raft/leader-partition.json   (then open lab.html)\n",
+               program_folder());
+    }
     return exit_worse(first, second);
 }
 
