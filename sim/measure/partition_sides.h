@@ -44,6 +44,8 @@ void partition_sides_finish(struct partition_sides *sides, sim_time ended);
 
 /* The side of the client of an operation that was invoked during a partition; SIDE_NONE: none. */
 uint16_t partition_sides_of_operation(const struct partition_sides *sides, const struct operation *operation);
+/* The side of the node that replied to it, if the reply came while the same partitions were active; SIDE_NONE: none. */
+uint16_t partition_sides_of_reply(const struct partition_sides *sides, const struct operation *operation);
 
 /* What the clients of each side experienced during partitions: `*count` sides, followed by one entry for each system's
  * clients on no side. `window` is the partition window. free() the result. */

@@ -30,6 +30,15 @@ uint16_t partition_sides_of_operation(const struct partition_sides *sides, const
     return side != SIDE_NONE && stretch->lives[side] ? side : SIDE_NONE;
 }
 
+uint16_t partition_sides_of_reply(const struct partition_sides *sides, const struct operation *operation) {
+    const struct side_stretch *stretch = stretch_at(sides, operation->invoked);
+    if (stretch == NULL || stretch->side_of == NULL || operation->completed > stretch->until ||
+        operation->served_by >= cluster_node_count(sides->cluster)) {
+        return SIDE_NONE;
+    }
+    return stretch->side_of[operation->served_by];
+}
+
 /* ---- Latencies of all sides and kinds, sorted together ---- */
 
 struct timed {

@@ -30,12 +30,14 @@ run_sources = [
   'words/lock_words.c',
   'words/metric_words.c',
   'words/model_story.c',
+  'words/pacelc_words.c',
   'words/phrase.c',
   'words/request_story.c',
   'words/request_words.c',
   'words/sentence.c',
   'words/story.c',
   'words/story_fault.c',
+  'words/system_words.c',
   'words/trouble.c',
 ]
 # Sources that need signals. In web pages and in the npm package, sim/host replaces what is missing.

@@ -241,17 +241,17 @@ static void make_pacelc(struct facts *facts, const struct made_shape *shape) {
     static const char *const labels[] = {"PC/EC", "PA/EL", "P?/E?", "P-/EL", "PA/EC", "PC/EL"};
     for (uint32_t s = 0; shape->is_cut && s < shape->systems && s < FACT_MOST_PACELC; s++) {
         struct fact_pacelc *fact = &facts->pacelc[facts->pacelc_count++];
-        *fact = (struct fact_pacelc){.sides = {{"store/1, 2, 3", {0.0123, 0.001, 0.03}}, {"store/4, 5", {1, 0.98, 1}}},
-                                     .side_count = 2,
-                                     .stale = {s % 4 * 0.0123, 0, s % 4 * 0.02},
-                                     .latency = {0.00321, 0.00321, 0.01},
-                                     .latency_of = "reads"};
+        for (int i = 0; i < PACELC_QUESTION_COUNT; i++) {
+            fact->answers[i] = (struct pacelc_answer){
+                .question = "During a partition, is every side served?",
+                .answer = {"No: one side serves 1.2% of its writes"},
+                .reason =
+                    {"One side serves 12 of 318 reads, and a long sentence goes on and on about that, further than "
+                     "any page is wide, since there is so much to be said about it."},
+                .is_price = i != 1};
+        }
         snprintf(fact->system, sizeof fact->system, "a-store-with-a-long-name-%u", s + 1);
         snprintf(fact->label, sizeof fact->label, "%s", labels[s % 6]);
-        snprintf(fact->partition_why, sizeof fact->partition_why,
-                 "one side serves 12 of 318 reads; answers stay linearizable, and a long sentence goes on and on "
-                 "about that, further than any page is wide, since there is so much to be said about it");
-        snprintf(fact->else_why, sizeof fact->else_why, "none of 4064 reads was stale");
     }
 }
 

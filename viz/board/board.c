@@ -49,7 +49,7 @@ void board_put_run(const struct board *board, const struct run_outcome *now, con
         json_put_null(json, "change");
     }
     put_pace(board->facts, json);
-    lanes_put(board->run, &board->course, before != NULL ? &before->course : NULL, json);
+    lanes_put(board->run, board->facts, &board->course, before != NULL ? &before->course : NULL, json);
     step_times_put(board->run, json, "steps");
     json_end(json);
 }

@@ -27,7 +27,9 @@ struct board board_of(const struct run *run, const struct facts *facts, const st
  *   duration, begins, opening, pace [{from, to, speed}]; see viz/run/pace.h
  *   length    the duration in words
  *   bands     [{from, to, kind: fault|load, words}]
- *   lanes     [{label, kind: strip|line, values, before, most, most_words}]; a value is null where no request tells
+ *   lanes     [{label, kind: strip|line, values, before, most, most_words}]; a value is null where no request tells.
+ *             The strip of a partition's side also has `stale`, the stale reads in each slice, a `summary`, and
+ *             `ends`, the last time at which the side exists.
  *   steps     see step_times.h */
 void board_put_run(const struct board *board, const struct run_outcome *now, const struct run_outcome *before,
                    struct json_writer *json);

@@ -129,7 +129,7 @@ static const struct architecture_call *call_of_users(const struct glance *glance
         const struct architecture_call *call = &architecture->calls[i];
         if (call->from < glance->first_system &&
             strcmp(architecture->parts[call->from].name, part_name(&glance->run->scenario->workloads[workload])) == 0) {
-            return call;
+            return call->rate > 0 || call->waiting > 0 ? call : NULL;
         }
     }
     return NULL;

@@ -63,7 +63,7 @@ static void take_nodes(struct glance *glance, uint32_t index) {
         system->working += glance->nodes[config->first_node + i] < NODE_IS_PAUSED;
     }
     system->leader = system_is_led(config) ? find_leader(glance, index) : NODE_NONE;
-    system->lacks_leader = system_is_led(config) && system->leader == NODE_NONE;
+    system->lacks_leader = system->leader == NODE_NONE && system_needs_leader(glance->run, index);
     if (system->leader != NODE_NONE && glance->nodes[system->leader] == NODE_IS_UP) {
         glance->nodes[system->leader] = NODE_IS_LEADER;
     }

@@ -1,6 +1,7 @@
 #include "viz/board/lanes.h"
 
 #include "sim/run/words/fault_words.h"
+#include "viz/run/fact_sides.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -81,13 +82,67 @@ static void put_lane(struct json_writer *json, const struct course *course, cons
     json_end(json);
 }
 
-void lanes_put(const struct run *run, const struct course *course, const struct course *before,
-               struct json_writer *json) {
+static void put_side(struct json_writer *json, const struct facts *facts, uint32_t row) {
+    struct fact_side_slice *slices = fact_sides_slice(facts->sides, row, 0, facts->duration, COURSE_SLICES);
+    json_begin_object(json, NULL);
+    json_put_string(json, "label", facts->sides->rows[row].name.text);
+    json_put_string(json, "kind", "strip");
+    json_begin_array(json, "values");
+    for (const struct fact_side_slice *it = slices; it < slices + COURSE_SLICES; it++) {
+        const double asked = (double)it->served + it->failed + it->unknown;
+        json_put_number(json, NULL, asked > 0 ? round(1e4 * it->served / asked) / 1e4 : NAN);
+    }
+    json_end(json);
+    json_begin_array(json, "stale");
+    for (const struct fact_side_slice *it = slices; it < slices + COURSE_SLICES; it++) {
+        json_put_count(json, NULL, it->stale);
+    }
+    json_end(json);
+    uint32_t end = COURSE_SLICES;
+    while (end > 0 && !slices[end - 1].is_apart) {
+        end--;
+    }
+    json_put_number(json, "ends", fact_seconds(facts->duration) * end / COURSE_SLICES);
+    json_put_string(json, "summary", facts->sides->rows[row].summary.text);
+    json_end(json);
+    free(slices);
+}
+
+static void put_stale_reads(struct json_writer *json, const struct facts *facts, const struct course *course) {
+    double counts[COURSE_SLICES] = {0}, most = 0;
+    for (uint32_t i = 0; i < facts->stale_count; i++) {
+        counts[course_slice_at(course, (sim_time)((i + 0.5) / facts->stale_count * (double)facts->duration))] +=
+            facts->stale[i];
+    }
+    json_begin_object(json, NULL);
+    json_put_string(json, "label", "stale reads");
+    json_put_string(json, "kind", "line");
+    json_begin_array(json, "values");
+    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
+        json_put_number(json, NULL, counts[i]);
+        most = fmax(most, counts[i]);
+    }
+    json_end(json);
+    json_put_number(json, "most", most);
+    json_put_string(
+        json, "most_words",
+        phrase_of("%s/s", phrase_count(round(most / fact_seconds(course->duration) * COURSE_SLICES)).text).text);
+    json_end(json);
+}
+
+void lanes_put(const struct run *run, const struct facts *facts, const struct course *course,
+               const struct course *before, struct json_writer *json) {
     put_bands(run, json);
     json_begin_array(json, "lanes");
     if (course->ok + course->failed > 0) {
         put_lane(json, course, before, LANE_SUCCESS);
+        for (uint32_t row = 0; facts->sides != NULL && row < facts->sides->count; row++) {
+            put_side(json, facts, row);
+        }
         put_lane(json, course, before, LANE_P99);
+    }
+    if (facts->stale_share > 0) {
+        put_stale_reads(json, facts, course);
     }
     if (course->has_backlog) {
         put_lane(json, course, before, LANE_BACKLOG);

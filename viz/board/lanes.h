@@ -4,9 +4,10 @@
 
 #include "sim/format/json_write.h"
 #include "sim/run/words/course.h"
+#include "viz/run/facts.h"
 
 /* Writes the members "bands" and "lanes" (board.h). `before` is the course of the run before, or NULL. */
-void lanes_put(const struct run *run, const struct course *course, const struct course *before,
-               struct json_writer *json);
+void lanes_put(const struct run *run, const struct facts *facts, const struct course *course,
+               const struct course *before, struct json_writer *json);
 
 #endif

@@ -58,7 +58,7 @@ static double draw_marks(const struct architecture_chart *chart, const struct ar
 
 struct served { /* all calls to a part, or only those of clients */
     double rate, succeeded;
-    bool is_called, is_troubled;
+    bool is_called, is_waiting, is_troubled;
 };
 
 static struct served served_of(const struct architecture *architecture, uint32_t part) {
@@ -70,6 +70,7 @@ static struct served served_of(const struct architecture *architecture, uint32_t
             served.rate += call->rate;
             served.succeeded += call->rate * (1 - call->failed);
             served.is_called = true;
+            served.is_waiting = served.is_waiting || call->waiting > 0;
             served.is_troubled = served.is_troubled || architecture_fails(call) || architecture_waits(call);
         }
     }
@@ -79,8 +80,10 @@ static struct served served_of(const struct architecture *architecture, uint32_t
 /* For clients, prints the share of operations that succeed; for systems, the rate of requests served. */
 static void print_served(const struct architecture_part *part, const struct served *served, char *text, size_t size) {
     char value[AXIS_LABEL_BYTES];
-    if (part->model == NULL) {
-        architecture_print_share(value, sizeof value, served->rate > 0 ? served->succeeded / served->rate : 0);
+    if (part->model == NULL && served->rate <= 0) {
+        snprintf(text, size, served->is_waiting ? "no reply yet" : "no requests");
+    } else if (part->model == NULL) {
+        architecture_print_share(value, sizeof value, served->succeeded / served->rate);
         snprintf(text, size, "%s succeed", value);
     } else if (served->is_called) {
         format_value(text, size, UNIT_RATE, part->served);
@@ -91,7 +94,11 @@ static void print_served(const struct architecture_part *part, const struct serv
 
 static void print_kind(const struct architecture_part *part, char *text, size_t size) {
     if (part->model != NULL) {
-        snprintf(text, size, "%s", part->is_server ? "real server" : part->model);
+        const char *kind = part->kind[0] != '\0' ? part->kind : part->model;
+        if (strcmp(kind, part->name) == 0) { /* the box has this word already */
+            kind = "";
+        }
+        snprintf(text, size, "%s", part->is_server ? "real server" : kind);
     } else {
         snprintf(text, size, part->count == 1 ? "%u client" : "%u clients", part->count);
     }
@@ -116,7 +123,9 @@ static void draw_all(const struct architecture_chart *chart, const struct archit
                        INK_TEXT, part->name);
     y += rows->kind;
     double marks = draw_marks(chart, part, x + width, y, width - canvas_measure(canvas, kind_style, kind) - 6, is_wide);
-    canvas_text_within(canvas, x, y, width - marks, ANCHOR_START, kind_style, INK_FAINT, kind);
+    if (kind[0] != '\0') {
+        canvas_text_within(canvas, x, y, width - marks, ANCHOR_START, kind_style, INK_FAINT, kind);
+    }
     y += rows->served;
     canvas_text_within(canvas, x, y, width, ANCHOR_START, architecture_fitting_style(canvas, figures, served, width),
                        ink, served);
@@ -240,7 +249,7 @@ void architecture_draw_flowing(struct canvas *canvas, struct rect area, const st
     measure_boxes(canvas, architecture, widths);
     struct architecture_layout *layout = architecture_layout_new(
         architecture, (struct rect){area.x, area.y + top, area.width, area.height - top}, widths);
-    struct architecture_chart chart = {canvas, architecture, layout};
+    struct architecture_chart chart = {canvas, architecture, layout, area};
     draw_note(&chart, area.x, area.y + top - 20, area.width);
     architecture_draw_lines(&chart, seconds);
     for (uint32_t i = 0; i < architecture->part_count; i++) {

@@ -8,6 +8,7 @@ struct architecture_chart {
     struct canvas *canvas;
     const struct architecture *architecture;
     const struct architecture_layout *layout;
+    struct rect area;
 };
 
 /* The first of three styles in which the text fits the given width, or else the last style. */

@@ -142,10 +142,58 @@ static bool is_free(const struct architecture_chart *chart, struct rect room) {
     return true;
 }
 
-/* Labels a line: above it if it is flat, on it if it is steep. The label goes into the gap before the line's end or
- * after its start, wherever there is no other label. Without room, there is no label. */
+/* Whether any line passes through `room`, which is in the positions of the layout. */
+static bool is_crossed(const struct architecture_chart *chart, struct rect room, double scale) {
+    for (uint32_t index = 0; index < chart->architecture->call_count; index++) {
+        struct point points[ARCHITECTURE_MOST_POINTS], curve[CURVE + 1];
+        const double half = fmax(flow_of(&chart->architecture->calls[index]) * scale, 1.5) / 2;
+        uint32_t count;
+        if (!architecture_layout_line(chart->layout, chart->architecture, index, points, &count)) {
+            continue;
+        }
+        for (uint32_t i = 0; i + 1 < count; i++) {
+            add_curve(curve, 0, points[i], points[i + 1]);
+            for (uint32_t k = 0; k < CURVE; k++) {
+                const struct point a = curve[k], b = curve[k + 1];
+                if (rect_overlaps(room, (struct rect){fmin(a.x, b.x), fmin(a.y, b.y) - half, fabs(b.x - a.x),
+                                                      fabs(b.y - a.y) + 2 * half})) {
+                    return true;
+                }
+            }
+        }
+    }
+    return false;
+}
+
+/* Finds room for a label of `size` in the gap between two points of a line. It is beside the line's end or start, where
+ * no line passes. If all those places are taken, it is on the line. */
+static bool place_label(const struct architecture_chart *chart, const struct point ends[2], double scale, double thick,
+                        struct rect *room) {
+    static const double on_line[] = {0.5, 0.3, 0.7, 0.15, 0.85};
+    const struct point from = ends[0], to = ends[1];
+    const double away = (room->height + fmax(thick, 6)) / 2 + (chart->layout->is_upright ? 8 : 3);
+    const double outwards = to.y > from.y + 1 ? away : -away;
+    const double beside[] = {to.y + outwards, from.y - outwards};
+    room->x = (from.x + to.x - room->width) / 2;
+    for (size_t i = 0; i < sizeof beside / sizeof beside[0]; i++) {
+        room->y = beside[i] - room->height / 2;
+        if (rect_contains(chart->area, architecture_turn_rect(chart->layout, *room)) &&
+            !is_crossed(chart, *room, scale) && is_free(chart, architecture_turn_rect(chart->layout, *room))) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < sizeof on_line / sizeof on_line[0]; i++) {
+        const double t = on_line[i];
+        room->y = from.y + (to.y - from.y) * t * t * (3 - 2 * t) - room->height / 2;
+        if (is_free(chart, architecture_turn_rect(chart->layout, *room))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The label of a line goes into the gap before its end or after its start. Without room, there is no label. */
 static void label_line(const struct architecture_chart *chart, uint32_t index, double scale) {
-    static const double places[] = {0.5, 0.3, 0.7, 0.15, 0.85};
     struct canvas *canvas = chart->canvas;
     const struct architecture_call *call = &chart->architecture->calls[index];
     const enum type_style styles[] = {chart->layout->detail == DETAIL_LARGE ? TYPE_LARGE : TYPE_BODY, TYPE_BODY,
@@ -166,22 +214,15 @@ static void label_line(const struct architecture_chart *chart, uint32_t index, d
     double width = canvas_measure(canvas, style, longest) + 6, leading = canvas_type_size(style) + (is_upright ? 1 : 4);
     struct rect size = architecture_turn_rect(chart->layout, (struct rect){0, 0, width, line_count * leading});
     for (uint32_t end = 0; end < 2 && size.width <= chart->layout->gap - 2; end++) {
-        struct point from = points[end == 0 ? count - 2 : 0], to = points[end == 0 ? count - 1 : 1];
-        bool is_level = fabs(to.y - from.y) < size.height;
-        double above = is_level ? (size.height + fmax(flow_of(call) * scale, 6)) / 2 + (is_upright ? 8 : 2) : 0;
-        for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
-            double t = places[i], y = from.y + (to.y - from.y) * t * t * (3 - 2 * t) - above;
-            struct rect room =
-                architecture_turn_rect(chart->layout, (struct rect){(from.x + to.x - size.width) / 2,
-                                                                    y - size.height / 2, size.width, size.height});
-            if (is_free(chart, room)) {
-                canvas_rounded(canvas, room, 4, pen_fill(INK_PAPER, 0.85));
-                for (uint32_t k = 0; k < line_count; k++) {
-                    canvas_text(canvas, room.x + width / 2, room.y + (k + 0.5) * leading, ANCHOR_MIDDLE, style, inks[k],
-                                lines[k]);
-                }
-                return;
+        struct rect room = size;
+        if (place_label(chart, &points[end == 0 ? count - 2 : 0], scale, flow_of(call) * scale, &room)) {
+            room = architecture_turn_rect(chart->layout, room);
+            canvas_rounded(canvas, room, 4, pen_fill(INK_PAPER, 0.85));
+            for (uint32_t k = 0; k < line_count; k++) {
+                canvas_text(canvas, room.x + width / 2, room.y + (k + 0.5) * leading, ANCHOR_MIDDLE, style, inks[k],
+                            lines[k]);
             }
+            return;
         }
     }
 }

@@ -10,7 +10,7 @@
 /* ---- Charts of a whole run ---- */
 
 /* Faults, leadership, availability, throughput, latency and stale reads over one time axis. `playhead`: -1 for none. */
-void timeline_draw(struct canvas *canvas, struct rect area, const struct facts *facts, sim_time playhead);
+void timeline_draw(struct canvas *canvas, struct rect area, const struct facts *all, sim_time playhead);
 double timeline_height(const struct facts *facts); /* preferred height for its rows */
 
 /* The seconds in which two runs differ most for clients. Its height is 0 if they do not differ. */
@@ -39,6 +39,8 @@ void message_places_draw(struct canvas *canvas, struct rect area, const struct f
 bool messages_are_there(const struct facts *facts);
 /* PACELC: availability on each side of a partition, and latency and staleness without one. */
 void pacelc_draw(struct canvas *canvas, struct rect area, const struct facts *facts);
+/* The same, with the timeline below it if there is room: it shows where the answers come from. */
+void pacelc_draw_with_timeline(struct canvas *canvas, struct rect area, const struct facts *facts);
 void load_draw(struct canvas *canvas, struct rect area, const struct facts *facts); /* per node */
 /* Preferred heights; with less room, charts show fewer details. */
 double elections_height(const struct facts *facts);

@@ -171,7 +171,7 @@ void latency_over_time_draw(struct canvas *canvas, struct rect area, const struc
     double head =
         chart_head(canvas, area, title,
                    are_points ? "one point per operation; on the right, p50 and p99 after the warm-up"
-                              : "darker: more successful operations; on the right, p50 and p99 after the warm-up");
+                              : "stronger: more successful operations; on the right, p50 and p99 after the warm-up");
     if (are_points && area.width > 560) {
         ribbon_key(canvas, area.x + area.width, area.y + 11);
     }

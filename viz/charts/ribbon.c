@@ -1,6 +1,9 @@
 #include "viz/charts/ribbon.h"
 
+#include "sim/base/memory.h"
+
 #include <math.h>
+#include <stdlib.h>
 
 enum { PARTS = 3 };
 
@@ -57,8 +60,35 @@ static void draw_ground(struct canvas *canvas, struct rect area, const struct fa
     }
 }
 
-void ribbon_draw(struct canvas *canvas, struct rect area, const struct fact_outcomes *outcomes, struct slices slices,
+/* At low load, many slices have no operation. Such a gap is no outage, so it gets the look of the slice before it.
+ * A gap stays if it is much longer than the usual time between operations. */
+static struct fact_outcomes *bridge_gaps(const struct fact_outcomes *outcomes, uint32_t count) {
+    const double longest_gaps = 10; /* in usual times; one gap of 22,000 between Poisson arrivals is longer */
+    struct fact_outcomes *bridged = memory_new((size_t)count + 1, sizeof *bridged);
+    uint32_t first = count, last = 0, used = 0;
+    for (uint32_t c = 0; c < count; c++) {
+        bridged[c] = outcomes[c];
+        if (has_any(outcomes[c])) {
+            first = used++ == 0 ? c : first;
+            last = c;
+        }
+    }
+    for (uint32_t c = first + 1, before = first; c <= last; c++) {
+        if (!has_any(outcomes[c])) {
+            continue;
+        }
+        const bool is_short = c - before <= longest_gaps * (last - first + 1) / used;
+        for (uint32_t gap = before + 1; gap < c && is_short; gap++) {
+            bridged[gap] = outcomes[before];
+        }
+        before = c;
+    }
+    return bridged;
+}
+
+void ribbon_draw(struct canvas *canvas, struct rect area, const struct fact_outcomes *counted, struct slices slices,
                  double duration_s) {
+    struct fact_outcomes *outcomes = bridge_gaps(counted, slices.count);
     uint32_t c = 0;
     draw_ground(canvas, area, outcomes, slices, duration_s);
     while (c < slices.count) {
@@ -72,6 +102,7 @@ void ribbon_draw(struct canvas *canvas, struct rect area, const struct fact_outc
         }
         c = end;
     }
+    free(outcomes);
 }
 
 static void draw_box(struct canvas *canvas, struct rect box, int part) {

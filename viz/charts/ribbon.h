@@ -8,9 +8,9 @@
 #include "viz/canvas/canvas.h"
 #include "viz/run/facts.h"
 
-/* Failed operations are at the bottom, unknown ones above, and the rest succeeded. Slices without operations stay
+/* Failed operations are at the bottom, unknown ones above, and the rest succeeded. Long times without operations stay
  * empty. Any outcome that occurs is at least a pixel high, so that one failure among thousands is visible. */
-void ribbon_draw(struct canvas *canvas, struct rect area, const struct fact_outcomes *outcomes, struct slices slices,
+void ribbon_draw(struct canvas *canvas, struct rect area, const struct fact_outcomes *counted, struct slices slices,
                  double duration_s);
 
 /* Draws the legend: "succeeded", "unknown" and "failed" in their colours, right-aligned at `right`. */

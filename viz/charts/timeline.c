@@ -1,5 +1,6 @@
 /* The timeline: faults, leaders, and the effects on clients, over one time axis. */
 #include "sim/base/memory.h"
+#include "sim/run/words/course.h"
 #include "viz/charts/charts.h"
 #include "viz/charts/latency_heat.h"
 #include "viz/charts/ribbon.h"
@@ -129,6 +130,29 @@ static void draw_latency_row(const struct timeline *line, struct rect row) {
     }
 }
 
+/* ---- Backlog ---- */
+
+static void draw_backlog(const struct timeline *line, struct rect row) {
+    const struct course *course = line->facts->course;
+    const double base = snap(row.y + row.height);
+    double most = 1;
+    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
+        most = fmax(most, course->slices[i].backlog);
+    }
+    canvas_line(line->canvas, row.x, base, row.x + row.width, base, pen_line(INK_GRID, 1));
+    for (uint32_t i = 0; i < COURSE_SLICES; i++) {
+        const double left = fmax(timeline_x(line, course_time(course, i) - line->facts->begins), row.x);
+        const double right =
+            fmin(timeline_x(line, course_time(course, i + 1) - line->facts->begins), row.x + row.width);
+        const double height = fmax(course->slices[i].backlog / most * (row.height - 1), 1);
+        if (right > left && course->slices[i].backlog > 0) {
+            canvas_rect(line->canvas, (struct rect){round(left), base - height, round(right) - round(left), height},
+                        pen_fill(INK_ORANGE, 0.7));
+        }
+    }
+    name_end(line, row.y + 7, INK_FAINT, phrase_count(most).text);
+}
+
 /* ---- Stale reads ---- */
 
 static void draw_stale(const struct timeline *line, struct rect row) {
@@ -182,7 +206,7 @@ static void name_latency_row(const struct timeline *line, double left, struct re
         }
     }
     if (y < last) {
-        canvas_text_within(line->canvas, left, last, room, ANCHOR_START, TYPE_AXIS, INK_FAINT, "darker: more");
+        canvas_text_within(line->canvas, left, last, room, ANCHOR_START, TYPE_AXIS, INK_FAINT, "stronger: more");
     }
 }
 
@@ -240,8 +264,10 @@ enum row_kind {
     ROW_LEADERS,
     ROW_LOG,
     ROW_AVAILABILITY,
+    ROW_SIDES,
     ROW_THROUGHPUT,
     ROW_LATENCY,
+    ROW_BACKLOG,
     ROW_STALE,
     ROW_COUNT
 };
@@ -269,10 +295,6 @@ static void draw_faults(const struct timeline *line, struct rect row) {
 
 /* The preferred height of a row; 0 if it would be empty in this run. */
 static double wanted_height(const struct facts *facts, enum row_kind kind) {
-    bool has_leaders = false;
-    for (uint32_t s = 0; s < facts->system_count; s++) {
-        has_leaders = has_leaders || facts->has_leader[s];
-    }
     bool has_operations = facts->operation_count > 0;
     switch (kind) {
     case ROW_FAULTS:
@@ -280,11 +302,15 @@ static double wanted_height(const struct facts *facts, enum row_kind kind) {
     case ROW_PHASES:
         return facts->phase_count > 0 ? 18 : 0;
     case ROW_LEADERS:
-        return has_leaders || facts->leadership_count > 0 ? timeline_leader_height(facts) : 0;
+        return facts->was_led || facts->leadership_count > 0 ? timeline_leader_height(facts) : 0;
     case ROW_LOG:
         return timeline_log_height(facts);
     case ROW_AVAILABILITY:
         return has_operations ? 28 : 0;
+    case ROW_SIDES:
+        return timeline_sides_height(facts);
+    case ROW_BACKLOG:
+        return facts->course != NULL ? 28 : 0;
     case ROW_THROUGHPUT:
         return has_operations ? 36 : 0;
     case ROW_LATENCY:
@@ -306,12 +332,22 @@ double timeline_height(const struct facts *facts) {
 static void draw_row(const struct timeline *line, double left, enum row_kind kind, struct rect row) {
     char faults[32];
     snprintf(faults, sizeof faults, "%u in total", line->facts->fault_count);
-    static const char *const names[] = {"faults",       "phases",     "leader",  "logs",
-                                        "availability", "throughput", "latency", "stale reads"};
-    static const char *const more[] = {NULL, NULL, NULL, "a lane per node", NULL, "succeeded", NULL, NULL};
-    static void (*const draw[])(const struct timeline *line, struct rect row) = {
-        draw_faults,   timeline_draw_phases, timeline_draw_leaders, timeline_draw_log,
-        draw_outcomes, draw_throughput,      draw_latency_row,      draw_stale};
+    static const struct {
+        const char *name, *more;
+        void (*draw)(const struct timeline *line, struct rect row);
+    } rows[ROW_COUNT] = {[ROW_FAULTS] = {"faults", NULL, draw_faults},
+                         [ROW_PHASES] = {"phases", NULL, timeline_draw_phases},
+                         [ROW_LEADERS] = {"leader", NULL, timeline_draw_leaders},
+                         [ROW_LOG] = {"logs", "a lane per node", timeline_draw_log},
+                         [ROW_AVAILABILITY] = {NULL, NULL, draw_outcomes},
+                         [ROW_THROUGHPUT] = {"throughput", "succeeded", draw_throughput},
+                         [ROW_LATENCY] = {NULL, NULL, draw_latency_row},
+                         [ROW_BACKLOG] = {"backlog", "messages", draw_backlog},
+                         [ROW_STALE] = {"stale reads", NULL, draw_stale}};
+    if (kind == ROW_SIDES) {
+        timeline_draw_sides(line, left, row);
+        return;
+    }
     if (kind == ROW_LATENCY) {
         name_latency_row(line, left, row);
     } else if (kind == ROW_AVAILABILITY) {
@@ -319,9 +355,12 @@ static void draw_row(const struct timeline *line, double left, enum row_kind kin
     } else {
         bool is_many = kind == ROW_FAULTS && line->facts->fault_count > TIMELINE_MOST_BANDS;
         bool has_absences = kind == ROW_FAULTS && line->facts->absence_count > 0;
-        name_row(line, left, row, names[kind], is_many ? faults : has_absences ? "consumers in red" : more[kind]);
+        name_row(line, left, row, rows[kind].name,
+                 is_many        ? faults
+                 : has_absences ? "consumers in red"
+                                : rows[kind].more);
     }
-    draw[kind](line, row);
+    rows[kind].draw(line, row);
 }
 
 static double row_gap(double stretch) {
@@ -331,7 +370,7 @@ static double row_gap(double stretch) {
 /* Rows of named bars have a fixed height; rows of curves share the remaining space. */
 static double row_height(const struct facts *facts, enum row_kind kind, double stretch) {
     double wanted = wanted_height(facts, kind), height = wanted * stretch;
-    if ((kind == ROW_FAULTS || kind == ROW_LEADERS || kind == ROW_PHASES) && wanted > 0) {
+    if ((kind == ROW_FAULTS || kind == ROW_LEADERS || kind == ROW_PHASES || kind == ROW_SIDES) && wanted > 0) {
         return fmin(fmax(height, wanted * 0.75), wanted * 1.4);
     }
     return height;
@@ -360,12 +399,26 @@ static double stretch_to(const struct facts *facts, double height) {
     return low;
 }
 
-void timeline_draw(struct canvas *canvas, struct rect area, const struct facts *facts, sim_time playhead) {
+/* A low timeline leaves out the sides, and then the backlog, before its labels would meet. */
+static void leave_out_rows(struct facts *facts, double height) {
+    const double least_stretch = 0.55;
+    if (rows_height(facts, least_stretch) > height) {
+        facts->sides = NULL;
+    }
+    if (rows_height(facts, least_stretch) > height) {
+        facts->course = NULL;
+    }
+}
+
+void timeline_draw(struct canvas *canvas, struct rect area, const struct facts *all, sim_time playhead) {
+    struct facts shown = *all;
+    const struct facts *facts = &shown;
     double left_room = area.width >= 700 ? 128 : 96;
     struct timeline line = {.canvas = canvas, .facts = facts};
     line.time = axis_exact(UNIT_SECONDS, NULL, 0, fact_seconds(facts->duration));
     line.plot = (struct rect){area.x + left_room, area.y + 12, fmax(area.width - left_room - END_ROOM, 20),
                               fmax(area.height - AXIS_HEIGHT - 12, 20)};
+    leave_out_rows(&shown, line.plot.height);
     double stretch = stretch_to(facts, line.plot.height);
     line.plot.height = fmin(line.plot.height, rows_height(facts, stretch)); /* the axis is below the last row */
     timeline_draw_bands(&line);

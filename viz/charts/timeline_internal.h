@@ -1,4 +1,4 @@
-/* Shared by the rows of a timeline; for timeline.c, timeline_lanes.c, timeline_log.c and before_after.c. */
+/* Shared by the rows of a timeline; for timeline.c, the files timeline_*.c and before_after.c. */
 #ifndef VIZ_CHARTS_TIMELINE_INTERNAL_H
 #define VIZ_CHARTS_TIMELINE_INTERNAL_H
 
@@ -22,6 +22,9 @@ void timeline_draw_phases(const struct timeline *line, struct rect row);
 void timeline_draw_leaders(const struct timeline *line, struct rect row);
 void timeline_draw_absences(const struct timeline *line, struct rect row);
 void timeline_draw_log(const struct timeline *line, struct rect row);
+/* A lane for each side of a partition, with its name from `left` on. */
+void timeline_draw_sides(const struct timeline *line, double left, struct rect row);
+double timeline_sides_height(const struct facts *facts);
 double timeline_log_height(const struct facts *facts);
 double timeline_fault_height(const struct facts *facts);
 double timeline_leader_height(const struct facts *facts);

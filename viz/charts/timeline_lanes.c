@@ -18,17 +18,23 @@ double timeline_x(const struct timeline *line, sim_time at) {
 static void name_fault(const struct timeline *line, uint32_t index, const uint8_t *lane_of, struct rect bar,
                        double *free_from) {
     const struct facts *facts = line->facts;
-    const char *name = facts->faults[index].name;
-    double width = canvas_measure(line->canvas, TYPE_AXIS, name), next = line->plot.x + line->plot.width;
+    const struct fact_fault *fault = &facts->faults[index];
+    double next = line->plot.x + line->plot.width;
     for (uint32_t k = index + 1; k < facts->fault_count; k++) {
         next = lane_of[k] == lane_of[index] ? fmin(next, timeline_x(line, facts->faults[k].from)) : next;
     }
-    bool is_inside = width + 10 <= bar.width;
-    double x = is_inside ? bar.x + 6 : bar.x + bar.width + 4;
-    double end = is_inside ? fmax(next, bar.x + bar.width) : next - 4;
-    if (x >= *free_from && x + width <= end) {
-        canvas_text(line->canvas, x, bar.y + bar.height / 2, ANCHOR_START, TYPE_AXIS, INK_TEXT, name);
-        *free_from = x + width + 6;
+    const char *const names[] = {fact_fault_label(fault),
+                                 fault->words[0] != '\0' ? fault_kind_name(fault->kind) : fault->name};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        double width = canvas_measure(line->canvas, TYPE_AXIS, names[i]);
+        bool is_inside = width + 10 <= bar.width;
+        double x = is_inside ? bar.x + 6 : bar.x + bar.width + 4;
+        double end = is_inside ? fmax(next, bar.x + bar.width) : next - 4;
+        if (x >= *free_from && x + width <= end) {
+            canvas_text(line->canvas, x, bar.y + bar.height / 2, ANCHOR_START, TYPE_AXIS, INK_TEXT, names[i]);
+            *free_from = x + width + 6;
+            return;
+        }
     }
 }
 

@@ -141,7 +141,7 @@ PAGE(draw_reach_page, reach_draw)
 PAGE(draw_budget_page, budget_draw)
 PAGE(draw_message_lives_page, message_lives_draw)
 PAGE(draw_message_places_page, message_places_draw)
-PAGE(draw_pacelc_page, pacelc_draw)
+PAGE(draw_pacelc_page, pacelc_draw_with_timeline)
 
 static void draw_witness_page(struct canvas *canvas, struct rect area, const struct picture_data *data) {
     witness_draw(canvas, area, data->witness);
@@ -175,8 +175,8 @@ const struct picture pictures[] = {
     {"messages", "message backlog, and how long messages took", 0, draw_messages_page},
     {"message-lives", "which consumers had the slowest messages, and when", 0, draw_message_lives_page},
     {"message-places", "waiting messages per partition over time", 0, draw_message_places_page},
-    {"pacelc", "PACELC: operations served under partition; latency and staleness without one", PICTURE_NEEDS_RUN,
-     draw_pacelc_page},
+    {"pacelc", "PACELC: whether each side of a partition is served, how long reads take, and whether they are stale",
+     PICTURE_NEEDS_RUN, draw_pacelc_page},
     {"witness", "why the operations are not linearizable", PICTURE_NEEDS_WITNESS | PICTURE_NEEDS_RUN,
      draw_witness_page},
     {"waterfall", "where the time of one operation went", PICTURE_NEEDS_WAY | PICTURE_NEEDS_RUN, draw_waterfall_page},

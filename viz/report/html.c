@@ -146,7 +146,8 @@ static void add_plots(const struct report *report) {
                       "history of the slowest messages");
     }
     if (report->facts->pacelc_count > 0) {
-        figure_tall(report->out, report->facts, pacelc_draw, 420, 620, "PACELC");
+        figure_tall(report->out, report->facts, pacelc_draw, 250.0 * report->facts->pacelc_count,
+                    440.0 * report->facts->pacelc_count, "PACELC");
     }
     page_section_end(report->out);
     page_section(report->out, "machines", "Nodes");

@@ -5,6 +5,7 @@
 #include "sim/design/journal.h"
 #include "sim/format/format_value.h"
 #include "sim/measure/evidence.h"
+#include "sim/run/words/system_words.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -53,6 +54,9 @@ struct architecture_reading *architecture_read(const struct run *run) {
         reading->looks[node] = (struct moment_look){.is_up = cluster_is_up(run->cluster, node),
                                                     .is_paused = cluster_is_paused(run->cluster, node),
                                                     .role = cluster_role(run->cluster, node, &term)};
+        if (scenario->systems[cluster_system_of(run->cluster, node)].nodes == 1) {
+            reading->looks[node].role = ROLE_NONE; /* it leads nobody */
+        }
     }
     return reading;
 }
@@ -207,14 +211,23 @@ static void add_waiting(struct architecture_part *clients, const struct architec
     }
 }
 
-/* Workloads without an operation in this part of the run are left out. */
+static bool has_operations(const struct history *history, uint32_t workload) {
+    for (uint32_t i = 0; i < history->count; i++) {
+        if (history->operations[i].workload == workload && evidence_is_asked(history->operations[i].kind)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Clients that are idle in this part of the run keep their box, so that the others do not move. */
 static void add_clients(struct architecture *architecture, const struct run *run) {
     const struct scenario *scenario = run->scenario;
     for (uint32_t w = 0; w < scenario->workload_count; w++) {
         const struct workload_config *workload = &scenario->workloads[w];
         struct architecture_call call = {.from = architecture->part_count, .to = workload->target};
         double time = add_operations(&call, architecture, load_history(run->load), w);
-        if (call.rate > 0 || call.waiting > 0) {
+        if (has_operations(load_history(run->load), w)) {
             struct architecture_part *part = &architecture->parts[architecture->part_count++];
             *part = (struct architecture_part){.name = workload->name[0] != '\0' ? workload->name : "clients",
                                                .count = workload->clients};
@@ -431,6 +444,7 @@ static double sent_rate(const struct scenario *scenario, uint32_t system, const 
 
 static void add_systems(struct architecture *architecture, const struct run *run,
                         const struct architecture_reading *before, const struct architecture_reading *after) {
+    struct phrase *kinds = system_kind_words(run->scenario);
     for (uint32_t s = 0; s < run->scenario->system_count; s++) {
         const struct system_config *system = &run->scenario->systems[s];
         struct architecture_part *part = &architecture->parts[architecture->part_count++];
@@ -444,12 +458,13 @@ static void add_systems(struct architecture *architecture, const struct run *run
                                            .first_node = system->first_node,
                                            .count = system->nodes,
                                            .served = (double)served / seconds_of(architecture)};
+        snprintf(part->kind, sizeof part->kind, "%.63s", kinds[s].text);
         if (fact_is_real_server(run->scenario, s)) {
             part->is_server = true;
             part->served = sent_rate(run->scenario, s, before, after);
             add_note(part, false, "messages sent", "");
         }
-        if (system->model->has_leader && !has_leader(part)) {
+        if (system->model->has_leader && system->nodes > 1 && !has_leader(part)) {
             add_note(part, true, no_leader, "");
         }
         if (run->ended > 0) {
@@ -463,6 +478,7 @@ static void add_systems(struct architecture *architecture, const struct run *run
             add_steps(part, design, s);
         }
     }
+    free(kinds);
 }
 
 /* ---- Building the architecture ---- */

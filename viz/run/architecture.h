@@ -3,6 +3,7 @@
 #ifndef VIZ_RUN_ARCHITECTURE_H
 #define VIZ_RUN_ARCHITECTURE_H
 
+#include "sim/scenario/product_name.h"
 #include "viz/run/facts.h"
 #include "viz/run/tracer.h"
 
@@ -16,6 +17,7 @@ struct architecture_note { /* "82% busy" */
 struct architecture_part { /* the clients of a workload, or a system */
     const char *name;
     const char *model;               /* the system's model; NULL: clients */
+    char kind[PRODUCT_NAME_BYTES];   /* "PostgreSQL"; "": the model's name says it */
     const struct moment_look *looks; /* states of its nodes at the end; NULL: clients */
     uint32_t first_node, count;      /* nodes or clients */
     double served;                   /* successful replies per second */

@@ -4,7 +4,10 @@
 #include "sim/base/units.h"
 #include "sim/design/journal.h"
 #include "sim/measure/evidence.h"
+#include "sim/run/words/course.h"
+#include "sim/run/words/fault_words.h"
 #include "viz/canvas/theme.h"
+#include "viz/run/fact_sides.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -24,7 +27,7 @@ static void take_nodes(struct facts *facts, const struct run *run) {
     facts->has_leader = memory_new(scenario->system_count, sizeof *facts->has_leader);
     for (uint32_t s = 0; s < scenario->system_count; s++) {
         facts->systems[s] = scenario->systems[s].name;
-        facts->has_leader[s] = scenario->systems[s].model->has_leader;
+        facts->has_leader[s] = scenario->systems[s].model->has_leader && scenario->systems[s].nodes > 1;
     }
     for (node_id id = 0; id < facts->node_count; id++) {
         struct fact_node *node = &facts->nodes[id];
@@ -87,6 +90,8 @@ static void take_faults(struct facts *facts, const struct run *run) {
                                                .from = occurrence->start,
                                                .until = end,
                                                .touched = fault_touched_total(fault, occurrence)};
+        snprintf(facts->faults[i].words, sizeof facts->faults[i].words, "%.95s",
+                 fault_event_words(run, occurrence).text);
         story_touched(fault, occurrence, true, facts->faults[i].what, sizeof facts->faults[i].what);
     }
 }
@@ -275,15 +280,34 @@ static void take_endpoints(struct facts *facts, const struct service_design *des
     free(requests);
 }
 
+static void take_leaderships(struct facts *facts, const struct run *run) {
+    facts->leaderships = memory_new(measures_leadership_count(run->measures), sizeof *facts->leaderships);
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        const struct leadership *leadership = measures_leadership(run->measures, i);
+        if (run->scenario->systems[facts->nodes[leadership->leader].system].nodes > 1) {
+            facts->leaderships[facts->leadership_count++] = *leadership;
+        }
+    }
+    facts->was_led = facts->leadership_count > 0;
+}
+
+static void take_backlog(struct facts *facts, const struct run *run) {
+    if (run->scenario->design == NULL) {
+        return;
+    }
+    const struct course course = course_of(run);
+    if (course.has_backlog) {
+        facts->course = memory_new(1, sizeof *facts->course);
+        *facts->course = course;
+    }
+}
+
 struct facts *facts_of_run(struct run *run) {
     struct facts *facts = facts_of_prepared(run);
     take_faults(facts, run);
     take_absences(facts, run);
-    facts->leadership_count = measures_leadership_count(run->measures);
-    facts->leaderships = memory_new(facts->leadership_count, sizeof *facts->leaderships);
-    for (uint32_t i = 0; i < facts->leadership_count; i++) {
-        facts->leaderships[i] = *measures_leadership(run->measures, i);
-    }
+    take_leaderships(facts, run);
+    take_backlog(facts, run);
     facts->operations = load_history(run->load)->operations;
     facts->operation_count = load_history(run->load)->count;
     take_inner_work(facts, run);
@@ -295,6 +319,7 @@ struct facts *facts_of_run(struct run *run) {
     facts_take_consistency(facts, run->scenario, metric_of_run, run);
     take_violation(facts, run);
     facts_take_pacelc(facts, run);
+    facts->sides = fact_sides_of(run);
     facts->disseminations = measures_disseminations(run->measures);
     take_budgets(facts, run);
     facts->log = outside_log(run->cluster);
@@ -316,6 +341,8 @@ void facts_free(struct facts *facts) {
         free(facts->consistency);
         free(facts->messages);
         free(facts->budgets);
+        free(facts->course);
+        fact_sides_free(facts->sides);
         free(facts);
     }
 }
@@ -423,6 +450,10 @@ const char *fact_verdict_note(const struct facts *facts) {
 
 struct fact_outcomes *fact_slice_outcomes(const struct facts *facts, struct slices slices) {
     return fact_outcomes(facts, 0, (sim_time)(slices.seconds * slices.count * 1e9 + 0.5), slices.count);
+}
+
+const char *fact_fault_label(const struct fact_fault *fault) {
+    return fault->words[0] != '\0' ? fault->words : fault->name;
 }
 
 bool fact_is_moment(const struct fact_fault *fault) {

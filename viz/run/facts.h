@@ -7,6 +7,7 @@
 #include "sim/measure/budget.h"
 #include "sim/measure/dissemination.h"
 #include "sim/run/run.h"
+#include "sim/run/words/pacelc_words.h"
 #include "sim/run/words/story.h"
 
 #include "viz/canvas/reduce.h"
@@ -28,7 +29,8 @@ struct fact_fault {
     enum fault_kind kind;
     sim_time from, until; /* `until` is the end of the run if the fault never ended */
     uint64_t touched;
-    char what[80]; /* its effect: "4.24 k messages stopped"; "": unknown */
+    char words[96]; /* "the leader store/3 is cut off"; "": unknown */
+    char what[80];  /* its effect: "4.24 k messages stopped"; "": unknown */
 };
 
 struct fact_phase {
@@ -51,28 +53,16 @@ struct fact_range {
     double value, low, high;
 };
 
-struct fact_side { /* one side of a partition */
-    char nodes[64];
-    struct fact_range served; /* success rate of its worst-served kind of operation, with a 95% interval */
-};
-
 struct fact_message { /* a message type, of clients or of a system's model */
     const char *name;
     uint32_t family; /* shared by a type and its replies: "raft.vote" and "raft.vote_reply" */
     bool is_answer;
 };
 
-enum { FACT_MOST_SIDES = 8 };
-
 /* PACELC of a system that clients call, in a run with a partition. */
 struct fact_pacelc {
     char system[64], label[8];
-    char partition_why[384], else_why[384];
-    struct fact_side sides[FACT_MOST_SIDES]; /* the worst-served side comes first */
-    uint32_t side_count;
-    struct fact_range stale;   /* share of stale reads without a partition, with its 95% interval */
-    struct fact_range latency; /* latency without a partition, s: p50, with a range up to p99 */
-    const char *latency_of;    /* "reads" */
+    struct pacelc_answer answers[PACELC_QUESTION_COUNT];
 };
 
 enum { FACT_MOST_PACELC = 8 };
@@ -101,7 +91,7 @@ struct facts {
     const char *const *regions;
     uint32_t region_count;
     const char **systems;
-    bool *has_leader; /* parallel to `systems` */
+    bool *has_leader; /* parallel to `systems`; a single node leads nobody */
     uint32_t system_count;
     struct fact_node *nodes;
     uint32_t node_count;
@@ -116,6 +106,7 @@ struct facts {
     uint32_t absence_count;
     struct leadership *leaderships; /* ordered by start */
     uint32_t leadership_count;
+    bool was_led;                       /* there is a leadership in the whole run, though perhaps not in this excerpt */
     const struct operation *operations; /* ordered by invocation */
     uint32_t operation_count;
     struct fact_endpoint endpoints[FACT_MOST_ENDPOINTS]; /* the most requested ones, in the design's order */
@@ -134,6 +125,8 @@ struct facts {
     uint64_t followed_key;
     struct fact_pacelc pacelc[FACT_MOST_PACELC];
     uint32_t pacelc_count;
+    struct fact_sides *sides; /* fact_sides.h; NULL: no partition split a system that clients call */
+    struct course *course;    /* only kept for its backlog, and always of the whole run; NULL: there is no backlog */
     struct fact_message *messages; /* all types that can occur, always in the same order */
     uint32_t message_count;
     const struct disseminations *disseminations; /* NULL: unknown */
@@ -214,6 +207,7 @@ struct fact_outcomes *fact_slice_outcomes(const struct facts *facts, struct slic
 /* Whether the system is a program that only other programs reach, over connections that the run cannot read. */
 bool fact_is_real_server(const struct scenario *scenario, uint32_t system);
 
-bool fact_is_moment(const struct fact_fault *fault); /* whether it is instantaneous, such as a clock jump */
+const char *fact_fault_label(const struct fact_fault *fault); /* its words, or else its name */
+bool fact_is_moment(const struct fact_fault *fault);          /* whether it is instantaneous, such as a clock jump */
 
 #endif

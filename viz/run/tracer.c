@@ -233,6 +233,9 @@ static void take_node(const struct tracer *tracer, node_id id, struct moment_nod
     node->look.is_up = cluster_is_up(cluster, id);
     node->look.is_paused = cluster_is_paused(cluster, id);
     node->look.role = cluster_role(cluster, id, &node->term);
+    if (cluster_system(cluster, cluster_system_of(cluster, id))->nodes == 1) {
+        node->look.role = ROLE_NONE; /* it leads nobody */
+    }
     node->has_log = record->has_log;
     node->end = record->end;
     node->commit = record->commit;

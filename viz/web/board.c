@@ -8,9 +8,7 @@
 #include <math.h>
 
 static struct {
-    struct board board;        /* of the run that was displayed when it was last needed */
-    uint64_t trace_hash, hash; /* tell whether another run has come to lie at the same address */
-    struct run_outcome *now;   /* of the run that was described last; NULL: none */
+    struct run_outcome *now; /* of the run that was described last; NULL: none */
     struct text answer;
     struct json_writer json;
 } shown;
@@ -21,15 +19,8 @@ static struct json_writer *begin_answer(void) {
     return &shown.json;
 }
 
-static const struct board *current_board(bool is_new) {
-    const struct loaded_run *loaded = window_loaded_run();
-    if (is_new || shown.board.run != loaded->run || shown.board.readings != &loaded->readings ||
-        shown.trace_hash != loaded->run->trace_hash || shown.hash != loaded->scenario->hash) {
-        shown.board = board_of(loaded->run, loaded->facts, &loaded->readings);
-        shown.trace_hash = loaded->run->trace_hash;
-        shown.hash = loaded->scenario->hash;
-    }
-    return &shown.board;
+static const struct board *current_board(void) {
+    return &window_loaded_run()->board;
 }
 
 static sim_time time_of(double seconds) {
@@ -80,7 +71,7 @@ PAGE_CALLS(board_describe) const char *board_describe(const char *summary) {
     if (window_loaded_run() == NULL) {
         return "null";
     }
-    const struct board *board = current_board(true);
+    const struct board *board = current_board();
     struct run_outcome *before = summary[0] != '\0' ? read_summary(summary) : NULL;
     run_outcome_free(shown.now);
     shown.now = run_outcome_of(board->run, &board->course);
@@ -93,7 +84,7 @@ PAGE_CALLS(board_moment) const char *board_moment(double seconds) {
     if (window_loaded_run() == NULL) {
         return "null";
     }
-    board_put_moment(current_board(false), time_of(seconds), begin_answer());
+    board_put_moment(current_board(), time_of(seconds), begin_answer());
     return shown.answer.bytes;
 }
 
@@ -111,6 +102,6 @@ PAGE_CALLS(board_follow) const char *board_follow(double seconds) {
     if (window_loaded_run() == NULL) {
         return "null";
     }
-    board_put_request(current_board(false), time_of(seconds), begin_answer());
+    board_put_request(current_board(), time_of(seconds), begin_answer());
     return shown.answer.bytes;
 }

@@ -6,6 +6,7 @@
 #include "sim/process/commands.h"
 #include "sim/run/words/answer.h"
 #include "sim/scenario/explain/controls.h"
+#include "sim/search/why/turning_point.h"
 #include "sim/study/practice/guess.h"
 #include "viz/charts/charts.h"
 #include "viz/report/html_page.h"
@@ -78,6 +79,9 @@ PAGE_CALLS(describe) const char *describe(void) {
     add_words(json, "notes", program_take_notes());
     add_subject(json, loaded->run);
     json_put_bool(json, "hasProgram", has_program(loaded->scenario));
+    const uint32_t staged = loaded_run_staged_system(loaded);
+    add_words(json, "stage", staged != UINT32_MAX ? loaded->scenario->systems[staged].name : NULL);
+    json_put_bool(json, "hasFailure", turning_has_failure(loaded->run));
     add_checks(json, loaded->run);
     json_end(json);
     return reply.bytes;

@@ -1,4 +1,4 @@
-/* The bar at the top: the scenario, the time and the verdict. Below it, the violations. */
+/* The bar at the top: the scenario, the time and the verdict. A page has its own, so a part of a page has none. */
 #include "sim/format/format_value.h"
 #include "viz/window/player_internal.h"
 
@@ -8,24 +8,19 @@
 
 enum {
     BAR = 40,
-    WIDE = 700,
     STATE_ROOM = 400, /* for everything but the title; with less, the title is above the rest */
     MOST_LINES = 4
 };
 
-static const char *title_of(const struct player *player) {
-    return player->is_part ? player->loaded->facts->systems[player->system] : player->loaded->facts->title;
-}
-
 /* The lines that the title takes above the rest; 0: it is beside it. */
 static uint32_t title_lines(struct canvas *canvas, const struct player *player, double width) {
-    uint32_t lines = canvas_paragraph_lines(canvas, width, TYPE_STRONG, title_of(player));
-    bool is_beside = canvas_measure(canvas, TYPE_STRONG, title_of(player)) <= width - STATE_ROOM;
+    uint32_t lines = canvas_paragraph_lines(canvas, width, TYPE_STRONG, player->loaded->facts->title);
+    bool is_beside = canvas_measure(canvas, TYPE_STRONG, player->loaded->facts->title) <= width - STATE_ROOM;
     return is_beside ? 0 : lines < MOST_LINES ? lines : MOST_LINES;
 }
 
 double bar_height(struct canvas *canvas, const struct player *player, double width) {
-    return BAR + LINE * title_lines(canvas, player, width);
+    return player->is_part ? 0 : BAR + LINE * title_lines(canvas, player, width);
 }
 
 /* Only the digits that can be read at this speed, or that the user has asked for by stepping or zooming. */
@@ -60,12 +55,15 @@ static void draw_button(struct canvas *canvas, const struct player *player, doub
 }
 
 void bar_draw(struct canvas *canvas, const struct player *player, struct rect area) {
+    if (player->is_part) {
+        return;
+    }
     char time[TIME_BYTES], speed[48], whole[128], shorter[64];
     uint32_t lines = title_lines(canvas, player, area.width);
     double bottom = area.y + area.height, middle = bottom - BAR / 2.0, right = area.x + area.width;
     double left = lines > 0 ? area.x : right - STATE_ROOM + 20;
     enum ink ink;
-    const char *verdict = loaded_run_verdict(player->loaded, &ink), *title = title_of(player);
+    const char *verdict = fact_verdict(player->loaded->facts, &ink), *title = player->loaded->facts->title;
     struct rect drawn = canvas_text(canvas, right, middle, ANCHOR_END, TYPE_STRONG, ink, verdict);
     canvas_circle(canvas, drawn.x - 11, middle, 5, pen_fill(ink, 1));
     draw_button(canvas, player, left + 12, middle);
@@ -87,50 +85,4 @@ void bar_draw(struct canvas *canvas, const struct player *player, struct rect ar
         canvas_text(canvas, area.x, middle, ANCHOR_START, is_large ? TYPE_TITLE : TYPE_STRONG, INK_TEXT, title);
     }
     canvas_line(canvas, area.x, bottom - 0.5, right, bottom - 0.5, pen_line(INK_LINE, 0.5));
-}
-
-/* ---- The first violation ---- */
-
-static double keys_room(double width) {
-    return width >= WIDE ? 190 : 0;
-}
-
-static uint32_t headline_lines(struct canvas *canvas, const struct player *player, double width) {
-    if (player->loaded->violation_count == 0) {
-        return 0;
-    }
-    uint32_t lines =
-        canvas_paragraph_lines(canvas, width - keys_room(width), TYPE_STRONG, player->loaded->violations[0].sentence);
-    return lines < MOST_LINES ? lines : MOST_LINES;
-}
-
-double headline_height(struct canvas *canvas, const struct player *player, double width) {
-    uint32_t lines = headline_lines(canvas, player, width);
-    return lines > 0 ? LINE * lines + 7 : 0;
-}
-
-/* A click on the violation jumps to it. */
-void headline_draw(struct canvas *canvas, const struct player *player, struct rect area) {
-    if (player->loaded->violation_count == 0) {
-        return;
-    }
-    const struct violation *violation = &player->loaded->violations[0];
-    double y = area.y + 12, right = area.x + area.width, room = area.width - keys_room(area.width);
-    canvas_paragraph(canvas, area.x, y, room, LINE, MOST_LINES, TYPE_STRONG,
-                     violation->is_expected ? INK_TEXT : INK_VERMILION, violation->sentence);
-    canvas_target(canvas, &(struct canvas_target){.rect = {area.x, area.y, room, area.height},
-                                                  .kind = TARGET_ITEM,
-                                                  .node = ITEM_MOMENT,
-                                                  .at = violation->at});
-    if (room == area.width) {
-        return;
-    }
-    struct rect why = canvas_text(canvas, right, y, ANCHOR_END, TYPE_BODY, INK_FAINT, "why: Y");
-    canvas_target(canvas,
-                  &(struct canvas_target){.rect = why, .kind = TARGET_ITEM, .node = ITEM_KEY, .at = PLAYER_WHY});
-    if (player->loaded->violation_count > 1) {
-        char more[32];
-        snprintf(more, sizeof more, "and %u more: V", player->loaded->violation_count - 1);
-        canvas_text(canvas, why.x - 16, y, ANCHOR_END, TYPE_BODY, INK_FAINT, more);
-    }
 }

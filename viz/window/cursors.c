@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { BOX_LINE = 15, BOX_EDGE = 8 };
+enum { BOX_LINE = 15, BOX_LINES = 9, BOX_EDGE = 8 };
 
 /* Saves the area that will be drawn over, to restore it before the next frame. */
 static void keep(struct player *player, struct canvas *canvas, struct rect rect) {
@@ -25,12 +25,12 @@ static void draw_playhead(struct player *player, struct canvas *canvas) {
 }
 
 struct box {
-    char lines[8][128];
+    char lines[BOX_LINES][128];
     uint32_t count;
 };
 
 static char *next_line(struct box *box) {
-    return box->lines[box->count < 8 ? box->count++ : 7];
+    return box->lines[box->count < BOX_LINES ? box->count++ : BOX_LINES - 1];
 }
 
 /* Describes the state at time `at`, and the outcomes of the operations invoked around then. */
@@ -40,9 +40,9 @@ static void describe(const struct player *player, sim_time at, sim_time around, 
     snprintf(next_line(box), sizeof box->lines[0], "%s", player_print_time(player, at, text));
     for (uint32_t i = 0; i < facts->fault_count; i++) {
         const struct fact_fault *fault = &facts->faults[i];
-        bool is_told = strcmp(fault->name, box->lines[box->count - 1]) == 0; /* the fault recurs */
+        bool is_told = strcmp(fact_fault_label(fault), box->lines[box->count - 1]) == 0; /* the fault recurs */
         if (fault->from <= at + around / 2 && fault->until >= at - around / 2 && box->count < 4 && !is_told) {
-            snprintf(next_line(box), sizeof box->lines[0], "%s", fault->name);
+            snprintf(next_line(box), sizeof box->lines[0], "%s", fact_fault_label(fault));
         }
     }
     for (uint32_t i = 0; i < facts->leadership_count; i++) {
@@ -64,12 +64,16 @@ static void describe(const struct player *player, sim_time at, sim_time around, 
         }
     }
     if (end > first) {
-        snprintf(next_line(box), sizeof box->lines[0], "%u of %u operations within %s succeeded", succeeded,
-                 end - first, format_value(text, sizeof text, UNIT_SECONDS, fact_seconds(around)));
+        snprintf(next_line(box), sizeof box->lines[0], "%u of the %u operations that began here succeeded", succeeded,
+                 end - first);
     }
     if (succeeded > 0) {
         snprintf(next_line(box), sizeof box->lines[0], "the slowest took %s",
                  format_value(other, sizeof other, UNIT_SECONDS, longest));
+    }
+    if (facts->course != NULL) {
+        snprintf(next_line(box), sizeof box->lines[0], "backlog: %.40s",
+                 phrase_count(facts->course->slices[course_slice_at(facts->course, at)].backlog).text);
     }
 }
 

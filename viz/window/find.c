@@ -24,7 +24,7 @@ static void go_nearest(struct player *player, uint32_t count,
 
 /* The lines of the story, followed by the turning point of the failure, if it is known. */
 static sim_time story_at(const struct loaded_run *loaded, uint32_t index) {
-    return index < loaded->facts->story.count ? loaded->facts->story.lines[index].at : why_decided_at(loaded);
+    return index < loaded->story_count ? loaded->story[index].at : why_decided_at(loaded);
 }
 
 static sim_time fault_at(const struct loaded_run *loaded, uint32_t index) {
@@ -37,7 +37,7 @@ static sim_time violation_at(const struct loaded_run *loaded, uint32_t index) {
 
 void find_story(struct player *player, bool is_back) {
     uint32_t more = why_decided_at(player->loaded) >= 0 ? 1 : 0;
-    go_nearest(player, player->loaded->facts->story.count + more, story_at, is_back);
+    go_nearest(player, player->loaded->story_count + more, story_at, is_back);
 }
 
 void find_fault(struct player *player, bool is_back) {

@@ -2,7 +2,7 @@
 
 #include "sim/base/memory.h"
 #include "sim/run/words/check_words.h"
-#include "sim/run/words/goals.h"
+#include "viz/run/stage.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,29 +18,16 @@ static void add_violation(struct loaded_run *loaded, sim_time at, bool is_expect
         violation->at = at >= 0 ? at : loaded->run->ended;
         violation->is_expected = is_expected;
         snprintf(violation->words, sizeof violation->words, "%s", words);
-        snprintf(violation->sentence, sizeof violation->sentence, "%s%s.", phrase_capital(words, loaded->scenario).text,
-                 is_expected ? ", as this scenario expects" : "");
     }
 }
 
-/* Also puts the same plain words into the story, in place of the checker's. */
 static void add_checks(struct loaded_run *loaded, bool are_expected) {
     const struct run *run = loaded->run;
-    struct story *story = &loaded->facts->story;
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
-        if (check->result.verdict != VERDICT_VIOLATED || run_check_is_unexpected(run, check) == are_expected) {
-            continue;
-        }
-        const struct phrase words = check_missed_words(run, check, goal_text_of_check(run, check));
-        const struct phrase start = phrase_of("%s is violated: ", check->about != NULL ? check->label : check->name);
-        add_violation(loaded, check->result.at, are_expected, words.text);
-        for (uint32_t k = 0; k < story->count; k++) {
-            if (story->lines[k].is_violation && strncmp(story->lines[k].text, start.text, strlen(start.text)) == 0 &&
-                story->lines[k].at == (check->result.at >= 0 ? check->result.at : run->ended)) {
-                snprintf(story->lines[k].text, sizeof story->lines[k].text, "%.239s", words.text);
-                break;
-            }
+        if (check->result.verdict == VERDICT_VIOLATED && run_check_is_unexpected(run, check) != are_expected) {
+            add_violation(loaded, check->result.at, are_expected,
+                          check_missed_words(run, check, goal_text_of_check(run, check)).text);
         }
     }
 }
@@ -69,6 +56,18 @@ static int by_weight(const void *a, const void *b) {
 }
 
 /* ---- Life ---- */
+
+static void take_words(struct loaded_run *loaded) {
+    uint32_t count;
+    loaded->board = board_of(loaded->run, loaded->facts, &loaded->readings);
+    loaded->story = story_tell_all(loaded->run, &loaded->story_count);
+    loaded->goals = goal_lines(loaded->run, &count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (loaded->goals[i].is_wish) {
+            loaded->goals[loaded->goal_count++] = loaded->goals[i];
+        }
+    }
+}
 
 static bool shows_architecture(const struct scenario *scenario) {
     return scenario->system_count >= LEAST_SYSTEMS && scenario->node_count <= MOST_NODES;
@@ -99,6 +98,7 @@ struct loaded_run *loaded_run_load(struct scenario *scenario, const struct run_o
     }
     run_conclude(run);
     loaded->facts = facts_of_run(run);
+    take_words(loaded);
     world_shrink(run->world);
     add_checks(loaded, false);
     add_expectations(loaded);
@@ -129,6 +129,8 @@ void loaded_run_free(struct loaded_run *loaded) {
         why_worker_free(loaded->why_worker);
         playback_free(loaded->playback);
         notes_free(loaded->notes);
+        free(loaded->goals);
+        free(loaded->story);
         facts_free(loaded->facts);
         run_free(loaded->run);
         scenario_free(loaded->scenario);
@@ -151,10 +153,14 @@ const struct architecture *loaded_run_architecture(struct loaded_run *loaded, si
     return loaded->architecture;
 }
 
-const char *loaded_run_verdict(const struct loaded_run *loaded, enum ink *ink) {
-    if (loaded->run->verdict == VERDICT_HOLDS && loaded->facts->has_violation) {
-        *ink = INK_VERMILION;
-        return "violated, as expected";
+uint32_t loaded_run_staged_system(const struct loaded_run *loaded) {
+    const struct scenario *scenario = loaded->scenario;
+    if (scenario->design != NULL) {
+        return UINT32_MAX;
     }
-    return fact_verdict(loaded->facts, ink);
+    const uint32_t system = scenario->workload_count > 0 ? scenario->workloads[0].target : 0;
+    struct stage stage = stage_take(loaded->run, system, 0, 0, 0);
+    const bool has_marks = stage.count > 0;
+    free(stage.items);
+    return has_marks ? system : UINT32_MAX;
 }

@@ -3,6 +3,8 @@
 #ifndef VIZ_WINDOW_LOADED_RUN_H
 #define VIZ_WINDOW_LOADED_RUN_H
 
+#include "sim/run/words/goals.h"
+#include "viz/board/board.h"
 #include "viz/run/architecture.h"
 #include "viz/run/facts.h"
 #include "viz/run/playback.h"
@@ -14,8 +16,7 @@
 struct violation {
     sim_time at; /* the end of the run, if the violation is only judged then */
     bool is_expected;
-    char words[400];    /* "two nodes lead at once" */
-    char sentence[448]; /* the same as a headline */
+    char words[400]; /* "two nodes lead at once" */
 };
 
 enum { LOADED_RUN_VIOLATIONS = 8 };
@@ -28,6 +29,10 @@ struct loaded_run {
     struct facts *facts;
     struct playback *playback; /* NULL: not shown yet, or freed to make room for another run */
     struct notes *notes;
+    struct board board;       /* the sentence about the run, as the page has it */
+    struct goal_line *goals;  /* only the wishes */
+    struct story_line *story; /* all lines */
+    uint32_t goal_count, story_count;
     struct violation violations[LOADED_RUN_VIOLATIONS]; /* unexpected ones first, then by time */
     uint32_t violation_count;
     struct why_worker *why_worker; /* searches for the cause of the failure; NULL: not requested */
@@ -48,8 +53,8 @@ void loaded_run_free(struct loaded_run *loaded);
 void loaded_run_show(struct loaded_run *loaded);
 void loaded_run_hide(struct loaded_run *loaded);
 
-/* "HOLDS", "VIOLATED", "violated, as expected", and its colour. */
-const char *loaded_run_verdict(const struct loaded_run *loaded, enum ink *ink);
+/* The system whose protocol the scenario is about, if that has a stage; otherwise UINT32_MAX. */
+uint32_t loaded_run_staged_system(const struct loaded_run *loaded);
 
 /* The calls between clients and systems in the last full second before `at` (a few seconds if the run is long).
  * Valid until the next call with another time; NULL: the run has too few systems or too many nodes for that. */

@@ -29,6 +29,34 @@ static bool has_fault_now(const struct player *player) {
     return has;
 }
 
+/* The place near the node that covers the fewest labels; the nearest of several such places. */
+static struct rect place_menu(const struct canvas *canvas, struct rect node, double width, double height) {
+    enum { STEP = 16, STEPS = 14, PIXELS_FOR_LABEL = 60, PIXELS_FOR_NEAR = 1000 };
+    const struct rect near = {node.x - 30, node.y, node.width + 60,
+                              node.height + 36}; /* with the text below the node */
+    const struct point middle = {node.x + node.width / 2, node.y + node.height / 2};
+    struct rect best = {0};
+    double least = INFINITY;
+    for (int across = STEPS; across >= -STEPS; across--) {
+        for (int down = STEPS; down >= -STEPS; down--) {
+            const struct rect box = {
+                round(fmax(fmin(middle.x - width / 2 + across * STEP, canvas_width(canvas) - 4 - width), 4)),
+                round(fmax(fmin(middle.y - height / 2 + down * STEP, canvas_height(canvas) - 4 - height), 4)), width,
+                height};
+            double cost = hypot(box.x + width / 2 - middle.x, box.y + height / 2 - middle.y);
+            cost += rect_overlaps(box, near) ? PIXELS_FOR_NEAR : 0;
+            for (uint32_t i = 0; i < canvas_label_count(canvas) && cost < least; i++) {
+                cost += rect_overlaps(box, canvas_label(canvas, i)->rect) ? PIXELS_FOR_LABEL : 0;
+            }
+            if (cost < least) {
+                least = cost;
+                best = box;
+            }
+        }
+    }
+    return best;
+}
+
 void menu_draw(struct canvas *canvas, const struct player *player) {
     static const enum player_key offered[MOST_ROWS] = {PLAYER_CRASH, PLAYER_SLOW_NODE, PLAYER_CUT, PLAYER_HALT,
                                                        PLAYER_HEAL};
@@ -45,14 +73,8 @@ void menu_draw(struct canvas *canvas, const struct player *player) {
             keys[count++] = offered[i];
         }
     }
-    const struct rect *node = &player->menu_of;
-    struct rect box = {node->x + node->width + 6, node->y, fmin(widest + 2 * EDGE + KEY_ROOM, canvas_width(canvas) - 8),
-                       count * ROW};
-    if (box.x + box.width > canvas_width(canvas) - 4) { /* below the node, so that it stays visible */
-        box.x = canvas_width(canvas) - 4 - box.width;
-        box.y = node->y + node->height + 6;
-    }
-    box.y = fmax(fmin(box.y, canvas_height(canvas) - 4 - box.height), 4);
+    const struct rect box =
+        place_menu(canvas, player->menu_of, fmin(widest + 2 * EDGE + KEY_ROOM, canvas_width(canvas) - 8), count * ROW);
     canvas_cover(canvas, box);
     canvas_rect(canvas, box, pen_line(INK_FAINT, 1));
     for (uint32_t i = 0; i < count; i++) {

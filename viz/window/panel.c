@@ -6,7 +6,7 @@
 #include <math.h>
 #include <stdio.h>
 
-enum { HEAD = 26, TIME_ROOM = 66, STORY_LINE = 14, STORY_GAP = 5 };
+enum { HEAD = 26, TIME_ROOM = 66, STORY_LINE = 14, STORY_GAP = 5, MOST_LINES = 4, MOST_OF_VIOLATION = 8 };
 
 /* ---- Heads ---- */
 
@@ -75,7 +75,6 @@ static bool is_full(const struct listing *listing) {
 
 /* `is_now`: highlights the current time. A click on the line jumps to its time. */
 static void draw_line(struct listing *listing, const struct story_line *line, bool is_now) {
-    enum { MOST_LINES = 4, MOST_OF_VIOLATION = 8 };
     struct canvas *canvas = listing->canvas;
     const struct rect *area = &listing->area;
     uint32_t most = line->is_violation ? MOST_OF_VIOLATION : MOST_LINES;
@@ -96,28 +95,65 @@ static void draw_line(struct listing *listing, const struct story_line *line, bo
     listing->y += drawn * STORY_LINE + STORY_GAP;
 }
 
+static double line_height(struct canvas *canvas, const struct story_line *line, double width) {
+    const uint32_t lines = canvas_paragraph_lines(canvas, width - TIME_ROOM, TYPE_AXIS, line->text);
+    return fmin(lines, line->is_violation ? MOST_OF_VIOLATION : MOST_LINES) * STORY_LINE + STORY_GAP;
+}
+
+/* The lines that fit into the area, around the playhead. A line above and one below are kept for the rest's number. */
+static void choose_lines(struct canvas *canvas, const struct player *player, struct rect area, uint32_t *first,
+                         uint32_t *end) {
+    const struct loaded_run *loaded = player->loaded;
+    double room = area.height - 2 * (STORY_LINE + STORY_GAP) - (why_decided_at(loaded) >= 0 ? 3 * STORY_LINE : 0);
+    *first = 0;
+    while (*first < loaded->story_count && loaded->story[*first].at <= player_now(player)) {
+        ++*first;
+    }
+    *end = *first;
+    for (bool is_back = true; *first > 0 || *end < loaded->story_count; is_back = !is_back) {
+        const bool goes_back = *end == loaded->story_count || (is_back && *first > 0);
+        room -= line_height(canvas, &loaded->story[goes_back ? *first - 1 : *end], area.width);
+        if (room < 0) {
+            return;
+        }
+        *first -= goes_back;
+        *end += !goes_back;
+    }
+}
+
+/* A click on the number goes to the nearest of those lines. */
+static void draw_more(struct listing *listing, uint32_t count, const char *which, sim_time nearest) {
+    if (!is_full(listing)) {
+        const struct rect drawn = canvas_text(listing->canvas, listing->area.x + TIME_ROOM, listing->y, ANCHOR_START,
+                                              TYPE_AXIS, INK_FAINT, phrase_of("%u %s", count, which).text);
+        canvas_target(listing->canvas,
+                      &(struct canvas_target){.rect = drawn, .kind = TARGET_ITEM, .node = ITEM_MOMENT, .at = nearest});
+        listing->y += STORY_LINE + STORY_GAP;
+    }
+}
+
 /* Draws the story, with the turning point of the failure as one of its lines. */
 static void draw_story(struct canvas *canvas, const struct player *player, struct rect area) {
-    const struct story *story = &player->loaded->facts->story;
+    const struct story_line *lines = player->loaded->story;
+    const uint32_t count = player->loaded->story_count;
     const char *event = why_event(player->loaded);
     struct listing listing = {canvas, area, area.y};
     sim_time now = player_now(player), decided_at = why_decided_at(player->loaded);
-    char more[32];
+    uint32_t first, end;
     struct story_line decision = {.at = decided_at, .is_violation = true};
     snprintf(decision.text, sizeof decision.text, "decided here%s%.200s", event != NULL ? ": " : "",
              event != NULL ? event : "");
     bool is_told = decided_at < 0;
-    if (story->count == 0) {
-        canvas_text(canvas, area.x, listing.y, ANCHOR_START, TYPE_AXIS, INK_FAINT, "only client operations");
+    if (count == 0) {
+        canvas_text(canvas, area.x, listing.y, ANCHOR_START, TYPE_AXIS, INK_FAINT, "no fault, election or violation");
     }
-    for (uint32_t i = 0; i < story->count && !is_full(&listing); i++) {
-        const struct story_line *line = &story->lines[i];
-        sim_time next = i + 1 < story->count ? story->lines[i + 1].at : SIM_NEVER;
-        if (line->left_out > 0) {
-            snprintf(more, sizeof more, "%u more", line->left_out);
-            canvas_text(canvas, area.x + TIME_ROOM, listing.y, ANCHOR_START, TYPE_AXIS, INK_FAINT, more);
-            listing.y += STORY_LINE + STORY_GAP;
-        }
+    choose_lines(canvas, player, area, &first, &end);
+    if (first > 0) {
+        draw_more(&listing, first, "earlier", lines[first - 1].at);
+    }
+    for (uint32_t i = first; i < end && !is_full(&listing); i++) {
+        const struct story_line *line = &lines[i];
+        sim_time next = i + 1 < count ? lines[i + 1].at : SIM_NEVER;
         if (!is_told && decided_at < line->at && !is_full(&listing)) {
             draw_line(&listing, &decision, decided_at <= now && line->at > now);
             is_told = true;
@@ -129,6 +165,9 @@ static void draw_story(struct canvas *canvas, const struct player *player, struc
     }
     if (!is_told && !is_full(&listing)) {
         draw_line(&listing, &decision, decided_at <= now);
+    }
+    if (end < count) {
+        draw_more(&listing, count - end, "later", lines[end].at);
     }
 }
 

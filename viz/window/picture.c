@@ -12,6 +12,7 @@ enum {
     GAP = 20,
     FOOT = 20,
     PANEL_FROM = 900,
+    PANEL_IN_PAGE_FROM = 1100,
     NARROW = 520,
     TIMELINE_FROM = 640,
     FOOT_BYTES = 400
@@ -27,16 +28,26 @@ static bool print_news(const struct player *player, char text[FOOT_BYTES]) {
         snprintf(text, FOOT_BYTES, "search: %s_   %s", player->search, player->found);
     } else if (player->notice[0] != '\0') {
         snprintf(text, FOOT_BYTES, "%s", player->notice);
+    } else if (why_print_progress(player->loaded, text, FOOT_BYTES)) {
+        return true;
+    } else if (player->is_part && !player->is_paced) { /* it has no bar to say this */
+        snprintf(text, FOOT_BYTES, "%.40s per second", phrase_seconds(player_speed(player)).text);
     } else {
-        return why_print_progress(player->loaded, text, FOOT_BYTES);
+        return false;
     }
     return true;
+}
+
+/* In a page, the stage needs the room more, unless the user has asked for a message or for more faults. */
+static bool has_panel(const struct player *player, double width) {
+    const bool is_asked_for = player->page != PAGE_STORY && player->page != PAGE_NODE;
+    return width >= (player->is_part && !is_asked_for ? PANEL_IN_PAGE_FROM : PANEL_FROM);
 }
 
 static struct layout lay_out(const struct player *player, struct canvas *canvas) {
     char news[FOOT_BYTES];
     double width = canvas_width(canvas), height = canvas_height(canvas);
-    double inner = width - 2 * MARGIN, panel = width >= PANEL_FROM ? PANEL : 0;
+    double inner = width - 2 * MARGIN, panel = has_panel(player, width) ? PANEL : 0;
     double foot =
         FOOT + (print_news(player, news) ? LINE * (canvas_paragraph_lines(canvas, inner, TYPE_BODY, news) - 1.0) : 0);
     /* A timeline with few rows is stretched by at most a factor of 1.6. */

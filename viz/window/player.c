@@ -34,7 +34,8 @@ struct player *player_new(struct loaded_run *loaded, const struct player_options
     visible_range_all(player);
     player_seek(player, player->pace.opening);
     player->node = first_leader(loaded->facts, player_now(player));
-    player->shows_architecture = loaded_run_architecture(loaded, 0) != NULL;
+    player->shows_architecture =
+        loaded_run_architecture(loaded, 0) != NULL && loaded_run_staged_system(loaded) == UINT32_MAX;
     return player;
 }
 
@@ -108,14 +109,14 @@ void player_show_system(struct player *player, const char *name) {
 void player_seek(struct player *player, sim_time at) {
     playback_seek(player->loaded->playback, at);
     player->at = (double)playback_now(player->loaded->playback);
-    player->has_chosen = player->has_stepped = false;
+    player->has_chosen = player->has_stepped = player->has_ended = false;
     player->flights.count = 0;
     visible_range_follow(player);
 }
 
 /* At the end of the run, playing starts again at the opening. */
 void player_play(struct player *player, bool is_playing) {
-    if (is_playing && player_now(player) >= player->loaded->facts->duration) {
+    if (is_playing && (player->has_ended || player_now(player) >= player->loaded->facts->duration)) {
         player_seek(player, player->pace.opening);
     }
     player->is_playing = is_playing;
@@ -128,6 +129,7 @@ static void step(struct player *player, bool is_back) {
     player->is_playing = false;
     player->has_chosen = false;
     player->has_stepped = true;
+    player->has_ended = false;
     if (is_back) {
         playback_step_back(player->loaded->playback);
     } else {
@@ -157,8 +159,9 @@ bool player_tick(struct player *player, double seconds) {
         trace_slice_free(slice);
     }
     visible_range_follow(player);
-    player->is_playing = player->at < end;
-    player->panel_age += player->is_playing ? 0 : 1; /* forces a panel redraw in the last frame */
+    if (player->at >= end) {
+        ending_show(player);
+    }
     return true;
 }
 

@@ -32,6 +32,7 @@ struct player {
     int speed; /* index into the speeds 1, 2, 5, 10, ...; see speed_of */
     struct pace pace;
     bool is_paced;    /* the speed is that of `pace`, not `speed` */
+    bool has_ended;   /* it has played to the end, and has not moved since ending_show */
     bool has_stepped; /* the last move was by a single event */
     double played;    /* real seconds of playing, which move the requests between systems */
     struct flights flights;
@@ -80,7 +81,6 @@ const char *player_print_time(const struct player *player, sim_time at, char tex
 
 double bar_height(struct canvas *canvas, const struct player *player, double width);
 void bar_draw(struct canvas *canvas, const struct player *player, struct rect area);
-/* The height of the line below the bar that shows violations; 0 if there are none. */
 double headline_height(struct canvas *canvas, const struct player *player, double width);
 void headline_draw(struct canvas *canvas, const struct player *player, struct rect area);
 
@@ -164,6 +164,10 @@ const char *why_event(const struct loaded_run *loaded);
 bool why_print_progress(const struct loaded_run *loaded, char *text, size_t size); /* false: no search is running */
 
 /* ---- Going somewhere ---- */
+
+/* The violation or trouble that the headline is about; or else the middle of a fault, or of the slowest request. */
+sim_time ending_moment(const struct loaded_run *loaded);
+void ending_show(struct player *player); /* stops there */
 
 void find_story(struct player *player, bool is_back);
 void find_fault(struct player *player, bool is_back);

@@ -1,5 +1,6 @@
 /* The runs of a player. Each user action creates another run with the same past. */
 #include "sim/base/shell.h"
+#include "sim/format/json.h"
 #include "sim/format/output.h"
 #include "sim/run/crash.h"
 #include "viz/window/player_internal.h"
@@ -42,8 +43,10 @@ static void make_room(struct player *player) {
     player->run_count--;
 }
 
-/* Runs a scenario from its text with this seed. If it is invalid or was stopped, shows a notice and returns NULL. */
-static struct loaded_run *run_text(struct player *player, const char *text, size_t length, uint64_t seed) {
+/* Runs a scenario from its text with this seed. A changed scenario is judged like one that --set has changed. If it is
+ * invalid or was stopped, shows a notice and returns NULL. */
+static struct loaded_run *run_text(struct player *player, const char *text, size_t length, uint64_t seed,
+                                   bool is_changed) {
     struct text errors = {0};
     struct scenario_options reading = {.models = player->options.models, .has_seed = true, .seed = seed};
     struct scenario *read = scenario_parse(text, length, player->loaded->scenario->path, &reading, &errors);
@@ -53,6 +56,7 @@ static struct loaded_run *run_text(struct player *player, const char *text, size
         text_free(&errors);
         return NULL;
     }
+    read->is_changed = is_changed;
     crash_replay(NULL); /* no command can repeat this */
     struct loaded_run *loaded = loaded_run_new(read, &player->options.running);
     if (loaded == NULL) {
@@ -62,7 +66,8 @@ static struct loaded_run *run_text(struct player *player, const char *text, size
 }
 
 static void add(struct player *player, const struct text *scenario, const char *title) {
-    struct loaded_run *loaded = run_text(player, scenario->bytes, scenario->length, player->loaded->scenario->seed);
+    struct loaded_run *loaded =
+        run_text(player, scenario->bytes, scenario->length, player->loaded->scenario->seed, true);
     if (loaded == NULL) {
         return;
     }
@@ -80,9 +85,10 @@ static void add(struct player *player, const struct text *scenario, const char *
 void run_branches_seed(struct player *player, bool is_back) {
     const struct scenario *first = player->runs[0]->scenario;
     uint64_t seed = is_back ? first->seed - 1 : first->seed + 1;
-    struct loaded_run *loaded = is_back == (seed < first->seed)
-                                    ? run_text(player, first->resolved, strlen(first->resolved), seed)
-                                    : NULL; /* the seed would wrap around */
+    struct loaded_run *loaded =
+        is_back == (seed < first->seed)
+            ? run_text(player, first->resolved, strlen(first->resolved), seed, first->is_changed)
+            : NULL; /* the seed would wrap around */
     if (loaded != NULL) {
         sim_time now = player_now(player);
         for (uint32_t i = 0; i < player->run_count; i++) {
@@ -124,10 +130,27 @@ void run_branches_drop(struct player *player) {
     }
 }
 
+/* The file leaves out the expectations that are gone, so that it gets the same verdict. */
+static void write_scenario(const struct run *run, struct text *out) {
+    cJSON *root = cJSON_Parse(run->scenario->resolved);
+    for (uint32_t i = run->expectation_count; i-- > 0;) {
+        if (run->expectations[i].is_gone) {
+            cJSON_DeleteItemFromArray(cJSON_GetObjectItemCaseSensitive(root, "expect"),
+                                      (int)(run->expectations[i].expectation - run->scenario->expectations));
+        }
+    }
+    json_print(root, out);
+    text_add(out, "\n");
+    cJSON_Delete(root);
+}
+
 /* Saves the run in a new file, "leader-partition-by-hand-2.json", in the current folder. */
 void run_branches_save(struct player *player) {
     const struct scenario *scenario = player->loaded->scenario;
     const char *slash = strrchr(scenario->path, '/'), *file = slash != NULL ? slash + 1 : scenario->path;
+    if (strstr(scenario->path, "://") != NULL) {
+        file = "link";
+    }
     const char *dot = strrchr(file, '.');
     char path[160];
     struct text content = {0}, error = {0};
@@ -137,7 +160,7 @@ void run_branches_save(struct player *player) {
     for (int number = 2; stat(path, &status) == 0; number++) {
         snprintf(path, sizeof path, "%.*s-by-hand-%d.json", length < 100 ? length : 100, file, number);
     }
-    text_add(&content, "%s", scenario->resolved);
+    write_scenario(player->loaded->run, &content);
     if (output_write_file(path, &content, &error)) {
         struct text word = {0};
         shell_path(&word, path);

@@ -48,21 +48,34 @@ static void draw_name(struct canvas *canvas, const char *name, bool is_shown, st
                        is_shown ? INK_TEXT : INK_FAINT, name);
 }
 
+/* Clients do not notice messages that pile up, so the share that they are served would hide them. */
+static void draw_result(struct canvas *canvas, const struct loaded_run *loaded, double x, double y, double room) {
+    const double waiting = course_piled_up(&loaded->board.course, loaded->facts->duration);
+    char value[AXIS_LABEL_BYTES];
+    if (waiting > 0) {
+        const struct phrase words = phrase_of("%s wait", format_value(value, sizeof value, UNIT_COUNT, waiting));
+        canvas_text(canvas, x, y, ANCHOR_START, TYPE_AXIS, INK_VERMILION,
+                    canvas_first_fitting(canvas, room, TYPE_AXIS, (const char *const[]){words.text, "backlog", NULL}));
+    } else {
+        canvas_text_within(canvas, x, y, room, ANCHOR_START, TYPE_AXIS, INK_FAINT,
+                           format_value(value, sizeof value, UNIT_SHARE, served_share(loaded->facts)));
+    }
+}
+
 void timeline_panel_runs_draw(struct canvas *canvas, const struct player *player, struct rect area,
                               const struct canvas_target *axis) {
     for (uint32_t i = 0; i < player->run_count && player->run_count > 1; i++) {
         const struct loaded_run *loaded = player->runs[i];
         bool is_shown = loaded == player->loaded;
         double y = area.y + 4 + i * ROW, middle = y + ROW / 2.0, right = axis->rect.x + axis->rect.width;
-        char name[128], share[48];
+        char name[128];
         enum ink ink;
-        loaded_run_verdict(loaded, &ink);
+        fact_verdict(loaded->facts, &ink);
         snprintf(name, sizeof name, "%u %s", i + 1, loaded->title[0] != '\0' ? loaded->title : "original");
         draw_ribbon(canvas, loaded, (struct rect){axis->rect.x, middle - BAR / 2.0, axis->rect.width, BAR}, axis);
         draw_name(canvas, name, is_shown, (struct rect){area.x, y, area.width, ROW});
         canvas_circle(canvas, right + 11, middle, 4, pen_fill(ink, 1));
-        canvas_text_within(canvas, right + 20, middle, area.x + area.width - right - 20, ANCHOR_START, TYPE_AXIS,
-                           INK_FAINT, format_value(share, sizeof share, UNIT_SHARE, served_share(loaded->facts)));
+        draw_result(canvas, loaded, right + 20, middle, area.x + area.width - right - 20);
         canvas_target(canvas,
                       &(struct canvas_target){
                           .rect = {area.x, y, area.width, ROW}, .kind = TARGET_ITEM, .node = ITEM_RUN, .at = i});

@@ -2,7 +2,6 @@
 
 #include "sim/base/units.h"
 #include "sim/format/json.h"
-#include "sim/measure/metric.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -156,39 +155,6 @@ static void add_seed(const struct draft *draft) {
     }
 }
 
-/* Removes the bound that asks for a value at least so bad. Returns false if no bound is left. */
-static bool keep_good_bound(cJSON *item, const struct expectation *expectation) {
-    if (!metric_has_direction(expectation->subject)) {
-        return !expectation->is_effect;
-    }
-    bool is_more = metric_more_is_better(expectation->subject);
-    const char *good = is_more ? "at_least" : "at_most";
-    cJSON *equals = cJSON_DetachItemFromObjectCaseSensitive(item, "equals");
-    if (equals != NULL) {
-        cJSON_DeleteItemFromObjectCaseSensitive(item, good);
-        cJSON_AddItemToObject(item, good, equals);
-    }
-    cJSON_DeleteItemFromObjectCaseSensitive(item, is_more ? "at_most" : "at_least");
-    cJSON_DeleteItemFromObjectCaseSensitive(item, "effect");
-    return json_get(item, good) != NULL;
-}
-
-/* The new run must meet the goals of the original. It need not show the same harm, nor fit the written answer. */
-static void keep_goals(const struct draft *draft) {
-    const struct scenario *scenario = draft->loaded->scenario;
-    cJSON *expect = cJSON_GetObjectItemCaseSensitive(draft->root, "expect");
-    for (int i = (int)scenario->expectation_count; i-- > 0;) {
-        const struct expectation *expectation = &scenario->expectations[i];
-        cJSON *item = cJSON_GetArrayItem(expect, i);
-        cJSON_DeleteItemFromObjectCaseSensitive(item, "is");
-        if (expectation->kind == EXPECT_METRIC ? !keep_good_bound(item, expectation)
-                                               : expectation->kind != EXPECT_CHECK || expectation->seed_last != 0) {
-            cJSON_DeleteItemFromArray(expect, i);
-        }
-    }
-    cJSON_DeleteItemFromObjectCaseSensitive(draft->root, "answer");
-}
-
 /* ---- Ending ---- */
 
 /* Ends active faults that hit the node (NODE_NONE: any) and do this kind of harm (0: any). Sets the length of each
@@ -296,7 +262,7 @@ bool user_action_write(const struct loaded_run *loaded, const struct user_action
     draft.faults = cJSON_GetObjectItemCaseSensitive(draft.root, "faults");
     draft.faults = draft.faults != NULL ? draft.faults : cJSON_AddArrayToObject(draft.root, "faults");
     add_seed(&draft);
-    keep_goals(&draft);
+    cJSON_DeleteItemFromObjectCaseSensitive(draft.root, "answer"); /* it is about the original */
     bool is_done = do_action(&draft, action);
     if (is_done) {
         json_print(draft.root, scenario);

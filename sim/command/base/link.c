@@ -159,3 +159,16 @@ struct scenario *link_read(const char *link, const struct scenario_options *read
     text_free(&linked.changes);
     return scenario;
 }
+
+sim_time link_moment(const char *link) {
+    static const char start[] = "#v=2,";
+    const double most_s = 9e9; /* fits into sim_time */
+    const char *fragment = strchr(link, '#');
+    struct text json = {0};
+    const bool is_packed = strncmp(fragment, start, strlen(start)) == 0 && unpack(fragment + strlen(start), &json);
+    cJSON *root = is_packed ? cJSON_Parse(json.bytes) : NULL;
+    const double seconds = cJSON_GetNumberValue(json_get(root, "at")); /* NAN if it is no number */
+    cJSON_Delete(root);
+    text_free(&json);
+    return seconds >= 0 && seconds < most_s ? (sim_time)(seconds * 1e9 + 0.5) : -1;
+}

@@ -2,8 +2,8 @@
  * compressed with deflate, and encoded in base64 for URLs.
  *
  *   version 2   v=2,PACKED: a JSON object with "path" and "text", and perhaps "sets" (settings as for --set) and "seed"
- *               (digits). Only the page reads the rest: "at" (seconds), "places" of boxes, a challenge's "choices", and
- *               "program".
+ *               (digits), and "at" (seconds). Only the page reads the rest: "places" of boxes, a challenge's "choices",
+ *               and "program".
  *   version 1   PATH,TEXT,CHANGES,PROGRAM, each but PATH packed. TEXT is left out if the scenario comes with Spacelike.
  *               CHANGES has a setting on each line.
  *
@@ -21,5 +21,8 @@ bool is_link(const char *operand);
  * with messages in `errors`.
  */
 struct scenario *link_read(const char *link, const struct scenario_options *reading, struct text *errors);
+
+/* The moment that the page showed when the link was copied; -1: the link has none. */
+sim_time link_moment(const char *link);
 
 #endif

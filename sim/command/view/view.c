@@ -1,6 +1,7 @@
 /* spacelike view: draws one run or many, in a window or to files. */
 #include "sim/command/view/view.h"
 
+#include "sim/command/base/link.h"
 #include "sim/command/base/outputs.h"
 
 #include <cjson/cJSON.h>
@@ -210,6 +211,9 @@ static bool is_sqlite(const char *path) {
 static enum exit_status view_operand(struct view_order *order) {
     struct stat status;
     size_t length;
+    if (is_link(order->operand)) {
+        return view_scenario(order);
+    }
     if (stat(order->operand, &status) != 0) {
         return usage_error(order->command, "%s: there is no such file or folder", order->operand);
     }
@@ -336,7 +340,7 @@ static const struct option_row rows[] = {
 const struct command command_view = {
     .name = "view",
     .group = COMMANDS_RUN,
-    .arguments = "SCENARIO|DIR|DB|FILE.json [--png FILE] [options]",
+    .arguments = "SCENARIO|LINK|DIR|DB|FILE.json [--png FILE] [options]",
     .summary = "play a run in a window, or draw charts of runs to a file",
     .about = "Opens a window with the run of a SCENARIO, or with a run saved by spacelike run\n"
              "--out DIR. You can play it, zoom, search, follow a message, and inject faults;\n"

@@ -1,5 +1,6 @@
 /* The window of spacelike view. */
 #include "sim/base/units.h"
+#include "sim/command/base/link.h"
 #include "sim/command/base/one_scenario.h"
 #include "sim/command/view/view.h"
 #include "sim/run/crash.h"
@@ -39,8 +40,9 @@ static enum exit_status show(const struct view_order *order, struct scenario *sc
     if (loaded != NULL) { /* NULL if the user closed the window during the run */
         struct player_options playing = {.models = built_in_models(), .running = options};
         struct player *player = player_new(loaded, &playing);
-        if (order->has_at) {
-            player_seek(player, order->at);
+        const sim_time linked_at = is_link(order->operand) ? link_moment(order->operand) : -1;
+        if (order->has_at || linked_at >= 0) {
+            player_seek(player, order->has_at ? order->at : linked_at);
         }
         player_play(player, !order->has_at);
         if (order->wants_why) {

@@ -137,6 +137,26 @@ bool course_is_slow(const struct course *course, double seconds) {
     return seconds >= course_slow_s(course->calm_s);
 }
 
+const struct operation *course_slowest(const struct run *run, struct interval period) {
+    const struct history *history = load_history(run->load);
+    const struct operation *slowest = NULL;
+    for (uint32_t i = 0; i < history->count && history->operations[i].invoked < period.until; i++) {
+        const struct operation *it = &history->operations[i];
+        if (it->invoked < period.from || it->outcome != OUTCOME_OK || !course_counts(run, it)) {
+            continue;
+        }
+        if (slowest == NULL || it->completed - it->invoked > slowest->completed - slowest->invoked) {
+            slowest = it;
+        }
+    }
+    return slowest;
+}
+
+double course_piled_up(const struct course *course, sim_time at) {
+    const double left = course->slices[course_slice_at(course, at)].backlog;
+    return left >= fmax(10, 2 * course->rate) ? left : 0;
+}
+
 /* 0: none; NAN: the slice has nothing to judge by. */
 static double trouble_of(const struct course *course, const struct course_slice *slice, enum course_trouble trouble) {
     if (trouble == COURSE_BACKLOG) {

@@ -15,6 +15,29 @@ bool system_is_led(const struct system_config *system) {
     return system->model->has_leader && !system->model->has_offsets && system->nodes > 1;
 }
 
+bool system_needs_leader(const struct run *run, uint32_t system) {
+    if (!system_is_led(&run->scenario->systems[system])) {
+        return false;
+    }
+    if (run->ended == 0) {
+        return true;
+    }
+    for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
+        if (cluster_system_of(run->cluster, measures_leadership(run->measures, i)->leader) == system) {
+            return true;
+        }
+    }
+    const struct history *history = load_history(run->load);
+    for (uint32_t i = 0; i < history->count; i++) {
+        const struct operation *it = &history->operations[i];
+        if (it->outcome == OUTCOME_OK && operation_kinds[it->kind].writes &&
+            run->scenario->workloads[it->workload].target == system) {
+            return false;
+        }
+    }
+    return true;
+}
+
 node_id leader_at(const struct run *run, uint32_t system, sim_time at) {
     const struct leadership *highest = NULL;
     if (!system_is_led(&run->scenario->systems[system])) {
@@ -87,6 +110,19 @@ struct phrase fault_event_words(const struct run *run, const struct fault_occurr
 
 struct phrase fault_state_words(const struct run *run, const struct fault_occurrence *occurrence) {
     return words_of(run, occurrence, true);
+}
+
+struct phrase fault_end_words(const struct run *run, const struct fault_occurrence *occurrence) {
+    if (fault_does(run, occurrence, HARM_DOWN | HARM_PAUSE)) {
+        bool is_one;
+        const struct phrase targets = name_targets(run, occurrence, false, &is_one);
+        return phrase_fill(fault_does(run, occurrence, HARM_DOWN) ? "{} {is|are} back" : "{} {resumes|resume}",
+                           targets.text, is_one, "");
+    }
+    if (fault_does(run, occurrence, HARM_PARTITION)) {
+        return phrase_of("the partition heals");
+    }
+    return phrase_of("the fault ends (%s)", fault_state_words(run, occurrence).text);
 }
 
 bool fault_hits_node(const struct fault_occurrence *occurrence, node_id node) {

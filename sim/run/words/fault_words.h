@@ -11,6 +11,8 @@ struct phrase node_words(const struct run *run, node_id node); /* "api/2"; "db" 
 struct phrase fault_event_words(const struct run *run, const struct fault_occurrence *occurrence);
 /* While it lasts: "counter/1 is down" */
 struct phrase fault_state_words(const struct run *run, const struct fault_occurrence *occurrence);
+/* At its end: "counter/1 is back" */
+struct phrase fault_end_words(const struct run *run, const struct fault_occurrence *occurrence);
 
 bool fault_hits_node(const struct fault_occurrence *occurrence, node_id node);
 bool fault_hits_system(const struct run *run, const struct fault_occurrence *occurrence, uint32_t system);
@@ -20,6 +22,8 @@ bool fault_does(const struct run *run, const struct fault_occurrence *occurrence
 
 /* Whether one of several nodes leads the whole system. In a log, each partition has a leader of its own. */
 bool system_is_led(const struct system_config *system);
+/* The same, unless the whole run had no leader and writes succeeded all the same, as in single-decree Paxos. */
+bool system_needs_leader(const struct run *run, uint32_t system);
 /* The node that leads the system at this time, in the highest term; NODE_NONE: none. */
 node_id leader_at(const struct run *run, uint32_t system, sim_time at);
 /* A parameter of the system's model that is a time; 0: it has none of this name. */

@@ -1,10 +1,12 @@
 #include "sim/run/words/goals.h"
 
+#include "sim/base/memory.h"
 #include "sim/design/design.h"
 #include "sim/run/words/check_words.h"
 #include "sim/run/words/expectation.h"
 #include "sim/run/words/metric_words.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 bool goal_is_wish(const struct expectation *goal) {
@@ -118,7 +120,7 @@ const char *goal_text_of_check(const struct run *run, const struct run_check *ch
 
 /* An expected violation is shown as the promise that it breaks: a tick beside "a write is lost" would read as praise.
  */
-static void put_goal(const struct run *run, const struct run_expectation *judged, struct json_writer *json) {
+static struct goal_line line_of(const struct run *run, const struct run_expectation *judged) {
     const struct expectation *goal = judged->expectation;
     const struct run_check *violated = goal_violated_check(run, goal);
     struct phrase words = goal_words(run->scenario, goal), reached = goal_reached_words(judged);
@@ -134,32 +136,52 @@ static void put_goal(const struct run *run, const struct run_expectation *judged
     } else if (judged->verdict == VERDICT_INCONCLUSIVE) {
         reached = phrase_of("this run does not tell");
     }
-    json_begin_object(json, NULL);
-    json_put_count(json, "index", (uint64_t)(goal - run->scenario->expectations));
-    json_put_string(json, "words", phrase_capital(words.text, run->scenario).text);
-    json_put_string(json, "state", judged->verdict == VERDICT_INCONCLUSIVE ? "unknown" : is_missed ? "missed" : "met");
-    json_put_string(json, "reached", reached.text);
-    json_put_bool(json, "is_wish", goal_is_wish(goal) || goal->kind == EXPECT_CHECK);
-    json_end(json);
+    const enum goal_state known = is_missed ? GOAL_MISSED : GOAL_MET;
+    return (struct goal_line){.index = (uint32_t)(goal - run->scenario->expectations),
+                              .words = phrase_capital(words.text, run->scenario),
+                              .reached = reached,
+                              .state = judged->verdict == VERDICT_INCONCLUSIVE ? GOAL_UNKNOWN : known,
+                              .is_wish = goal_is_wish(goal) || goal->kind == EXPECT_CHECK};
 }
 
-void goals_put(const struct run *run, struct json_writer *json, const char *key) {
-    json_begin_array(json, key);
+struct goal_line *goal_lines(const struct run *run, uint32_t *count) {
+    struct goal_line *lines = memory_new((size_t)run->expectation_count + run->check_count + 1, sizeof *lines);
+    *count = 0;
     for (uint32_t i = 0; i < run->expectation_count; i++) {
-        put_goal(run, &run->expectations[i], json);
+        lines[(*count)++] = line_of(run, &run->expectations[i]);
     }
     for (uint32_t i = 0; i < run->check_count; i++) {
         const struct run_check *check = &run->checks[i];
         if (!check->was_asked && run_check_is_unexpected(run, check)) {
-            json_begin_object(json, NULL);
-            json_put_null(json, "index");
-            json_put_string(json, "words",
-                            phrase_capital(check_met_words(run->scenario, check->name, NULL).text, NULL).text);
-            json_put_string(json, "state", "missed");
-            json_put_string(json, "reached", check_missed_words(run, check, NULL).text);
-            json_put_bool(json, "is_wish", true);
-            json_end(json);
+            lines[(*count)++] = (struct goal_line){
+                .index = UINT32_MAX,
+                .words = phrase_capital(check_met_words(run->scenario, check->name, NULL).text, NULL),
+                .reached = check_missed_words(run, check, NULL),
+                .state = GOAL_MISSED,
+                .is_wish = true};
         }
     }
+    return lines;
+}
+
+void goals_put(const struct run *run, struct json_writer *json, const char *key) {
+    static const char *const states[] = {[GOAL_MET] = "met", [GOAL_MISSED] = "missed", [GOAL_UNKNOWN] = "unknown"};
+    uint32_t count;
+    struct goal_line *lines = goal_lines(run, &count);
+    json_begin_array(json, key);
+    for (const struct goal_line *line = lines; line < lines + count; line++) {
+        json_begin_object(json, NULL);
+        if (line->index != UINT32_MAX) {
+            json_put_count(json, "index", line->index);
+        } else {
+            json_put_null(json, "index");
+        }
+        json_put_string(json, "words", line->words.text);
+        json_put_string(json, "state", states[line->state]);
+        json_put_string(json, "reached", line->reached.text);
+        json_put_bool(json, "is_wish", line->is_wish);
+        json_end(json);
+    }
     json_end(json);
+    free(lines);
 }

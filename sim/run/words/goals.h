@@ -23,8 +23,18 @@ const struct run_check *goal_violated_check(const struct run *run, const struct 
 /* The author's words for a check that should hold; NULL: none. */
 const char *goal_text_of_check(const struct run *run, const struct run_check *check);
 
-/* [{"index", "words", "state": "met|missed|unknown", "reached", "is_wish"}]. `index` is the place in "expect"; it is
- * null for a guarantee of a model that broke although no expectation names it. */
+enum goal_state { GOAL_MET, GOAL_MISSED, GOAL_UNKNOWN };
+
+struct goal_line {
+    uint32_t index; /* place in "expect"; UINT32_MAX: a guarantee of a model broke, and no expectation names it */
+    struct phrase words, reached;
+    enum goal_state state;
+    bool is_wish; /* only these are shown as goals */
+};
+
+struct goal_line *goal_lines(const struct run *run, uint32_t *count); /* free() the result */
+
+/* The same as [{"index": a number or null, "words", "state": "met|missed|unknown", "reached", "is_wish"}]. */
 void goals_put(const struct run *run, struct json_writer *json, const char *key);
 
 #endif

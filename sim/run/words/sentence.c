@@ -368,16 +368,33 @@ static bool tell_slowness(struct teller *teller) {
     return true;
 }
 
+/* The last fault that never ended, and that began before messages piled up; NULL: none. */
+static const struct fault_occurrence *fault_behind_backlog(const struct run *run, const struct course *course) {
+    for (uint32_t i = cluster_occurrence_count(run->cluster); i-- > 0;) {
+        const struct fault_occurrence *it = cluster_occurrence(run->cluster, i);
+        if (it->start > 0 && it->end >= run->ended && fault_touched_total(&run->scenario->faults[it->fault], it) > 0 &&
+            course_piled_up(course, it->start) == 0) {
+            return it;
+        }
+    }
+    return NULL;
+}
+
 /* A backlog that has gone by the end is what a queue is for. */
 static bool tell_backlog(struct teller *teller) {
     const struct course *course = teller->course;
-    const double left = course->slices[COURSE_SLICES - 1].backlog;
+    const double left = course_piled_up(course, course->duration);
     const struct interval period = course_worst(course, COURSE_BACKLOG, 0);
-    if (left < fmax(10, 2 * course->rate) || is_allowed(teller->run, "delay", period) ||
-        is_allowed(teller->run, "backlog", period)) {
+    if (left == 0 || is_allowed(teller->run, "delay", period) || is_allowed(teller->run, "backlog", period)) {
         return false;
     }
-    explain(teller, period, false);
+    const struct fault_occurrence *fault = fault_behind_backlog(teller->run, course);
+    if (fault != NULL) {
+        explain(teller, (struct interval){fault->start, teller->run->ended}, false);
+        teller->sentence.rest = when(teller->run, fault);
+    } else {
+        explain(teller, period, false);
+    }
     teller->sentence.lead = phrase_of("%s messages pile up", phrase_count(left).text);
     teller->sentence.tone = TONE_BAD;
     return true;
@@ -490,7 +507,10 @@ bool sentence_of_goals(const struct run *run, struct sentence *sentence) {
 struct sentence sentence_of(const struct run *run, const struct course *course, const struct sentence_notes *notes) {
     struct teller teller = {.run = run, .notes = notes, .course = course};
     if (!tell_broken_goal(&teller)) {
-        if (tell_failures(&teller, many_failures) || tell_slowness(&teller) || tell_backlog(&teller)) {
+        /* Messages that pile up for good are worse than a few slow requests. */
+        const bool is_all_slow = course_is_slow(course, course->p50_s);
+        if (tell_failures(&teller, many_failures) || (is_all_slow && tell_slowness(&teller)) || tell_backlog(&teller) ||
+            tell_slowness(&teller)) {
             put_goals_first(&teller);
         } else if (!tell_effect(&teller)) {
             if (tell_failures(&teller, 0)) {

@@ -3,6 +3,10 @@
 #include "sim/base/memory.h"
 #include "sim/base/units.h"
 #include "sim/measure/effects.h"
+#include "sim/run/words/check_words.h"
+#include "sim/run/words/course.h"
+#include "sim/run/words/fault_words.h"
+#include "sim/run/words/goals.h"
 #include "sim/run/words/lagging_nodes.h"
 #include "sim/run/words/model_story.h"
 
@@ -14,6 +18,7 @@
 struct draft {
     struct story_line *lines;
     uint32_t count;
+    bool is_plain; /* without the names of faults and checks */
 };
 
 static struct story_line *add_line(struct draft *draft, sim_time at) {
@@ -33,6 +38,9 @@ static void add_faults(const struct run *run, struct draft *draft) {
         char does[200];
         story_fault(run, occurrence, does, sizeof does);
         snprintf(line->text, sizeof line->text, "%s: %s", fault->name, does);
+        if (draft->is_plain) {
+            snprintf(line->text, sizeof line->text, "%.200s", fault_event_words(run, occurrence).text);
+        }
         sim_time length = occurrence->end == SIM_NEVER ? 0 : occurrence->end - occurrence->start;
         if (fault_kinds[fault->kind].span == FAULT_INSTANT && occurrence->nodes + occurrence->disk_writes == 0) {
             size_t used = strlen(line->text);
@@ -54,6 +62,10 @@ static void add_faults(const struct run *run, struct draft *draft) {
             snprintf(line->text, sizeof line->text, "%s ends%s%s%s%s", fault->name, is_of_one ? " at " : "",
                      is_of_one ? cluster_name(run->cluster, occurrence->targets[0]) : "",
                      touched[0] != '\0' ? ": " : "", touched);
+            if (draft->is_plain) {
+                snprintf(line->text, sizeof line->text, "%.120s%s%.110s", fault_end_words(run, occurrence).text,
+                         touched[0] != '\0' ? ": " : "", touched);
+            }
         }
     }
 }
@@ -84,6 +96,17 @@ static bool is_plain_start(const struct run *run, uint32_t system, sim_time at) 
     return run->scenario->systems[system].nodes == 1 || (run->scenario->design != NULL && at < run->scenario->warmup);
 }
 
+/* Then the line of the fault says already that it was the leader. */
+static bool is_hit_at(const struct run *run, node_id node, sim_time at) {
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster); i++) {
+        const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
+        if (occurrence->start == at && fault_hits_node(occurrence, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void add_leaders(const struct run *run, struct draft *draft) {
     bool *has_led = memory_new(run->scenario->system_count + (size_t)1, sizeof *has_led);
     for (uint32_t i = 0; i < measures_leadership_count(run->measures); i++) {
@@ -91,6 +114,9 @@ static void add_leaders(const struct run *run, struct draft *draft) {
         const char *name = cluster_name(run->cluster, leadership->leader);
         uint32_t system = cluster_system_of(run->cluster, leadership->leader);
         struct story_line *line;
+        if (draft->is_plain && run->scenario->systems[system].nodes == 1) {
+            continue;
+        }
         if (has_led[system] || !is_plain_start(run, system, leadership->from)) {
             line = add_line(draft, leadership->from);
             line->rank = has_led[system] ? STORY_EVENT : STORY_ROUTINE;
@@ -98,7 +124,8 @@ static void add_leaders(const struct run *run, struct draft *draft) {
                      (unsigned long long)leadership->term);
         }
         has_led[system] = true;
-        if (leadership->until < run->ended) {
+        if (leadership->until < run->ended &&
+            !(draft->is_plain && is_hit_at(run, leadership->leader, leadership->until))) {
             line = add_line(draft, leadership->until);
             snprintf(line->text, sizeof line->text, "%s is no longer leader", name);
         }
@@ -174,6 +201,11 @@ static void add_violations(const struct run *run, struct draft *draft) {
         if (check->result.verdict == VERDICT_VIOLATED) {
             struct story_line *line = add_line(draft, check->result.at >= 0 ? check->result.at : run->ended);
             line->is_violation = true;
+            if (draft->is_plain) {
+                snprintf(line->text, sizeof line->text, "%.239s",
+                         check_missed_words(run, check, goal_text_of_check(run, check)).text);
+                continue;
+            }
             if (check->result.requests[0] != 0) { /* these requests have a story of their own */
                 snprintf(line->text, sizeof line->text, "%s is violated", check->label);
                 continue;
@@ -358,6 +390,53 @@ static bool is_about_design(const struct run *run) {
     return is_all;
 }
 
+/* Adds all lines, in order. Returns the index of the first violation, or the number of lines. */
+static uint32_t add_all(const struct run *run, sim_time decided_at, struct draft *draft) {
+    add_phases(run, draft);
+    add_faults(run, draft);
+    add_leaders(run, draft);
+    add_stragglers(run, draft);
+    add_model_stories(run, draft);
+    for (uint32_t i = 0; i < run->scenario->workload_count; i++) {
+        add_absences(run, draft, i);
+    }
+    if (decided_at > 0) {
+        add_named_operations(run, draft);
+    }
+    add_violations(run, draft);
+    sort(draft);
+    const uint32_t first = find_first_violation(draft);
+    if (first < draft->count && !is_about_design(run)) {
+        sim_time violated_at = draft->lines[first].at;
+        add_votes(run, draft, violated_at);
+        add_log_changes(run, draft, violated_at);
+        sort(draft);
+    }
+    return find_first_violation(draft);
+}
+
+/* Without faults, this is where a protocol has most to do. */
+static void add_slowest(const struct run *run, struct draft *draft) {
+    const struct operation *slowest = course_slowest(run, (struct interval){run->scenario->warmup, run->ended});
+    if (slowest != NULL) {
+        char what[64];
+        struct story_line *line = add_line(draft, slowest->invoked);
+        operation_print((enum operation_kind)slowest->kind, slowest->key, what, sizeof what);
+        snprintf(line->text, sizeof line->text, "the slowest request begins (%s), and takes %.40s", what,
+                 phrase_time(slowest->completed - slowest->invoked).text);
+    }
+}
+
+struct story_line *story_tell_all(const struct run *run, uint32_t *count) {
+    struct draft draft = {.is_plain = true};
+    if (cluster_occurrence_count(run->cluster) == 0) {
+        add_slowest(run, &draft);
+    }
+    add_all(run, 0, &draft);
+    *count = draft.count;
+    return draft.lines;
+}
+
 void story_tell(const struct run *run, struct story *story) {
     story_tell_decided(run, 0, story);
 }
@@ -365,27 +444,7 @@ void story_tell(const struct run *run, struct story *story) {
 void story_tell_decided(const struct run *run, sim_time decided_at, struct story *story) {
     struct draft draft = {0};
     *story = (struct story){0};
-    add_phases(run, &draft);
-    add_faults(run, &draft);
-    add_leaders(run, &draft);
-    add_stragglers(run, &draft);
-    add_model_stories(run, &draft);
-    for (uint32_t i = 0; i < run->scenario->workload_count; i++) {
-        add_absences(run, &draft, i);
-    }
-    if (decided_at > 0) {
-        add_named_operations(run, &draft);
-    }
-    add_violations(run, &draft);
-    sort(&draft);
-    uint32_t first = find_first_violation(&draft);
-    if (first < draft.count && !is_about_design(run)) {
-        sim_time violated_at = draft.lines[first].at;
-        add_votes(run, &draft, violated_at);
-        add_log_changes(run, &draft, violated_at);
-        sort(&draft);
-        first = find_first_violation(&draft);
-    }
+    const uint32_t first = add_all(run, decided_at, &draft);
     bool *is_kept = memory_new(draft.count + (size_t)1, sizeof *is_kept);
     if (first < draft.count || decided_at > 0) {
         choose_causes(&draft, first, decided_at > 0 ? decided_at : first_named_request(run), is_kept);

@@ -36,6 +36,10 @@ void story_fault(const struct run *run, const struct fault_occurrence *occurrenc
 
 void story_tell(const struct run *run, struct story *story);
 
+/* All lines, for a reader who has not seen the scenario: they use neither its names of faults nor the names of checks.
+ * free() the result. */
+struct story_line *story_tell_all(const struct run *run, uint32_t *count);
+
 /* The story of a run whose failure was decided at `decided_at`: what happened around that moment and before the
  * failure, and when the operations named in the violation were completed. */
 void story_tell_decided(const struct run *run, sim_time decided_at, struct story *story);

@@ -2,6 +2,7 @@
 
 #include "sim/design/design.h"
 #include "sim/scenario/like.h"
+#include "sim/scenario/product_name.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -75,38 +76,8 @@ double system_nodes(const cJSON *system) {
 }
 
 const char *product_label(struct sketch *sketch, const char *product) {
-    static const char *const labels[][2] = {{"postgres postgresql", "PostgreSQL"},
-                                            {"mysql", "MySQL"},
-                                            {"mongodb mongo", "MongoDB"},
-                                            {"dynamodb", "DynamoDB"},
-                                            {"rabbitmq", "RabbitMQ"},
-                                            {"activemq", "ActiveMQ"},
-                                            {"sqs", "Amazon SQS"},
-                                            {"elb", "Amazon ELB"},
-                                            {"haproxy", "HAProxy"},
-                                            {"nginx", "nginx"},
-                                            {"etcd", "etcd"},
-                                            {"zookeeper", "ZooKeeper"},
-                                            {"rocksdb", "RocksDB"},
-                                            {"redis-cluster", "Redis Cluster"},
-                                            {"redis-sentinel", "Redis Sentinel"},
-                                            {"ratelimit", "rate limiter"},
-                                            {"provider", "outside service"},
-                                            {"leader", "replicated store"},
-                                            {"memory", "memory store"},
-                                            {"quorum", "quorum store"},
-                                            {"vr", "Viewstamped Replication"},
-                                            {"epaxos", "EPaxos"},
-                                            {"crdt", "CRDT"},
-                                            {"swim", "SWIM"},
-                                            {"rpc", "RPC"}};
-    for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
-        if (product_is_named(labels[i][0], product)) {
-            return labels[i][1];
-        }
-    }
-    bool is_name = product_find(product, NULL) != NULL || text_has_word("raft paxos zab", product);
-    return is_name ? text_capitalised(sketch, product) : product;
+    char name[PRODUCT_NAME_BYTES];
+    return sketch_format(sketch, "%s", product_name(product, name));
 }
 
 const char *system_kind(struct sketch *sketch, const cJSON *system) {

@@ -177,20 +177,17 @@ END_TEST
 START_TEST(pacelc_has_a_place_for_each_design_and_the_label_that_most_runs_bear) {
     struct many *many = made_many(&(struct many_shape){.points = 2, .runs = 10, .has_labels = true});
     struct canvas *canvas = draw("pacelc", many, &no_choice);
-    const struct label *served = NULL, *without = NULL;
-    for (uint32_t i = 0; i < canvas_label_count(canvas); i++) {
-        if (strcmp(canvas_label(canvas, i)->text, "design 0, store PC/EC in 80%") == 0) {
-            without = served != NULL ? canvas_label(canvas, i) : without;
-            served = served == NULL ? canvas_label(canvas, i) : served;
+    /* The design serves 99.9%, and has no stale reads. All that is in one row, from left to right. */
+    static const char *const row[] = {"design 0, store", "PC/EC in 80%", "99.9%", "never"};
+    for (size_t i = 1; i < sizeof row / sizeof row[0]; i++) {
+        const struct label *before = find_label(canvas, row[i - 1]), *label = NULL;
+        ck_assert_ptr_nonnull(before);
+        for (uint32_t k = 0; k < canvas_label_count(canvas); k++) {
+            const struct label *it = canvas_label(canvas, k);
+            label = strcmp(it->text, row[i]) == 0 && fabs(it->rect.y - before->rect.y) < 2 ? it : label;
         }
+        ck_assert_msg(label != NULL && label->rect.x > before->rect.x, "%s", row[i]);
     }
-    ck_assert(served != NULL && without != NULL);
-    /* The design serves 99.9%, which is at the top left. It has no stale reads, which is at the bottom right. */
-    const struct label *all = find_label(canvas, "100%"), *never = find_label(canvas, "never");
-    ck_assert(all != NULL && never != NULL);
-    ck_assert_double_lt(served->rect.y, all->rect.y + 40);
-    ck_assert_double_eq_tol(without->rect.y, never->rect.y, 4);
-    ck_assert(without->rect.x > never->rect.x && served->rect.x < never->rect.x);
     canvas_free(canvas);
     many_free(many);
 }

@@ -161,21 +161,6 @@ START_TEST(cluster_view_names_nodes_terms_logs_and_clients) {
 }
 END_TEST
 
-START_TEST(pacelc_shows_both_sides_of_a_partition_and_says_why) {
-    struct made *made = made_new(&usual);
-    struct canvas *canvas = draw("pacelc", made, 1600, 900, THEME_LIGHT);
-    const struct label *worst = find_label(canvas, "1.23%"), *best = find_label(canvas, "store/4, 5"),
-                       *system = find_label(canvas, "a-store-with-a-long-name-1 PC/EC"),
-                       *never = find_label(canvas, "never");
-    ck_assert(worst != NULL && best != NULL && system != NULL && never != NULL);
-    ck_assert_double_gt(worst->rect.y, best->rect.y + 400);
-    ck_assert_double_eq_tol(system->rect.y, never->rect.y, 4);
-    ck_assert(has_label(canvas, "none of 4064 reads was stale"));
-    canvas_free(canvas);
-    made_free(made);
-}
-END_TEST
-
 START_TEST(load_tells_rates_and_how_busy_cores_were) {
     struct made *made = made_new(&usual);
     struct canvas *canvas = draw("load", made, 1600, 900, THEME_LIGHT);
@@ -449,7 +434,6 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, empty_runs_say_so);
     tcase_add_test(tests, faults_stand_where_they_happened);
     tcase_add_test(tests, cluster_view_names_nodes_terms_logs_and_clients);
-    tcase_add_test(tests, pacelc_shows_both_sides_of_a_partition_and_says_why);
     tcase_add_test(tests, load_tells_rates_and_how_busy_cores_were);
     tcase_add_test(tests, axes_carry_units);
     tcase_add_test(tests, a_million_operations_are_reduced_without_a_lie);

@@ -8,6 +8,12 @@ import {
 const SCENARIO = 'scenarios/raft/leader-partition.json';
 const page = await open(DESKTOP), first = await trace(page);
 repeat('a scenario runs', [SCENARIO], first);
+await page.waitForSelector('#screen[data-title]');
+expect('a question about a protocol opens on its stage', String(await page.isVisible('#screen canvas.below')), 'true');
+expect('its timeline is in sight', String(await page.$eval('#timeline', (/** @type {Element} */ it) => it.getBoundingClientRect().bottom <= innerHeight)), 'true');
+expect('a run that holds does not offer to say why it failed', String(await page.isVisible('#why')), 'false');
+expect('the timeline has a lane for each side of the partition', await page.textContent('.timeline .labels'), /store\/1, 3, 4, 5.*store\/2/);
+expect('and says what each serves', await page.textContent('.summaries'), /served.*serves no request/);
 await shoot(page, 'question-1-guess');
 await page.fill('#guessed', 'soon');
 await page.press('#guessed', 'Enter');
@@ -55,13 +61,15 @@ tell('screen readers reach it all', await barriers(page));
 
 /* ---- The player: the wheel scrolls, and a fault becomes part of the design ---- */
 
+await page.click('#close-player');
 await page.click('.box[data-id=store] .open');
 await page.waitForSelector('#screen[data-title]');
+await page.evaluate(() => scrollTo(0, 0));
 await page.hover('#screen canvas');
 const scrolled = await page.evaluate(() => scrollY);
-await page.mouse.wheel(0, -100);
+await page.mouse.wheel(0, 100);
 await page.waitForTimeout(500);
-tell('the wheel scrolls the page over the player', await page.evaluate(() => scrollY) < scrolled ? [] : [`it stays at ${scrolled}`]);
+tell('the wheel scrolls the page over the player', await page.evaluate(() => scrollY) > scrolled ? [] : [`it stays at ${scrolled}`]);
 await page.click('#player [data-key=CRASH]');
 const crashed = await trace(page, slow);
 expect('no sign of progress stays', String(await page.isVisible('#status progress')), 'false');

@@ -5,7 +5,6 @@ const page = await open(DESKTOP);
 await page.click('#runs button');
 const player = page.frameLocator('#player');
 repeat('a report plays its run', ['scenarios/raft/vote-not-durable.json', '--tie-salt', '3'], await trace(player));
-await player.locator('.box[data-id=store] .open').click();
 await player.locator('#screen[data-title]').waitFor();
 await player.locator('#edit').click();
 await player.locator('.cm-content').waitFor();

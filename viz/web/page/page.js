@@ -48,10 +48,12 @@ class Page {
         /** @type {Practice | undefined} */
         this.practice = undefined;
         this.opened = ''; /* the text that was opened */
+        this.wantsStage = false; /* a question was opened, and its first run is yet to come */
         this.connectHeader();
         session.on('design', () => this.showDesign());
         session.on('design', () => this.keepChanges());
         session.on('run', () => this.showRun());
+        session.on('run', () => this.showStage());
         session.on('work', () => this.showRun());
         onhashchange = () => this.openAddress();
     }
@@ -64,7 +66,10 @@ class Page {
         $('undo').onclick = () => this.step(false);
         $('redo').onclick = () => this.step(true);
         $('edit').onclick = $('close-editor').onclick = () => this.text.show($('editor').hidden);
-        $('draw').onclick = () => this.showAs('design');
+        $('draw').onclick = () => {
+            this.player.close();
+            this.showAs('design');
+        };
         $('more').onclick = () => showMenu($('more'), 'More', this.actions(), () => {});
         $('link').onclick = () => this.copyLink();
         $('screen').addEventListener('save', () => this.saveScenario());
@@ -128,6 +133,14 @@ class Page {
         if (run && $('practice').hidden) document.title = `${run.about.title} – Spacelike`;
     }
 
+    /** A question about a protocol opens on its stage. */
+    showStage() {
+        const about = this.session.run?.about;
+        if (!about || !this.wantsStage) return;
+        this.wantsStage = false;
+        if (about.stage !== '' && document.body.classList.contains('is-question')) this.player.open(about.stage, false);
+    }
+
     /* ---- Opening ---- */
 
     /** Shows a challenge as an exercise, and any other scenario on the workbench. @param {Link} link */
@@ -151,6 +164,8 @@ class Page {
         }
         $('bench').hidden = false;
         this.showAs(isQuestion(text) || this.session.isHeld ? 'question' : 'design');
+        this.session.forgetRun();
+        this.wantsStage = true;
         await this.session.open({ path, text, sets, seed, places }, at);
     }
 

@@ -30,13 +30,14 @@ export class Player {
         new ResizeObserver(() => this.fit()).observe($('screen'));
         session.on('clock', () => { if (session.run?.engine === this.engine) this.followClock(); });
         session.on('run', () => {
+            $('why').hidden = !session.run?.about.hasFailure;
             if (!session.run) this.close();
             else if (this.box !== undefined && session.run.engine !== this.engine) this.open(this.box);
         });
     }
 
-    /** @param {string} box */
-    open(box) {
+    /** @param {string} box @param {boolean} [takesFocus] false if the user did not ask for it */
+    open(box, takesFocus = true) {
         const { run } = this.session;
         if (!run) return;
         const isNew = this.box === undefined;
@@ -46,7 +47,7 @@ export class Player {
         this.send('open_player', box);
         this.followClock();
         this.fit();
-        if (isNew) $('close-player').focus();
+        if (isNew && takesFocus) $('close-player').focus();
     }
 
     close() {

@@ -13,6 +13,8 @@ import { movedTable } from './headline.js';
  * @property {string} answer
  * @property {{label: string, form: string} | null} guess the metric that it asks for, and how to write its values
  * @property {boolean} hasProgram
+ * @property {string} stage the box whose protocol it is about, if that has a stage; or ''
+ * @property {boolean} hasFailure
  * @property {{label: string, words: string, verdict: string}[]} checks
  * @property {string} notes messages about the scenario's program
  */

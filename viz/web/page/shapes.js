@@ -44,7 +44,8 @@
  * @property {Field | null} load
  * @property {Field | null} length
  *
- * @typedef {{label: string, kind: string, values: (number | null)[], before: (number | null)[] | null, most?: number, most_words?: string}} Lane
+ * @typedef {{label: string, kind: string, values: (number | null)[], before: (number | null)[] | null, most?: number, most_words?: string,
+ *     stale?: number[], summary?: string, ends?: number}} Lane
  * @typedef {{words: string, tone: string, moved: {label: string, before: string, after: string, tone: string}[]}} Change
  *
  * @typedef {object} Board A run as a whole.

@@ -4,6 +4,7 @@ import { button, element, group, shape, write } from './dom.js';
 /** @typedef {import('./shapes.js').Lane} Lane */
 
 const LANE = 30, WIDTH = 1000, SLIDER_STEPS = 200, LONGEST_GAP = 8;
+const SUMMARY_ROOM = 0.25; /* the share of the width that the words after a side's strip need */
 
 /** Few requests leave some slices without a value. A short gap takes the value before it. @param {(number | null)[]} values */
 function bridged(values) {
@@ -17,15 +18,17 @@ function bridged(values) {
     return filled;
 }
 
-/** A lane of shares from 0 to 1; what is missing to 1 is marked. @param {Lane} lane @param {number} top */
-function strip({ values }, top) {
+/** A lane of shares from 0 to 1; what is missing to 1 is marked, and so are stale reads. @param {Lane} lane @param {number} top */
+function strip({ values, stale = [] }, top) {
     const width = WIDTH / values.length, height = 14, bottom = top + 8 + height;
     /** @param {(value: number) => number} share @param {string} look */
     const bars = (share, look) => shape('path', {
         class: look,
         d: bridged(values).map((value, index) => value === null ? '' : `M${index * width} ${bottom}v${-height * share(value)}h${width}V${bottom}z`).join(''),
     });
-    return [bars(() => 1, 'succeeded'), bars(value => value > 0.9995 ? 0 : Math.max(1 - value, 0.25), 'failed')];
+    return [bars(() => 1, 'succeeded'), bars(value => value > 0.9995 ? 0 : Math.max(1 - value, 0.25), 'failed'), shape('path', {
+        class: 'stale', d: stale.map((count, index) => count > 0 ? `M${index * width} ${bottom - height}h${width}v${height / 2}h${-width}z` : '').join(''),
+    })];
 }
 
 /** The run before is a thin line on the same scale. @param {Lane} lane @param {number} top */
@@ -51,6 +54,7 @@ export class Timeline {
         this.labels = element('div', undefined, 'labels soft');
         this.bands = element('div', undefined, 'bands');
         this.lanes = shape('svg', { preserveAspectRatio: 'none', 'aria-hidden': 'true' });
+        this.summaries = element('div', undefined, 'summaries soft');
         this.head = element('div', undefined, 'playhead');
         this.slider = document.createElement('input');
         Object.assign(this.slider, { type: 'range', max: SLIDER_STEPS, ariaLabel: 'The moment' });
@@ -59,7 +63,7 @@ export class Timeline {
         this.slider.onpointerup = this.slider.onpointercancel = () => clock.hold('slider', false);
         place.classList.add('timeline');
         place.append(group('div', 'bar', this.play, this.now, this.length, this.tools), this.labels,
-            group('div', 'lanes', this.bands, this.lanes, this.head, this.slider));
+            group('div', 'lanes', this.bands, this.lanes, this.summaries, this.head, this.slider));
         new ResizeObserver(() => this.fitBands()).observe(this.bands);
     }
 
@@ -69,13 +73,20 @@ export class Timeline {
         this.from = Math.min(begins, opening, ...bands.map(band => band.from));
         const percent = (/** @type {number} */ seconds) => `${100 * seconds / (duration - this.from)}%`, left = WIDTH * this.from / duration;
         write(this.length, board ? `of ${board.length}` : '');
-        this.labels.replaceChildren(...lanes.map(({ label, most_words: most }) => Object.assign(element('span', label), { title: most ? `up to ${most}` : '' })));
+        this.labels.replaceChildren(...lanes.map(({ label, summary, most_words: most }) =>
+            Object.assign(element('span', label), { title: summary ?? (most ? `up to ${most}` : '') })));
+        this.lanes.parentElement?.style.setProperty('--lanes', String(lanes.length));
         this.lanes.setAttribute('viewBox', `${left} 0 ${WIDTH - left} ${Math.max(lanes.length, 1) * LANE}`);
         this.lanes.replaceChildren(...lanes.flatMap((lane, index) => (lane.kind === 'strip' ? strip : lines)(lane, index * LANE)));
         this.bands.replaceChildren(...bands.map(({ from, to, words }) => {
             const band = group('div', '', element('span', words));
             Object.assign(band.style, { left: percent(from - this.from), width: percent(Math.min(to, duration) - from) });
             return band;
+        }));
+        this.summaries.replaceChildren(...lanes.map(({ summary = '', ends = 0 }) => {
+            const hasRoom = (duration - ends) / (duration - this.from) >= SUMMARY_ROOM, words = element('span', hasRoom ? summary : '');
+            words.style.marginLeft = hasRoom && summary ? percent(ends - this.from) : '';
+            return words;
         }));
         this.play.disabled = this.slider.disabled = !board;
         this.fitBands();

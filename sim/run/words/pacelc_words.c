@@ -1,0 +1,152 @@
+#include "sim/run/words/pacelc_words.h"
+
+#include "sim/run/words/system_words.h"
+
+#include <assert.h>
+#include <string.h>
+
+static struct phrase share_words(uint64_t part, uint64_t whole) {
+    assert(part <= whole && whole > 0);
+    if (part == 0 || part == whole) {
+        return phrase_of(part == 0 ? "none" : "all");
+    }
+    return phrase_share((double)part / (double)whole);
+}
+
+/* "The side of store/1, 2 serves none of its 318 requests."; "" if it had none. */
+static struct phrase served_words(const struct run *run, const struct partition_side *side) {
+    uint64_t asked = 0, served = 0;
+    for (int kind = 0; kind < OPERATION_COUNT; kind++) {
+        asked += side->asked[kind];
+        served += side->served[kind];
+    }
+    if (asked == 0 || !side->lives) {
+        return phrase_of("%s", "");
+    }
+    return phrase_of("The side of %s serves %s of its %s requests.", side_words(run, side).text,
+                     share_words(served, asked).text, phrase_count((double)asked).text);
+}
+
+static struct pacelc_answer answer_served(const struct run *run, const struct pacelc *pacelc) {
+    enum { MOST_OTHERS = 2 };
+    const struct pacelc_verdict *verdict = &pacelc->verdict;
+    struct pacelc_answer it = {.question = "During a partition, is every side served?",
+                               .answer = phrase_of("This run does not tell")};
+    if (pacelc->messages_stopped == 0 || verdict->sides_judged == 0) {
+        it.reason = phrase_of(pacelc->messages_stopped == 0 ? "The partition stops no message."
+                                                            : "No client is on one side only.");
+        return it;
+    }
+    it.reason = served_words(run, measures_side(run->measures, verdict->worst_side));
+    for (uint32_t i = 0, others = 0; i < measures_side_count(run->measures) && others < MOST_OTHERS; i++) {
+        const struct partition_side *side = measures_side(run->measures, i);
+        const struct phrase words = served_words(run, side);
+        if (i != verdict->worst_side && side->system == pacelc->system && words.text[0] != '\0') {
+            it.reason = phrase_of("%s %s", it.reason.text, words.text);
+            others++;
+        }
+    }
+    if (verdict->worst_share < pacelc->available_at) {
+        const struct partition_side *worst = measures_side(run->measures, verdict->worst_side);
+        const uint32_t kind = verdict->worst_kind;
+        it.is_price = true;
+        it.answer =
+            phrase_of("No: one side serves %s of its %s", share_words(worst->served[kind], worst->asked[kind]).text,
+                      operation_plural((enum operation_kind)kind));
+    } else if (verdict->partition == PACELC_AVAILABLE) {
+        it.answer = phrase_of("Yes");
+    } else {
+        it.answer = phrase_of("Yes, where there are clients");
+        it.reason = phrase_of("%s The other sides have no clients of their own.", it.reason.text);
+    }
+    return it;
+}
+
+/* Reads can trade freshness for speed, so other operations only count if there are no reads. */
+static struct pacelc_answer answer_time(const struct run *run, const struct pacelc *pacelc) {
+    static const char *const kinds[][2] = {{"read", "Otherwise, how long does a read take?"},
+                                           {"write", "Otherwise, how long does a write take?"},
+                                           {"append", "Otherwise, how long does an append take?"}};
+    const struct window *window = pacelc->windows[PACELC_CONNECTED].window;
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        double p50, p99;
+        if (measures_value_of(run->measures, pacelc->system, phrase_of("%s.latency.p50", kinds[i][0]).text, window,
+                              &p50) &&
+            measures_value_of(run->measures, pacelc->system, phrase_of("%s.latency.p99", kinds[i][0]).text, window,
+                              &p99)) {
+            return (struct pacelc_answer){.question = kinds[i][1],
+                                          .answer = phrase_seconds(p50),
+                                          .reason =
+                                              phrase_of("That is the median without a partition. 99%% take at most %s.",
+                                                        phrase_seconds(p99).text)};
+        }
+    }
+    return (struct pacelc_answer){.question = kinds[0][1],
+                                  .answer = phrase_of("This run does not tell"),
+                                  .reason = phrase_of("No read succeeds without a partition.")};
+}
+
+static struct phrase stale_words(const char *when, const struct pacelc_window *window) {
+    if (window->reads == 0) {
+        return phrase_of("%s, no read can be checked.", when);
+    }
+    return phrase_of("%s, %s of %s reads %s stale.", when, share_words(window->stale_reads, window->reads).text,
+                     phrase_count((double)window->reads).text, window->stale_reads == 0 ? "is" : "are");
+}
+
+static struct pacelc_answer answer_stale(const struct pacelc *pacelc) {
+    const struct pacelc_window *during = &pacelc->windows[PACELC_PARTITION],
+                               *healing = &pacelc->windows[PACELC_HEALING],
+                               *without = &pacelc->windows[PACELC_CONNECTED];
+    struct pacelc_answer it = {.question = "Do reads return stale values?",
+                               .reason = phrase_of("%s %s", stale_words("During the partition", during).text,
+                                                   stale_words("Without it", without).text),
+                               .is_price = during->stale_reads + healing->stale_reads + without->stale_reads > 0};
+    if (healing->stale_reads > 0) {
+        it.reason = phrase_of("%s %s", it.reason.text, stale_words("While it heals", healing).text);
+    }
+    if (without->stale_reads > 0) {
+        it.answer = phrase_of("Yes, even without a partition");
+    } else if (it.is_price) {
+        it.answer = phrase_of(during->stale_reads > 0 ? "Yes, during the partition" : "Yes, while the partition heals");
+    } else {
+        it.answer = phrase_of(during->reads + without->reads > 0 ? "No" : "This run does not tell");
+    }
+    return it;
+}
+
+struct pacelc_answer pacelc_answer_of(const struct run *run, const struct pacelc *pacelc,
+                                      enum pacelc_question question) {
+    if (question == PACELC_ASKS_SERVED) {
+        return answer_served(run, pacelc);
+    }
+    return question == PACELC_ASKS_TIME ? answer_time(run, pacelc) : answer_stale(pacelc);
+}
+
+static const char *partition_words(char letter) {
+    switch (letter) {
+    case 'A':
+        return "stays available";
+    case 'C':
+        return "gives up availability";
+    case '-':
+        return "gives up both availability and consistency";
+    default:
+        return NULL;
+    }
+}
+
+struct phrase pacelc_label_words(const char *name, const char *label) {
+    assert(strlen(label) == strlen("PA/EL"));
+    const char *during = partition_words(label[1]), *favoured = label[4] == 'L' ? "speed" : "consistency";
+    if (during == NULL && label[4] == '?') {
+        return phrase_of("It is not known what %s gives up", name);
+    }
+    if (during == NULL) {
+        return phrase_of("Without a partition, %s favours %s", name, favoured);
+    }
+    if (label[4] == '?') {
+        return phrase_of("%s %s in a partition", name, during);
+    }
+    return phrase_of("%s %s in a partition, and otherwise favours %s", name, during, favoured);
+}

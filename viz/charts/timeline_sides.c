@@ -1,0 +1,108 @@
+/* The rows of a timeline for the sides of partitions: what each serves, and which of its reads are stale. */
+#include "sim/base/memory.h"
+#include "viz/charts/ribbon.h"
+#include "viz/charts/timeline_internal.h"
+#include "viz/run/fact_sides.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+enum { LANE = 19, LANE_GAP = 3, LEAST_FOR_TEXT = 13, BESIDE = 8 };
+
+double timeline_sides_height(const struct facts *facts) {
+    return facts->sides != NULL ? facts->sides->count * LANE : 0;
+}
+
+/* Outlines the times in which the side exists. Returns the smallest rectangle around them; without any, its width is
+ * negative. */
+static struct rect draw_periods(const struct timeline *line, uint32_t row, struct rect lane) {
+    const struct facts *facts = line->facts;
+    double first = lane.x + lane.width, last = lane.x - 1;
+    for (uint32_t i = 0; i < facts->sides->period_count; i++) {
+        const struct side_period *it = &facts->sides->periods[i];
+        const double left = fmax(timeline_x(line, it->from - facts->begins), lane.x);
+        const double right = fmin(timeline_x(line, it->until - facts->begins), lane.x + lane.width);
+        if (it->side == row && right > left && right > last + 0.5) {
+            const struct rect bar = {left, lane.y, right - left, lane.height};
+            canvas_rect(line->canvas, bar, pen_fill(INK_PAPER, 1));
+            canvas_rect(line->canvas, bar, pen_line(INK_LINE, 1));
+            first = fmin(first, left);
+            last = right;
+        }
+    }
+    return (struct rect){first, lane.y, last - first, lane.height};
+}
+
+/* Stale reads are a part of what is served, so they cover their share of the ribbon from the top. */
+static void draw_operations(const struct timeline *line, uint32_t row, struct rect lane) {
+    const struct facts *facts = line->facts;
+    const double duration = fact_seconds(facts->duration);
+    const struct slices slices = slices_of(duration, lane.width / 2);
+    const sim_time length = (sim_time)ceil(slices.seconds * slices.count * 1e9);
+    struct fact_side_slice *counts =
+        fact_sides_slice(facts->sides, row, facts->begins, facts->begins + length, slices.count);
+    struct fact_outcomes *outcomes = memory_new(slices.count, sizeof *outcomes);
+    const double width = slices.seconds / duration * lane.width;
+    for (uint32_t first = 0, end = 0; first < slices.count; first = end + 1) { /* each period has a ribbon of its own */
+        for (end = first; end < slices.count && counts[end].is_apart; end++) {
+            outcomes[end] = (struct fact_outcomes){counts[end].served, counts[end].failed, counts[end].unknown};
+        }
+        if (end > first) {
+            const double seconds = fmin(end * slices.seconds, duration) - first * slices.seconds;
+            const struct rect part = {lane.x + first * width, lane.y, seconds / duration * lane.width, lane.height};
+            ribbon_draw(line->canvas, part, &outcomes[first], (struct slices){slices.seconds, end - first}, seconds);
+        }
+    }
+    for (uint32_t i = 0; i < slices.count; i++) {
+        if (counts[i].stale > 0) {
+            const double share = (double)counts[i].stale / (counts[i].served + counts[i].failed + counts[i].unknown);
+            const double left = round(lane.x + i * width),
+                         right = round(fmin(lane.x + (i + 1) * width, lane.x + lane.width));
+            canvas_rect(line->canvas, (struct rect){left, lane.y, fmax(right - left, 1), fmax(share * lane.height, 3)},
+                        pen_fill(INK_PURPLE, 1));
+        }
+    }
+    free(outcomes);
+    free(counts);
+}
+
+/* The summary stands beside the side's periods, or in them if they are empty. */
+static void draw_summary(const struct timeline *line, const struct fact_side *side, struct rect lane,
+                         struct rect used) {
+    const double width = canvas_measure(line->canvas, TYPE_AXIS, side->summary.text) + 2 * BESIDE;
+    const double y = lane.y + lane.height / 2, after = used.x + used.width;
+    const enum ink ink = side->stale > 0 ? INK_PURPLE : INK_TEXT;
+    if (width <= lane.x + lane.width - after) {
+        canvas_text(line->canvas, after + BESIDE, y, ANCHOR_START, TYPE_AXIS, ink, side->summary.text);
+    } else if (width <= used.x - lane.x) {
+        canvas_text(line->canvas, used.x - BESIDE, y, ANCHOR_END, TYPE_AXIS, ink, side->summary.text);
+    } else if (side->asked == 0 && width <= used.width) {
+        canvas_text(line->canvas, used.x + BESIDE, y, ANCHOR_START, TYPE_AXIS, ink, side->summary.text);
+    }
+}
+
+void timeline_draw_sides(const struct timeline *line, double left, struct rect row) {
+    const struct fact_sides *sides = line->facts->sides;
+    const double step = row.height / sides->count, room = row.x - left - 6;
+    if (step < LEAST_FOR_TEXT) {
+        canvas_text_within(line->canvas, left, row.y + row.height / 2, room, ANCHOR_START, TYPE_BODY, INK_TEXT,
+                           "sides");
+    }
+    for (uint32_t i = 0; i < sides->count; i++) {
+        const struct fact_side *side = &sides->rows[i];
+        const struct rect lane = {row.x, round(row.y + i * step), row.width, round(step - fmin(LANE_GAP, step / 4))};
+        const struct rect used = draw_periods(line, i, lane);
+        draw_operations(line, i, lane);
+        canvas_hover(line->canvas, lane, "side of %s: %s", side->name.text, side->summary.text);
+        if (step < LEAST_FOR_TEXT) {
+            continue;
+        }
+        const struct phrase named = phrase_of("side %s", side->name.text);
+        const char *const names[] = {named.text, side->name.text, "a side", NULL};
+        canvas_text(line->canvas, left, lane.y + lane.height / 2, ANCHOR_START, TYPE_AXIS, INK_TEXT,
+                    canvas_first_fitting(line->canvas, room, TYPE_AXIS, names));
+        if (used.width > 0) {
+            draw_summary(line, side, lane, used);
+        }
+    }
+}
