@@ -33,6 +33,7 @@ viz_sources = [
   'charts/cluster/cluster_view_layout.c',
   'charts/cluster/cluster_view_nodes.c',
   'charts/cluster/cluster_view_walls.c',
+  'charts/cluster/enclosure.c',
   'charts/stage/stage_marks.c',
   'charts/stage/stage_rows.c',
   'charts/stage/stage_view.c',

@@ -3,6 +3,7 @@
 #include "tests/viz/made_facts.h"
 #include "tests/viz/made_many.h"
 #include "viz/charts/charts.h"
+#include "viz/charts/cluster/enclosure.h"
 #include "viz/charts/message_key.h"
 #include "viz/charts_many/charts_many.h"
 #include "viz/run/pipeline.h"
@@ -30,7 +31,7 @@ static struct text markup_of(struct canvas *canvas) {
 /* Reads the points of a path in the markup, starting just after its d=". */
 static uint32_t read_path(const char *path, struct point *points) {
     uint32_t count = 0;
-    while (*path != '"' && count < MOST_POINTS) {
+    while (*path != '"' && *path != 'Z' && count < MOST_POINTS) {
         char *end;
         path += *path == 'M' || *path == 'L' || *path == ' ';
         points[count].x = strtod(path, &end);
@@ -321,11 +322,11 @@ START_TEST(a_thousand_nodes_show_when_each_was_reached_and_which_are_suspected) 
         made->moment.nodes[i].reported_at = i < 900 ? (sim_time)i * SIM_SECOND / 100 : -1;
     }
     struct canvas *canvas = draw("stage", made, CANVAS_PNG);
-    ck_assert(has_label(canvas, "darker: reached earlier; half of them by 4.49 s, 900 of 1000 by 8.99 s"));
+    ck_assert(has_label(canvas, "stronger: reached earlier; half of them by 4.49 s, 900 of 1000 by 8.99 s"));
     canvas_free(canvas);
     made->moment.nodes[7].given_up_by = 999;
     canvas = draw("stage", made, CANVAS_PNG);
-    ck_assert(has_label(canvas, "red: suspected or considered failed; darker: by more nodes (1, by at most 999)"));
+    ck_assert(has_label(canvas, "red: suspected or considered failed; stronger: by more nodes (1, by at most 999)"));
     canvas_free(canvas);
     made_free(made);
 }
@@ -382,7 +383,68 @@ START_TEST(a_cut_has_one_wall_not_two) {
     for (const char *at = markup.bytes; (at = strstr(at, "class=\"s-vermilion\" stroke-width=\"4\"")) != NULL; at++) {
         walls++;
     }
-    ck_assert_uint_eq(walls, 3); /* around two nodes, and in the legend */
+    ck_assert_uint_eq(walls, 2); /* around the first two, and in the legend */
+    text_free(&markup);
+    canvas_free(canvas);
+    made_free(made);
+}
+END_TEST
+
+START_TEST(an_enclosure_holds_what_is_near_its_hull) {
+    struct point points[] = {{10, 10}, {0, 0}, {5, 5}, {10, 0}, {0, 10}, {5, 0}};
+    const struct enclosure square = enclosure_around(points, 6, 2), circle = enclosure_around(points, 1, 3);
+    ck_assert_uint_eq(square.count, 4);
+    ck_assert(enclosure_holds(&square, (struct point){5, 5}) && enclosure_holds(&square, (struct point){11.9, 5}));
+    ck_assert(!enclosure_holds(&square, (struct point){12.1, 5}) &&
+              !enclosure_holds(&square, (struct point){11.5, 11.5}));
+    ck_assert(enclosure_holds(&circle, (struct point){2, 2}) && !enclosure_holds(&circle, (struct point){2.2, 2.2}));
+    free(square.corners);
+    free(circle.corners);
+}
+END_TEST
+
+/* The first two of five nodes are cut off, together or each alone. The first has sent a message to the fourth. */
+START_TEST(a_group_has_one_wall_and_a_lost_message_ends_there) {
+    const bool is_together = _i == 0;
+    struct made *made = made_new(&(struct made_shape){.nodes = 5, .systems = 1, .is_cut = true, .transits = 1});
+    for (uint32_t i = 0; i < 25; i++) {
+        const uint32_t a = i / 5, b = i % 5;
+        made->moment.cuts[i] = is_together ? (a < 2) != (b < 2) : a != b && (a < 2 || b < 2);
+    }
+    const struct message_transit *own = made->moment.transits, lost = {.type = "x.y",
+                                                                       .from = 0,
+                                                                       .to = 3,
+                                                                       .sent = made->moment.at - 99,
+                                                                       .ends = made->moment.at + 1,
+                                                                       .fate = FATE_LOST_ON_THE_WAY};
+    made->moment.transits = &lost;
+    struct canvas *canvas = draw("stage", made, CANVAS_MARKUP);
+    made->moment.transits = own;
+    uint32_t count, walls = 0;
+    const struct canvas_target *message = canvas_targets(canvas, &count);
+    while (message->kind != TARGET_EVENT) {
+        ck_assert_uint_gt(--count, 0);
+        message++;
+    }
+    const struct point cross = {message->rect.x + message->rect.width / 2, message->rect.y + message->rect.height / 2};
+    struct text markup = markup_of(canvas);
+    const char *first = strstr(markup.bytes, "class=\"s-vermilion\" stroke-width=\"4\"");
+    for (const char *at = first; (at = strstr(at, "class=\"s-vermilion\" stroke-width=\"4\"")) != NULL; at++) {
+        walls++;
+    }
+    ck_assert_uint_eq(walls, is_together ? 2 : 3); /* the legend has one, too */
+    if (is_together) {
+        static struct point wall[MOST_POINTS];
+        while (strncmp(first, " d=\"", 4) != 0) {
+            first--;
+        }
+        const uint32_t corners = read_path(first + 4, wall);
+        const struct enclosure inside = enclosure_around(wall, corners, 0);
+        ck_assert(enclosure_holds(&inside, cross));
+        const struct point beyond = {cross.x, cross.y + 16}; /* the fourth node is below the first */
+        ck_assert(!enclosure_holds(&inside, beyond));
+        free(inside.corners);
+    }
     text_free(&markup);
     canvas_free(canvas);
     made_free(made);
@@ -486,6 +548,8 @@ static Suite *make_suite(void) {
     tcase_add_test(tests, a_chain_is_a_row_from_its_head_to_its_tail);
     tcase_add_test(tests, a_pipeline_is_found_by_what_is_passed_on);
     tcase_add_test(tests, a_cut_has_one_wall_not_two);
+    tcase_add_test(tests, an_enclosure_holds_what_is_near_its_hull);
+    tcase_add_loop_test(tests, a_group_has_one_wall_and_a_lost_message_ends_there, 0, 2);
     tcase_add_test(tests, a_message_lost_on_its_way_ends_on_no_other_node);
     tcase_add_loop_test(tests, a_million_of_anything_takes_few_strokes, 0, 2);
     suite_add_tcase(suite, tests);

@@ -78,13 +78,14 @@ static struct pen line_pen(enum ink ink, double width, double alpha) {
     return (struct pen){.ink = ink, .width = width, .alpha = alpha};
 }
 
-static void draw_walls(const struct cluster_view *view) {
+static void draw_walls(struct cluster_view *view) {
     const struct moment_fade *fade = view->moment->fade;
     double share = fade != NULL ? fade->cuts_share : 1;
     if (share < 1) {
-        cluster_view_walls_draw(view->canvas, view->facts, view->layout, fade->cuts_before, 1 - share);
+        cluster_view_walls_free(
+            cluster_view_walls_draw(view->canvas, view->facts, view->layout, fade->cuts_before, 1 - share));
     }
-    cluster_view_walls_draw(view->canvas, view->facts, view->layout, view->moment->cuts, share);
+    view->walls = cluster_view_walls_draw(view->canvas, view->facts, view->layout, view->moment->cuts, share);
 }
 
 /* ---- Messages ---- */
@@ -117,6 +118,18 @@ static bool is_blocked(const struct cluster_view *view, const struct message_tra
     return false;
 }
 
+/* How far from a node's middle a line begins that leaves it in this direction: beyond its text, which is below it. */
+static double clearance(const struct cluster_view *view, struct point direction) {
+    const double radius = view->layout->radius, edge = radius + 5;
+    const double half_width = fmin(view->layout->block_width / 2, 50);
+    const double bottom = radius + (view->layout->detail == DETAIL_FULL ? 38 : 22);
+    if (view->layout->detail == DETAIL_DOTS || direction.y <= 0) {
+        return edge;
+    }
+    const double leaves = fmin(bottom / direction.y, half_width / fmax(fabs(direction.x), 1e-9));
+    return leaves * direction.y > edge ? leaves : edge;
+}
+
 static bool find_way(const struct cluster_view *view, const struct message_transit *transit, struct way *way) {
     struct point from = cluster_view_layout_place(view->layout, view->facts, transit->from);
     struct point to = cluster_view_layout_place(view->layout, view->facts, transit->to);
@@ -126,8 +139,12 @@ static bool find_way(const struct cluster_view *view, const struct message_trans
     }
     /* Lines end at the edges of the nodes. The two directions between a pair of nodes are drawn side by side. */
     double ux = (to.x - from.x) / length, uy = (to.y - from.y) / length, aside = 3;
-    double start = cluster_view_layout_shows(view->layout, view->facts, transit->from) ? margin : 4,
-           end = cluster_view_layout_shows(view->layout, view->facts, transit->to) ? margin : 4;
+    double start = cluster_view_layout_shows(view->layout, view->facts, transit->from)
+                       ? fmin(clearance(view, (struct point){ux, uy}), length - margin - 4)
+                       : 4,
+           end = cluster_view_layout_shows(view->layout, view->facts, transit->to)
+                     ? fmin(clearance(view, (struct point){-ux, -uy}), length - margin - 4)
+                     : 4;
     double bow = is_blocked(view, transit, from, to) ? fmin(length * 0.12, 3 * margin) : 0;
     double above = fmin(from.y, to.y) - view->room.y, below = view->room.y + view->room.height - fmax(from.y, to.y);
     /* Limits the curve so that it stays within the cluster view. A message going left curves upwards. */
@@ -137,6 +154,24 @@ static bool find_way(const struct cluster_view *view, const struct message_trans
                         .bow_x = -uy * bow,
                         .bow_y = ux * bow};
     return true;
+}
+
+/* The share of its way that a lost message covers: up to the wall that stops it, or else half. */
+static double lost_after(const struct cluster_view *view, const struct message_transit *transit,
+                         const struct way *way) {
+    enum { STEPS = 64, BEFORE_WALL = 6 };
+    const struct enclosure *wall = cluster_view_wall_between(view->walls, transit->from, transit->to);
+    if (wall == NULL) {
+        return 0.5;
+    }
+    const double length = hypot(way->to.x - way->from.x, way->to.y - way->from.y);
+    const bool starts_inside =
+        enclosure_holds(wall, cluster_view_layout_place(view->layout, view->facts, transit->from));
+    int step = 0;
+    while (step < STEPS && enclosure_holds(wall, way_place(way, (double)step / STEPS)) == starts_inside) {
+        step++;
+    }
+    return fmax((double)step / STEPS - BEFORE_WALL / fmax(length, 1), 0);
 }
 
 static void draw_transit(const struct cluster_view *view, const struct message_transit *transit,
@@ -149,7 +184,7 @@ static void draw_transit(const struct cluster_view *view, const struct message_t
     }
     double passed = (double)(view->moment->at - transit->sent) / fmax((double)(transit->ends - transit->sent), 1);
     bool is_lost = transit->fate == FATE_LOST_ON_THE_WAY;
-    double reach = is_lost ? 0.5 : 1;
+    double reach = is_lost ? lost_after(view, transit, &way) : 1;
     int parts = way.bow_x != 0 || way.bow_y != 0 ? PARTS : 1;
     for (int i = 0; i <= parts; i++) {
         line[i] = way_place(&way, reach * i / parts);
@@ -162,7 +197,7 @@ static void draw_transit(const struct cluster_view *view, const struct message_t
                                                         .kind = TARGET_EVENT,
                                                         .node = transit->to,
                                                         .at = transit->ends});
-    if (is_lost && passed >= 0.5) {
+    if (is_lost && passed >= reach) {
         cluster_view_cross(view->canvas, at.x, at.y, 4, pen_line(INK_VERMILION, 1.5));
     } else {
         /* With a thousand nodes, dots are smaller, so that they do not hide the nodes. */
@@ -291,8 +326,9 @@ void cluster_view_draw_system(struct canvas *canvas, struct rect area, const str
         cluster_view_layout_free(layout);
         return;
     }
-    draw_transits(&view, area, foot);
     draw_walls(&view);
+    draw_transits(&view, area, foot);
+    cluster_view_walls_free(view.walls);
     cluster_view_draw_nodes(&view);
     name_boxes(&view);
     cluster_view_layout_free(layout);

@@ -83,14 +83,14 @@ static void say_meaning(const struct heat *heat, uint32_t nodes, char *text, siz
     char half[AXIS_LABEL_BYTES], last[AXIS_LABEL_BYTES];
     text[0] = '\0';
     if (heat->kind == HEAT_DOUBTS) {
-        snprintf(text, size, "red: suspected or considered failed; darker: by more nodes (%u, by at most %u)",
+        snprintf(text, size, "red: suspected or considered failed; stronger: by more nodes (%u, by at most %u)",
                  heat->count, heat->most);
     } else if (heat->kind == HEAT_REPORTS) {
-        snprintf(text, size, "darker: reached earlier; half of them by %s, %u of %u by %s",
+        snprintf(text, size, "stronger: reached earlier; half of them by %s, %u of %u by %s",
                  format_value(half, sizeof half, UNIT_SECONDS, heat->times[(heat->count - 1) / 2]), heat->count, nodes,
                  format_value(last, sizeof last, UNIT_SECONDS, heat->times[heat->count - 1]));
     } else if (heat->kind == HEAT_QUEUES) {
-        snprintf(text, size, "darker: more inputs wait for cores (%u nodes, at most %u)", heat->count, heat->most);
+        snprintf(text, size, "stronger: more inputs wait for cores (%u nodes, at most %u)", heat->count, heat->most);
     }
 }
 

@@ -13,6 +13,7 @@ struct cluster_view {
     const struct moment *moment;
     const struct cluster_view_layout *layout;
     struct rect room;
+    struct cluster_view_walls *walls; /* NULL: none is drawn */
 };
 
 /* Paints a background, so that text stays readable on top of message lines. */
