@@ -1,6 +1,7 @@
 /* Drawing with cairo, text with pango: PNG, SVG, PDF, and the pixels of a window. */
 #include "viz/canvas/canvas_internal.h"
 
+#include "sim/base/hash.h"
 #include "sim/base/memory.h"
 
 #include <cairo-pdf.h>
@@ -11,13 +12,22 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { KEPT_TEXTS = 2048 };
+
+/* Laying out a text takes longer than drawing it, and the frames of a window have mostly the same texts. */
+struct kept_text {
+    PangoLayout *layout; /* NULL: the entry is unused */
+    char *text;
+    enum type_style style;
+    int width, height; /* in pango's units */
+};
+
 struct device {
     cairo_surface_t *surface;
     cairo_t *cairo;
-    PangoLayout *layout;
+    PangoLayout *layout; /* the pattern of all others */
     PangoFontDescription *fonts[TYPE_COUNT];
-    char laid_out[64]; /* the text now in the layout; cached because a label is measured before it is drawn */
-    enum type_style laid_out_style;
+    struct kept_text texts[KEPT_TEXTS]; /* by a hash of text and style */
 };
 
 /* ---- Creating and finishing a canvas ---- */
@@ -123,6 +133,12 @@ void device_end(struct canvas *canvas) {
     for (int style = 0; style < TYPE_COUNT; style++) {
         pango_font_description_free(canvas->device->fonts[style]);
     }
+    for (int i = 0; i < KEPT_TEXTS; i++) {
+        if (canvas->device->texts[i].layout != NULL) {
+            g_object_unref(canvas->device->texts[i].layout);
+            free(canvas->device->texts[i].text);
+        }
+    }
     g_object_unref(canvas->device->layout);
     cairo_destroy(canvas->device->cairo);
     cairo_surface_destroy(canvas->device->surface);
@@ -131,24 +147,26 @@ void device_end(struct canvas *canvas) {
 
 /* ---- Text ---- */
 
-/* Puts a text into the layout, unless it is already there. */
-static void lay_out(struct canvas *canvas, enum type_style style, const char *text) {
-    size_t length = strlen(text);
-    if (style == canvas->device->laid_out_style && length > 0 && strcmp(canvas->device->laid_out, text) == 0) {
-        return;
+/* The result is valid until the next call. */
+static const struct kept_text *lay_out(struct canvas *canvas, enum type_style style, const char *text) {
+    struct device *device = canvas->device;
+    struct kept_text *kept = &device->texts[hash_add(hash_text(text), style) % KEPT_TEXTS];
+    if (kept->layout == NULL) {
+        kept->layout = pango_layout_copy(device->layout);
+    } else if (kept->style == style && strcmp(kept->text, text) == 0) {
+        return kept;
     }
-    pango_layout_set_font_description(canvas->device->layout, canvas->device->fonts[style]);
-    pango_layout_set_text(canvas->device->layout, text, (int)length);
-    canvas->device->laid_out_style = style;
-    snprintf(canvas->device->laid_out, sizeof canvas->device->laid_out, "%s",
-             length < sizeof canvas->device->laid_out ? text : "");
+    free(kept->text);
+    kept->text = memory_text(text);
+    kept->style = style;
+    pango_layout_set_font_description(kept->layout, device->fonts[style]);
+    pango_layout_set_text(kept->layout, text, (int)strlen(text));
+    pango_layout_get_size(kept->layout, &kept->width, &kept->height);
+    return kept;
 }
 
 double device_measure(struct canvas *canvas, enum type_style style, const char *text) {
-    int width, height;
-    lay_out(canvas, style, text);
-    pango_layout_get_size(canvas->device->layout, &width, &height);
-    return (double)width / PANGO_SCALE;
+    return (double)lay_out(canvas, style, text)->width / PANGO_SCALE;
 }
 
 /* ---- Shapes ---- */
@@ -219,12 +237,10 @@ static void paint_text(struct canvas *canvas, double left, double y, double widt
                        enum type_style style, enum ink ink, const char *text) {
     (void)width, (void)anchor;
     struct colour colour = theme_text_colour(canvas->theme, ink);
-    int layout_width, layout_height;
-    lay_out(canvas, style, text);
-    pango_layout_get_size(canvas->device->layout, &layout_width, &layout_height);
+    const struct kept_text *kept = lay_out(canvas, style, text);
     cairo_set_source_rgb(canvas->device->cairo, colour.red, colour.green, colour.blue);
-    cairo_move_to(canvas->device->cairo, left, y - (double)layout_height / PANGO_SCALE / 2);
-    pango_cairo_show_layout(canvas->device->cairo, canvas->device->layout);
+    cairo_move_to(canvas->device->cairo, left, y - (double)kept->height / PANGO_SCALE / 2);
+    pango_cairo_show_layout(canvas->device->cairo, kept->layout);
     cairo_new_path(canvas->device->cairo);
 }
 
