@@ -67,6 +67,14 @@ struct objective_config {
     sim_time period;
 };
 
+/* An additional operation that the scenario spells out. */
+struct aim {
+    bool is_set; /* false: the operation is drawn like any other */
+    enum operation_kind kind;
+    uint64_t key;
+    node_id through; /* the node that the client calls first */
+};
+
 struct workload_config {
     const char *name; /* "" for the only workload */
     enum workload_kind kind;
@@ -84,6 +92,7 @@ struct workload_config {
     const struct ramp_point *ramp;
     uint32_t ramp_count;
     const sim_time *besides; /* times of additional operations, assigned to the clients in rotation */
+    const struct aim *aims;  /* parallel to `besides`, or NULL */
     uint32_t besides_count;
     sim_time from, until; /* operations are invoked in from <= t < until */
 

@@ -29,6 +29,7 @@ static void arrange_next(struct load *load, uint32_t index, sim_time before) {
 }
 
 enum { IS_BESIDES = 1 }; /* event flag: this is an additional arrival, which does not schedule the next one */
+enum { AIM_SHIFT = 32 }; /* above the client, an arrival's word has the number of its aim, from 1 */
 
 static void on_arrival(void *context, const struct event *event) {
     struct load *load = context;
@@ -41,7 +42,16 @@ static void on_arrival(void *context, const struct event *event) {
     if (load_workload_of(load, client)->arrivals != ARRIVALS_CLOSED && event->flags != IS_BESIDES) {
         arrange_next(load, index, world_now(load->world));
     }
-    struct plan plan = load_new_plan(load, client);
+    const struct workload_config *workload = load_workload_of(load, client);
+    uint32_t aimed = (uint32_t)(event->word >> AIM_SHIFT);
+    struct plan plan;
+    if (aimed > 0 && aimed <= workload->besides_count && workload->aims != NULL && workload->aims[aimed - 1].is_set) {
+        const struct aim *aim = &workload->aims[aimed - 1];
+        plan = (struct plan){.kind = aim->kind, .key = aim->key, .first = aim->through + 1};
+        plan.parts = aim->kind == OP_LOAD ? workload->feed.page : 0;
+    } else {
+        plan = load_new_plan(load, client);
+    }
     load_invoke(load, index, &plan);
 }
 
@@ -165,13 +175,24 @@ struct load *load_new(struct calls *calls, const struct load_config *config) {
     return load;
 }
 
+/* A client in the node's region, if there is one, because a partition may keep the others away. */
+static node_id client_near(const struct load *load, const struct workload_config *workload, node_id node) {
+    for (uint32_t i = 0; i < workload->clients && workload->client_regions != NULL; i++) {
+        if (workload->client_regions[i] == cluster_region_of(load->cluster, node)) {
+            return workload->first_client + i;
+        }
+    }
+    return workload->first_client;
+}
+
 static void arrange_besides(struct load *load, const struct workload_config *workload) {
     for (uint32_t i = 0; i < workload->besides_count; i++) {
-        node_id client = workload->first_client + i % workload->clients;
-        world_schedule(
-            load->world, workload->besides[i],
-            (struct event){
-                .kind = EVENT_ARRIVAL, .flags = IS_BESIDES, .node = client, .word = client - load->first_client});
+        bool is_aimed = workload->aims != NULL && workload->aims[i].is_set;
+        node_id client = is_aimed ? client_near(load, workload, workload->aims[i].through)
+                                  : workload->first_client + i % workload->clients;
+        uint64_t word = (uint64_t)(is_aimed ? i + 1 : 0) << AIM_SHIFT | (client - load->first_client);
+        world_schedule(load->world, workload->besides[i],
+                       (struct event){.kind = EVENT_ARRIVAL, .flags = IS_BESIDES, .node = client, .word = word});
     }
 }
 

@@ -1,5 +1,6 @@
 load_lib = static_library('load',
   [
+    'aim.c',
     'arrivals.c',
     'audit.c',
     'checker_history.c',

@@ -119,6 +119,35 @@ START_TEST(both_names_of_a_key_are_one_key) {
 }
 END_TEST
 
+START_TEST(an_extra_operation_can_be_spelt_out) {
+    static const struct {
+        const char *entry, *error;
+    } cases[] = {
+        {"\"at\": \"2s\", \"operation\": \"write\", \"key\": 7, \"through\": \"s/1\"", NULL},
+        {"\"at\": \"0.5s\", \"operation\": \"write\", \"key\": 7, \"through\": \"s/1\"", "expected ascending times"},
+        {"\"at\": \"2s\", \"operation\": \"post\", \"key\": 7, \"through\": \"s/1\"", "an operation of the mix"},
+        {"\"at\": \"2s\", \"operation\": \"read\", \"key\": 10, \"through\": \"s/1\"", ".1.key: found 10"},
+        {"\"at\": \"2s\", \"operation\": \"read\", \"key\": 7, \"through\": \"s/99\"", ".1.through: "},
+        {"\"at\": \"2s\", \"operation\": \"read\", \"key\": 7", "through"},
+    };
+    char text[512];
+    snprintf(text, sizeof text,
+             WITH_WORKLOAD("\"keys\": {\"uniform\": {\"count\": 10}}, \"extra_operations\": [\"1s\", {%s}]") "}",
+             cases[_i].entry);
+    write_file("a.json", text);
+    struct scenario *scenario = read_file("a.json", NULL, 0);
+    if (cases[_i].error != NULL) {
+        ck_assert_msg(scenario == NULL && strstr(errors.bytes, cases[_i].error) != NULL, "%s", errors.bytes);
+        return;
+    }
+    ck_assert_msg(scenario != NULL, "%s", errors.bytes);
+    const struct workload_config *workload = &scenario->workloads[0];
+    ck_assert(workload->besides_count == 2 && workload->besides[1] == 2 * SIM_SECOND && !workload->aims[0].is_set);
+    ck_assert(workload->aims[1].is_set && workload->aims[1].kind == OP_WRITE && workload->aims[1].key == 7);
+    scenario_free(scenario);
+}
+END_TEST
+
 START_TEST(both_names_of_a_key_at_once_are_told) {
     write_file("a.json", WITH_WORKLOAD("\"extra_operations\": [\"1s\"], \"besides\": [\"1s\"]") "}");
     ck_assert_ptr_null(read_file("a.json", NULL, 0));
@@ -401,6 +430,7 @@ static Suite *make_suite(void) {
     tcase_add_test(tcase, a_file_is_merged_over_the_one_it_extends);
     tcase_add_test(tcase, both_names_of_a_key_are_one_key);
     tcase_add_test(tcase, both_names_of_a_key_at_once_are_told);
+    tcase_add_loop_test(tcase, an_extra_operation_can_be_spelt_out, 0, 6);
     tcase_add_test(tcase, a_problem_is_placed_in_the_file_where_the_value_stands);
     tcase_add_test(tcase, what_is_missing_is_missing_in_the_first_file);
     tcase_add_test(tcase, a_cycle_is_told_with_its_files);

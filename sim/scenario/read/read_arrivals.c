@@ -136,16 +136,7 @@ static void read_trace(struct reader *reader, cJSON *arrivals, struct workload_c
     reader_leave(reader, mark);
 }
 
-static void read_besides(struct reader *reader, const cJSON *item, struct workload_config *workload) {
-    if (item != NULL) {
-        size_t mark = reader_enter(reader, "besides");
-        workload->besides_count = read_times(reader, item, "times such as [\"12.5s\"]", &workload->besides);
-        reader_leave(reader, mark);
-    }
-}
-
 void read_arrivals(struct reader *reader, cJSON *workload_item, struct workload_config *workload) {
-    read_besides(reader, json_get(workload_item, "besides"), workload);
     cJSON *item = cJSON_GetObjectItemCaseSensitive(workload_item, "arrivals");
     const cJSON *ramp = json_get(workload_item, "ramp"), *inner_ramp = item == NULL ? NULL : json_get(item, "ramp");
     workload->arrivals = ARRIVALS_CLOSED;

@@ -132,9 +132,14 @@ static const struct field workload_fields[] = {
     {.name = "besides",
      .alias = "extra_operations",
      .type = FIELD_CUSTOM,
-     .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"$ref\": \"#/$defs/duration\"}}",
+     .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"anyOf\": [{\"$ref\": \"#/$defs/duration\"}, "
+               "{\"type\": \"object\", \"properties\": {\"at\": {\"$ref\": \"#/$defs/duration\"}, "
+               "\"operation\": {\"enum\": [\"read\", \"write\", \"load\", \"post\"]}, "
+               "\"key\": {\"type\": \"integer\", \"minimum\": 0}, \"through\": {\"type\": \"string\"}}, "
+               "\"required\": [\"at\", \"operation\", \"key\", \"through\"], \"additionalProperties\": false}]}}",
      .expected = "times such as [\"12.5s\"]",
-     .meaning = "Times of additional operations, in ascending order"},
+     .meaning = "Times of additional operations, in ascending order. An entry may spell one out: {\"at\": \"12.5s\", "
+                "\"operation\": \"write\", \"key\": 7, \"through\": \"store/2\"}"},
     {.name = "after",
      .type = FIELD_CUSTOM,
      .schema = "{\"type\": \"array\", \"minItems\": 1, \"items\": {\"$ref\": \"#/$defs/duration\"}}",
@@ -535,6 +540,7 @@ static void read_workload(struct reader *reader, cJSON *item, struct workload_co
     if (is_known) {
         read_feed(reader, item, workload);
     }
+    read_extra_operations(reader, json_get(item, "besides"), workload);
     if (is_known && has_right_values) {
         check_judged(reader, item, workload);
     }

@@ -137,6 +137,8 @@ void read_route(struct reader *reader, const cJSON *item, uint32_t target, bool 
 void read_late_replies(struct reader *reader, const cJSON *item, bool is_service, struct call_policy *policy);
 void read_workloads(struct reader *reader, const cJSON *root);
 void read_arrivals(struct reader *reader, cJSON *workload_item, struct workload_config *workload);
+/* NULL: none. Call it after the mix and the keys are read. */
+void read_extra_operations(struct reader *reader, const cJSON *item, struct workload_config *workload);
 void read_trace_file(struct reader *reader, const cJSON *item, struct workload_config *workload);
 /* For kinds whose keys are the users of the graph. */
 void read_feed(struct reader *reader, const cJSON *workload_item, struct workload_config *workload);

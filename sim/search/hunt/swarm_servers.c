@@ -10,7 +10,7 @@
 
 #define STEP (10 * SIM_MILLISECOND) /* all drawn times are multiples of it */
 
-enum aim {
+enum fault_aim {
     AIM_ALL,         /* all nodes of the system */
     AIM_ONE,         /* one server; usually the leader, if the programs name it */
     AIM_WITH_CLIENT, /* partitions only: one server and one client stay together */
@@ -21,7 +21,7 @@ enum aim {
 
 struct strike {
     enum fault_kind kind;
-    enum aim aim;
+    enum fault_aim aim;
     bool is_long; /* long enough for a failover */
 };
 
@@ -96,7 +96,7 @@ static cJSON *draw_one(struct schedule *schedule) {
 }
 
 /* A node that is in both groups belongs to the first. */
-static cJSON *draw_groups(struct schedule *schedule, enum aim aim) {
+static cJSON *draw_groups(struct schedule *schedule, enum fault_aim aim) {
     const struct scenario *draft = schedule->draft;
     cJSON *groups = cJSON_CreateArray(), *few = cJSON_CreateArray(), *rest = cJSON_CreateArray();
     uint64_t rack = draw_below(&schedule->draw, schedule->system->nodes);
@@ -117,7 +117,7 @@ static cJSON *draw_groups(struct schedule *schedule, enum aim aim) {
     return groups;
 }
 
-static cJSON *draw_partition(struct schedule *schedule, enum aim aim) {
+static cJSON *draw_partition(struct schedule *schedule, enum fault_aim aim) {
     cJSON *partition = cJSON_CreateObject();
     if (aim == AIM_ONE) {
         cJSON_AddItemToObject(partition, "isolate", draw_one(schedule));
