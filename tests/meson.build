@@ -320,6 +320,7 @@ foreach name, dependencies : {
   'viz/many/test_many': [made_facts],
   'viz/pictures/test_pictures': [made_facts],
   'viz/window/test_player': [made_facts, models],
+  'viz/window/test_staging': [made_facts, models],
   'viz/window/test_words': [made_facts, models],
 }
   program = executable(name.underscorify(), name + '.c', dependencies: dependencies + [check_dep, gsl],

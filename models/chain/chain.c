@@ -1,6 +1,8 @@
 /* The model definition of chain replication, and the dispatch of events to the other files. */
 #include "models/chain/chain.h"
 
+#include <stdio.h>
+
 /* ---- Boot ---- */
 
 static void tick(struct node *node, struct chain *chain) {
@@ -102,8 +104,32 @@ static void on_disk_done(struct node *node, void *state, disk_ticket ticket, boo
 
 /* ---- Views ---- */
 
+static void mark_stage(const struct chain *chain, struct inspector *to) {
+    uint64_t epoch = chain->master != NULL ? chain->master->members.epoch : chain->members.epoch;
+    const char *role = "middle";
+    if (chain->master != NULL) {
+        role = "master";
+    } else if (chain->place == CHAIN_NOBODY) {
+        role = "not in the chain";
+    } else if (chain_is_head(chain) || chain_is_tail(chain)) {
+        role = chain_is_head(chain) ? "head" : "tail";
+    }
+    char text[24];
+    snprintf(text, sizeof text, "%llu", (unsigned long long)epoch);
+    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
+                                      .text = text,
+                                      .note = role,
+                                      .legend = "number: epoch",
+                                      .colour = epoch,
+                                      .is_hollow = true});
+}
+
 static void inspect(const void *state, struct inspector *to) {
     const struct chain *chain = state;
+    if (to->mark != NULL) {
+        mark_stage(chain, to);
+        return;
+    }
     if (chain->master != NULL) {
         to->text(to, "role", "master");
         to->number(to, "epoch", (int64_t)chain->master->members.epoch);

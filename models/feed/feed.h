@@ -206,5 +206,13 @@ extern const struct model feed_model;
 
 /* ---- stage.c ---- */
 void feed_mark_stage(const struct feed *feed, struct inspector *to);
+/* These tell the stage what happens, if somebody watches it. */
+enum feed_fate { FEED_QUEUED, FEED_FETCHED, FEED_NOT_STORED, FEED_NOT_QUEUED };
+void feed_mark_post(const struct node *node, const struct feed *feed, const struct request *request, int64_t post,
+                    enum feed_fate fate);
+void feed_mark_push(const struct node *node, const struct feed *feed, const struct feed_job *job);
+/* `posts` is NULL until the page is complete. */
+void feed_mark_page(const struct node *node, const struct feed *feed, const struct feed_task *load,
+                    const struct operation_part *posts, uint32_t count);
 
 #endif

@@ -30,6 +30,7 @@ static void ask_lists(struct node *node, struct feed *feed, struct feed_task *lo
         feed_read_add(node, feed, load, FEED_POSTS, feed_key(FEED_LIST_POSTS, followees[i]));
     }
     load->step = LISTED;
+    feed_mark_page(node, feed, load, NULL, 0);
     feed_ask_reads(node, feed, load);
 }
 
@@ -114,6 +115,7 @@ static void reply_with_page(struct node *node, struct feed *feed, struct feed_ta
         }
     }
     feed_measure_work(node, FEED_READS, load->read_count);
+    feed_mark_page(node, feed, load, parts, count);
     feed_page_keep(node, feed, load, parts, count);
     feed_task_end(node, feed, load,
                   (struct reply){.status = REPLY_OK,
@@ -130,6 +132,7 @@ void feed_load_go_on(struct node *node, struct feed *feed, struct feed_task *loa
         return;
     }
     if (load->has_failed) {
+        feed_mark_page(node, feed, load, NULL, 0);
         feed_task_end(node, feed, load, (struct reply){.status = REPLY_FAIL});
         return;
     }

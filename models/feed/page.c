@@ -32,6 +32,7 @@ bool feed_page_answer(struct node *node, struct feed *feed, struct feed_task *lo
         struct operation_part page[PARTS_MOST]; /* copied, since stored parts may move when more are added */
         memcpy(page, parts, count * sizeof *page);
         feed_measure_work(node, FEED_READS, 1);
+        feed_mark_page(node, feed, load, page, count - 1);
         feed_task_end(node, feed, load,
                       (struct reply){.status = REPLY_OK,
                                      .value = node_parts_lend(node, page, count - 1),

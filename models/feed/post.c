@@ -81,6 +81,8 @@ static bool is_pushed(const struct node *node, const struct feed *feed, uint64_t
 
 void feed_post_go_on(struct node *node, struct feed *feed, struct feed_task *task) {
     if (task->has_failed) {
+        feed_mark_post(node, feed, &task->request, number_of(feed, &task->request),
+                       task->step == SENT ? FEED_NOT_QUEUED : FEED_NOT_STORED);
         finish_post(node, feed, task, REPLY_UNKNOWN);
         return;
     }
@@ -112,7 +114,9 @@ void feed_post_go_on(struct node *node, struct feed *feed, struct feed_task *tas
         task->step = SENT;
         if (!is_pushed(node, feed, task->request.key)) {
             feed_measure_work(node, FEED_WRITES, 0);
+            feed_mark_post(node, feed, &task->request, number_of(feed, &task->request), FEED_FETCHED);
         } else {
+            feed_mark_post(node, feed, &task->request, number_of(feed, &task->request), FEED_QUEUED);
             send(node, feed, task);
             if (feed_params(node)->bug != FEED_BUG_UNSURE) {
                 break;

@@ -1,74 +1,139 @@
-/* What a node shows on the stage: the posts that it pushes, and the pages that it merges. */
+/* What a node shows on the stage: posts on their way to the followers, and the pages that it merges. The stage's key is
+ * the number of a post. */
 #include "models/feed/feed.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { COLOUR_PAGE = 1, COLOUR_POST = 3, MOST_PAGES = 2 };
-enum { RANK_IDLE, RANK_PAGE, RANK_POST }; /* among posts, the one with the most readers gets the sentence */
+enum { COLOUR_FETCHED = 2, COLOUR_PUSHED = 3 };
+enum { MOST_READERS = 4 /* per node: finding one takes a pass over the followers */, MOST_PARTS = 64 };
 
-static const char title[] = "Posts on their way, and pages being merged";
-static const char legend[] = "orange: a post is pushed · blue: a page is read";
+/* ---- What is so now ---- */
 
-static void mark_post(const struct feed *feed, struct inspector *to, const struct feed_job *job) {
-    uint64_t author = feed_number_user(&feed->numbers, job->received.value);
-    char text[128], note[128];
-    snprintf(text, sizeof text, "post of user %" PRIu64, author);
-    to->mark(to, &(struct stage_mark){.kind = STAGE_BAR,
-                                      .text = text,
-                                      .note = "timelines",
-                                      .title = title,
-                                      .legend = legend,
-                                      .index = job->reached,
-                                      .whole = job->readers,
-                                      .colour = COLOUR_POST});
-    snprintf(text, sizeof text, "A post of user %" PRIu64 " has reached %" PRIu64 " of %" PRIu64 " timelines", author,
-             job->reached, job->readers);
-    snprintf(note, sizeof note, "%s pushes it in batches. Batches in flight: %u.", to->name(to, node_index(to->self)),
-             job->under_way);
-    to->mark(to, &(struct stage_mark){
-                     .kind = STAGE_SENTENCE, .text = text, .note = note, .index = RANK_POST + job->readers});
-}
-
-static void mark_page(struct inspector *to, const struct feed_task *load) {
-    char text[128], note[64];
-    snprintf(text, sizeof text, "page of user %" PRIu64, load->request.key);
-    to->mark(to, &(struct stage_mark){.kind = STAGE_BAR,
-                                      .text = text,
-                                      .note = load->lists == 1 ? "list" : "lists to merge",
-                                      .title = title,
-                                      .legend = legend,
-                                      .index = load->lists,
-                                      .colour = COLOUR_PAGE});
-    snprintf(text, sizeof text, "The page of user %" PRIu64 " is being merged", load->request.key);
-    snprintf(note, sizeof note, "Lists that it is made of: %u.", load->lists);
-    to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE, .text = text, .note = note, .index = RANK_PAGE});
+static bool mark_reader(const struct feed *feed, struct inspector *to, uint64_t reader) {
+    uint64_t author = feed_number_user(&feed->numbers, (int64_t)to->key);
+    if (!feed_is_user(feed, author) || !feed_followed_at_first(feed, reader, author)) {
+        return false;
+    }
+    size_t count, place = 0;
+    const uint32_t *followers = feed_followers(feed, author, &count);
+    while (place < count && followers[place] != reader) {
+        place++;
+    }
+    to->mark(to, &(struct stage_mark){.kind = STAGE_READER, .index = place, .whole = count});
+    return true;
 }
 
 void feed_mark_stage(const struct feed *feed, struct inspector *to) {
     static const char *const rules[] = {
-        [FEED_PUSH] = "Each post is copied to the timeline of every follower.",
-        [FEED_PULL] = "A page is merged from the lists of everybody whom its reader follows.",
-        [FEED_HYBRID] = "Posts are pushed, except those of celebrities, which readers fetch."};
+        [FEED_PUSH] = "Each post is pushed to the timeline of every follower.",
+        [FEED_PULL] = "No post is pushed. Each page is merged from the lists of all authors that its reader follows.",
+        [FEED_HYBRID] = "Posts are pushed, except those of celebrities, which each page fetches."};
     const struct feed_task *tasks = feed->tasks.entries;
-    char text[16], note[48];
-    uint32_t pages = 0;
+    char text[16];
     snprintf(text, sizeof text, "%u", feed->jobs);
-    snprintf(note, sizeof note, "%u requests open", feed->tasks.count - feed->jobs);
     to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
                                       .text = text,
-                                      .note = note,
                                       .legend = "number: posts that it is pushing",
-                                      .colour = feed->jobs > 0 ? COLOUR_POST : 0});
-    for (uint32_t i = 0; i < feed->tasks.count; i++) {
-        if (tasks[i].job != NULL && tasks[i].job->readers > 0) {
-            mark_post(feed, to, tasks[i].job);
-        } else if (tasks[i].job == NULL && tasks[i].lists > 0 && pages++ < MOST_PAGES) {
-            mark_page(to, &tasks[i]);
+                                      .colour = feed->jobs > 0 ? COLOUR_PUSHED : 0,
+                                      .is_hollow = feed->jobs == 0});
+    for (uint32_t i = 0, readers = 0; i < feed->tasks.count && readers < MOST_READERS; i++) {
+        if (tasks[i].job == NULL && tasks[i].request.kind == OP_LOAD &&
+            feed_has_timeline(to->self, feed, tasks[i].request.key)) {
+            readers += mark_reader(feed, to, tasks[i].request.key);
         }
     }
     to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE,
-                                      .text = "No post is being pushed",
-                                      .note = rules[feed_params(to->self)->fanout],
-                                      .index = RANK_IDLE});
+                                      .text = "No post is on its way",
+                                      .note = rules[feed_params(to->self)->fanout]});
+}
+
+/* ---- What happens ---- */
+
+static struct stage_mark spread_of(const struct feed *feed, int64_t post, char author[32]) {
+    uint64_t user = feed_number_user(&feed->numbers, post);
+    size_t followers;
+    feed_followers(feed, user, &followers);
+    snprintf(author, 32, "user %" PRIu64, user);
+    return (struct stage_mark){.kind = STAGE_SPREAD,
+                               .text = author,
+                               .title = "post",
+                               .legend = "followers",
+                               .whole = followers,
+                               .colour = COLOUR_PUSHED,
+                               .has_key = true,
+                               .key = (uint64_t)post};
+}
+
+void feed_mark_post(const struct node *node, const struct feed *feed, const struct request *request, int64_t post,
+                    enum feed_fate fate) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    char author[32];
+    struct stage_mark spread = spread_of(feed, post, author);
+    spread.request = request;
+    if (fate == FEED_FETCHED) {
+        spread.index = spread.whole;
+        spread.colour = COLOUR_FETCHED;
+        spread.note = "is not pushed: each page fetches it";
+    } else if (fate == FEED_NOT_STORED) {
+        spread.failed = 1;
+        spread.note = "fails: the store does not take it";
+    } else {
+        spread.is_hollow = true;
+        spread.failed = fate == FEED_NOT_QUEUED;
+        spread.note = fate == FEED_NOT_QUEUED ? "fails: the queue does not take it" : NULL;
+    }
+    to->mark(to, &spread);
+}
+
+void feed_mark_push(const struct node *node, const struct feed *feed, const struct feed_job *job) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    char author[32];
+    struct stage_mark spread = spread_of(feed, job->received.value, author);
+    spread.legend = "active followers";
+    spread.index = job->reached;
+    spread.whole = job->readers;
+    to->mark(to, &spread);
+}
+
+void feed_mark_page(const struct node *node, const struct feed *feed, const struct feed_task *load,
+                    const struct operation_part *posts, uint32_t count) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    bool has_timeline = feed_has_timeline(node, feed, load->request.key);
+    char text[48];
+    snprintf(text, sizeof text, "page of user %" PRIu64, load->request.key);
+    struct stage_mark merge = {.kind = STAGE_MERGE,
+                               .text = text,
+                               .title = has_timeline ? "own timeline" : NULL,
+                               .legend = "authors' lists",
+                               .whole = count < MOST_PARTS ? count : MOST_PARTS,
+                               .is_hollow = posts == NULL,
+                               .request = &load->request};
+    uint32_t lists = load->lists > 0 ? load->lists : load->read_count;
+    for (uint32_t i = 0; i < lists; i++) {
+        merge.index += load->reads[i].key != feed_key(FEED_LIST_FOLLOWEES, load->request.key) &&
+                       load->reads[i].key != feed_key(FEED_LIST_TIMELINE, load->request.key);
+    }
+    for (uint32_t i = 0; posts != NULL && i < merge.whole; i++) {
+        merge.members |= (uint64_t)(!has_timeline || posts[i].key <= feed->pulled) << i;
+        merge.failed |= (uint64_t)(i > 0 && posts[i].expected == posts[i - 1].expected) << i;
+    }
+    if (load->has_failed) {
+        merge.failed = 1;
+        merge.note = "failed: a store did not reply";
+    } else if (merge.failed != 0) {
+        merge.note = "shows the same post twice";
+    } else if (lists == 0) {
+        merge.title = "cached page";
+    }
+    to->mark(to, &merge);
 }

@@ -1,6 +1,8 @@
 /* The model definition: messages, timers, and the handlers that the simulator calls. */
 #include "models/leader/leader.h"
 
+#include <stdio.h>
+
 const struct leader_params *leader_params(const struct node *node) {
     return node_params(node);
 }
@@ -133,12 +135,32 @@ static void on_disk_done(struct node *node, void *state, disk_ticket ticket, boo
 
 /* ---- Views --------------------------------------------------------------------------------------------------- */
 
+static void mark_stage(const struct leader_node *ld, struct inspector *to) {
+    const struct leader_params *params = node_params(to->self);
+    char text[24];
+    snprintf(text, sizeof text, "%llu", (unsigned long long)ld->epoch);
+    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
+                                      .text = text,
+                                      .note = ld->role == LEADER_HALTED ? "halted" : NULL,
+                                      .legend = "number: epoch",
+                                      .colour = ld->epoch,
+                                      .is_hollow = ld->role != LEADER_LEADER});
+    to->mark(to, &(struct stage_mark){.kind = STAGE_COUNTDOWN,
+                                      .text = "failover",
+                                      .legend = "grey ring: time left until it suspects the leader",
+                                      .whole = (uint64_t)params->failover_timeout[1]});
+}
+
 static void inspect(const void *state, struct inspector *to) {
     static const char *const roles[] = {
         [LEADER_FOLLOWER] = "follower", [LEADER_SUSPECTING] = "suspecting", [LEADER_CANDIDATE] = "candidate",
         [LEADER_LEADER] = "leader",     [LEADER_HALTED] = "halted",
     };
     const struct leader_node *ld = state;
+    if (to->mark != NULL) {
+        mark_stage(ld, to);
+        return;
+    }
     to->text(to, "role", roles[ld->role]);
     to->number(to, "epoch", (int64_t)ld->epoch);
     to->node(to, "leader", ld->leader);

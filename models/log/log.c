@@ -1,6 +1,8 @@
 /* The model definition of the log, and the dispatch of events to the other files. */
 #include "models/log/log.h"
 
+#include <stdio.h>
+
 void lg_send(struct node *node, disk_ticket ticket, node_id to, uint32_t type, const void *body, size_t body_bytes,
              uint32_t encoded_bytes) {
     node_send_after(
@@ -163,8 +165,46 @@ static void usage(const void *state, const void *given,
     }
 }
 
+static void mark_stage(const struct lg_node *lg, struct inspector *to) {
+    uint32_t led = 0;
+    char text[96];
+    for (uint32_t p = 0; p < lg->broker.partition_count; p++) {
+        const struct lg_partition *partition = &lg->broker.partitions[p];
+        led += partition->is_leader;
+        if (partition->is_leader || partition->is_follower) {
+            snprintf(text, sizeof text, "%llu", (unsigned long long)partition->end);
+            to->mark(to,
+                     &(struct stage_mark){.kind = STAGE_CELL,
+                                          .text = text,
+                                          .note = partition->is_leader ? "leads" : NULL,
+                                          .title = "Partitions",
+                                          .legend = "number: end of its log · colour: leader epoch · hollow: follower",
+                                          .index = p + 1,
+                                          .colour = partition->epoch + 1,
+                                          .is_hollow = !partition->is_leader});
+        }
+    }
+    if (lg->quorum.role == LG_CONTROLLER) {
+        snprintf(text, sizeof text, "%s is the controller", to->name(to, lg->self));
+        to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE,
+                                          .text = text,
+                                          .note = "It chooses a leader for each partition.",
+                                          .index = lg->quorum.term});
+    }
+    snprintf(text, sizeof text, "%u", led);
+    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
+                                      .text = text,
+                                      .note = lg->quorum.role == LG_CONTROLLER ? "controller" : NULL,
+                                      .legend = "number: partitions that it leads",
+                                      .colour = led > 0,
+                                      .is_hollow = true});
+}
+
 static void inspect(const void *state, struct inspector *to) {
     const struct lg_node *lg = state;
+    if (lg->is_broker && to->mark != NULL) {
+        mark_stage(lg, to);
+    }
     if (lg->is_broker) {
         inspect_broker(lg, to);
     }

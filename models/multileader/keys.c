@@ -16,6 +16,7 @@ void multileader_store_key(struct node *node, struct multileader_key *key) {
         .key = key->key, .version = key->version, .origin = key->origin, .value = key->value};
     uint32_t value_bytes = 0;
     multileader_value_read(conflicts, &key->value, &value_bytes);
+    multileader_mark_key(node, key);
     node_disk_extra(node, value_bytes);
     key->ticket =
         node_log_append(node, &record, offsetof(struct multileader_update, value) + multileader_value_bytes(conflicts));
@@ -43,6 +44,7 @@ void multileader_recover_keys(struct node *node, struct multileader_node *ml) {
              i++) { /* the length of a record depends on the kind of value */
             ((uint8_t *)&key->value)[i] = ((const uint8_t *)&record->value)[i];
         }
+        multileader_mark_key(node, key);
         sim_time stamp = stamp_of(conflicts, &key->value);
         ml->latest = stamp > ml->latest ? stamp : ml->latest;
     }

@@ -98,8 +98,38 @@ static void on_disk_done(struct node *node, void *state, disk_ticket ticket, boo
 
 /* ---- Views --------------------------------------------------------------------------------------------------- */
 
+/* The stage knows versions that are written whole, but not counters or sets. */
+static bool has_versions(const struct node *node) {
+    int32_t conflicts = multileader_params(node)->conflicts;
+    return conflicts != MULTILEADER_SET && conflicts != MULTILEADER_COUNTER;
+}
+
+static void mark_version(struct inspector *to, uint64_t key, const struct multileader_key *found) {
+    enum multileader_conflicts conflicts = (enum multileader_conflicts)multileader_params(to->self)->conflicts;
+    struct stage_mark version = {.kind = STAGE_VERSION, .has_key = true, .key = key};
+    if (found != NULL && found->version != 0) {
+        uint32_t bytes;
+        version.index = (uint64_t)multileader_value_read(conflicts, &found->value, &bytes);
+        version.whole = conflicts == MULTILEADER_SIBLINGS ? multileader_siblings_count(&found->value.siblings) : 1;
+    }
+    to->mark(to, &version);
+}
+
+void multileader_mark_key(const struct node *node, const struct multileader_key *key) {
+    struct inspector *to = node_stage(node);
+    if (to != NULL && has_versions(node)) {
+        mark_version(to, key->key, key);
+    }
+}
+
 static void inspect(const void *state, struct inspector *to) {
     const struct multileader_node *ml = state;
+    if (to->mark != NULL) {
+        if (has_versions(to->self)) {
+            mark_version(to, to->key, node_table_find(&ml->keys, to->key));
+        }
+        return;
+    }
     int64_t unacknowledged = 0, siblings = 0;
     for (uint32_t k = 0; k < ml->keys.count; k++) {
         for (uint32_t i = 0; i < MULTILEADER_MOST_REPLICAS; i++) {

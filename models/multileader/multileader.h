@@ -85,6 +85,7 @@ struct multileader_key *multileader_key_at(const struct multileader_node *ml, ui
 struct multileader_key *multileader_key_of(struct node *node, struct multileader_node *ml, uint64_t key);
 void multileader_recover_keys(struct node *node, struct multileader_node *ml);
 void multileader_store_key(struct node *node, struct multileader_key *key); /* writes it to disk, and sets its ticket */
+void multileader_mark_key(const struct node *node, const struct multileader_key *key); /* for the stage */
 
 /* ---- value.c: a common interface for all kinds of values ---- */
 size_t multileader_value_bytes(enum multileader_conflicts conflicts); /* size in memory */

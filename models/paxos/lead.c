@@ -66,6 +66,7 @@ void px_become_candidate(struct node *node, struct paxos *px) {
         px->peers[i].has_promised = false;
     }
     publish(node, px, ROLE_CANDIDATE, px->ballot);
+    px_mark_ballot(node, px, 0, px->ballot);
     if (was_leader) {
         stop_leading(node, px);
     }
@@ -90,6 +91,7 @@ static bool has_promises(const struct node *node, const struct paxos *px) {
 void px_become_leader(struct node *node, struct paxos *px) {
     assert(px->role == PX_CANDIDATE && has_promises(node, px) && node_disk_done(node, px->promise_ticket));
     px->role = PX_LEADER;
+    px_mark_victory(node, px);
     px->leader = node_self(node);
     px->is_promising = false;
     px->defeats = 0;

@@ -208,5 +208,13 @@ extern const struct model px_model;
 
 /* ---- stage.c ---- */
 void px_mark_stage(const struct paxos *px, struct inspector *to);
+/* These tell the stage what happens, if somebody watches it. Multi-Paxos has no `key`. */
+void px_mark_ballot(const struct node *node, const struct paxos *px, uint64_t key, uint64_t ballot);
+/* An acceptor's answer. `rival` is the ballot for which it refuses; 0: it agrees. */
+void px_mark_answer(const struct node *node, const struct paxos *px, uint64_t key, uint64_t ballot, bool is_accept,
+                    uint64_t rival);
+void px_mark_proposal(const struct node *node, const struct paxos *px, const struct px_proposal *proposal,
+                      bool is_chosen);
+void px_mark_victory(const struct node *node, const struct paxos *px);
 
 #endif

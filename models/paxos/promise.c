@@ -51,6 +51,7 @@ void px_on_prepare(struct node *node, struct paxos *px, const struct message *me
     }
     px->highest = prepare->ballot > px->highest ? prepare->ballot : px->highest;
     if (prepare->ballot < px->promised || (px->role != PX_FOLLOWER && prepare->ballot < px->ballot)) {
+        px_mark_answer(node, px, 0, prepare->ballot, false, prepare->ballot < px->promised ? px->promised : px->ballot);
         px_refuse(node, px, message->from, prepare->ballot);
         return;
     }
@@ -59,6 +60,7 @@ void px_on_prepare(struct node *node, struct paxos *px, const struct message *me
     assert(px->promised >= before);          /* Lamport 2.2: a promise is never withdrawn */
     assert(px->promised == prepare->ballot); /* the reply promises exactly the ballot that was asked for */
     px_become_follower(node, px, NODE_NONE);
+    px_mark_answer(node, px, 0, prepare->ballot, false, 0);
     send_promise(node, px, message->from, before);
 }
 

@@ -136,6 +136,7 @@ static void begin(struct node *node, struct paxos *px, struct px_proposal *propo
     proposal->phase = PHASE_PREPARE;
     proposal->answers = proposal->best = 0;
     decree->highest = decree->promised = proposal->ballot;
+    px_mark_ballot(node, px, decree->key, proposal->ballot);
     send_to_all(node, px, save(node, decree), PX_PREPARE,
                 &(struct px_single){.ballot = proposal->ballot, .key = decree->key});
 }
@@ -166,6 +167,7 @@ static void propose(struct node *node, struct paxos *px, struct px_proposal *pro
     }
     proposal->phase = PHASE_ACCEPT;
     proposal->answers = 0;
+    px_mark_proposal(node, px, proposal, false);
     node_probe(node, PROBE_PROPOSE, request->key, proposal->ballot, px_command_hash(&proposal->command));
     send_to_all(node, px, 0, PX_ACCEPT,
                 &(struct px_single){.ballot = proposal->ballot, .key = request->key, .command = proposal->command});
@@ -217,6 +219,7 @@ static void on_accepted(struct node *node, struct paxos *px, node_id from, const
                    px->peer_count ||
                px_has_bug(node, PX_BUG_DISJOINT_QUORUMS));
         struct px_single learn = {.ballot = proposal->ballot, .key = accepted->key, .command = proposal->command};
+        px_mark_proposal(node, px, proposal, true);
         send_to_all(node, px, 0, PX_LEARN, &learn);
         decide(node, px, decree_of(node, px, accepted->key), &learn.command);
     }
@@ -288,12 +291,16 @@ void px_single_message(struct node *node, struct paxos *px, const struct message
     switch (message->type) {
     case PX_PREPARE:
         on_prepare(node, decree, message->from, body);
+        px_mark_answer(node, px, body->key, body->ballot, false,
+                       decree->promised > body->ballot ? decree->promised : 0);
         break;
     case PX_PROMISE:
         on_promise(node, px, message->from, body);
         break;
     case PX_ACCEPT:
         on_accept(node, decree, message->from, body);
+        px_mark_answer(node, px, body->key, body->ballot, true,
+                       decree->accepted != body->ballot ? decree->promised : 0);
         break;
     case PX_ACCEPTED:
         on_accepted(node, px, message->from, body);

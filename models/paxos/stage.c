@@ -1,148 +1,244 @@
-/* What a node shows on the stage: its promise, its ballots with their promises and accepts, and its slots. */
+/* What a node shows on the stage: its promise, its slots, and the ballots with their promises and accepts. */
 #include "models/paxos/single.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-/* The sentence with the highest rank is shown. */
-enum rank { RANK_WAITS, RANK_ASKS, RANK_REFUSED, RANK_LEADS, RANK_BITS = 2 };
+/* The sentence with the highest rank is shown. In Multi-Paxos, the ballot counts first. */
+enum rank { RANK_WAITS, RANK_ASKS, RANK_LEADS, RANK_HAPPENS, RANK_BITS = 2 };
+enum { NAME_BYTES = 24, LETTERS = 26 };
+
+static bool is_single(const struct inspector *to) {
+    return px_params(to->self)->decrees == PX_DECREES_SINGLE;
+}
 
 /* A ballot belongs to one node (ballot_after), and has its colour. */
 static uint64_t colour_of(const struct paxos *px, uint64_t ballot) {
     return ballot == 0 ? 0 : (ballot - 1) % px->peer_count + 1;
 }
 
-static void say(struct inspector *to, uint64_t rank, const char *text, const char *note) {
-    to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE, .text = text, .note = note, .index = rank});
+/* Values are long numbers, so the stage calls them by their client and the last digits of its count of
+ * operations: "B12". */
+static const char *name_value(uint64_t session, uint64_t sequence, char name[NAME_BYTES]) {
+    if (session == 0) {
+        return "nop";
+    }
+    snprintf(name, NAME_BYTES, "%c%" PRIu64, (char)('A' + (session - 1) % LETTERS), sequence % 100);
+    return name;
 }
 
-static void mark_promise(const struct paxos *px, struct inspector *to, uint64_t promised, const char *note) {
+static const char *name_command(const struct px_command *command, char name[NAME_BYTES]) {
+    return name_value(command->session, command->sequence, name);
+}
+
+static void say(struct inspector *to, uint64_t key, uint64_t rank, const char *text, const char *note) {
+    to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE,
+                                      .text = text,
+                                      .note = note,
+                                      .index = rank,
+                                      .whole = (uint64_t)px_params(to->self)->leader_timeout[0],
+                                      .has_key = is_single(to),
+                                      .key = key});
+}
+
+static void mark_promise(const struct paxos *px, struct inspector *to, uint64_t promised, const char *note,
+                         bool is_filled) {
     char text[24];
     snprintf(text, sizeof text, "%" PRIu64, promised);
     to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
                                       .text = text,
                                       .note = note,
-                                      .legend = "number: highest ballot promised · colour: whose it is",
-                                      .colour = colour_of(px, promised)});
+                                      .legend = "number: highest ballot promised · colour: whose ballot that is",
+                                      .colour = colour_of(px, promised),
+                                      .is_hollow = !is_filled});
 }
 
-static void mark_ballot(const struct paxos *px, struct inspector *to, uint64_t ballot, int phase, uint64_t answers,
-                        const char *note) {
-    const struct px_params *params = px_params(to->self);
-    bool is_second = phase == PHASE_ACCEPT;
-    to->mark(to, &(struct stage_mark){.kind = STAGE_TALLY,
-                                      .text = is_second                ? "accepts"
-                                              : phase == PHASE_PREPARE ? "promises"
-                                                                       : "answers",
-                                      .note = note,
-                                      .title = "Ballots",
-                                      .legend = "A value is chosen when enough nodes accept it in one ballot.",
-                                      .index = ballot,
-                                      .whole = is_second ? px_quorum2(params, px->peer_count)
-                                                         : px_quorum1(params, px->peer_count),
-                                      .members = answers,
-                                      .colour = colour_of(px, ballot),
-                                      .is_hollow = phase == PHASE_WAITS});
-}
+/* ---- What is so now, with one decision per key ---- */
 
-/* ---- One decision per key ---- */
-
-static void mark_proposal(const struct paxos *px, struct inspector *to, const struct px_decree *decree,
-                          const struct px_proposal *proposal) {
-    char text[128], note[96];
-    bool is_outbid = decree->highest > proposal->ballot;
-    if (is_outbid) {
-        snprintf(note, sizeof note, "outbid by %" PRIu64 " · refusals so far: %u", decree->highest, proposal->defeats);
-        snprintf(text, sizeof text, "Ballot %" PRIu64 " is outbid: %s has begun ballot %" PRIu64, proposal->ballot,
-                 to->name(to, colour_of(px, decree->highest) - 1), decree->highest);
-    } else {
-        snprintf(note, sizeof note, "refusals so far: %u", proposal->defeats);
-        snprintf(text, sizeof text, "%s asks for %s in ballot %" PRIu64, to->name(to, px->self),
-                 proposal->phase == PHASE_ACCEPT ? "accepts" : "promises", proposal->ballot);
+static const struct px_proposal *find_proposal(const struct paxos *px, uint64_t key) {
+    for (uint32_t i = 0; i < px->proposal_count; i++) {
+        if (px->proposals[i].request.key == key) {
+            return &px->proposals[i];
+        }
     }
-    mark_ballot(px, to, proposal->ballot, proposal->phase, proposal->answers, note);
-    say(to, is_outbid ? RANK_REFUSED : RANK_ASKS, text,
-        "A node that has promised a higher ballot refuses a lower one. No node knows of a chosen value yet.");
+    return NULL;
 }
 
 static void mark_decree(const struct paxos *px, struct inspector *to) {
     const struct px_decree *decree = node_table_find(&px->decrees, to->key);
-    char text[128], note[96] = "accepted nothing";
+    const struct px_proposal *proposal = find_proposal(px, to->key);
+    char text[128], note[128], wish[48] = "", name[NAME_BYTES];
+    if (proposal != NULL && proposal->request.kind == OP_WRITE) {
+        snprintf(wish, sizeof wish, "wants %s · ",
+                 name_value(proposal->request.session, proposal->request.sequence, name));
+    }
+    snprintf(text, sizeof text, "No value is chosen for key %" PRIu64, to->key);
+    say(to, to->key, RANK_WAITS, text, "A proposer needs promises first, and then accepts in the same ballot.");
     if (decree != NULL && decree->is_decided) {
-        snprintf(note, sizeof note, "chosen: %" PRId64, decree->command.value);
-        snprintf(text, sizeof text, "Value %" PRId64 " is chosen for key %" PRIu64, decree->command.value, to->key);
-        say(to, RANK_LEADS, text, "Enough nodes accepted it in one ballot, so every later ballot must propose it too.");
+        snprintf(note, sizeof note, "knows that %s is chosen", name_command(&decree->command, name));
+        snprintf(text, sizeof text, "%s is chosen for key %" PRIu64, name_command(&decree->command, name), to->key);
+        say(to, to->key, RANK_HAPPENS + 1, text,
+            "Enough nodes accepted it in one ballot, so every later ballot must propose it too.");
     } else if (decree != NULL && decree->accepted != 0) {
-        snprintf(note, sizeof note, "accepted in ballot %" PRIu64, decree->accepted);
+        snprintf(note, sizeof note, "%saccepted %s in %" PRIu64, wish, name_command(&decree->command, name),
+                 decree->accepted);
+    } else {
+        snprintf(note, sizeof note, "%saccepted nothing", wish);
     }
-    mark_promise(px, to, decree != NULL ? decree->promised : 0, note);
-    for (uint32_t i = 0; i < px->proposal_count && decree != NULL; i++) {
-        if (px->proposals[i].request.key == to->key && px->proposals[i].ballot != 0) {
-            mark_proposal(px, to, decree, &px->proposals[i]);
-        }
-    }
+    mark_promise(px, to, decree != NULL ? decree->promised : 0, note, decree != NULL && decree->is_decided);
 }
 
-/* ---- Multi-Paxos ---- */
+/* ---- What is so now, in Multi-Paxos ---- */
 
 static void mark_slots(const struct paxos *px, struct inspector *to) {
     for (uint64_t index = to->column; index < to->column + STAGE_MOST_CELLS; index++) {
         const struct px_slot *slot = px_slot_find(px, index);
-        if (slot == NULL && index > px->decided) {
-            continue;
-        }
-        char text[24] = "";
+        struct stage_mark cell = {
+            .kind = STAGE_CELL,
+            .title = "Slots",
+            .legend = "name: the value · colour and small number: its ballot · hollow: not known as chosen",
+            .index = index};
+        char text[24], name[NAME_BYTES];
         if (slot != NULL) {
             snprintf(text, sizeof text, "%" PRIu64, slot->ballot);
+            cell.text = name_command(&slot->command, name);
+            cell.note = text;
+            cell.members = slot->hash;
+            cell.colour = colour_of(px, slot->ballot);
+            cell.is_hollow = index > px->decided && !slot->is_decided;
         }
-        to->mark(to, &(struct stage_mark){.kind = STAGE_CELL,
-                                          .text = text,
-                                          .title = "Slots",
-                                          .legend = "number: accepted in this ballot · dashed: not known as chosen",
-                                          .index = index,
-                                          .members = slot != NULL ? slot->hash : 0,
-                                          .colour = slot != NULL ? colour_of(px, slot->ballot) : 0,
-                                          .is_hollow = index > px->decided && !slot->is_decided});
+        if (slot != NULL || index <= px->decided) {
+            to->mark(to, &cell);
+        }
     }
 }
 
 static void mark_role(const struct paxos *px, struct inspector *to) {
     char text[128], note[128];
     if (px->role == PX_LEADER) {
-        const struct px_slot *open = px_slot_find(px, px->decided + 1);
-        if (open != NULL) {
-            snprintf(note, sizeof note, "slot %" PRIu64, px->decided + 1);
-            mark_ballot(px, to, px->ballot, PHASE_ACCEPT, open->acceptors, note);
-        }
         snprintf(text, sizeof text, "%s leads with ballot %" PRIu64, to->name(to, px->self), px->ballot);
-        snprintf(note, sizeof note, "One round of promises serves all slots. Those up to %" PRIu64 " are chosen.",
-                 px->decided);
-        say(to, px->ballot << RANK_BITS | RANK_LEADS, text, note);
+        snprintf(note, sizeof note, "One round of promises serves all slots. Each is chosen when %u nodes accept it.",
+                 px_quorum2(px_params(to->self), px->peer_count));
+        say(to, 0, px->ballot << RANK_BITS | RANK_LEADS, text, note);
         return;
     }
     to->mark(to, &(struct stage_mark){.kind = STAGE_COUNTDOWN,
                                       .text = "leader",
-                                      .legend = "ring: its timeout",
+                                      .legend = "grey ring: its timeout",
                                       .whole = (uint64_t)px_params(to->self)->leader_timeout[1]});
-    if (px->role != PX_CANDIDATE) {
-        say(to, RANK_WAITS, "Nobody leads", "The node whose timer runs out first will ask for promises.");
-        return;
+    if (px->role == PX_CANDIDATE) {
+        snprintf(text, sizeof text, "%s asks for promises in ballot %" PRIu64, to->name(to, px->self), px->ballot);
+        snprintf(note, sizeof note, "It hears no leader. It needs the promises of %u nodes.",
+                 px_quorum1(px_params(to->self), px->peer_count));
+        say(to, 0, px->promised << RANK_BITS | RANK_ASKS, text, note);
+    } else {
+        say(to, 0, RANK_WAITS, "There is no leader", "The node whose timer runs out first will ask for promises.");
     }
-    uint64_t promises = 0;
-    for (uint32_t i = 0; i < px->peer_count; i++) {
-        promises |= (uint64_t)px->peers[i].has_promised << i;
-    }
-    mark_ballot(px, to, px->ballot, PHASE_PREPARE, promises, NULL);
-    snprintf(text, sizeof text, "%s asks for promises in ballot %" PRIu64, to->name(to, px->self), px->ballot);
-    say(to, RANK_ASKS, text, "It hears no leader. It promises last, once enough others have.");
 }
 
 void px_mark_stage(const struct paxos *px, struct inspector *to) {
-    if (px_params(to->self)->decrees == PX_DECREES_SINGLE) {
+    if (is_single(to)) {
         mark_decree(px, to);
         return;
     }
-    mark_promise(px, to, px->promised, px->role == PX_HALTED ? "halted" : NULL);
+    mark_promise(px, to, px->promised, px->role == PX_HALTED ? "halted" : NULL, px->role == PX_LEADER);
     mark_slots(px, to);
     mark_role(px, to);
+}
+
+/* ---- What happens ---- */
+
+static struct stage_mark tally_of(const struct paxos *px, const struct inspector *to, uint64_t key, uint64_t ballot,
+                                  bool is_accept) {
+    const struct px_params *params = px_params(to->self);
+    return (struct stage_mark){
+        .kind = STAGE_TALLY,
+        .text = is_accept ? "accepts" : "promises",
+        .title = "Ballots",
+        .legend = is_single(to) ? "A value is chosen when enough nodes accept it in one ballot. · cross: refused"
+                                : "one dot for each node · filled: promised · cross: refused",
+        .index = ballot,
+        .whole = is_accept ? px_quorum2(params, px->peer_count) : px_quorum1(params, px->peer_count),
+        .owner = UINT64_C(1) << (colour_of(px, ballot) - 1),
+        .colour = colour_of(px, ballot),
+        .has_key = is_single(to),
+        .key = key};
+}
+
+void px_mark_ballot(const struct node *node, const struct paxos *px, uint64_t key, uint64_t ballot) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    struct stage_mark tally = tally_of(px, to, key, ballot, false);
+    tally.note = is_single(to) ? "waits for promises" : "too few promises";
+    tally.members = UINT64_C(1) << px->self; /* a proposer counts on its own promise */
+    to->mark(to, &tally);
+    if (is_single(to)) {
+        char text[128];
+        tally = tally_of(px, to, key, ballot, true);
+        to->mark(to, &tally);
+        snprintf(text, sizeof text, "%s asks for promises in ballot %" PRIu64, to->name(to, px->self), ballot);
+        say(to, key, RANK_HAPPENS, text, "A node that promises this ballot will refuse every lower one.");
+    }
+}
+
+void px_mark_answer(const struct node *node, const struct paxos *px, uint64_t key, uint64_t ballot, bool is_accept,
+                    uint64_t rival) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    struct stage_mark tally = tally_of(px, to, key, ballot, is_accept);
+    char text[160], note[48];
+    if (rival == 0) {
+        tally.members = UINT64_C(1) << px->self;
+        to->mark(to, &tally);
+        return;
+    }
+    snprintf(note, sizeof note, "outbid by %" PRIu64, rival);
+    tally.note = note;
+    tally.failed = UINT64_C(1) << px->self;
+    to->mark(to, &tally);
+    snprintf(text, sizeof text, "Ballot %" PRIu64 " is refused: %s has already promised ballot %" PRIu64, ballot,
+             to->name(to, px->self), rival);
+    say(to, key, is_single(to) ? RANK_HAPPENS : rival << RANK_BITS | RANK_HAPPENS, text,
+        "Its proposer must start again with a higher ballot, which may outbid the other one in turn.");
+}
+
+void px_mark_proposal(const struct node *node, const struct paxos *px, const struct px_proposal *proposal,
+                      bool is_chosen) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    struct stage_mark tally = tally_of(px, to, proposal->request.key, proposal->ballot, true);
+    char text[160], note[48], name[NAME_BYTES];
+    const char *value = name_command(&proposal->command, name);
+    snprintf(note, sizeof note, is_chosen ? "%s is chosen" : "proposes %s", value);
+    tally.note = note;
+    to->mark(to, &tally);
+    snprintf(text, sizeof text, "%s has enough %s for %s in ballot %" PRIu64, to->name(to, px->self),
+             is_chosen ? "accepts" : "promises, and asks for accepts", value, proposal->ballot);
+    say(to, proposal->request.key, RANK_HAPPENS, text,
+        proposal->best != 0 ? "A promise reported this value as accepted, so the proposer must use it."
+                            : "No promise reported an accepted value, so the proposer may use its own.");
+}
+
+void px_mark_victory(const struct node *node, const struct paxos *px) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    struct stage_mark tally = tally_of(px, to, 0, px->ballot, false);
+    char text[128], note[160];
+    snprintf(note, sizeof note, "leads from slot %" PRIu64, px->decided + 1);
+    tally.note = note;
+    to->mark(to, &tally);
+    snprintf(text, sizeof text, "%s has enough promises, and leads with ballot %" PRIu64, to->name(to, px->self),
+             px->ballot);
+    snprintf(note, sizeof note, "Open slots that the promises report: %u. It must propose their values again.",
+             px->reports.count);
+    say(to, 0, px->ballot << RANK_BITS | RANK_HAPPENS, text,
+        px->reports.count > 0 ? note : "No promise reports an open slot.");
 }

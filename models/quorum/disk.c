@@ -33,6 +33,7 @@ static void restore(struct node *node, struct quorum *quorum, const struct recor
     struct quorum_cell *cell = node_table_add(node, &quorum->table, record->data.key, sizeof(struct quorum_cell));
     quorum_take_in(node, quorum, cell, &record->data);
     quorum_know_homes(node, quorum, cell);
+    quorum_mark_copy(node, quorum, cell->key, QUORUM_RECOVERED);
 }
 
 /* A disk may return damaged data without an error, so sizes and indices are checked before they are used. */

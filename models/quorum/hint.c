@@ -12,6 +12,7 @@ static struct quorum_cell *add(struct node *node, struct quorum *quorum, uint32_
     struct quorum_cell *hint = node_table_add(node, table, data->key, sizeof(struct quorum_cell));
     quorum->hint_count += table->count - before;
     *is_new = quorum_take_in(node, quorum, hint, data);
+    quorum_mark_hint(node, quorum, data->key, false);
     if (!node_is_armed(node, QUORUM_TIMER_HINTS)) {
         node_arm(node, QUORUM_TIMER_HINTS, quorum_params(node)->hint_interval);
     }
@@ -23,6 +24,7 @@ bool quorum_keep_hint(struct node *node, struct quorum *quorum, uint32_t home, c
     if (quorum->hint_count >= (uint64_t)quorum_params(node)->hint_limit &&
         node_table_find(&quorum->hints[home], data->key) == NULL) {
         quorum->hints_dropped++;
+        quorum_mark_hint(node, quorum, data->key, true);
         node_probe(node, PROBE_MEASURE, QUORUM_METRIC_HINTS_DROPPED, 1, 1);
         return false;
     }
@@ -81,7 +83,9 @@ static void send_batch(struct node *node, struct quorum *quorum, uint32_t home) 
 /* Q06: hints are deleted without waiting for an acknowledgement. */
 static void forget_sent(struct node *node, struct quorum *quorum, uint32_t home) {
     for (; quorum->hints_in_flight[home] > 0; quorum->hints_in_flight[home]--) {
+        uint64_t key = quorum_cell_at(&quorum->hints[home], 0)->key;
         quorum_remove(node, &quorum->hints[home], quorum_cell_at(&quorum->hints[home], 0));
+        quorum_mark_hint(node, quorum, key, true);
         quorum->hint_count--;
     }
 }
@@ -111,7 +115,7 @@ void quorum_on_handoff(struct node *node, struct quorum *quorum, const struct me
     const struct quorum_write *write = message->body;
     struct quorum_ack ack = {.name = write->name, .key = write->data.key, .digest = quorum_digest(&write->data)};
     node_send_after(
-        node, quorum_store(node, quorum, &write->data), message->from,
+        node, quorum_store(node, quorum, &write->data, QUORUM_HANDED), message->from,
         (struct outgoing){QUORUM_HANDOFF_ACK, QUORUM_HEADER_BYTES + 2 * QUORUM_NUMBER_BYTES, &ack, sizeof ack});
 }
 
@@ -129,6 +133,7 @@ void quorum_on_handoff_ack(struct node *node, struct quorum *quorum, const struc
     }
     if (quorum_digest(hint->data) == ack->digest) {
         quorum_remove(node, &quorum->hints[home], hint);
+        quorum_mark_hint(node, quorum, ack->key, false);
         quorum->hint_count--;
     }
     if (quorum->hints_in_flight[home] > 0 && --quorum->hints_in_flight[home] == 0) {

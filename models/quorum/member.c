@@ -149,13 +149,17 @@ void quorum_drop_foreign(struct node *node, struct quorum *quorum) {
     for (uint32_t i = quorum->table.count; i-- > 0;) {
         struct quorum_cell *cell = quorum_cell_at(&quorum->table, i);
         if (quorum_is_foreign(node, quorum, cell->key)) {
+            uint64_t key = cell->key;
             quorum_remove(node, &quorum->table, cell);
+            quorum_mark_copy(node, quorum, key, QUORUM_MOVED);
         }
     }
     for (uint32_t home = 0; home < quorum->nodes; home++) {
         struct node_table *hints = &quorum->hints[home];
         while (hints->count > 0 && !node_set_has(&quorum->view.members, home)) {
+            uint64_t key = quorum_cell_at(hints, hints->count - 1)->key;
             quorum_remove(node, hints, quorum_cell_at(hints, hints->count - 1));
+            quorum_mark_hint(node, quorum, key, false);
             quorum->hint_count--;
         }
     }

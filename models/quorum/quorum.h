@@ -118,6 +118,17 @@ struct quorum_ack {
 
 /* ---- The data of a node ---- */
 
+/* Why a node's copy of a key changes. */
+enum quorum_change {
+    QUORUM_WRITTEN,
+    QUORUM_RECOVERED,
+    QUORUM_MOVED,
+    QUORUM_REPAIRED,
+    QUORUM_HANDED,
+    QUORUM_SYNCED,
+    QUORUM_PURGED
+};
+
 struct quorum_cell {
     uint64_t key;
     uint64_t homes;     /* bits: the key's home replicas, by index modulo 64 */
@@ -249,7 +260,8 @@ bool quorum_take_in(struct node *node, struct quorum *quorum, struct quorum_cell
 
 /* ---- replica.c: a node that stores keys ---- */
 void quorum_know_homes(const struct node *node, const struct quorum *quorum, struct quorum_cell *cell);
-disk_ticket quorum_store(struct node *node, struct quorum *quorum, const struct quorum_data *data);
+disk_ticket quorum_store(struct node *node, struct quorum *quorum, const struct quorum_data *data,
+                         enum quorum_change change);
 void quorum_on_write(struct node *node, struct quorum *quorum, const struct message *message);
 void quorum_on_read(struct node *node, struct quorum *quorum, const struct message *message);
 void quorum_on_repair(struct node *node, struct quorum *quorum, const struct message *message);
@@ -368,5 +380,10 @@ extern const struct model quorum_model;
 
 /* ---- stage.c ---- */
 void quorum_mark_stage(const struct quorum *quorum, struct inspector *to);
+/* These tell the stage what has happened, if somebody watches it. */
+void quorum_mark_copy(const struct node *node, const struct quorum *quorum, uint64_t key, enum quorum_change change);
+void quorum_mark_discard(const struct node *node, const struct quorum *quorum, const struct quorum_data *data);
+void quorum_mark_hint(const struct node *node, const struct quorum *quorum, uint64_t key, bool is_dropped);
+void quorum_mark_replies(const struct node *node, const struct quorum_operation *operation);
 
 #endif

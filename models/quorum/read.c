@@ -40,6 +40,7 @@ void quorum_start_read(struct node *node, struct quorum *quorum, struct quorum_o
     operation->phase = phase;
     operation->asked_at = node_monotonic(node);
     quorum_need(node, quorum, operation, QUORUM_TO_READ);
+    quorum_mark_replies(node, operation);
     if (params->contact != QUORUM_CONTACT_NEEDED) {
         uint32_t homes =
             params->contact == QUORUM_CONTACT_DRAWN ? quorum_draw_homes(node, operation) : operation->read_homes;
@@ -115,6 +116,7 @@ void quorum_on_read_reply(struct node *node, struct quorum *quorum, const struct
     }
     const struct quorum_data *data = reply->name.has_data != 0 ? &reply->data : NULL;
     operation->answered |= 1u << target;
+    quorum_mark_replies(node, operation);
     operation->digests[target] = quorum_params(node)->read_repair == QUORUM_REPAIR_NONE ? 0 : quorum_digest(data);
     merge_answer(node, quorum, operation, data);
     if (operation->is_answered) {

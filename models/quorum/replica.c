@@ -34,13 +34,19 @@ static disk_ticket save(struct node *node, struct quorum *quorum, struct quorum_
  * A tombstone whose grace period is over deletes existing data, but is not stored where there is none. Otherwise,
  * two replicas that purge at different times would pass it back and forth forever. Keys that now belong to other
  * nodes are not stored either. */
-disk_ticket quorum_store(struct node *node, struct quorum *quorum, const struct quorum_data *data) {
+disk_ticket quorum_store(struct node *node, struct quorum *quorum, const struct quorum_data *data,
+                         enum quorum_change change) {
     bool is_unwanted = quorum_is_gone(node, data) || quorum_is_foreign(node, quorum, data->key);
     if (is_unwanted && node_table_find(&quorum->table, data->key) == NULL) {
         return 0;
     }
     struct quorum_cell *cell = cell_of(node, quorum, data->key);
-    return quorum_take_in(node, quorum, cell, data) ? save(node, quorum, cell) : cell->ticket;
+    if (!quorum_take_in(node, quorum, cell, data)) {
+        quorum_mark_discard(node, quorum, data);
+        return cell->ticket;
+    }
+    quorum_mark_copy(node, quorum, data->key, change);
+    return save(node, quorum, cell);
 }
 
 /* Q03: a repair stores its version without comparing it. */
@@ -48,6 +54,7 @@ static disk_ticket store_unseen(struct node *node, struct quorum *quorum, const 
     struct quorum_cell *cell = cell_of(node, quorum, data->key);
     node_free(node, cell->data);
     cell->data = quorum_copy(node, data);
+    quorum_mark_copy(node, quorum, data->key, QUORUM_REPAIRED);
     return save(node, quorum, cell);
 }
 
@@ -75,7 +82,7 @@ void quorum_on_write(struct node *node, struct quorum *quorum, const struct mess
     disk_ticket ticket = 0;
     quorum_forward(node, quorum, message);
     if (write->name.home == QUORUM_NO_HOME) {
-        ticket = quorum_store(node, quorum, &write->data);
+        ticket = quorum_store(node, quorum, &write->data, QUORUM_WRITTEN);
     } else if (!quorum_keep_hint(node, quorum, write->name.home, &write->data, &ticket)) {
         return; /* no room: the write is neither stored nor acknowledged */
     }
@@ -92,7 +99,7 @@ void quorum_on_repair(struct node *node, struct quorum *quorum, const struct mes
         }
     } else {
         ticket = quorum_has_bug(node, QUORUM_BUG_Q03) ? store_unseen(node, quorum, &repair->data)
-                                                      : quorum_store(node, quorum, &repair->data);
+                                                      : quorum_store(node, quorum, &repair->data, QUORUM_REPAIRED);
     }
     assert(is_stored_by(quorum, repair, ticket));
     acknowledge(node, message, QUORUM_REPAIR_ACK, ticket);
@@ -136,7 +143,9 @@ void quorum_purge_tombstones(struct node *node, struct quorum *quorum) {
         struct quorum_cell *cell = quorum_cell_at(&quorum->table, i);
         if (quorum_is_gone(node, cell->data) && node_disk_done(node, cell->ticket)) {
             assert(quorum_is_tombstone(cell->data)); /* a value never expires */
+            uint64_t key = cell->key;
             quorum_remove(node, &quorum->table, cell);
+            quorum_mark_copy(node, quorum, key, QUORUM_PURGED);
             quorum->purged++;
         }
     }

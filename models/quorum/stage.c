@@ -1,114 +1,194 @@
-/* What a node shows on the stage: its version of the followed key, its hints, and the operations that it coordinates.
- */
+/* What a node shows on the stage: the ring from the followed key on, its copies of keys, and the replies that it counts
+ * as a coordinator. */
 #include "models/quorum/quorum.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-enum rank { RANK_RULE, RANK_HINT, RANK_OPERATION }; /* the sentence with the highest rank is shown */
-enum { COLOUR_READ = 1, COLOUR_WRITE = 3 };
+enum rank { RANK_RULE, RANK_HINT, RANK_HAPPENS }; /* the sentence with the highest rank is shown */
+enum { MOST_PLACES = 64 };                        /* the bits of a set of nodes */
 
-static void say(struct inspector *to, enum rank rank, const char *text, const char *note) {
-    to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE, .text = text, .note = note, .index = rank});
-}
-
-static void mark_version(struct inspector *to, const struct quorum_data *data, const char *role, bool is_hint) {
-    const struct quorum_version *newest = data != NULL ? quorum_newest(data) : NULL;
-    char title[64], text[24] = "none", note[128];
-    snprintf(title, sizeof title, "Key %" PRIu64 " on each node", to->key);
-    snprintf(note, sizeof note, "%s", role);
-    if (newest != NULL && newest->value == 0) {
-        snprintf(text, sizeof text, "deleted");
-    } else if (newest != NULL) {
-        snprintf(text, sizeof text, "%" PRId64, newest->value);
-    }
-    if (newest != NULL && data->count > 1) {
-        snprintf(note, sizeof note, "%s · %u siblings", role, data->count);
-    }
-    to->mark(to, &(struct stage_mark){.kind = STAGE_VERSION,
+static void say(struct inspector *to, uint64_t key, enum rank rank, const char *text, const char *note) {
+    to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE,
                                       .text = text,
                                       .note = note,
-                                      .title = title,
-                                      .legend = "green: the newest timestamp · purple: older · dashed: a hint",
-                                      .index = newest != NULL ? (uint64_t)newest->stamp ^ UINT64_C(1) << 63 : 0,
-                                      .is_hollow = is_hint});
+                                      .index = rank,
+                                      .whole = SIM_SECOND / 4,
+                                      .has_key = true,
+                                      .key = key});
 }
 
-static void mark_copies(const struct quorum *quorum, struct inspector *to) {
-    uint16_t homes[QUORUM_MOST_REPLICAS];
-    uint32_t count = quorum_ring_walk(quorum_ring_of_reads(quorum), quorum->placement, to->key, quorum->replicas, homes,
-                                      quorum->replicas);
-    const struct quorum_cell *cell = node_table_find(&quorum->table, to->key);
-    char role[96] = "no longer a replica", text[128];
-    bool is_home = false;
-    for (uint32_t i = 0; i < count; i++) {
-        if (homes[i] == quorum->self) {
-            snprintf(role, sizeof role, "replica %u of %u on the ring", i + 1, count);
-            is_home = true;
-        }
-    }
-    if (is_home || cell != NULL) {
-        mark_version(to, cell != NULL ? cell->data : NULL, role, false);
-    }
-    for (uint32_t home = 0; home < quorum->nodes && quorum->hint_count > 0; home++) {
-        const struct quorum_cell *hint = node_table_find(&quorum->hints[home], to->key);
-        if (hint != NULL) {
-            snprintf(role, sizeof role, "a hint for %s", to->name(to, home));
-            mark_version(to, hint->data, role, true);
-            snprintf(text, sizeof text, "%s keeps a write of key %" PRIu64 " for %s", to->name(to, quorum->self),
-                     to->key, to->name(to, home));
-            say(to, RANK_HINT, text, "That replica did not reply. It gets the write when it can be reached again.");
-        }
-    }
+static struct stage_mark version_of(uint64_t key, const struct quorum_data *data, const char *how, bool is_hint) {
+    const struct quorum_version *newest = data != NULL ? quorum_newest(data) : NULL;
+    return (struct stage_mark){.kind = STAGE_VERSION,
+                               .note = how,
+                               .index = newest != NULL ? (uint64_t)newest->value : 0,
+                               .whole = newest != NULL ? data->count : 0,
+                               .is_hollow = is_hint,
+                               .has_key = true,
+                               .key = key};
 }
 
-static void mark_operation(const struct quorum *quorum, struct inspector *to,
-                           const struct quorum_operation *operation) {
-    static const char *const verbs[] = {[QUORUM_QUERYING] = "looks up",
-                                        [QUORUM_WRITING] = "writes",
-                                        [QUORUM_READING] = "reads",
-                                        [QUORUM_REPAIRING] = "repairs"};
-    bool is_write = operation->phase == QUORUM_WRITING || operation->phase == QUORUM_REPAIRING;
-    uint64_t reached = 0, needed = 0;
-    for (uint32_t i = 0; i < operation->listed; i++) {
-        if ((operation->answered >> i & 1) != 0 && operation->targets[i] < 64) {
-            reached |= UINT64_C(1) << operation->targets[i];
+static const struct quorum_data *own_data(const struct quorum *quorum, uint64_t key) {
+    const struct quorum_cell *cell = node_table_find(&quorum->table, key);
+    return cell != NULL ? cell->data : NULL;
+}
+
+/* The newest of the node's hints for the key, and the replica that it is for; NULL: there is none. */
+static const struct quorum_data *newest_hint(const struct quorum *quorum, uint64_t key, uint32_t *home) {
+    const struct quorum_data *newest = NULL;
+    for (uint32_t i = 0; i < quorum->nodes && quorum->hints != NULL; i++) {
+        const struct quorum_cell *hint = node_table_find(&quorum->hints[i], key);
+        if (hint == NULL || quorum_newest(hint->data) == NULL) {
+            continue;
+        }
+        if (newest == NULL || quorum_is_newer(quorum_newest(hint->data), quorum_newest(newest))) {
+            newest = hint->data;
+            *home = i;
         }
     }
-    for (uint32_t i = 0; i < operation->group_count; i++) {
-        needed += operation->groups[i].needed;
+    return newest;
+}
+
+/* ---- What is so now ---- */
+
+static const char *name_level(int32_t level, int64_t count, char text[24]) {
+    static const char *const names[] = {[QUORUM_LEVEL_ONE] = "1",
+                                        [QUORUM_LEVEL_QUORUM] = "quorum",
+                                        [QUORUM_LEVEL_LOCAL_QUORUM] = "local",
+                                        [QUORUM_LEVEL_EACH_QUORUM] = "each",
+                                        [QUORUM_LEVEL_ALL] = "all"};
+    snprintf(text, 24, "%" PRId64, count);
+    return level == QUORUM_LEVEL_COUNTS ? text : names[level];
+}
+
+/* Returns whether this node is a replica of the followed key. */
+static bool mark_ring(const struct quorum *quorum, struct inspector *to) {
+    const struct quorum_params *params = quorum_params(to->self);
+    uint16_t nodes[MOST_PLACES];
+    uint32_t count = quorum_ring_walk(quorum_ring_of_reads(quorum), quorum->placement, to->key, quorum->replicas, nodes,
+                                      quorum->nodes < MOST_PLACES ? quorum->nodes : MOST_PLACES);
+    char text[96], reads[24], writes[24];
+    snprintf(text, sizeof text, "N %u · W %s · R %s", quorum->replicas,
+             name_level(params->write_level, params->w, writes), name_level(params->read_level, params->r, reads));
+    bool is_replica = false;
+    for (uint32_t i = 0; i < count && nodes[i] < MOST_PLACES; i++) {
+        is_replica = is_replica || (i < quorum->replicas && nodes[i] == quorum->self);
+        to->mark(to, &(struct stage_mark){.kind = STAGE_PLACE,
+                                          .text = text,
+                                          .index = i,
+                                          .whole = quorum->replicas,
+                                          .owner = UINT64_C(1) << nodes[i]});
     }
-    char text[128], note[96];
-    snprintf(text, sizeof text, "%s; replies", verbs[operation->phase]);
-    to->mark(to, &(struct stage_mark){.kind = STAGE_TALLY,
-                                      .text = text,
-                                      .note = operation->is_answered ? "the client has its answer" : NULL,
-                                      .title = "Operations on this key",
-                                      .legend = "one dot for each node, filled if it has replied",
-                                      .whole = needed,
-                                      .members = reached,
-                                      .colour = is_write ? COLOUR_WRITE : COLOUR_READ});
-    if (!operation->is_answered) {
-        snprintf(text, sizeof text, "%s %s key %" PRIu64, to->name(to, quorum->self), verbs[operation->phase], to->key);
-        snprintf(note, sizeof note, "It has %d of the %" PRIu64 " replies that it needs.",
-                 __builtin_popcountll(reached), needed);
-        say(to, RANK_OPERATION, text, note);
-    }
+    return is_replica;
 }
 
 void quorum_mark_stage(const struct quorum *quorum, struct inspector *to) {
-    char text[96], note[64] = "";
-    if (quorum->hint_count + quorum->hints_dropped > 0) {
-        snprintf(note, sizeof note, "%" PRIu64 " hints, %" PRIu64 " dropped", quorum->hint_count,
+    char text[160], note[96] = "";
+    uint32_t home = 0;
+    const struct quorum_data *own = own_data(quorum, to->key), *hint = newest_hint(quorum, to->key, &home);
+    if (quorum->hints_dropped > 0) {
+        snprintf(note, sizeof note, "%" PRIu64 " hints · %" PRIu64 " dropped", quorum->hint_count,
                  quorum->hints_dropped);
+    } else if (quorum->hint_count > 0) {
+        snprintf(note, sizeof note, "%" PRIu64 " %s", quorum->hint_count, quorum->hint_count == 1 ? "hint" : "hints");
     }
-    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE, .note = note, .legend = "in a node: its value of the key"});
-    mark_copies(quorum, to);
-    for (uint32_t i = 0; i < quorum->operation_count; i++) {
-        if (quorum->operations[i].phase != QUORUM_FREE && quorum->operations[i].request.key == to->key) {
-            mark_operation(quorum, to, &quorum->operations[i]);
+    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE, .note = note, .is_hollow = true});
+    if (mark_ring(quorum, to) || own != NULL) {
+        struct stage_mark version = version_of(to->key, own, NULL, false);
+        to->mark(to, &version);
+    }
+    if (hint != NULL) {
+        struct stage_mark version = version_of(to->key, hint, NULL, true);
+        to->mark(to, &version);
+        snprintf(text, sizeof text, "%s keeps a write of key %" PRIu64 " for %s", to->name(to, quorum->self), to->key,
+                 to->name(to, home));
+        say(to, to->key, RANK_HINT, text, "That replica did not reply. It gets the hint when it can be reached again.");
+    }
+    snprintf(text, sizeof text, "Key %" PRIu64 " lives on the next %u nodes of the ring", to->key, quorum->replicas);
+    say(to, to->key, RANK_RULE, text, "A read is sure to see a write only if one node replies to both.");
+}
+
+/* ---- What happens ---- */
+
+void quorum_mark_copy(const struct node *node, const struct quorum *quorum, uint64_t key, enum quorum_change change) {
+    static const struct {
+        const char *how, *does, *why;
+    } words[] = {
+        [QUORUM_WRITTEN] = {NULL, NULL, NULL},
+        [QUORUM_RECOVERED] = {"from its disk", NULL, NULL},
+        [QUORUM_MOVED] = {"moved away", NULL, NULL},
+        [QUORUM_REPAIRED] = {"read repair", "is repaired", "A read found that its copy was older than another one."},
+        [QUORUM_HANDED] = {"handed over", "gets a write that it missed", "Another node has kept the write for it."},
+        [QUORUM_SYNCED] = {"anti-entropy", "copies another replica", "Anti-entropy found that their data differs."},
+        [QUORUM_PURGED] = {"tombstone purged", "forgets a deletion",
+                           "The tombstone's grace period is over. A replica that missed it can bring the value back."},
+    };
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    struct stage_mark version = version_of(key, own_data(quorum, key), words[change].how, false);
+    to->mark(to, &version);
+    if (words[change].does != NULL) {
+        char text[160];
+        snprintf(text, sizeof text, "Key %" PRIu64 ": %s %s", key, to->name(to, quorum->self), words[change].does);
+        say(to, key, RANK_HAPPENS, text, words[change].why);
+    }
+}
+
+/* An older write that arrives late is nothing to remark on. */
+void quorum_mark_discard(const struct node *node, const struct quorum *quorum, const struct quorum_data *data) {
+    struct inspector *to = node_stage(node);
+    const struct quorum_data *own = to != NULL ? own_data(quorum, data->key) : NULL;
+    if (own == NULL || data->actors > 0 || data->versions[0].invoked <= own->versions[0].invoked) {
+        return;
+    }
+    char text[160];
+    struct stage_mark version = version_of(data->key, own, "ignores a write: lower timestamp", false);
+    version.failed = 1;
+    to->mark(to, &version);
+    snprintf(text, sizeof text, "%s discards a later write of key %" PRIu64, to->name(to, quorum->self), data->key);
+    say(to, data->key, RANK_HAPPENS, text,
+        "Its timestamp is lower than that of the stored value, and the highest wins.");
+}
+
+void quorum_mark_hint(const struct node *node, const struct quorum *quorum, uint64_t key, bool is_dropped) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL) {
+        return;
+    }
+    char text[160] = "";
+    uint32_t home = 0;
+    const struct quorum_data *hint = newest_hint(quorum, key, &home);
+    if (is_dropped) {
+        snprintf(text, sizeof text, "drops the hint: no room");
+    } else if (hint != NULL) {
+        snprintf(text, sizeof text, "for %s", to->name(to, home));
+    }
+    struct stage_mark version = version_of(key, hint, text, true);
+    version.failed = is_dropped;
+    to->mark(to, &version);
+    if (is_dropped) {
+        snprintf(text, sizeof text, "%s drops a hint for key %" PRIu64, to->name(to, quorum->self), key);
+        say(to, key, RANK_HAPPENS, text, "It has no room for more hints, so the silent replica misses this write.");
+    }
+}
+
+void quorum_mark_replies(const struct node *node, const struct quorum_operation *operation) {
+    struct inspector *to = node_stage(node);
+    if (to == NULL || operation->is_answered || operation->phase == QUORUM_QUERYING) {
+        return;
+    }
+    struct stage_mark replies = {
+        .kind = STAGE_REPLIES, .has_key = true, .key = operation->request.key, .request = &operation->request};
+    for (uint32_t i = 0; i < operation->target_count; i++) {
+        if ((operation->answered >> i & 1) != 0 && operation->targets[i] < MOST_PLACES) {
+            replies.members |= UINT64_C(1) << operation->targets[i];
         }
     }
-    snprintf(text, sizeof text, "Key %" PRIu64 " has %u replicas", to->key, quorum->replicas);
-    say(to, RANK_RULE, text, "A read is sure to see a write only if one node replies to both.");
+    for (uint32_t i = 0; i < operation->group_count; i++) {
+        replies.whole += operation->groups[i].needed;
+    }
+    to->mark(to, &replies);
 }

@@ -33,7 +33,7 @@ static disk_ticket store_sibling(struct node *node, struct quorum *quorum, struc
     made->key = operation->request.key;
     quorum_set_data(node, operation, made);
     node_free(node, made);
-    return quorum_store(node, quorum, operation->data);
+    return quorum_store(node, quorum, operation->data, QUORUM_WRITTEN);
 }
 
 static bool is_after_query(const struct quorum_operation *operation, const struct quorum_version *version) {
@@ -70,6 +70,7 @@ void quorum_start_write(struct node *node, struct quorum *quorum, struct quorum_
     }
     uint32_t homes =
         params->contact == QUORUM_CONTACT_DRAWN ? quorum_draw_homes(node, operation) : quorum_homes(operation);
+    quorum_mark_replies(node, operation);
     quorum_send_data(node, quorum, operation, QUORUM_WRITE, homes, ticket);
     if (quorum_is_sloppy(node, operation)) {
         quorum_ask_stand_ins(node, quorum, operation, quorum_suspects(quorum, operation));
@@ -105,6 +106,7 @@ void quorum_on_write_ack(struct node *node, struct quorum *quorum, const struct 
         return;
     }
     operation->answered |= 1u << target;
+    quorum_mark_replies(node, operation);
     if (!operation->is_answered && quorum_has_quorum(operation)) {
         /* Dynamo 4.5: a write succeeds when w nodes have it. */
         assert(__builtin_popcount(operation->answered) >= least_acks(quorum_params(node)) ||

@@ -162,6 +162,7 @@ void rf_become_leader(struct node *node, struct raft *raft) {
     rf_release_reads(node, raft);
     node_cancel(node, RF_TIMER_ELECTION);
     set_role(node, raft, RF_LEADER);
+    rf_mark_victory(node, raft);
 
     /* Raft 5.3, leader append-only: a leader never changes its existing entries. With this bug it drops those that
      * it does not know to be committed, to start its term with a clean log. */

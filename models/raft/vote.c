@@ -17,6 +17,7 @@ static struct outgoing vote_reply_message(uint32_t type, const struct rf_vote_re
 void rf_ask_votes(struct node *node, struct raft *raft, uint32_t type, uint64_t term, bool is_transfer) {
     struct rf_vote vote = {
         .term = term, .last_index = rf_last_index(raft), .last_term = rf_last_term(raft), .is_transfer = is_transfer};
+    rf_mark_campaign(node, raft, term, type == RF_PRE_VOTE);
     for (uint32_t i = 0; i < raft->peer_count; i++) {
         if (i != raft->self && rf_is_voter(raft, i)) {
             rf_send(node, raft, node_peer(node, i), vote_message(type, &vote));
@@ -42,6 +43,7 @@ void rf_on_pre_vote(struct node *node, struct raft *raft, const struct message *
     /* Dissertation 9.6: a node that could not win the election gets no pre-vote. */
     assert(!is_granted || asked->last_term >= rf_last_term(raft) || rf_has_bug(node, RF_BUG_R16));
     struct rf_vote_reply reply = {.term = is_granted ? asked->term : raft->ballot.term, .is_granted = is_granted};
+    rf_mark_vote(node, raft, message, is_granted);
     rf_send(node, raft, message->from, vote_reply_message(RF_PRE_VOTE_REPLY, &reply));
 }
 
@@ -91,6 +93,7 @@ void rf_on_vote(struct node *node, struct raft *raft, const struct message *mess
            ballot_is_up_to_date(asked->last_term, asked->last_index, rf_last_term(raft), rf_last_index(raft)));
     assert(!is_granted || asked->term == raft->ballot.term); /* Raft 5.1: requests of earlier terms are refused */
     assert(!is_granted || (raft->role != RF_LEADER && raft->role != RF_CANDIDATE)); /* they voted for themselves */
+    rf_mark_vote(node, raft, message, is_granted);
     struct rf_vote_reply reply = {.term = raft->ballot.term, .is_granted = is_granted};
     struct outgoing answer = vote_reply_message(RF_VOTE_REPLY, &reply);
     /* Raft 5.1: term and vote are on stable storage before the reply. R02: the reply goes first. */

@@ -8,6 +8,7 @@
  *     spacelike run --plugin ./pingpong.so pingpong.json
  *     spacelike test --plugin ./pingpong.so pingpong.json --seeds 1-20 */
 #include <spacelike.h>
+#include <stdio.h>
 
 /* What a scenario may set: "params": {"patience": "100ms"}. */
 struct pingpong_params {
@@ -96,10 +97,20 @@ static void on_timer(struct node *node, void *state, uint32_t timer) {
     }
 }
 
-/* For the inspector of the window, and for tests. */
+/* For the inspector of the window, for its stage, and for tests. */
 static void inspect(const void *state, struct inspector *to) {
     const struct pingpong *pingpong = state;
     to->number(to, "rounds", (int64_t)pingpong->rounds);
+    if (to->mark != NULL) { /* somebody watches the stage */
+        const struct pingpong_params *params = node_params(to->self);
+        char text[24];
+        snprintf(text, sizeof text, "%llu", (unsigned long long)pingpong->rounds);
+        struct stage_mark badge = {.kind = STAGE_BADGE, .text = text, .legend = "number: rounds begun", .colour = 1};
+        struct stage_mark timer = {.kind = STAGE_COUNTDOWN, .text = "again", .whole = (uint64_t)params->patience};
+        to->mark(to, &badge);
+        to->mark(to, &timer);
+        to->mark(to, &(struct stage_mark){.kind = STAGE_SENTENCE, .text = "Each request is a round of ping-pong"});
+    }
 }
 
 /* ---- The description: `spacelike explain pingpong --plugin ./pingpong.so` prints it --------------------------------

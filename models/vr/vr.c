@@ -3,6 +3,8 @@
 
 #include "models/consensus/ballot.h"
 
+#include <stdio.h>
+
 void vr_send(struct node *node, node_id to, uint32_t type, const void *body, size_t body_bytes, uint32_t numbers) {
     node_send(node, to,
               (struct outgoing){.type = type,
@@ -130,6 +132,21 @@ static enum admin_answer on_admin(struct node *node, void *state, const struct a
 
 /* ---- Views ---- */
 
+static void mark_stage(const struct vr *vr, struct inspector *to, const char *status) {
+    char text[24];
+    snprintf(text, sizeof text, "%llu", (unsigned long long)vr->view);
+    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
+                                      .text = text,
+                                      .note = vr->status == VR_NORMAL ? NULL : status,
+                                      .legend = "number: view",
+                                      .colour = vr->view,
+                                      .is_hollow = !vr_is_primary(vr)});
+    to->mark(to, &(struct stage_mark){.kind = STAGE_COUNTDOWN,
+                                      .text = "view",
+                                      .legend = "grey ring: time left until it starts a view change",
+                                      .whole = (uint64_t)vr_params(to->self)->view_timeout[1]});
+}
+
 static void inspect(const void *state, struct inspector *to) {
     static const char *const statuses[] = {[VR_RECOVERING] = "recovering",
                                            [VR_OUTSIDE] = "no member",
@@ -137,6 +154,10 @@ static void inspect(const void *state, struct inspector *to) {
                                            [VR_VIEW_CHANGE] = "view change",
                                            [VR_NORMAL] = "backup"};
     const struct vr *vr = state;
+    if (to->mark != NULL) {
+        mark_stage(vr, to, statuses[vr->status]);
+        return;
+    }
     to->text(to, "role", vr_is_primary(vr) ? "primary" : statuses[vr->status]);
     to->number(to, "view", (int64_t)vr->view);
     to->number(to, "last normal view", (int64_t)vr->normal_view);

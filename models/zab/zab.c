@@ -1,6 +1,8 @@
 /* The Zab model: its definition, and the dispatch of events to the other files. */
 #include "models/zab/zab.h"
 
+#include <stdio.h>
+
 /* ---- Boot ---- */
 
 static void boot(struct node *node, struct zab *zab) {
@@ -80,10 +82,29 @@ static void on_disk_done(struct node *node, void *state, disk_ticket ticket, boo
 
 /* ---- Views ---- */
 
+static void mark_stage(const struct zab *zab, struct inspector *to) {
+    char text[24];
+    snprintf(text, sizeof text, "%llu", (unsigned long long)zab->epochs.current);
+    to->mark(to, &(struct stage_mark){.kind = STAGE_BADGE,
+                                      .text = text,
+                                      .note = zb_serves(zab) ? NULL : "does not serve",
+                                      .legend = "number: epoch",
+                                      .colour = zab->epochs.current,
+                                      .is_hollow = zab->state != ZB_LEADING});
+    to->mark(to, &(struct stage_mark){.kind = STAGE_COUNTDOWN,
+                                      .text = "leader",
+                                      .legend = "grey ring: time left until it gives up on its leader",
+                                      .whole = (uint64_t)zb_params(to->self)->sync_limit});
+}
+
 static void inspect(const void *state, struct inspector *to) {
     static const char *const states[] = {
         [ZB_LOOKING] = "looking", [ZB_FOLLOWING] = "following", [ZB_LEADING] = "leading", [ZB_HALTED] = "halted"};
     const struct zab *zab = state;
+    if (to->mark != NULL) {
+        mark_stage(zab, to);
+        return;
+    }
     to->text(to, "state", states[zab->state]);
     to->number(to, "accepted epoch", (int64_t)zab->epochs.accepted);
     to->number(to, "current epoch", (int64_t)zab->epochs.current);

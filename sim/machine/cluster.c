@@ -410,6 +410,18 @@ void cluster_inspect(const struct cluster *cluster, node_id id, struct inspector
     }
 }
 
+void cluster_watch_stage(struct cluster *cluster, struct inspector *stage) {
+    cluster->stage = stage;
+}
+
+struct inspector *node_stage(const struct node *node) {
+    struct inspector *stage = node->cluster->stage;
+    if (stage != NULL) {
+        stage->self = node;
+    }
+    return stage;
+}
+
 bool cluster_peek(const struct cluster *cluster, node_id id, uint64_t key, int64_t *value) {
     const struct node *node = &cluster->nodes[id];
     if (!node->is_up || node->system->model->peek == NULL) {

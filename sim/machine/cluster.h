@@ -178,6 +178,8 @@ bool cluster_list(const struct cluster *cluster, int64_t list, int64_t *before, 
 const char *cluster_print_members(const struct cluster *cluster, node_id node, uint64_t bits, char *text, size_t size);
 /* Does nothing if the node is down. */
 void cluster_inspect(const struct cluster *cluster, node_id node, struct inspector *to);
+/* `stage` gets the marks that handlers publish from now on (node_stage); NULL: no marks. */
+void cluster_watch_stage(struct cluster *cluster, struct inspector *stage);
 bool cluster_peek(const struct cluster *cluster, node_id node, uint64_t key, int64_t *value);
 /* Whether a node holds a queue's or topic's message for a consumer group. `*is_known` is false if the node cannot
  * report that. */

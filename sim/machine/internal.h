@@ -415,6 +415,7 @@ struct cluster {
     struct outside_line *log_lines;
     uint32_t log_count, log_capacity;
     size_t log_bytes;
+    struct inspector *stage; /* NULL: the stage is not watched */
     struct outside_line *refusals;
     uint32_t refusal_count, refusal_capacity;
     bool has_given_up;

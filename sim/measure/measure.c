@@ -253,6 +253,15 @@ struct stale_reads measures_stale_reads(const struct measures *measures, const s
     return count;
 }
 
+const struct operation *measures_stale_read(const struct measures *measures, uint32_t rank) {
+    const struct samples *versions = &lazy_staleness(measures)->versions;
+    if (rank >= versions->count) {
+        return NULL;
+    }
+    const struct sample *sample = &versions->items[versions->count - 1 - rank];
+    return sample->value > 0 ? &measures->evidence.history->operations[sample->operation] : NULL;
+}
+
 struct stalest_read measures_stalest_read(const struct measures *measures, const struct window *window,
                                           uint32_t workload, sim_time least) {
     const struct filter filter = {&measures->evidence, window, FILTER_ANY, workload, FILTER_ANY};

@@ -155,6 +155,9 @@ struct stale_reads {
 };
 struct stale_reads measures_stale_reads(const struct measures *measures, const struct window *window, uint32_t system);
 
+/* The stale reads of the whole run, by rank from 0, the stalest first; NULL after the last. */
+const struct operation *measures_stale_read(const struct measures *measures, uint32_t rank);
+
 /* The read of one workload in a window that returned the oldest data. */
 struct stalest_read {
     uint64_t judged;    /* number of reads in the window that can be judged; 0: there is no stalest read */

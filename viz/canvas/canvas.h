@@ -129,14 +129,16 @@ void canvas_hover(struct canvas *canvas, struct rect rect, const char *format, .
 
 /*
  * What a click in a window refers to: a node, an event at a node, a time on a horizontal axis, a control of the
- * window, or the countdown around a node.
+ * window, or on the stage the countdown around a node, a message, or the step to another key.
  */
-enum target_kind { TARGET_NODE, TARGET_EVENT, TARGET_TIME, TARGET_ITEM, TARGET_COUNTDOWN };
+enum target_kind { TARGET_NODE, TARGET_EVENT, TARGET_TIME, TARGET_ITEM, TARGET_COUNTDOWN, TARGET_MESSAGE, TARGET_KEY };
 struct canvas_target {
     struct rect rect;
     enum target_kind kind;
-    uint32_t node;     /* node id; for an item, its kind */
-    int64_t at, until; /* for an event, its time; for an axis, its ends from left to right; for an item, its number */
+    uint32_t node; /* node id; for an item, its kind */
+    /* For an event, its time; for an axis, its ends from left to right; for an item, its number; for a message, its
+     * arrival and its number in the moment; for a key, -1 or 1. */
+    int64_t at, until;
 };
 void canvas_target(struct canvas *canvas, const struct canvas_target *target);
 /* Returns the topmost target at this position, or NULL. */

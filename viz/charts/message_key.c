@@ -26,7 +26,7 @@ static int by_name(const void *a, const void *b) {
 }
 
 /* Avoids the colours that are reserved for outcomes, reads and writes. An unlisted type looks like the first type. */
-static struct message_look look_of(const struct facts *facts, const char *type) {
+struct message_look message_look_of(const struct facts *facts, const char *type) {
     static const enum ink inks[] = {INK_INDIGO, INK_SKY, INK_BROWN, INK_TEAL, INK_OLIVE};
     enum { INKS = sizeof inks / sizeof inks[0], ROUNDS = 3 };
     for (uint32_t i = 0; i < facts->message_count; i++) {
@@ -69,7 +69,7 @@ struct message_key message_key_of(const struct facts *facts, const struct messag
     for (uint32_t t = 0; t < key.type_count; t++) {
         key.types[t].name = types[t].name;
         key.types[t].count = types[t].count;
-        key.types[t].look = look_of(facts, types[t].name);
+        key.types[t].look = message_look_of(facts, types[t].name);
     }
     return key;
 }

@@ -26,6 +26,7 @@ struct message_key {
     uint32_t others;
 };
 
+struct message_look message_look_of(const struct facts *facts, const char *type); /* for pictures without a legend */
 struct message_key message_key_of(const struct facts *facts, const struct message_transit *transits, uint32_t count);
 struct message_look message_key_look(const struct message_key *key, const char *type);
 double message_dash(struct message_look look); /* dash length of its line */

@@ -98,9 +98,16 @@ static struct rect below_title(struct canvas *canvas, struct rect area, const ch
 }
 
 static void draw_cluster_view_page(struct canvas *canvas, struct rect area, const struct picture_data *data) {
+    const struct moment *moment = data->staged != NULL ? data->staged->scene->moment : data->moment;
     char title[64];
-    snprintf(title, sizeof title, "At %.3f s", data->moment != NULL ? fact_seconds(data->moment->at) : 0);
-    stage_draw(canvas, below_title(canvas, area, title), data->facts, data->moment, CLUSTER_VIEW_ALL);
+    snprintf(title, sizeof title, "At %.3f s", moment != NULL ? fact_seconds(moment->at) : 0);
+    if (data->staged == NULL) {
+        cluster_view_draw(canvas, below_title(canvas, area, title), data->facts, moment);
+        return;
+    }
+    canvas_text(canvas, area.x, area.y, ANCHOR_START, TYPE_BODY, INK_FAINT, title); /* the sentence is the title */
+    stage_draw(&(struct stage_view){canvas, data->facts, moment, data->staged->stage, false},
+               (struct rect){area.x, area.y + 12, area.width, area.height - 12});
 }
 
 static void draw_space_time_page(struct canvas *canvas, struct rect area, const struct picture_data *data) {
@@ -154,8 +161,8 @@ static void draw_waterfall_page(struct canvas *canvas, struct rect area, const s
 const struct picture pictures[] = {
     {"overview", "cluster view and story above, timeline below", PICTURE_NEEDS_MOMENT | PICTURE_NEEDS_RUN,
      draw_overview},
-    {"stage", "nodes, logs, messages in flight and partitions at one moment", PICTURE_NEEDS_MOMENT | PICTURE_NEEDS_RUN,
-     draw_cluster_view_page},
+    {"stage", "nodes, logs, messages in flight and partitions at one moment",
+     PICTURE_NEEDS_MOMENT | PICTURE_NEEDS_RUN | PICTURE_SHOWS_STAGE, draw_cluster_view_page},
     {"architecture", "which systems call each other, how often, and where calls fail or wait",
      PICTURE_NEEDS_ARCHITECTURE | PICTURE_NEEDS_RUN, draw_architecture_page},
     {"space-time", "messages between nodes, and possible causes of one event", PICTURE_NEEDS_SLICE | PICTURE_NEEDS_RUN,

@@ -5,6 +5,7 @@
 #include "viz/charts/charts.h"
 #include "viz/charts/waterfall.h"
 #include "viz/charts/witness.h"
+#include "viz/run/staged_scene.h"
 
 /* The data that a picture needs. If it needs none of these, the files of a saved run are enough. */
 enum {
@@ -15,12 +16,14 @@ enum {
     PICTURE_NEEDS_WAY = 16,
     PICTURE_NEEDS_ARCHITECTURE = 32,
     PICTURE_SHOWS_ENDPOINTS = 64, /* it needs the run if that has endpoints */
-    PICTURE_SHOWS_SYSTEMS = 128   /* it needs the run if that has several systems */
+    PICTURE_SHOWS_SYSTEMS = 128,  /* it needs the run if that has several systems */
+    PICTURE_SHOWS_STAGE = 256     /* it shows the stage instead of the moment, if there is one */
 };
 
 struct picture_data {
     const struct facts *facts;
-    const struct moment *moment; /* only for pictures that need one; otherwise NULL */
+    const struct moment *moment;       /* only for pictures that need one; otherwise NULL */
+    const struct staged_scene *staged; /* NULL: the run has no stage */
     const struct trace_slice *slice;
     const struct witness *witness; /* NULL: the history is linearizable */
     const struct spans *spans;     /* critical path of one operation; NULL: there is none */

@@ -324,7 +324,6 @@ struct facts *facts_of_run(struct run *run) {
     take_budgets(facts, run);
     facts->log = outside_log(run->cluster);
     story_tell(run, &facts->story);
-    facts_choose_key(facts);
     return facts;
 }
 

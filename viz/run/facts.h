@@ -121,8 +121,6 @@ struct facts {
     double staleness_p99_s, staleness_most_s, versions_most;
     bool has_violation;                   /* a check is violated, maybe as expected */
     const struct check_result *violation; /* the first violated check; NULL: unknown */
-    bool has_followed_key;                /* a key goes wrong, and the stage follows it */
-    uint64_t followed_key;
     struct fact_pacelc pacelc[FACT_MOST_PACELC];
     uint32_t pacelc_count;
     struct fact_sides *sides; /* fact_sides.h; NULL: no partition split a system that clients call */
@@ -147,12 +145,6 @@ struct facts *facts_of_prepared(const struct run *run);
 /* Looks up a metric of the whole run. Used to get the consistency of a staleness workload at each of its offsets. */
 typedef bool (*fact_metric)(const void *context, const char *name, double *value);
 void facts_take_staleness(struct facts *facts, fact_metric metric, const void *context);
-/* Follows the key of the first violation, or else that of the first stale read. */
-void facts_choose_key(struct facts *facts);
-/* The key that the stage follows, or NULL. */
-static inline const uint64_t *fact_followed_key(const struct facts *facts) {
-    return facts->has_followed_key ? &facts->followed_key : NULL;
-}
 void facts_take_consistency(struct facts *facts, const struct scenario *scenario, fact_metric metric,
                             const void *context);
 

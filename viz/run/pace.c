@@ -2,6 +2,7 @@
 
 #include "sim/measure/evidence.h"
 
+#include <assert.h>
 #include <math.h>
 #include <string.h>
 
@@ -105,6 +106,17 @@ struct pace pace_of(const struct facts *facts) {
     add_part(&pace, facts->duration, calm);
     pace.opening = opening_of(facts, &pace);
     return pace;
+}
+
+void pace_slow_down(struct pace *pace, sim_time from, sim_time until, double speed) {
+    const struct pace before = *pace;
+    assert(pace->count + 2 <= PACE_MOST_PARTS);
+    pace->count = 0;
+    for (const struct pace_part *part = before.parts; part < before.parts + before.count; part++) {
+        add_part(pace, earlier(from, part->until), part->speed);
+        add_part(pace, earlier(until, part->until), fmin(speed, part->speed));
+        add_part(pace, part->until, part->speed);
+    }
 }
 
 sim_time pace_advance(const struct pace *pace, sim_time at, double seconds) {

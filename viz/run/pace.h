@@ -8,6 +8,7 @@
 #include "viz/run/facts.h"
 
 enum { PACE_MOST_EVENTS = 12 }; /* later events pass at the calm speed */
+enum { PACE_MOST_SLOWED = 4, PACE_MOST_PARTS = 3 * PACE_MOST_EVENTS + 2 + 2 * PACE_MOST_SLOWED };
 
 struct pace_part {
     sim_time from, until;
@@ -19,11 +20,13 @@ struct pace {
     sim_time trouble;
     sim_time begins;  /* the first operation or trouble; the time before it passes almost at once */
     sim_time opening; /* without trouble: soon after the measured load begins */
-    struct pace_part parts[3 * PACE_MOST_EVENTS + 2]; /* they cover the run in order, without gaps */
+    struct pace_part parts[PACE_MOST_PARTS]; /* they cover the run in order, without gaps */
     uint32_t count;
 };
 
 struct pace pace_of(const struct facts *facts);
+/* Plays a time no faster than `speed`. Call it at most PACE_MOST_SLOWED times. */
+void pace_slow_down(struct pace *pace, sim_time from, sim_time until, double speed);
 
 /* The time that the run has reached `seconds` of real time after `at`; at most its end. */
 sim_time pace_advance(const struct pace *pace, sim_time at, double seconds);

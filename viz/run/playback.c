@@ -164,8 +164,9 @@ struct moment *playback_moment(const struct playback *playback) {
     return moment;
 }
 
-void playback_add_stages(const struct playback *playback, struct moment *moment, const uint64_t *followed) {
-    tracer_add_stages(playback->tracer, moment, followed);
+struct stage *playback_stage(const struct playback *playback, const struct moment *moment,
+                             const struct stage_script *script) {
+    return stage_new(playback->run, moment, script);
 }
 
 struct trace_slice *playback_slice(const struct playback *playback, sim_time until, sim_time span, uint32_t most) {

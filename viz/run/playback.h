@@ -5,7 +5,7 @@
 #ifndef VIZ_RUN_PLAYBACK_H
 #define VIZ_RUN_PLAYBACK_H
 
-#include "viz/run/tracer.h"
+#include "viz/run/stage.h"
 
 struct playback;
 
@@ -23,7 +23,8 @@ sim_time playback_now(const struct playback *playback);
 
 /* See tracer.h. */
 struct moment *playback_moment(const struct playback *playback);
-void playback_add_stages(const struct playback *playback, struct moment *moment, const uint64_t *followed);
+struct stage *playback_stage(const struct playback *playback, const struct moment *moment,
+                             const struct stage_script *script); /* see stage_new */
 struct trace_slice *playback_slice(const struct playback *playback, sim_time until, sim_time span, uint32_t most);
 /* The node's state, one "name: value" per line; nothing if the node is down. */
 void playback_inspect(const struct playback *playback, node_id node, struct text *out);

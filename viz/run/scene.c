@@ -23,9 +23,8 @@ static uint32_t liveliness(const struct moment *moment) {
 }
 
 /* Steps through the events after the requested time, to the moment with the most activity. */
-static struct moment *livelier_moment(struct scene *scene, sim_time until, const uint64_t *followed) {
+static struct moment *livelier_moment(struct scene *scene, sim_time until) {
     struct moment *best = tracer_moment(scene->tracer);
-    tracer_add_stages(scene->tracer, best, followed);
     for (uint32_t i = 0; i < MOST_TRIES && world_now(scene->run->world) < until; i++) {
         if (run_advance(scene->run, until, 1) == 0) {
             break;
@@ -34,7 +33,6 @@ static struct moment *livelier_moment(struct scene *scene, sim_time until, const
         if (liveliness(moment) > liveliness(best)) {
             moment_free(best);
             best = moment;
-            tracer_add_stages(scene->tracer, best, followed);
         } else {
             moment_free(moment);
         }
@@ -153,7 +151,7 @@ struct scene *scene_new(const struct scenario *scenario, uint64_t tie_salt, cons
         take_slice(scene, wish);
     }
     sim_time last = wish->at + search < scenario->duration ? wish->at + search : scenario->duration;
-    scene->moment = livelier_moment(scene, wish->is_about ? last : 0, wish->followed);
+    scene->moment = wish->is_about ? livelier_moment(scene, last) : tracer_moment(scene->tracer);
     return scene;
 }
 

@@ -23,8 +23,7 @@ struct scene_wish {
      * NULL.
      */
     const char *failure;
-    const uint64_t *followed; /* the key that the stage follows; or NULL */
-    bool wants_slice;         /* false: only the moment is needed */
+    bool wants_slice; /* false: only the moment is needed */
 };
 
 struct scene {

@@ -2,77 +2,141 @@
 
 #include "sim/base/memory.h"
 
+#include <assert.h>
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { MOST_ITEMS = 4096, COLUMNS_BEFORE_GAP = 6 };
 
+/* ---- Asking the nodes ---- */
+
 struct collector {
-    struct inspector base; /* must be first: the callbacks cast it to this struct */
-    const struct cluster *cluster;
-    struct stage *stage;
-    node_id node;
+    struct stage_inspector inspector;
+    struct stage_items *list;
     uint64_t last_column;
     bool wants_only_cells;
 };
 
-/* ---- The inspector ---- */
-
-static void skip_number(struct inspector *to, const char *name, int64_t value) {
-    (void)to, (void)name, (void)value;
-}
-
-static void skip_text(struct inspector *to, const char *name, const char *value) {
-    (void)to, (void)name, (void)value;
-}
-
-static void skip_node(struct inspector *to, const char *name, node_id value) {
-    (void)to, (void)name, (void)value;
-}
-
-static const char *name_member(struct inspector *to, size_t member) {
-    const struct collector *collector = (const struct collector *)to;
-    if (member >= collector->stage->node_count) {
-        return "nobody";
-    }
-    return cluster_name(collector->cluster, collector->stage->first + (node_id)member);
-}
-
-/* A text that is too long ends before the first character that does not fit. */
-static void copy_text(char to[STAGE_TEXT_BYTES], const char *text) {
-    size_t length = text != NULL ? strlen(text) : 0;
-    if (length >= STAGE_TEXT_BYTES) {
-        length = STAGE_TEXT_BYTES - 1;
-        while (length > 0 && ((unsigned char)text[length] & 0xC0) == 0x80) {
-            length--;
-        }
-    }
-    snprintf(to, STAGE_TEXT_BYTES, "%.*s", (int)length, text != NULL ? text : "");
-}
-
 static void add_mark(struct inspector *to, const struct stage_mark *mark) {
     const struct collector *collector = (const struct collector *)to;
-    struct stage *stage = collector->stage;
-    bool is_wanted = !collector->wants_only_cells;
+    bool is_wanted = !collector->wants_only_cells && (!mark->has_key || mark->key == to->key);
     if (mark->kind == STAGE_CELL) {
         is_wanted = mark->index >= to->column && mark->index <= collector->last_column;
     }
-    if (!is_wanted || stage->count == MOST_ITEMS) {
-        return;
+    if (mark->kind == STAGE_PLACE) { /* the first node that knows the ring speaks for all */
+        const struct stage_items *list = collector->list;
+        for (uint32_t i = 0; i < list->count && is_wanted; i++) {
+            is_wanted = list->items[i].kind != STAGE_PLACE || list->items[i].node == node_self(to->self);
+        }
     }
-    stage->items = memory_grow(stage->items, stage->count, sizeof *stage->items);
-    struct stage_item *item = &stage->items[stage->count++];
-    *item = (struct stage_item){.kind = mark->kind,
-                                .node = collector->node,
-                                .index = mark->kind == STAGE_COUNTDOWN ? 0 : mark->index,
-                                .whole = mark->whole,
-                                .members = mark->members,
-                                .colour = mark->colour,
-                                .is_hollow = mark->is_hollow};
-    copy_text(item->text, mark->text);
-    copy_text(item->note, mark->note);
-    copy_text(item->title, mark->title);
-    copy_text(item->legend, mark->legend);
+    if (is_wanted && collector->list->count < MOST_ITEMS) {
+        stage_items_add(collector->list, collector->inspector.run, node_self(to->self), mark);
+    }
+}
+
+static void ask_nodes(struct collector *collector, const struct system_config *system) {
+    for (uint32_t i = 0; i < system->nodes; i++) {
+        cluster_inspect(collector->inspector.run->cluster, system->first_node + i, &collector->inspector.base);
+    }
+}
+
+bool stage_has_marks(const struct run *run, uint32_t system) {
+    struct stage_items list = {0};
+    struct collector collector = {.inspector = stage_inspector_of(run, add_mark), .list = &list};
+    if (run->scenario->systems[system].nodes <= STAGE_MOST_NODES) {
+        ask_nodes(&collector, &run->scenario->systems[system]);
+    }
+    const bool has_marks = list.count > 0;
+    stage_items_free(&list);
+    return has_marks;
+}
+
+static void take_marks(struct stage *stage, const struct run *run, uint32_t from, uint32_t until) {
+    struct collector collector = {.inspector = stage_inspector_of(run, add_mark),
+                                  .list = &stage->now,
+                                  .last_column = stage->columns[until - 1],
+                                  .wants_only_cells = from > 0};
+    collector.inspector.base.key = stage->key;
+    collector.inspector.base.column = stage->columns[from];
+    ask_nodes(&collector, &run->scenario->systems[stage->script->system]);
+}
+
+/* ---- Cells ---- */
+
+/* The columns show the surroundings of the lowest and the highest commit index. Returns the number before the gap. */
+static uint32_t choose_columns(struct stage *stage, const struct moment *moment) {
+    uint64_t low = UINT64_MAX, high = 0;
+    for (uint32_t i = 0; i < stage->script->node_count; i++) {
+        const struct moment_node *node = &moment->nodes[stage->script->first + i];
+        const uint64_t known = node->commit > 0 ? node->commit : node->end; /* a restart forgets the commit index */
+        if (known > 0) {
+            low = known < low ? known : low;
+            high = known > high ? known : high;
+        }
+    }
+    low = low < high ? low : high;
+    const bool has_gap = high - low > 8;
+    uint64_t first = low > 2 ? low - 2 : 1;
+    if (!has_gap && first + 8 > high) {
+        first = high > 8 ? high - 8 : 1;
+    }
+    const uint32_t before = has_gap ? COLUMNS_BEFORE_GAP : STAGE_COLUMNS;
+    for (uint32_t i = 0; i < STAGE_COLUMNS; i++) {
+        stage->columns[i] = i < before ? first + i : high - 3 + (i - before);
+    }
+    return before;
+}
+
+static uint64_t term_at(const struct moment_node *node, uint64_t index) {
+    uint32_t i = node->part_count;
+    while (i > 0 && node->parts[i - 1].first > index) {
+        i--;
+    }
+    return i > 0 ? node->parts[i - 1].term : 0;
+}
+
+/* NULL: the node lacks the entry, or it is not among the last ones. */
+static const struct log_entry *entry_at(const struct moment_node *node, uint64_t index) {
+    const struct log_entry *entry = &node->last_entries[index % LOG_LAST_ENTRIES];
+    return index <= node->end && entry->index == (uint32_t)index ? entry : NULL;
+}
+
+/* Whether the node has committed an entry where a leader, or a node that has committed too, has another one. */
+static bool is_contradicted(const struct stage *stage, const struct moment *moment, node_id id, uint64_t index) {
+    const struct log_entry *own = index <= moment->nodes[id].commit ? entry_at(&moment->nodes[id], index) : NULL;
+    for (uint32_t i = 0; i < stage->script->node_count && own != NULL; i++) {
+        const struct moment_node *other = &moment->nodes[stage->script->first + i];
+        const struct log_entry *entry = entry_at(other, index);
+        const bool leads = other->look.role == ROLE_LEADER && other->term >= moment->nodes[id].term;
+        if (entry != NULL && entry->hash != own->hash && (leads || index <= other->commit)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* For a node that publishes no cells, or is down. */
+static void add_probed_log(struct stage *stage, const struct run *run, node_id id, const struct moment *moment) {
+    const struct moment_node *node = &moment->nodes[id];
+    for (uint32_t c = 0; c < STAGE_COLUMNS && stage->columns[c] <= node->end; c++) {
+        const uint64_t term = term_at(node, stage->columns[c]);
+        char text[24] = "";
+        if (term != 0) {
+            snprintf(text, sizeof text, "%" PRIu64, term);
+        }
+        stage_items_add(&stage->now, run, id,
+                        &(struct stage_mark){.kind = STAGE_CELL,
+                                             .text = text,
+                                             .title = "Logs",
+                                             .legend = "colour and number: the leadership that added the entry · "
+                                                       "hollow: not committed",
+                                             .index = stage->columns[c],
+                                             .failed = is_contradicted(stage, moment, id, stage->columns[c]),
+                                             .colour = term,
+                                             .is_hollow = stage->columns[c] > node->commit});
+    }
 }
 
 /* ---- Countdowns ---- */
@@ -84,92 +148,99 @@ struct timers {
 
 static void look_at_timer(void *context, sim_time at, uint64_t order, const struct event *event) {
     const struct timers *timers = context;
-    struct stage *stage = timers->stage;
+    const struct stage_script *script = timers->stage->script;
+    const struct stage_items *now = &timers->stage->now;
     (void)order;
-    if (event->node < stage->first || event->node - stage->first >= stage->node_count || !cluster_event_is_own(event)) {
+    if (event->node < script->first || event->node - script->first >= script->node_count ||
+        !cluster_event_is_own(event)) {
         return;
     }
     struct event_summary summary = cluster_event_summary(timers->run->cluster, event);
-    for (uint32_t i = 0; i < stage->count && summary.kind == EVENT_SUMMARY_TIMER; i++) {
-        struct stage_item *item = &stage->items[i];
+    for (uint32_t i = 0; i < now->count && summary.kind == EVENT_SUMMARY_TIMER; i++) {
+        struct stage_item *item = &now->items[i];
         if (item->kind == STAGE_COUNTDOWN && item->node == event->node && strcmp(item->text, summary.name) == 0) {
-            item->index = (uint64_t)(at - world_now(timers->run->world));
+            item->index = (uint64_t)(at - timers->stage->at);
         }
     }
 }
 
 /* ---- The stage ---- */
 
-/* Returns the number of columns before the gap. */
-static uint32_t choose_columns(struct stage *stage, uint64_t low, uint64_t high) {
-    bool has_gap = high - low > 8;
-    uint64_t first = low > 2 ? low - 2 : 1;
-    if (!has_gap && first + 8 > high) {
-        first = high > 8 ? high - 8 : 1;
-    }
-    uint32_t before = has_gap ? COLUMNS_BEFORE_GAP : STAGE_COLUMNS;
-    for (uint32_t i = 0; i < STAGE_COLUMNS; i++) {
-        stage->columns[i] = i < before ? first + i : high - 3 + (i - before);
-    }
-    return before;
-}
-
-static void ask_nodes(struct collector *collector, uint32_t from, uint32_t until) {
-    const struct stage *stage = collector->stage;
-    collector->base.column = stage->columns[from];
-    collector->last_column = stage->columns[until - 1];
-    collector->wants_only_cells = from > 0;
-    for (uint32_t i = 0; i < stage->node_count; i++) {
-        collector->node = stage->first + i;
-        cluster_inspect(collector->cluster, collector->node, &collector->base);
-    }
-}
-
-struct stage stage_take(const struct run *run, uint32_t system, uint64_t key, uint64_t low, uint64_t high) {
-    struct stage stage = {.key = key};
-    for (node_id id = cluster_node_count(run->cluster); id-- > 0;) {
-        if (cluster_system_of(run->cluster, id) == system) {
-            stage.first = id;
-            stage.node_count++;
+/* Crashes, pauses, partitions and wrong clocks are shown in other ways. */
+static void take_faults(struct stage *stage, const struct run *run) {
+    const struct stage_script *script = stage->script;
+    for (uint32_t i = 0; i < cluster_occurrence_count(run->cluster) && i < script->facts->fault_count; i++) {
+        const struct fault_occurrence *occurrence = cluster_occurrence(run->cluster, i);
+        const struct fact_fault *fault = &script->facts->faults[i];
+        const bool is_damage =
+            fault->kind == FAULT_LOSE_DISK || fault->kind == FAULT_CORRUPT_DISK || fault->kind == FAULT_LYING_SYNC;
+        const bool hinders = fault_kinds[fault->kind].acts_on == FAULT_ON_DISKS || fault->kind == FAULT_SLOW_NODE ||
+                             fault->kind == FAULT_REFUSE;
+        if (!is_damage && !(hinders && fault->until > stage->at)) {
+            continue;
+        }
+        for (uint32_t t = 0; t < occurrence->target_count; t++) {
+            if (occurrence->targets[t] - script->first < script->node_count) {
+                stage->faults[occurrence->targets[t] - script->first] = fault;
+            }
         }
     }
-    if (stage.node_count > STAGE_MOST_NODES) {
-        return stage;
+}
+
+static bool is_any_up(const struct stage_script *script, const struct moment *moment) {
+    bool is_any = false;
+    for (uint32_t i = 0; i < script->node_count; i++) {
+        is_any = is_any || moment->nodes[script->first + i].look.is_up;
     }
-    struct collector collector = {.base = {.number = skip_number,
-                                           .text = skip_text,
-                                           .node = skip_node,
-                                           .mark = add_mark,
-                                           .key = key,
-                                           .name = name_member},
-                                  .cluster = run->cluster,
-                                  .stage = &stage};
-    uint32_t before = choose_columns(&stage, low, high);
-    ask_nodes(&collector, 0, before);
+    return is_any;
+}
+
+struct stage *stage_new(const struct run *run, const struct moment *moment, const struct stage_script *script) {
+    assert(moment->at == world_now(run->world));
+    if (script->node_count > STAGE_MOST_NODES) {
+        return NULL;
+    }
+    struct stage *stage = memory_new(1, sizeof *stage);
+    stage->script = script;
+    stage->at = moment->at;
+    stage->key = stage_script_key(script, moment->at);
+    stage->plain = stage_span_until(script->plain, moment->at);
+    stage->keyed = stage_script_marks(script, stage->key, moment->at);
+    const uint32_t before = choose_columns(stage, moment);
+    take_marks(stage, run, 0, before);
+    if (stage->now.count == 0 && (is_any_up(script, moment) || script->plain.count + script->thread_count == 0)) {
+        stage_free(stage);
+        return NULL;
+    }
     if (before < STAGE_COLUMNS) {
-        ask_nodes(&collector, before, STAGE_COLUMNS);
+        take_marks(stage, run, before, STAGE_COLUMNS);
     }
-    if (stage_find(&stage, STAGE_COUNTDOWN, NODE_NONE) != NULL) {
-        world_each_pending(run->world, look_at_timer, &(struct timers){run, &stage});
+    for (node_id id = script->first; id < script->first + script->node_count; id++) {
+        if (stage_find(stage, STAGE_CELL, id) == NULL) {
+            add_probed_log(stage, run, id, moment);
+        }
+        stage->skews[id - script->first] = cluster_wall(run->cluster, id) - moment->at;
+    }
+    take_faults(stage, run);
+    if (stage_find(stage, STAGE_COUNTDOWN, NODE_NONE) != NULL) {
+        world_each_pending(run->world, look_at_timer, &(struct timers){run, stage});
     }
     return stage;
 }
 
+void stage_free(struct stage *stage) {
+    if (stage != NULL) {
+        stage_items_free(&stage->now);
+        free(stage);
+    }
+}
+
 const struct stage_item *stage_find(const struct stage *stage, enum stage_mark_kind kind, node_id node) {
-    for (uint32_t i = 0; i < stage->count; i++) {
-        if (stage->items[i].kind == kind && (node == NODE_NONE || stage->items[i].node == node)) {
-            return &stage->items[i];
+    for (uint32_t i = 0; i < stage->now.count; i++) {
+        const struct stage_item *item = &stage->now.items[i];
+        if (item->kind == kind && (node == NODE_NONE || item->node == node)) {
+            return item;
         }
     }
     return NULL;
-}
-
-const struct stage_item *stage_highest(const struct stage *stage, enum stage_mark_kind kind) {
-    const struct stage_item *highest = NULL;
-    for (uint32_t i = 0; i < stage->count; i++) {
-        if (stage->items[i].kind == kind && (highest == NULL || stage->items[i].index > highest->index)) {
-            highest = &stage->items[i];
-        }
-    }
-    return highest;
 }

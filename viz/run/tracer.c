@@ -83,6 +83,8 @@ static void on_probe(void *context, const struct probe *probe) {
         break;
     case PROBE_APPEND:
         log_append(node, probe->a, probe->b);
+        node->last_entries[probe->a % LOG_LAST_ENTRIES] =
+            (struct log_entry){(uint32_t)probe->a, (uint32_t)probe_hash(probe->b, probe->c)};
         break;
     case PROBE_TRUNCATE:
         log_truncate(node, probe->a);
@@ -98,10 +100,6 @@ static void on_probe(void *context, const struct probe *probe) {
         break;
     case PROBE_VOTE:
         add_mark(tracer, probe->node, MARK_VOTE, probe->a, probe->b);
-        break;
-    case PROBE_PROPOSE:
-        node->proposed = probe->a;
-        node->proposed_at = probe->at;
         break;
     case PROBE_SUSPECT:
         change_view(tracer, probe);
@@ -242,6 +240,7 @@ static void take_node(const struct tracer *tracer, node_id id, struct moment_nod
     node->applied = record->applied;
     node->parts = record->parts;
     node->part_count = record->count;
+    node->last_entries = record->last_entries;
     node->reported_at = record->has_reported ? record->reported_at : -1;
     node->doubted_by = record->doubted_by;
     node->given_up_by = record->given_up_by;
@@ -307,10 +306,6 @@ struct moment *tracer_moment(const struct tracer *tracer) {
 
 void moment_free(struct moment *moment) {
     if (moment != NULL) {
-        for (uint32_t i = 0; i < moment->stage_count; i++) {
-            free(moment->stages[i].items);
-        }
-        free(moment->stages);
         free(moment->nodes);
         free(moment->cuts);
         free((void *)(uintptr_t)moment->transits);

@@ -6,7 +6,7 @@
 #ifndef VIZ_RUN_TRACER_H
 #define VIZ_RUN_TRACER_H
 
-#include "viz/run/stage.h"
+#include "sim/run/run.h"
 
 /* ---- Recorded data ---- */
 
@@ -39,6 +39,12 @@ struct log_part { /* entries from `first` up to the next part, all of one term *
     uint64_t first, term;
 };
 
+enum { LOG_LAST_ENTRIES = 8 };
+
+struct log_entry { /* the low bits of its index, and of a hash of its term and content */
+    uint32_t index, hash;
+};
+
 struct moment_look { /* the state of a node in pictures */
     bool is_up, is_paused;
     enum node_role role;
@@ -51,9 +57,10 @@ struct moment_node {
     uint64_t end, commit, applied; /* indices of the last, last committed and last applied entries; 0: none */
     const struct log_part *parts;
     uint32_t part_count;
-    uint32_t waiting, busy, cores; /* waiting inputs, busy cores, all cores; `cores` 0: work takes no time */
-    uint32_t asked;                /* client operations in progress that wait for this node */
-    sim_time reported_at;          /* when it first reported a metric of its model; -1: never */
+    const struct log_entry *last_entries; /* by index % LOG_LAST_ENTRIES */
+    uint32_t waiting, busy, cores;        /* waiting inputs, busy cores, all cores; `cores` 0: work takes no time */
+    uint32_t asked;                       /* client operations in progress that wait for this node */
+    sim_time reported_at;                 /* when it first reported a metric of its model; -1: never */
 
     uint32_t doubted_by, given_up_by; /* number of members that suspect it, and that consider it failed */
 };
@@ -79,9 +86,6 @@ struct moment {
     const struct message_transit *transits; /* messages in flight; a lost one stays until it would have arrived */
     uint32_t transit_count;
     const struct moment_fade *fade; /* NULL: no fading */
-    struct stage *stages;           /* by system, after tracer_add_stages */
-    uint32_t stage_count;
-    const struct stage *shown_stage; /* the cluster view draws its marks in the nodes; or NULL */
 };
 
 struct trace_slice_event {
@@ -142,9 +146,6 @@ void tracer_notes_free(struct tracer_notes *notes);
 /* The current state of the run. Valid until the run continues; free with moment_free. */
 struct moment *tracer_moment(const struct tracer *tracer);
 void moment_free(struct moment *moment);
-/* Adds the marks of the models to the current moment. They follow the key `followed`. If it is NULL, they follow the
- * key that was last proposed, or else that of the first operation. */
-void tracer_add_stages(const struct tracer *tracer, struct moment *moment, const uint64_t *followed);
 
 /* The recorded events of the `span` before `until`. If `span` is 0, goes back far enough for `most` messages between
  * nodes. Free with trace_slice_free. */

@@ -10,11 +10,10 @@ struct node_record {
     struct log_part *parts;
     uint32_t count, capacity;
     uint64_t end, commit, applied;
+    struct log_entry last_entries[LOG_LAST_ENTRIES];
     bool has_log, has_reported;
     sim_time reported_at; /* first report; valid if has_reported */
     uint32_t doubted_by, given_up_by;
-    uint64_t proposed;    /* the key or slot of its last proposal */
-    sim_time proposed_at; /* 0: it has made none */
 };
 
 struct tracer {

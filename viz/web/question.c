@@ -79,7 +79,7 @@ PAGE_CALLS(describe) const char *describe(void) {
     add_words(json, "notes", program_take_notes());
     add_subject(json, loaded->run);
     json_put_bool(json, "hasProgram", has_program(loaded->scenario));
-    const uint32_t staged = loaded_run_staged_system(loaded);
+    const uint32_t staged = stage_main_system(loaded->run);
     add_words(json, "stage", staged != UINT32_MAX ? loaded->scenario->systems[staged].name : NULL);
     json_put_bool(json, "hasFailure", turning_has_failure(loaded->run));
     add_checks(json, loaded->run);

@@ -53,6 +53,10 @@ enum player_key {
     PLAYER_ESCAPE,    /* closes what is open */
     PLAYER_SLOW_NODE, /* slows down the panel's node */
     PLAYER_PACE,      /* plays fast while the run is calm, and slowly at events */
+    PLAYER_WRITE,     /* sends a write through the panel's node */
+    PLAYER_READ,
+    PLAYER_NEXT_KEY, /* the stage follows another key */
+    PLAYER_LAST_KEY,
 };
 
 struct key_help {

@@ -2,7 +2,6 @@
 
 #include "sim/base/memory.h"
 #include "sim/run/words/check_words.h"
-#include "viz/run/stage.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -89,6 +88,7 @@ struct loaded_run *loaded_run_load(struct scenario *scenario, const struct run_o
     loaded->scenario = scenario;
     loaded->run = run;
     loaded->notes = notes;
+    loaded->stage_log = stage_log_new(run);
     *loading = loaded;
     readings_take(&loaded->readings, run);
     *loading = NULL;
@@ -133,6 +133,7 @@ void loaded_run_free(struct loaded_run *loaded) {
         free(loaded->story);
         facts_free(loaded->facts);
         run_free(loaded->run);
+        stage_log_free(loaded->stage_log);
         scenario_free(loaded->scenario);
         free(loaded);
     }
@@ -151,16 +152,4 @@ const struct architecture *loaded_run_architecture(struct loaded_run *loaded, si
         loaded->architecture_until = until;
     }
     return loaded->architecture;
-}
-
-uint32_t loaded_run_staged_system(const struct loaded_run *loaded) {
-    const struct scenario *scenario = loaded->scenario;
-    if (scenario->design != NULL) {
-        return UINT32_MAX;
-    }
-    const uint32_t system = scenario->workload_count > 0 ? scenario->workloads[0].target : 0;
-    struct stage stage = stage_take(loaded->run, system, 0, 0, 0);
-    const bool has_marks = stage.count > 0;
-    free(stage.items);
-    return has_marks ? system : UINT32_MAX;
 }

@@ -22,13 +22,15 @@ struct violation {
 enum { LOADED_RUN_VIOLATIONS = 8 };
 
 struct loaded_run {
-    char title[96];  /* the user's action: "crash store/3"; "": none */
-    sim_time parted; /* time of that action; -1 for the original run */
+    char title[96];               /* the user's action: "crash store/3"; "": none */
+    sim_time parted;              /* time of that action; -1 for the original run */
+    const struct operation *sent; /* the operation that the action has sent; or NULL */
     struct scenario *scenario;
     struct run *run; /* a concluded run */
     struct facts *facts;
     struct playback *playback; /* NULL: not shown yet, or freed to make room for another run */
     struct notes *notes;
+    struct stage_log *stage_log;
     struct board board;       /* the sentence about the run, as the page has it */
     struct goal_line *goals;  /* only the wishes */
     struct story_line *story; /* all lines */
@@ -52,9 +54,6 @@ void loaded_run_free(struct loaded_run *loaded);
 /* A player shows one run at a time. If address space is scarce, a hidden run is replayed when it is shown again. */
 void loaded_run_show(struct loaded_run *loaded);
 void loaded_run_hide(struct loaded_run *loaded);
-
-/* The system whose protocol the scenario is about, if that has a stage; otherwise UINT32_MAX. */
-uint32_t loaded_run_staged_system(const struct loaded_run *loaded);
 
 /* The calls between clients and systems in the last full second before `at` (a few seconds if the run is long).
  * Valid until the next call with another time; NULL: the run has too few systems or too many nodes for that. */

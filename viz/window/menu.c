@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <math.h>
 
-enum { ROW = 36 /* enough for a finger */, EDGE = 14, KEY_ROOM = 34, MOST_ROWS = 5 };
+enum { ROW = 36 /* enough for a finger */, EDGE = 14, KEY_ROOM = 34, MOST_ROWS = 7 };
 
 void menu_open(struct player *player, struct rect node) {
     player->shows_menu = true;
@@ -58,8 +58,8 @@ static struct rect place_menu(const struct canvas *canvas, struct rect node, dou
 }
 
 void menu_draw(struct canvas *canvas, const struct player *player) {
-    static const enum player_key offered[MOST_ROWS] = {PLAYER_CRASH, PLAYER_SLOW_NODE, PLAYER_CUT, PLAYER_HALT,
-                                                       PLAYER_HEAL};
+    static const enum player_key offered[MOST_ROWS] = {PLAYER_WRITE, PLAYER_READ, PLAYER_CRASH, PLAYER_SLOW_NODE,
+                                                       PLAYER_CUT,   PLAYER_HALT, PLAYER_HEAL};
     enum player_key keys[MOST_ROWS];
     char texts[MOST_ROWS][96];
     uint32_t count = 0;

@@ -16,8 +16,9 @@ static double draw_row(struct canvas *canvas, struct rect area, double y, enum p
 }
 
 void break_page_draw(struct canvas *canvas, const struct player *player, struct rect area) {
-    static const enum player_key keys[] = {PLAYER_CRASH, PLAYER_SLOW_NODE, PLAYER_HALT,   PLAYER_CUT,     PLAYER_SLOW,
-                                           PLAYER_FIRE,  PLAYER_ALIGN,     PLAYER_SPREAD, PLAYER_REQUEST, PLAYER_HEAL};
+    static const enum player_key keys[] = {PLAYER_CRASH,   PLAYER_SLOW_NODE, PLAYER_HALT,  PLAYER_CUT,
+                                           PLAYER_SLOW,    PLAYER_FIRE,      PLAYER_ALIGN, PLAYER_SPREAD,
+                                           PLAYER_REQUEST, PLAYER_WRITE,     PLAYER_READ,  PLAYER_HEAL};
     char text[96];
     double y = area.y;
     y += LINE * canvas_paragraph(canvas, area.x, y, area.width, LINE, 3, TYPE_BODY, INK_FAINT,

@@ -76,12 +76,21 @@ static void draw_foot(struct canvas *canvas, const struct player *player, struct
         /* Tab and the wheel belong to the page */
         "Click a node to break it   Space: play, pause   arrows: time   E: next event   ?: all keys",
         "Tap a node to break it", NULL};
+    static const char *const hints_on_stage[] = {
+        "Click a node to write, read or break it, a countdown to end it, a message to drop it   Space: play, pause   "
+        "E: next event   ?: all keys",
+        "Click a node to write, read or break it   Space: play, pause   E: next event   ?: all keys",
+        "Tap a node to write, read or break it", NULL};
+    const char *const *texts = player->is_part ? hints_in_page : hints;
+    if (player->script != NULL && !player->shows_architecture && !player->shows_space_time) {
+        texts = hints_on_stage;
+    }
     char news[FOOT_BYTES];
     if (print_news(player, news)) {
         canvas_paragraph(canvas, area.x, area.y + FOOT / 2.0, area.width, LINE, UINT32_MAX, TYPE_BODY, INK_TEXT, news);
     } else {
         canvas_text(canvas, area.x, area.y + FOOT / 2.0, ANCHOR_START, TYPE_AXIS, INK_FAINT,
-                    canvas_first_fitting(canvas, area.width, TYPE_AXIS, player->is_part ? hints_in_page : hints));
+                    canvas_first_fitting(canvas, area.width, TYPE_AXIS, texts));
     }
 }
 
@@ -92,7 +101,7 @@ static void ring_message(struct canvas *canvas, const struct player *player) {
     const struct canvas_target *targets = canvas_targets(canvas, &count);
     for (uint32_t i = 0; i < count && message != NULL; i++) {
         const struct canvas_target *target = &targets[i];
-        if (target->kind == TARGET_EVENT && target->node == message->transit.to &&
+        if ((target->kind == TARGET_EVENT || target->kind == TARGET_MESSAGE) && target->node == message->transit.to &&
             target->at == message->transit.ends) {
             canvas_circle(canvas, target->rect.x + target->rect.width / 2, target->rect.y + target->rect.height / 2, 8,
                           pen_line(INK_TEXT, 1.5));
@@ -115,7 +124,13 @@ static void draw_main(struct canvas *canvas, struct player *player, struct rect 
     } else {
         canvas_target(canvas, &(struct canvas_target){.rect = area, .kind = TARGET_ITEM, .node = ITEM_CLUSTER_VIEW});
         struct moment shown = player->is_playing ? flights_show(&player->flights, moment) : *moment;
-        stage_draw(canvas, area, player->loaded->facts, &shown, player->system);
+        struct stage *stage = staging_now(player, moment);
+        if (stage != NULL) {
+            stage_draw(&(struct stage_view){canvas, player->loaded->facts, &shown, stage, true}, area);
+        } else {
+            cluster_view_draw_system(canvas, area, player->loaded->facts, &shown, player->system);
+        }
+        stage_free(stage);
         ring_message(canvas, player);
         canvas_path(canvas, player->stroke.points, player->stroke.count, false, pen_line(INK_VERMILION, 3));
     }
@@ -133,7 +148,6 @@ static struct scene_now look_now(struct player *player) {
     sim_time until = player->has_chosen ? player->frozen_at : player_now(player);
     struct scene_now scene = {playback_moment(player->loaded->playback),
                               playback_slice(player->loaded->playback, until, 0, SHOWN_TRANSITS)};
-    playback_add_stages(player->loaded->playback, scene.moment, fact_followed_key(player->loaded->facts));
     fade_show(player->fade, scene.moment);
     scene.slice->has_chosen = player->has_chosen;
     scene.slice->chosen_node = player->chosen_node;

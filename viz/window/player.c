@@ -27,15 +27,15 @@ struct player *player_new(struct loaded_run *loaded, const struct player_options
     player->loaded = player->runs[player->run_count++] = loaded;
     loaded_run_show(loaded);
     player->fade = fade_new(loaded->facts->node_count);
-    player->pace = pace_of(loaded->facts);
     player->is_paced = true;
     player->system = CLUSTER_VIEW_ALL;
+    staging_renew(player);
     player->message = MESSAGE_NONE;
     visible_range_all(player);
     player_seek(player, player->pace.opening);
     player->node = first_leader(loaded->facts, player_now(player));
     player->shows_architecture =
-        loaded_run_architecture(loaded, 0) != NULL && loaded_run_staged_system(loaded) == UINT32_MAX;
+        loaded_run_architecture(loaded, 0) != NULL && stage_main_system(loaded->run) == UINT32_MAX;
     return player;
 }
 
@@ -44,6 +44,7 @@ void player_free(struct player *player) {
         for (uint32_t i = 0; i < player->run_count; i++) {
             loaded_run_free(player->runs[i]);
         }
+        stage_script_free(player->script);
         stroke_free(&player->stroke);
         cursors_erase(player, NULL);
         follow_forget(player);
@@ -99,6 +100,7 @@ void player_show_system(struct player *player, const char *name) {
             player->node = scenario->systems[s].first_node;
         }
     }
+    staging_renew(player);
     player->is_part = player->system != CLUSTER_VIEW_ALL;
     player->shows_architecture = player->shows_space_time = player->shows_way = false;
     player->has_news = true;
@@ -188,9 +190,13 @@ static bool escape(struct player *player) {
             return true;
         }
     }
+    if (staging_forget_key(player)) {
+        return true;
+    }
     bool is_inside = player->system != CLUSTER_VIEW_ALL && !player->is_part;
     if (is_inside) {
         player->system = CLUSTER_VIEW_ALL;
+        staging_renew(player);
         player->shows_architecture = true;
         player->shows_space_time = false;
     }
@@ -206,14 +212,17 @@ static void search(struct player *player, enum player_key key) {
         run_branches_drop(player);
     } else if (key == PLAYER_ERASE && length > 0) {
         player->search[length - 1] = '\0';
-    } else if (key == PLAYER_ENTER && length > 0) {
+    } else if (key == PLAYER_ENTER && length > 0 && !staging_find_key(player, player->search)) {
         find_words(player, false);
     }
 }
 
 /* Cycles through the views: architecture (if there are several systems), cluster view, space-time diagram. */
 static void switch_view(struct player *player) {
-    player->system = player->is_part ? player->system : CLUSTER_VIEW_ALL;
+    if (!player->is_part && player->system != CLUSTER_VIEW_ALL) {
+        player->system = CLUSTER_VIEW_ALL;
+        staging_renew(player);
+    }
     if (player->shows_way) {
         player->shows_way = false;
     } else if (player->shows_architecture) {
@@ -252,7 +261,7 @@ static void look(struct player *player, enum player_key key) {
 
 /* Applies a fault to the node on the page. */
 static void break_it(struct player *player, enum player_key key) {
-    struct user_action action = {.kind = action_of_key(key), .node = player->node};
+    struct user_action action = {.kind = action_of_key(key), .node = player->node, .key = staging_key(player)};
     if (player->node >= player->loaded->facts->node_count) {
         return;
     }
@@ -324,6 +333,10 @@ bool player_press(struct player *player, enum player_key key) {
     case PLAYER_NEXT_VIOLATION:
     case PLAYER_LAST_VIOLATION:
         find_violation(player, key == PLAYER_LAST_VIOLATION);
+        break;
+    case PLAYER_NEXT_KEY:
+    case PLAYER_LAST_KEY:
+        staging_step_key(player, key == PLAYER_LAST_KEY);
         break;
     case PLAYER_WHY:
         why_ask(player);

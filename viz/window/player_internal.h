@@ -36,6 +36,8 @@ struct player {
     bool has_stepped; /* the last move was by a single event */
     double played;    /* real seconds of playing, which move the requests between systems */
     struct flights flights;
+    struct stage_script *script;  /* of the displayed run and system; NULL: it has no stage */
+    struct stage_wish wish;       /* the key that the user has chosen */
     uint32_t system;              /* the only system in the cluster view, or CLUSTER_VIEW_ALL */
     bool is_part;                 /* something around the player has chosen that system, and shows the rest */
     bool shows_menu, was_playing; /* was_playing: before the menu opened */
@@ -141,6 +143,17 @@ void follow_show(struct player *player, uint32_t index); /* index in the causes 
 void follow_way(struct player *player); /* shows the operation's critical path, or returns to the cluster view */
 uint32_t follow_operation(const struct player *player, uint32_t index); /* index in the history; UINT32_MAX: none */
 void follow_forget(struct player *player);
+
+/* ---- The stage ---- */
+
+void staging_renew(struct player *player); /* the script and the pace, after the run or the system has changed */
+struct stage *staging_now(const struct player *player, const struct moment *moment); /* NULL: there is none */
+uint64_t staging_key(const struct player *player); /* the key for an operation that the user sends */
+void staging_step_key(struct player *player, bool is_back);
+bool staging_find_key(struct player *player, const char *words); /* false: they are not like "key 17" */
+bool staging_forget_key(struct player *player);                  /* false: the user has chosen none */
+void staging_end_countdown(struct player *player, node_id node);
+void staging_drop_message(struct player *player, const struct canvas_target *target);
 
 /* ---- Injecting faults by hand ---- */
 

@@ -27,6 +27,7 @@ static void choose_node(struct player *player, const struct canvas_target *targe
     if (player->shows_architecture && player->loaded->scenario->systems[system].nodes > 1) { /* opens the box */
         player->shows_architecture = false;
         player->system = system;
+        staging_renew(player);
         snprintf(player->notice, sizeof player->notice, "Esc: back to all systems");
     } else {
         menu_open(player, target->rect);
@@ -52,17 +53,6 @@ static void choose_event(struct player *player, const struct canvas_target *targ
         player->chosen_node = event.node;
         player->chosen_at = event.at;
     }
-}
-
-static void end_countdown(struct player *player, node_id node) {
-    const struct facts *facts = player->loaded->facts;
-    struct moment *moment = playback_moment(player->loaded->playback);
-    playback_add_stages(player->loaded->playback, moment, fact_followed_key(facts));
-    const struct stage_item *countdown = stage_find(&moment->stages[facts->nodes[node].system], STAGE_COUNTDOWN, node);
-    if (countdown != NULL) {
-        run_branches_do(player, &(struct user_action){.kind = ACTION_FIRE, .node = node, .timer = countdown->text});
-    }
-    moment_free(moment);
 }
 
 static void choose_item(struct player *player, const struct canvas_target *target) {
@@ -103,8 +93,12 @@ void player_click(struct player *player, const struct canvas *canvas, double x, 
     } else if (target->kind == TARGET_NODE) {
         choose_node(player, target);
     } else if (target->kind == TARGET_COUNTDOWN) {
-        end_countdown(player, target->node);
-    } else if (target->kind == TARGET_EVENT) {
+        staging_end_countdown(player, target->node);
+    } else if (target->kind == TARGET_MESSAGE && player->page != PAGE_MESSAGE) {
+        staging_drop_message(player, target);
+    } else if (target->kind == TARGET_KEY) {
+        staging_step_key(player, target->at < 0);
+    } else if (target->kind == TARGET_EVENT || target->kind == TARGET_MESSAGE) {
         choose_event(player, target);
     } else if (target->kind == TARGET_TIME) {
         player->drag = DRAG_PLAYHEAD;

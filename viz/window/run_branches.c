@@ -15,9 +15,9 @@ enum action_kind action_of_key(enum player_key key) {
         [ACTION_CRASH] = PLAYER_CRASH,         [ACTION_PAUSE] = PLAYER_HALT,    [ACTION_CUT] = PLAYER_CUT,
         [ACTION_SLOW] = PLAYER_SLOW,           [ACTION_FIRE] = PLAYER_FIRE,     [ACTION_ALIGN] = PLAYER_ALIGN,
         [ACTION_SLOW_NODE] = PLAYER_SLOW_NODE, [ACTION_SPREAD] = PLAYER_SPREAD, [ACTION_HEAL] = PLAYER_HEAL,
-        [ACTION_REQUEST] = PLAYER_REQUEST};
+        [ACTION_REQUEST] = PLAYER_REQUEST,     [ACTION_WRITE] = PLAYER_WRITE,   [ACTION_READ] = PLAYER_READ};
     int kind = 0;
-    while (kind < ACTION_COUNT && keys[kind] != key) {
+    while (kind < ACTION_COUNT && (keys[kind] != key || key == PLAYER_NOTHING)) {
         kind++;
     }
     return (enum action_kind)kind;
@@ -29,7 +29,7 @@ void run_branches_show(struct player *player, uint32_t index) {
         loaded_run_hide(player->loaded);
         player->loaded = player->runs[index];
         loaded_run_show(player->loaded);
-        player->pace = pace_of(player->loaded->facts);
+        staging_renew(player);
         follow_forget(player);
         player_seek(player, now);
     }
@@ -65,7 +65,8 @@ static struct loaded_run *run_text(struct player *player, const char *text, size
     return loaded;
 }
 
-static void add(struct player *player, const struct text *scenario, const char *title) {
+static void add(struct player *player, const struct user_action *action, const struct text *scenario,
+                const char *title) {
     struct loaded_run *loaded =
         run_text(player, scenario->bytes, scenario->length, player->loaded->scenario->seed, true);
     if (loaded == NULL) {
@@ -75,6 +76,11 @@ static void add(struct player *player, const struct text *scenario, const char *
         make_room(player);
     }
     loaded->parted = player_now(player);
+    loaded->sent = user_action_operation(loaded, action, loaded->parted);
+    player->wish.has_key = player->wish.has_key && loaded->sent == NULL;
+    if (loaded->sent == NULL && player->script != NULL && player->script->has_versions) {
+        player->wish = (struct stage_wish){.has_key = true, .key = player->script->key}; /* the stage stays as it is */
+    }
     snprintf(loaded->title, sizeof loaded->title, "%s", title);
     player->runs[player->run_count++] = loaded;
     run_branches_show(player, player->run_count - 1);
@@ -97,7 +103,7 @@ void run_branches_seed(struct player *player, bool is_back) {
         player->runs[0] = player->loaded = loaded;
         player->run_count = 1;
         loaded_run_show(loaded);
-        player->pace = pace_of(loaded->facts);
+        staging_renew(player);
         snprintf(player->notice, sizeof player->notice, "the same scenario with other luck (seed %" PRIu64 ")", seed);
         follow_forget(player);
         player_seek(player, now);
@@ -108,7 +114,7 @@ void run_branches_do(struct player *player, const struct user_action *action) {
     char title[96];
     struct text scenario = {0};
     if (user_action_write(player->loaded, action, &scenario, title, sizeof title)) {
-        add(player, &scenario, title);
+        add(player, action, &scenario, title);
     } else {
         snprintf(player->notice, sizeof player->notice, "%s", title);
     }

@@ -2,6 +2,8 @@
 
 #include "sim/base/units.h"
 #include "sim/format/json.h"
+#include "sim/load/aim.h"
+#include "sim/machine/operation.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -120,25 +122,99 @@ static void fire_all(struct draft *draft, node_id node, const char *timer, bool 
     }
 }
 
-/* One of the first workload's clients invokes an additional operation. */
-static bool add_operation(struct draft *draft) {
-    char at[32];
-    cJSON *several = cJSON_GetObjectItemCaseSensitive(draft->root, "workloads");
-    cJSON *workload = several != NULL ? several->child : cJSON_GetObjectItemCaseSensitive(draft->root, "workload");
-    if (workload == NULL) {
+static cJSON *endpoint_of(const struct draft *draft, node_id endpoint) {
+    return endpoint < draft->loaded->facts->node_count ? name_of(draft, endpoint) : cJSON_CreateString("clients");
+}
+
+/* The link loses everything at the instant when the message is sent. */
+static void drop(struct draft *draft, const struct message_transit *transit) {
+    draft->now = transit->sent > 0 ? transit->sent - 1 : 0;
+    cJSON *what = add_fault(draft, FAULT_DEGRADE, cJSON_CreateObject());
+    cJSON_AddItemToObject(what, "from", endpoint_of(draft, transit->from));
+    cJSON_AddItemToObject(what, "to", endpoint_of(draft, transit->to));
+    cJSON_AddNumberToObject(what, "loss", 1);
+    cJSON_AddStringToObject(cJSON_GetArrayItem(draft->faults, cJSON_GetArraySize(draft->faults) - 1), "for", "2ns");
+}
+
+/* ---- Operations ---- */
+
+/* Finds the first workload that can send the action's operation through its node. False: there is none. */
+static bool find_aim(const struct loaded_run *loaded, const struct user_action *action, uint32_t *number,
+                     struct aim *aim) {
+    const struct scenario *scenario = loaded->scenario;
+    if (action->kind != ACTION_WRITE && action->kind != ACTION_READ) {
         return false;
     }
-    cJSON *times = cJSON_GetObjectItemCaseSensitive(workload, "besides");
-    times = times != NULL ? times : cJSON_AddArrayToObject(workload, "besides");
-    int place = 0;
-    const cJSON *time;
-    cJSON_ArrayForEach(time, times) { /* ascending */
-        int64_t before;
-        char error[160];
-        place += units_read_duration(time->valuestring, &before, error, sizeof error) && before <= draft->now;
+    for (*number = 0; *number < scenario->workload_count; ++*number) {
+        const struct workload_config *workload = &scenario->workloads[*number];
+        *aim = (struct aim){
+            .is_set = true, .kind = action->kind == ACTION_WRITE ? OP_WRITE : OP_READ, .through = action->node};
+        if (workload->kind == WORKLOAD_FEED) {
+            aim->kind = action->kind == ACTION_WRITE ? OP_POST : OP_LOAD;
+        }
+        const struct keys_config *keys = aim->kind == OP_POST ? &workload->feed.posters : &workload->keys;
+        aim->key = action->key >= keys->first && action->key - keys->first < keys->count ? action->key : keys->first;
+        if (workload->target == loaded->facts->nodes[action->node].system && workload_can_aim(workload, aim->kind)) {
+            return true;
+        }
     }
-    cJSON_InsertItemInArray(times, place, cJSON_CreateString(units_write_duration(at, sizeof at, draft->now)));
+    return false;
+}
+
+/* A client of the workload invokes an additional operation. Takes `entry`. */
+static bool add_operation(struct draft *draft, uint32_t number, cJSON *entry) {
+    cJSON *several = cJSON_GetObjectItemCaseSensitive(draft->root, "workloads");
+    cJSON *workload = several != NULL ? cJSON_GetArrayItem(several, (int)number)
+                                      : cJSON_GetObjectItemCaseSensitive(draft->root, "workload");
+    if (workload == NULL) {
+        cJSON_Delete(entry);
+        return false;
+    }
+    const struct workload_config *config = &draft->loaded->scenario->workloads[number];
+    cJSON *entries = cJSON_GetObjectItemCaseSensitive(workload, "besides");
+    entries = entries != NULL ? entries : cJSON_AddArrayToObject(workload, "besides");
+    int place = 0;
+    for (uint32_t i = 0; i < config->besides_count; i++) { /* ascending */
+        place += config->besides[i] <= draft->now;
+    }
+    cJSON_InsertItemInArray(entries, place, entry);
     return true;
+}
+
+static cJSON *time_of(const struct draft *draft) {
+    char at[32];
+    return cJSON_CreateString(units_write_duration(at, sizeof at, draft->now));
+}
+
+static bool add_aimed_operation(struct draft *draft, const struct user_action *action) {
+    uint32_t number;
+    struct aim aim;
+    if (!find_aim(draft->loaded, action, &number, &aim)) {
+        return false;
+    }
+    cJSON *entry = cJSON_CreateObject();
+    cJSON_AddItemToObject(entry, "at", time_of(draft));
+    cJSON_AddStringToObject(entry, "operation", operation_kinds[aim.kind].name);
+    cJSON_AddNumberToObject(entry, "key", (double)aim.key);
+    cJSON_AddItemToObject(entry, "through", name_of(draft, aim.through));
+    return add_operation(draft, number, entry);
+}
+
+const struct operation *user_action_operation(const struct loaded_run *loaded, const struct user_action *action,
+                                              sim_time at) {
+    const struct operation *found = NULL;
+    uint32_t number;
+    struct aim aim;
+    if (!find_aim(loaded, action, &number, &aim)) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < loaded->facts->operation_count && loaded->facts->operations[i].invoked <= at; i++) {
+        const struct operation *it = &loaded->facts->operations[i];
+        if (it->invoked == at && it->workload == number && it->kind == aim.kind && it->key == aim.key) {
+            found = it;
+        }
+    }
+    return found;
 }
 
 /* Sets the seed of this run, whatever the file says. */
@@ -212,7 +288,13 @@ static bool do_action(struct draft *draft, const struct user_action *action) {
         slow_node(draft, action->node);
         return true;
     case ACTION_REQUEST:
-        return add_operation(draft);
+        return add_operation(draft, 0, time_of(draft));
+    case ACTION_WRITE:
+    case ACTION_READ:
+        return add_aimed_operation(draft, action);
+    case ACTION_DROP:
+        drop(draft, action->transit);
+        return true;
     case ACTION_HEAL:
         return end_faults(draft, NODE_NONE, 0) > 0;
     default:
@@ -252,6 +334,9 @@ bool user_action_write(const struct loaded_run *loaded, const struct user_action
     }
     if (action->kind == ACTION_CUT && action->is_cut != NULL) {
         name_cut(loaded, action, title, size);
+    } else if (action->kind == ACTION_DROP) {
+        snprintf(title, size, "drop %s to %s", action->transit->type,
+                 cluster_name(loaded->run->cluster, action->transit->to));
     } else if (action->kind == ACTION_SLOW) {
         snprintf(title, size, "slow link %s - %s", node_name(loaded, action->node), node_name(loaded, action->other));
     } else if (user_action_offer(loaded, action->kind, action->node, title, size) == NULL) {
@@ -279,6 +364,8 @@ const char *user_action_offer(const struct loaded_run *loaded, enum action_kind 
     const struct playback *playback = loaded->playback;
     const char *name = node_name(loaded, node);
     sim_time due;
+    uint32_t workload;
+    struct aim aim;
     bool is_up = playback_is_up(playback, node);
     if (kind == ACTION_CRASH) {
         snprintf(text, size, "%s %s", is_up ? fault_kind_name(FAULT_CRASH) : "start", name);
@@ -292,6 +379,9 @@ const char *user_action_offer(const struct loaded_run *loaded, enum action_kind 
         snprintf(text, size, "slow down %s", name);
     } else if (kind == ACTION_REQUEST && loaded->facts->client_count > 0) {
         snprintf(text, size, "send a request");
+    } else if (find_aim(loaded, &(struct user_action){.kind = kind, .node = node}, &workload, &aim)) {
+        snprintf(text, size, "%s through %s", aim.kind == OP_LOAD ? "load a page" : operation_kinds[aim.kind].name,
+                 name);
     } else if (kind == ACTION_HEAL) {
         snprintf(text, size, "end all faults");
     } else {

@@ -15,6 +15,9 @@ enum action_kind {
     ACTION_SPREAD,    /* like ACTION_ALIGN, but on one node after another */
     ACTION_REQUEST,   /* a client sends a request */
     ACTION_HEAL,      /* ends all active faults */
+    ACTION_WRITE,     /* a client sends a write or a post through a node */
+    ACTION_READ,      /* likewise, a read or the load of a page */
+    ACTION_DROP,      /* loses a message */
     ACTION_COUNT
 };
 
@@ -23,6 +26,8 @@ struct user_action {
     node_id node, other; /* `other` is the second end of a link */
     const char *timer;   /* for ACTION_FIRE; NULL: the first one that is armed */
     const bool *is_cut;  /* by node, for ACTION_CUT; NULL: only `node` */
+    uint64_t key;        /* for ACTION_WRITE and ACTION_READ; if the workload lacks it, its first key is used */
+    const struct message_transit *transit; /* for ACTION_DROP */
 };
 
 /* Writes the scenario of `loaded` with the action at the playback's current time, as JSON that ends with a line
@@ -30,6 +35,10 @@ struct user_action {
  * `title`. */
 bool user_action_write(const struct loaded_run *loaded, const struct user_action *action, struct text *scenario,
                        char *title, size_t size);
+
+/* The operation that the action has sent at `at`, in the run that it has started; NULL: none. */
+const struct operation *user_action_operation(const struct loaded_run *loaded, const struct user_action *action,
+                                              sim_time at);
 
 /* The name of the action for this node: "crash store/3"; NULL: it is not available. */
 const char *user_action_offer(const struct loaded_run *loaded, enum action_kind kind, node_id node, char *text,

@@ -31,6 +31,7 @@ struct viewed {
     bool is_listed[VIEW_MOST_PICTURES];
     struct run *run;
     struct facts *facts;
+    struct stage_log *stage_log; /* NULL: no picture shows the stage */
 };
 
 static bool list_pictures(struct viewed *viewed) {
@@ -59,12 +60,27 @@ static uint32_t needs_of(const struct viewed *viewed) {
     return needs;
 }
 
+static bool needs_moment(const struct viewed *viewed, bool has_stage) {
+    for (uint32_t i = 0; i < picture_count; i++) {
+        const bool shows_stage = has_stage && (pictures[i].needs & PICTURE_SHOWS_STAGE) != 0;
+        if (viewed->is_listed[i] && (pictures[i].needs & PICTURE_NEEDS_MOMENT) != 0 && !shows_stage) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void execute(struct viewed *viewed) {
     struct run_options options = {.progress = is_terminal(stderr) ? progress_show : NULL,
                                   .tie_salt = viewed->tie_salt,
                                   .keep_probes = viewed->scenario->design != NULL /* for its steps */};
     single_expect_crash(viewed->scenario, viewed->sets, viewed->set_count, &options);
-    viewed->run = run_execute(viewed->scenario, &options);
+    viewed->run = run_prepare(viewed->scenario, &options);
+    if ((needs_of(viewed) & PICTURE_SHOWS_STAGE) != 0) {
+        viewed->stage_log = stage_log_new(viewed->run);
+    }
+    run_until(viewed->run, viewed->scenario->duration);
+    run_conclude(viewed->run);
     viewed->facts = facts_of_run(viewed->run);
     progress_clear();
 }
@@ -227,10 +243,13 @@ static enum exit_status draw(const struct viewed *viewed) {
     if ((needs & PICTURE_NEEDS_WAY) != 0 && !find_spans(viewed, &spans)) {
         return EXIT_INPUT;
     }
-    if (needs & PICTURE_NEEDS_MOMENT) {
+    struct staged_scene *staged = NULL;
+    if (viewed->stage_log != NULL) {
+        staged = staged_scene_new(viewed->run, facts, viewed->stage_log, order->has_at ? &order->at : NULL);
+    }
+    if (needs_moment(viewed, staged != NULL)) {
         struct scene_wish wish = {.at = order->has_at ? order->at : scene_usual_moment(facts),
                                   .is_about = !order->has_at,
-                                  .followed = fact_followed_key(facts),
                                   .chosen = NODE_NONE};
         cluster_view = scene_new(viewed->scenario, viewed->tie_salt, &wish);
     }
@@ -249,6 +268,7 @@ static enum exit_status draw(const struct viewed *viewed) {
     }
     struct picture_data data = {.facts = facts,
                                 .moment = cluster_view != NULL ? cluster_view->moment : NULL,
+                                .staged = staged,
                                 .slice = slice != NULL ? slice->slice : NULL,
                                 .witness = &witness,
                                 .spans = &spans,
@@ -257,6 +277,7 @@ static enum exit_status draw(const struct viewed *viewed) {
     architecture_free(architecture);
     witness_free(&witness);
     free(spans.items);
+    staged_scene_free(staged);
     scene_free(cluster_view);
     scene_free(slice);
     free(words);
@@ -287,6 +308,7 @@ enum exit_status view_scenario(const struct view_order *order) {
     }
     facts_free(viewed.facts);
     run_free(viewed.run);
+    stage_log_free(viewed.stage_log);
     scenario_free(scenario);
     return status;
 }
@@ -364,6 +386,7 @@ enum exit_status view_folder(const struct view_order *order) {
     }
     facts_free(viewed.facts);
     run_free(viewed.run);
+    stage_log_free(viewed.stage_log);
     scenario_free(scenario);
     saved_run_free(saved);
     text_free(&error);

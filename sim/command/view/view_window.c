@@ -16,6 +16,8 @@ static void tell_frames(const struct frames *drawn, const struct frames *shown) 
     printf("%llu frames: drawn in %.1f ms (median; 99th percentile %.1f ms), displayed after %.1f ms (%.1f ms)\n",
            (unsigned long long)drawn->count, frames_quantile(drawn, 0.5), frames_quantile(drawn, 0.99),
            frames_quantile(shown, 0.5), frames_quantile(shown, 0.99));
+    printf("95%% of them were drawn within %.1f ms, and displayed within %.1f ms\n", frames_quantile(drawn, 0.95),
+           frames_quantile(shown, 0.95));
 }
 
 static enum exit_status show(const struct view_order *order, struct scenario *scenario, uint64_t tie_salt) {

@@ -43,7 +43,8 @@ static struct spans slowest_of(const struct run *run) {
     return spans;
 }
 
-static void check_pictures(const char *path, const struct scenario *scenario, struct run *run) {
+static void check_pictures(const char *path, const struct scenario *scenario, struct run *run,
+                           const struct stage_log *log) {
     static const struct {
         double width, height;
         enum theme theme;
@@ -57,7 +58,9 @@ static void check_pictures(const char *path, const struct scenario *scenario, st
     struct scene *cluster_view = scene_new(scenario, 0, &moment), *diagram = scene_new(scenario, 0, &slice);
     struct spans spans = slowest_of(run);
     struct architecture *architecture = architecture_of_run(run, -1);
+    struct staged_scene *staged = staged_scene_new(run, facts, log, NULL);
     struct picture_data data = {.facts = facts,
+                                .staged = staged,
                                 .moment = cluster_view->moment,
                                 .slice = diagram->slice,
                                 .spans = &spans,
@@ -81,6 +84,7 @@ static void check_pictures(const char *path, const struct scenario *scenario, st
     text_free(&problems);
     free(spans.items);
     architecture_free(architecture);
+    staged_scene_free(staged);
     scene_free(cluster_view);
     scene_free(diagram);
     facts_free(facts);
@@ -140,10 +144,14 @@ static void check_scenario(const char *path) {
         report_case(path, "is read", &errors);
     } else {
         struct run_options run_options = {0};
-        struct run *run = run_execute(scenario, &run_options);
-        check_pictures(path, scenario, run);
+        struct run *run = run_prepare(scenario, &run_options);
+        struct stage_log *log = stage_log_new(run);
+        run_until(run, scenario->duration);
+        run_conclude(run);
+        check_pictures(path, scenario, run, log);
         check_page(path, run);
         run_free(run);
+        stage_log_free(log);
     }
     scenario_free(scenario);
     text_free(&errors);

@@ -79,9 +79,14 @@ static bool shows_start(const char *start) {
 
 static struct point place_of(const char *node) {
     struct canvas *canvas = draw(1600, 900);
-    const struct label *name = find_label(canvas, node);
-    ck_assert_ptr_nonnull(name);
-    struct point place = {name->rect.x + name->rect.width / 2, name->rect.y - 20};
+    uint32_t count, i = 0;
+    const struct canvas_target *targets = canvas_targets(canvas, &count);
+    while (i < count && (targets[i].kind != TARGET_NODE || strcmp(facts->nodes[targets[i].node].name, node) != 0)) {
+        i++;
+    }
+    ck_assert_uint_lt(i, count);
+    struct point place = {targets[i].rect.x + targets[i].rect.width / 2,
+                          targets[i].rect.y + targets[i].rect.height / 2};
     canvas_free(canvas);
     return place;
 }
@@ -491,9 +496,12 @@ START_TEST(a_message_is_followed_to_its_cause_and_back) {
     double x = 0, y = 0;
     struct canvas *canvas = NULL;
     player_seek(player, 10 * SIM_SECOND);
+    for (const char *keys = "iii"; *keys != '\0'; keys++) { /* with the page of messages open, a click drops nothing */
+        player_type(player, *keys);
+    }
     for (int i = 0; i < 300; i++) { /* until a message is in flight */
         canvas = draw(1600, 900);
-        if (find_target(canvas, TARGET_EVENT, &x, &y)) {
+        if (find_target(canvas, TARGET_MESSAGE, &x, &y)) {
             break;
         }
         canvas_free(canvas);
@@ -832,10 +840,10 @@ static void open_shop(void) {
 START_TEST(a_box_opens_into_its_own_nodes) {
     open_shop();
     click_label("database");
-    ck_assert(shows("database/2") && !shows("service/2") && shows("other systems"));
+    ck_assert(shows("database/2") && !shows("service/2") && shows("Logs"));
     ck_assert(player_press(player, PLAYER_ESCAPE) && shows("balancer"));
     player_show_system(player, "service");
-    ck_assert(!shows("database/2") && shows("service/2"));
+    ck_assert(!shows("database/2") && shows("service/2") && shows("other systems"));
 }
 END_TEST
 

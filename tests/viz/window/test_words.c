@@ -199,7 +199,7 @@ END_TEST
 
 START_TEST(a_part_of_a_page_repeats_nothing_that_the_page_shows) {
     open_player("raft/vote-not-durable.json", (const char *const[]){"duration=8s", NULL});
-    ck_assert_uint_eq(loaded_run_staged_system(loaded()), 0);
+    ck_assert_uint_eq(stage_main_system(loaded()->run), 0);
     ck_assert(mentions("VIOLATED, as expected") && mentions("Two nodes lead at once"));
     player_show_system(player, "store");
     draw();

@@ -1,7 +1,6 @@
 /* Nodes in the cluster view: role, log, and the inputs that wait for their cores. */
 #include "viz/charts/chart.h"
 #include "viz/charts/cluster/cluster_view_internal.h"
-#include "viz/charts/stage/stage_view.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -132,20 +131,13 @@ static void draw_log(const struct cluster_view *view, struct point at, const str
     canvas_text(canvas, left + width + 4, top + CELL_HEIGHT / 2.0, ANCHOR_START, TYPE_AXIS, INK_FAINT, index);
 }
 
-/* The node's badge on the stage that is shown, or NULL. */
-static const struct stage_item *badge_of(const struct cluster_view *view, uint32_t id) {
-    const struct stage *stage = view->moment->shown_stage;
-    return stage != NULL ? stage_find(stage, STAGE_BADGE, id) : NULL;
-}
-
 static void draw_node_text(const struct cluster_view *view, uint32_t id) {
     const struct moment_node *node = &view->moment->nodes[id];
     struct canvas *canvas = view->canvas;
     struct point at = view->layout->places[id];
     const char *name = view->facts->nodes[id].name;
     double y = at.y + view->layout->radius + 12;
-    if (view->layout->detail != DETAIL_FULL || !node->look.is_up || node->look.role == ROLE_NONE ||
-        badge_of(view, id) != NULL) {
+    if (view->layout->detail != DETAIL_FULL || !node->look.is_up || node->look.role == ROLE_NONE) {
         double most = view->layout->block_width;
         const char *slash = strrchr(name, '/');
         name = most <= CLUSTER_VIEW_NUMBERS_WIDTH && slash != NULL ? slash + 1 : name;
@@ -221,10 +213,7 @@ static void draw_queue(const struct cluster_view *view, struct point at, uint32_
 static void say_state(const struct cluster_view *view, struct point at, uint32_t id) {
     const struct moment_node *node = &view->moment->nodes[id];
     char text[80] = "", shorter[48] = "";
-    const struct stage_item *badge = badge_of(view, id);
-    if (badge != NULL && badge->note[0] != '\0') {
-        snprintf(text, sizeof text, "%.79s", badge->note);
-    } else if (node->given_up_by > 0) {
+    if (node->given_up_by > 0) {
         snprintf(text, sizeof text, "considered failed by %u", node->given_up_by);
         snprintf(shorter, sizeof shorter, "considered failed");
     } else if (node->doubted_by > 0) {
@@ -252,23 +241,17 @@ void cluster_view_draw_nodes(const struct cluster_view *view) {
             continue;
         }
         draw_glyph(view, i);
-        if (view->moment->shown_stage != NULL && !node->look.is_paused) {
-            stage_draw_in_node(view->canvas, view->moment->shown_stage, i, at, view->layout->radius);
-        }
-        bool shows_log = node->has_log && badge_of(view, i) == NULL;
         if (view->layout->detail != DETAIL_DOTS) {
             draw_node_text(view, i);
         }
         draw_queue(view, at, i);
-        if (view->layout->detail == DETAIL_FULL && !shows_log) {
+        if (view->layout->detail == DETAIL_FULL && !node->has_log) {
             say_state(view, at, i);
         }
-        if (view->layout->detail == DETAIL_FULL && shows_log && node->look.is_up) {
+        if (view->layout->detail == DETAIL_FULL && node->has_log && node->look.is_up) {
             draw_log(view, at, node, newest_of_system(view, view->facts->nodes[i].system));
         }
-        const struct stage *stage = view->moment->shown_stage;
-        bool has_countdown = stage != NULL && stage_find(stage, STAGE_COUNTDOWN, i) != NULL;
-        double radius = view->layout->radius + (has_countdown ? 0 : 6);
+        double radius = view->layout->radius + 6;
         canvas_target(view->canvas,
                       &(struct canvas_target){.rect = {at.x - radius, at.y - radius, 2 * radius, 2 * radius},
                                               .kind = TARGET_NODE,

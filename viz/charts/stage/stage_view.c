@@ -1,68 +1,119 @@
-#include "viz/charts/stage/stage_view.h"
+/* Divides the stage among its parts, and draws its sentence. */
+#include "viz/charts/stage/stage_internal.h"
 
 #include <math.h>
-#include <stdio.h>
+#include <string.h>
 
-enum { SIDE_BY_SIDE_FROM = 700, LEAST_HEIGHT = 240, STACKED_FROM = 440, HEAD = 54, GAP = 24, FOOT = 16 };
+enum { SIDE_BY_SIDE_FROM = 640, WIDE_FROM = 1000, LEAST_PART = 110, GAP = 28, ROUNDS_HEIGHT = 150 };
 
-static const struct stage *choose_stage(const struct moment *moment, uint32_t system) {
-    for (uint32_t i = 0; moment != NULL && i < moment->stage_count; i++) {
-        if (moment->stages[i].count > 0 && (system == CLUSTER_VIEW_ALL || system == i)) {
-            return &moment->stages[i];
+/* Draws the text in at most `lines` lines. If it needs more, its last sentences are left out. */
+static void draw_fitting(struct canvas *canvas, struct rect area, uint32_t lines, enum type_style style, enum ink ink,
+                         char *text) {
+    for (size_t end = strlen(text); end > 1; end--) {
+        if (text[end] == ' ' && text[end - 1] == '.' &&
+            canvas_paragraph_lines(canvas, area.width, style, text) > lines) {
+            text[end] = '\0';
         }
     }
-    return NULL;
+    canvas_paragraph(canvas, area.x, area.y, area.width, STAGE_LINE + 1, lines, style, ink, text);
 }
 
-static void draw_sentence(struct canvas *canvas, struct rect area, const struct stage *stage) {
-    const struct stage_item *sentence = stage_highest(stage, STAGE_SENTENCE);
-    if (sentence == NULL) {
+/* Its height does not depend on the sentence, so that the stage below does not jump. */
+static double draw_sentence(const struct stage_view *view, struct rect area) {
+    struct canvas *canvas = view->canvas;
+    struct stage_sentence sentence = stage_sentence_of(view->stage, view->moment);
+    if (area.width < SIDE_BY_SIDE_FROM) {
+        const uint32_t lines = canvas_paragraph_lines(canvas, area.width, TYPE_STRONG, sentence.text) > 1 ? 2 : 1;
+        area.y += 8;
+        draw_fitting(canvas, area, 2, TYPE_STRONG, INK_TEXT, sentence.text);
+        area.y += lines * (STAGE_LINE + 1);
+        draw_fitting(canvas, area, 4 - lines, TYPE_AXIS, INK_FAINT, sentence.note);
+        return 4 * (STAGE_LINE + 1) + 6;
+    }
+    const bool is_short = canvas_measure(canvas, TYPE_TITLE, sentence.text) <= area.width;
+    area.y += 11;
+    draw_fitting(canvas, area, 1, is_short ? TYPE_TITLE : TYPE_STRONG, INK_TEXT, sentence.text);
+    area.y += 23;
+    draw_fitting(canvas, area, 1, area.width >= WIDE_FROM ? TYPE_BODY : TYPE_AXIS, INK_FAINT, sentence.note);
+    return 54;
+}
+
+/* Cuts `area` in two: side by side if it is wide, or else one above the other. Returns the first part. */
+static struct rect split(struct rect *area, bool is_wide, double share) {
+    struct rect first = *area;
+    if (is_wide) {
+        first.width = floor(area->width * share);
+        area->x += first.width + GAP;
+        area->width -= first.width + GAP;
+    } else {
+        first.height = floor(area->height * share);
+        area->y += first.height + GAP / 3.0;
+        area->height -= first.height + GAP / 3.0;
+    }
+    return first;
+}
+
+static bool has_tallies(const struct stage *stage) {
+    const struct stage_script *script = stage->script;
+    const struct stage_span span = script->thread_count > 0 ? script->threads[0].marks : script->plain;
+    for (uint32_t i = 0; i < span.count; i++) {
+        if (span.items[i]->kind == STAGE_TALLY) {
+            return true;
+        }
+    }
+    return stage_find(stage, STAGE_TALLY, NODE_NONE) != NULL;
+}
+
+static void draw_state(const struct stage_view *view, struct rect area, bool has_cells, bool has_rounds) {
+    if (view->stage->script->has_versions) {
+        stage_draw_versions(view, area);
         return;
     }
-    bool fits = canvas_measure(canvas, TYPE_TITLE, sentence->text) <= area.width;
-    canvas_text_within(canvas, area.x, area.y + 11, area.width, ANCHOR_START, fits ? TYPE_TITLE : TYPE_SMALL_STRONG,
-                       INK_TEXT, sentence->text);
-    fits = canvas_measure(canvas, TYPE_BODY, sentence->note) <= area.width;
-    canvas_paragraph(canvas, area.x, area.y + (fits ? 34 : 29), area.width, 14, 2, fits ? TYPE_BODY : TYPE_AXIS,
-                     INK_FAINT, sentence->note);
-}
-
-static void draw_legend(struct canvas *canvas, struct rect area, const struct stage *stage) {
-    const struct stage_item *badge = stage_find(stage, STAGE_BADGE, NODE_NONE);
-    const struct stage_item *countdown = stage_find(stage, STAGE_COUNTDOWN, NODE_NONE);
-    const char *first = badge != NULL ? badge->legend : "", *second = countdown != NULL ? countdown->legend : "";
-    char both[2 * STAGE_TEXT_BYTES + 8];
-    snprintf(both, sizeof both, "%s%s%s", first, first[0] != '\0' && second[0] != '\0' ? " · " : "", second);
-    const char *text = canvas_first_fitting(canvas, area.width, TYPE_AXIS, (const char *const[]){both, first, NULL});
-    if (text[0] != '\0') {
-        canvas_text(canvas, area.x, area.y + area.height + FOOT / 2.0, ANCHOR_START, TYPE_AXIS, INK_FAINT, text);
+    if (has_cells) {
+        const bool shares = has_rounds && area.height >= 2 * LEAST_PART + 30;
+        const double least_rounds = fmin(ROUNDS_HEIGHT, area.height * 0.38);
+        const double height = fmin(stage_cells_height(view), area.height - (shares ? least_rounds : 0));
+        stage_draw_cells(view, split(&area, false, height / area.height));
+    }
+    if (has_rounds) {
+        stage_draw_rounds(view, area);
     }
 }
 
-void stage_draw(struct canvas *canvas, struct rect area, const struct facts *facts, const struct moment *moment,
-                uint32_t system) {
-    const struct stage *stage = choose_stage(moment, system);
-    if (stage == NULL || area.height < LEAST_HEIGHT) {
-        cluster_view_draw_system(canvas, area, facts, moment, system);
+static void draw_spread_stage(const struct stage_view *view, struct rect area) {
+    const bool is_wide = area.width >= SIDE_BY_SIDE_FROM;
+    if (area.height < 2 * LEAST_PART + 60) {
+        stage_draw_spread(view, area);
         return;
     }
-    draw_sentence(canvas, area, stage);
-    struct rect nodes = {area.x, area.y + HEAD, area.width, area.height - HEAD}, rows = nodes;
-    if (area.width >= SIDE_BY_SIDE_FROM) {
-        nodes.width = floor(area.width * 0.5);
-        rows.x += nodes.width + GAP;
-        rows.width -= nodes.width + GAP;
-    } else if (area.height >= STACKED_FROM) {
-        nodes.height = floor(nodes.height * 0.58);
-        rows.y += nodes.height + 8;
-        rows.height -= nodes.height + 8;
+    stage_draw_spread(view, split(&area, false, fmax(0.62, 1 - 170 / area.height)));
+    if (is_wide) {
+        stage_draw_merge(view, split(&area, true, 0.64));
+        stage_draw_machines(view, area);
+    } else {
+        stage_draw_merge(view, area);
     }
-    nodes.height -= FOOT;
-    struct moment shown = *moment;
-    shown.shown_stage = stage;
-    cluster_view_draw_system(canvas, nodes, facts, &shown, system);
-    draw_legend(canvas, nodes, stage);
-    if (area.width >= SIDE_BY_SIDE_FROM || area.height >= STACKED_FROM) {
-        stage_draw_rows(canvas, rows, facts, moment, stage);
+}
+
+void stage_draw(const struct stage_view *view, struct rect area) {
+    const struct stage *stage = view->stage;
+    const double head = draw_sentence(view, area);
+    area.y += head;
+    area.height -= head;
+    if (area.height < LEAST_PART / 2.0) {
+        return;
     }
+    if (stage->script->has_spreads) {
+        draw_spread_stage(view, area);
+        return;
+    }
+    const bool has_cells = stage_find(stage, STAGE_CELL, NODE_NONE) != NULL, has_rounds = has_tallies(stage);
+    const bool is_wide = area.width >= SIDE_BY_SIDE_FROM;
+    const bool has_state = has_cells || has_rounds || stage->script->has_versions;
+    if (!has_state || area.height < (is_wide ? LEAST_PART : 2 * LEAST_PART)) {
+        stage_draw_ring(view, area);
+        return;
+    }
+    stage_draw_ring(view, split(&area, is_wide, is_wide ? 0.44 : 0.5));
+    draw_state(view, area, has_cells, has_rounds);
 }

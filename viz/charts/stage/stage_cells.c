@@ -1,0 +1,210 @@
+/* The rows of cells of all nodes, side by side: logs, slots or partitions. */
+#include "viz/charts/stage/stage_internal.h"
+
+#include <inttypes.h>
+#include <math.h>
+
+enum { TALLEST_ROW = 42, INDICES = 16, COLUMN_GAP = 16, FOOT = 18, NOTED_FROM = 26 };
+
+struct table {
+    const struct stage_view *view;
+    struct rect area;
+    double left, top, width, height; /* of the first cell, with its margins */
+    const struct stage_item *cells[STAGE_MOST_NODES][STAGE_COLUMNS];
+};
+
+double stage_cells_height(const struct stage_view *view) {
+    return STAGE_HEADING + INDICES + view->stage->script->node_count * TALLEST_ROW + FOOT + STAGE_LINE + 4;
+}
+
+static bool is_after_gap(const struct stage *stage, uint32_t column) {
+    return stage->columns[column] != stage->columns[0] + column;
+}
+
+static double column_x(const struct table *table, uint32_t column) {
+    return table->left + column * table->width + (is_after_gap(table->view->stage, column) ? COLUMN_GAP : 0);
+}
+
+static void sort_cells(struct table *table) {
+    const struct stage *stage = table->view->stage;
+    for (uint32_t i = 0; i < stage->now.count; i++) {
+        const struct stage_item *item = &stage->now.items[i];
+        for (uint32_t c = 0; c < STAGE_COLUMNS && item->kind == STAGE_CELL; c++) {
+            if (stage->columns[c] == item->index) {
+                table->cells[item->node - stage->script->first][c] = item;
+            }
+        }
+    }
+}
+
+static void draw_indices(const struct table *table) {
+    const struct stage *stage = table->view->stage;
+    struct stage_label label = {.anchor = ANCHOR_MIDDLE, .style = TYPE_AXIS, .ink = INK_FAINT};
+    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
+        label.at = (struct point){column_x(table, c) + table->width / 2, table->top - INDICES / 2.0};
+        stage_draw_label(table->view->canvas, table->area, label, phrase_of("%" PRIu64, stage->columns[c]).text);
+        if (c > 0 && is_after_gap(stage, c) && !is_after_gap(stage, c - 1)) {
+            const double x = column_x(table, c) - COLUMN_GAP / 2.0;
+            for (int dot = -1; dot <= 1; dot++) {
+                canvas_circle(table->view->canvas, x + 4 * dot,
+                              table->top + table->height * stage->script->node_count / 2, 1.1, pen_fill(INK_FAINT, 1));
+            }
+        }
+    }
+}
+
+/* What a cell's conflict with the cell of another node means for it; NULL: there is none. */
+static const char *conflict_of(const struct table *table, uint32_t row, uint32_t column) {
+    const struct stage_item *cell = table->cells[row][column];
+    const struct moment_node *nodes = table->view->moment->nodes;
+    static const char broken[] = "committed, but in conflict";
+    const char *conflict = cell->failed != 0 ? broken : NULL;
+    for (uint32_t i = 0; i < table->view->stage->script->node_count && cell->members != 0; i++) {
+        const struct stage_item *other = table->cells[i][column];
+        if (other == NULL || other->members == 0 || other->members == cell->members) {
+            continue;
+        }
+        const struct moment_node *rival = &nodes[other->node];
+        const bool is_led_by_rival = rival->look.role == ROLE_LEADER && rival->term >= nodes[cell->node].term;
+        if (!cell->is_hollow && (!other->is_hollow || is_led_by_rival)) {
+            return broken;
+        }
+        if (cell->is_hollow && is_led_by_rival) {
+            conflict = "will be overwritten";
+        }
+    }
+    return conflict;
+}
+
+static bool is_beyond_others(const struct table *table, uint32_t row, uint32_t column) {
+    bool is_beyond = true;
+    for (uint32_t i = 0; i < table->view->stage->script->node_count; i++) {
+        is_beyond = is_beyond && (i == row || table->cells[i][column] == NULL);
+    }
+    return is_beyond;
+}
+
+static void draw_cell(const struct table *table, const struct stage_item *cell, struct rect box) {
+    struct canvas *canvas = table->view->canvas;
+    const enum ink ink = table->view->moment->nodes[cell->node].look.is_up ? stage_ink(cell->colour) : INK_LINE;
+    if (cell->note[0] == '\0' || box.height < NOTED_FROM ||
+        canvas_measure(canvas, TYPE_AXIS, cell->note) > table->width - 1) {
+        stage_draw_box(canvas, box, ink, cell->is_hollow, cell->text);
+        return;
+    }
+    const double x = box.x + box.width / 2, y = box.y + box.height / 2;
+    stage_draw_box(canvas, box, ink, cell->is_hollow, "");
+    stage_draw_inside(canvas, (struct point){x, y - 6.2}, box.width, 12, cell->text);
+    canvas_text(canvas, x, y + 6.2, ANCHOR_MIDDLE, TYPE_AXIS, INK_TEXT, cell->note);
+}
+
+/* For a log that ends where there is no column. */
+static void name_end(const struct table *table, node_id id, struct point at) {
+    const struct moment_node *node = &table->view->moment->nodes[id];
+    const uint64_t *columns = table->view->stage->columns;
+    bool is_shown = !node->has_log || node->end > columns[STAGE_COLUMNS - 1];
+    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
+        const bool has_cell = table->cells[id - table->view->stage->script->first][c] != NULL;
+        is_shown = is_shown || columns[c] == node->end || (has_cell && columns[c] > node->end);
+    }
+    if (!is_shown) {
+        const struct phrase text = node->end == 0 ? phrase_of("empty") : phrase_of("ends at %" PRIu64, node->end);
+        at.x += COLUMN_GAP;
+        stage_draw_label(table->view->canvas, table->area,
+                         (struct stage_label){at, ANCHOR_START, TYPE_AXIS, INK_TEXT, true}, text.text);
+    }
+}
+
+static void draw_row(const struct table *table, uint32_t row) {
+    const struct stage_view *view = table->view;
+    const node_id id = view->stage->script->first + row;
+    const double y = table->top + row * table->height, margin = fmax(fmin(table->height / 14, 3), 0.5);
+    const double gap = table->width >= 26 ? 1.5 : 0.5;
+    const char *note = "";
+    double end = table->left;
+    stage_draw_row_name(view, (struct rect){table->area.x, y, table->left - table->area.x, table->height}, id);
+    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
+        const struct rect box = {column_x(table, c) + gap, y + margin, table->width - 2 * gap,
+                                 table->height - 2 * margin};
+        if (table->cells[row][c] == NULL) {
+            continue;
+        }
+        const char *conflict = conflict_of(table, row, c);
+        if (conflict == NULL && table->cells[row][c]->is_hollow && is_beyond_others(table, row, c) && note[0] != '\0') {
+            conflict = note; /* what follows a conflict goes with it */
+        }
+        draw_cell(table, table->cells[row][c], box);
+        if (conflict != NULL) {
+            canvas_rounded(view->canvas, box, fmin(4, box.height / 3), pen_line(INK_VERMILION, 2.5));
+            note = conflict;
+        }
+        end = box.x + box.width;
+    }
+    if (!view->moment->nodes[id].look.is_up) {
+        note = note[0] != '\0' ? "down; it has committed another entry" : "down";
+    }
+    if (note[0] == '\0') {
+        name_end(table, id, (struct point){end + 8, y + table->height / 2});
+        return;
+    }
+    struct stage_label label = {{end + 8, y + table->height / 2}, ANCHOR_START, TYPE_SMALL_STRONG, INK_VERMILION, true};
+    const struct rect rest = {end, y - 6, table->area.x + table->area.width - end, table->height + 12};
+    if (stage_draw_label(view->canvas, rest, label, note)) {
+        return;
+    }
+    label.at = (struct point){table->left, table->top + table->height * view->stage->script->node_count + FOOT / 2.0};
+    if (view->moment->nodes[id].look.is_up &&
+        stage_is_free(view->canvas, (struct rect){label.at.x, label.at.y - 2, 4, 4})) {
+        stage_draw_label(view->canvas, table->area, label, phrase_of("red outline: %s", note).text);
+    }
+}
+
+/* The right edge of the highest index that a node knows as committed; NAN: it is not shown. */
+static double commit_x(const struct table *table) {
+    const struct stage_view *view = table->view;
+    const struct stage_script *script = view->stage->script;
+    uint64_t commit = 0;
+    for (node_id id = script->first; id < script->first + script->node_count; id++) {
+        commit = view->moment->nodes[id].commit > commit ? view->moment->nodes[id].commit : commit;
+    }
+    for (uint32_t c = 0; c < STAGE_COLUMNS; c++) {
+        if (view->stage->columns[c] == commit) {
+            return column_x(table, c) + table->width;
+        }
+    }
+    return NAN;
+}
+
+static void name_commit(const struct table *table, struct point at) {
+    struct stage_label label = {{at.x - 6, at.y}, ANCHOR_END, TYPE_AXIS, INK_TEXT, false};
+    if (!stage_draw_label(table->view->canvas, table->area, label, "committed up to here")) {
+        label = (struct stage_label){{at.x + 6, at.y}, ANCHOR_START, TYPE_AXIS, INK_TEXT, false};
+        stage_draw_label(table->view->canvas, table->area, label, "← committed");
+    }
+}
+
+void stage_draw_cells(const struct stage_view *view, struct rect area) {
+    const struct stage_item *first = stage_find(view->stage, STAGE_CELL, NODE_NONE);
+    const uint32_t rows = view->stage->script->node_count;
+    area = stage_draw_heading(view, area, first->title, false);
+    area = stage_draw_legend(view->canvas, area, 1, first->legend);
+    struct table table = {.view = view, .area = area, .top = area.y + INDICES - 4};
+    table.area.y -= 6;
+    table.area.height += 6;
+    table.left = area.x + stage_row_name_width(view, area);
+    table.width = fmin((area.x + area.width - table.left - COLUMN_GAP) / STAGE_COLUMNS, 1.2 * TALLEST_ROW);
+    table.height = fmin(fmax((area.y + area.height - table.top - FOOT) / rows, 2), TALLEST_ROW);
+    sort_cells(&table);
+    draw_indices(&table);
+    const struct point commit = {commit_x(&table), table.top + table.height * rows + FOOT / 2.0};
+    if (!isnan(commit.x)) {
+        canvas_line(view->canvas, commit.x, table.top, commit.x, commit.y + 6,
+                    (struct pen){.ink = INK_TEXT, .width = 1.5, .alpha = 1, .dash = 3});
+    }
+    for (uint32_t row = 0; row < rows; row++) {
+        draw_row(&table, row);
+    }
+    if (!isnan(commit.x)) {
+        name_commit(&table, commit);
+    }
+}

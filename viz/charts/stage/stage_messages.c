@@ -1,0 +1,148 @@
+/* Messages in flight on the ring. Those of clients and other systems come from just outside it. */
+#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/message_key.h"
+#include "viz/charts/stage/stage_internal.h"
+
+#include <math.h>
+#include <string.h>
+
+enum { MOST_DRAWN = 48, MOST_NAMED = 14, STUB = 46 };
+
+struct way {
+    struct point from, to;
+    double reach; /* the share of it after which the message is lost; 1: it is not */
+};
+
+static bool is_on_ring(const struct stage_view *view, node_id endpoint) {
+    const struct stage_script *script = view->stage->script;
+    return endpoint >= script->first && endpoint - script->first < script->node_count;
+}
+
+static struct point node_point(const struct stage_view *view, const struct stage_ring *ring, node_id node) {
+    return stage_ring_point(ring, ring->places[node - view->stage->script->first], 1);
+}
+
+/* To the side of the node, since its name is above or below it. */
+static struct point outside_point(const struct stage_ring *ring, struct point node) {
+    const double x = node.x + (node.x >= ring->centre.x - 1 ? 1 : -1) * (ring->radius + STUB);
+    return (struct point){fmin(fmax(x, ring->area.x + 4), ring->area.x + ring->area.width - 4), node.y};
+}
+
+static bool find_way(const struct stage_view *view, const struct stage_ring *ring,
+                     const struct message_transit *transit, struct way *way) {
+    const bool has_sender = is_on_ring(view, transit->from), has_receiver = is_on_ring(view, transit->to);
+    if (!has_sender && !has_receiver) {
+        return false;
+    }
+    const struct point known = node_point(view, ring, has_sender ? transit->from : transit->to);
+    const struct point from = has_sender ? known : outside_point(ring, known);
+    const struct point to = has_receiver ? node_point(view, ring, transit->to) : outside_point(ring, known);
+    const double length = hypot(to.x - from.x, to.y - from.y), margin = ring->radius * 1.3 + 2;
+    const double start = has_sender ? margin : 0, end = has_receiver ? margin : 0, aside = fmin(5, ring->radius / 4);
+    if (length <= start + end) {
+        return false;
+    }
+    const double x = (to.x - from.x) / length, y = (to.y - from.y) / length;
+    *way = (struct way){.from = {from.x + x * start - y * aside, from.y + y * start + x * aside},
+                        .to = {to.x - x * end - y * aside, to.y - y * end + x * aside},
+                        .reach = 1};
+    if (transit->fate == FATE_LOST_ON_THE_WAY) {
+        const double crossing = stage_wall_crossing(ring, way->from, way->to);
+        way->reach = isnan(crossing) ? 0.5 : fmax(crossing - 9 / length, 0);
+    }
+    return true;
+}
+
+static struct point way_point(const struct way *way, double share) {
+    return (struct point){way->from.x + (way->to.x - way->from.x) * share,
+                          way->from.y + (way->to.y - way->from.y) * share};
+}
+
+static uint32_t count_on_ring(const struct stage_view *view) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < view->moment->transit_count; i++) {
+        count += is_on_ring(view, view->moment->transits[i].from) || is_on_ring(view, view->moment->transits[i].to);
+    }
+    return count;
+}
+
+void stage_draw_message_lines(const struct stage_view *view, const struct stage_ring *ring) {
+    const struct moment *moment = view->moment;
+    const uint32_t step = count_on_ring(view) / MOST_DRAWN + 1;
+    for (uint32_t i = 0; i < moment->transit_count; i += step) {
+        struct way way;
+        if (find_way(view, ring, &moment->transits[i], &way)) {
+            const struct point end = way_point(&way, way.reach);
+            canvas_line(view->canvas, way.from.x, way.from.y, end.x, end.y,
+                        (struct pen){.ink = message_look_of(view->facts, moment->transits[i].type).ink,
+                                     .width = 1,
+                                     .alpha = 0.5});
+        }
+    }
+}
+
+/* Its type without the model's name, on a rounded label that points where it goes. False: there is no room. */
+static bool draw_name(const struct stage_view *view, const struct stage_ring *ring, const struct way *way,
+                      const char *type, struct rect *box) {
+    const struct message_look look = message_look_of(view->facts, type);
+    const struct point at = {box->x + box->width / 2, box->y + box->height / 2};
+    const char *dot = strchr(type, '.'), *name = dot != NULL ? dot + 1 : type;
+    const double width = canvas_measure(view->canvas, TYPE_AXIS, name) + 22;
+    const struct rect pill = {at.x - width / 2, at.y - 9, width, 18};
+    if (!rect_contains(ring->area, pill) || !stage_is_free(view->canvas, pill)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < ring->count; i++) {
+        const struct point node = stage_ring_point(ring, i, 1);
+        const double radius = ring->radius;
+        if (rect_overlaps(pill, (struct rect){node.x - radius, node.y - radius, 2 * radius, 2 * radius})) {
+            return false;
+        }
+    }
+    const double length = fmax(hypot(way->to.x - way->from.x, way->to.y - way->from.y), 1);
+    const double x = (way->to.x - way->from.x) / length * 4, y = (way->to.y - way->from.y) / length * 4;
+    const struct point tip = {pill.x + 9, at.y};
+    const struct point arrow[] = {
+        {tip.x + x, tip.y + y}, {tip.x - x - y * 0.8, tip.y - y + x * 0.8}, {tip.x - x + y * 0.8, tip.y - y - x * 0.8}};
+    canvas_rounded(view->canvas, pill, 9, pen_fill(INK_PAPER, 1));
+    canvas_rounded(view->canvas, pill, 9, pen_fill(look.ink, look.is_hollow ? 0.06 : 0.25));
+    canvas_rounded(view->canvas, pill, 9, pen_line(look.ink, 1));
+    canvas_path(view->canvas, arrow, 3, true, pen_fill(look.ink, 1));
+    canvas_text(view->canvas, pill.x + 16, at.y, ANCHOR_START, TYPE_AXIS, INK_TEXT, name);
+    *box = pill;
+    return true;
+}
+
+static void draw_message(const struct stage_view *view, const struct stage_ring *ring,
+                         const struct message_transit *transit, bool is_named) {
+    struct way way;
+    if (!find_way(view, ring, transit, &way)) {
+        return;
+    }
+    const double passed = (double)(view->moment->at - transit->sent) / fmax((double)(transit->ends - transit->sent), 1);
+    const struct point at = way_point(&way, fmin(passed, way.reach));
+    struct rect box = {at.x - 8, at.y - 8, 16, 16};
+    if (way.reach < 1 && passed >= way.reach) {
+        cluster_view_cross(view->canvas, at.x, at.y, 5, pen_line(INK_VERMILION, 2));
+        return;
+    }
+    if (!is_named || !draw_name(view, ring, &way, transit->type, &box)) {
+        if (!stage_is_free(view->canvas, (struct rect){at.x - 3, at.y - 3, 6, 6})) {
+            return; /* it passes behind a text */
+        }
+        message_dot(view->canvas, at.x, at.y, fmin(fmax(ring->radius / 4, 2.5), 5),
+                    message_look_of(view->facts, transit->type));
+    }
+    canvas_target(view->canvas, &(struct canvas_target){.rect = box,
+                                                        .kind = TARGET_MESSAGE,
+                                                        .node = transit->to,
+                                                        .at = transit->ends,
+                                                        .until = transit - view->moment->transits});
+}
+
+void stage_draw_messages(const struct stage_view *view, const struct stage_ring *ring) {
+    const uint32_t count = count_on_ring(view), step = count / MOST_DRAWN + 1;
+    for (uint32_t i = 0; i < view->moment->transit_count; i += step) {
+        draw_message(view, ring, &view->moment->transits[i], count <= MOST_NAMED && ring->radius >= 12);
+    }
+}

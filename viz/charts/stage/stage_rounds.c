@@ -1,0 +1,118 @@
+/* The latest rounds, such as elections or ballots: who has agreed in each step, and who has refused. */
+#include "viz/charts/cluster/cluster_view_internal.h"
+#include "viz/charts/stage/stage_internal.h"
+
+#include <inttypes.h>
+#include <math.h>
+
+enum { LEAST_ROW = 22, TALLEST_ROW = 44, HEAD = 28, NUMBER_WIDTH = 40, STEP_GAP = 18, LEAST_STEP = 88 };
+
+struct list {
+    const struct stage_view *view;
+    struct rect area;
+    double steps_left, step_width, dot; /* `dot`: the distance between the dots of a step */
+};
+
+static uint64_t needed_in(const struct stage_rounds *rounds, uint32_t step) {
+    uint64_t needed = 0;
+    for (uint32_t i = 0; i < rounds->count; i++) {
+        needed = rounds->rounds[i].steps[step].needed > 0 ? rounds->rounds[i].steps[step].needed : needed;
+    }
+    return needed;
+}
+
+static void draw_head(const struct list *list, const struct stage_rounds *rounds) {
+    const struct stage_view *view = list->view;
+    const struct stage_script *script = view->stage->script;
+    for (uint32_t step = 0; step < rounds->step_count; step++) {
+        const double x = list->steps_left + step * list->step_width;
+        const struct rect room = {x, list->area.y - 4, list->step_width - 4, HEAD + 4};
+        struct stage_label label = {.at = {x, list->area.y + 4}, .style = TYPE_AXIS, .ink = INK_TEXT};
+        const uint64_t needed = needed_in(rounds, step);
+        if (needed == 0 || !stage_draw_label(view->canvas, room, label,
+                                             phrase_of("%s: needs %" PRIu64, rounds->steps[step], needed).text)) {
+            stage_draw_label(view->canvas, room, label, rounds->steps[step]);
+        }
+        for (uint32_t i = 0; i < script->node_count && list->dot >= 13; i++) {
+            label = (struct stage_label){
+                {x + (i + 0.5) * list->dot, list->area.y + 19}, ANCHOR_MIDDLE, TYPE_AXIS, INK_FAINT, false};
+            stage_draw_label(view->canvas, room, label, stage_node_number(view, script->first + i));
+        }
+    }
+}
+
+static void draw_step(const struct list *list, const struct stage_step *step, struct point at, enum ink ink) {
+    struct canvas *canvas = list->view->canvas;
+    const double radius = list->dot * 0.34;
+    for (uint32_t i = 0; i < list->view->stage->script->node_count && step->needed > 0; i++) {
+        const double x = at.x + (i + 0.5) * list->dot;
+        if ((step->members >> i & 1) != 0) {
+            canvas_circle(canvas, x, at.y, radius + 0.5, pen_fill(ink, 1));
+        } else if ((step->failed >> i & 1) != 0) {
+            cluster_view_cross(canvas, x, at.y, radius * 0.8, pen_line(INK_VERMILION, fmin(2, radius / 2)));
+        } else {
+            canvas_circle(canvas, x, at.y, radius, pen_line(INK_FAINT, fmin(1, radius / 3)));
+        }
+    }
+}
+
+static void draw_round(const struct list *list, const struct stage_rounds *rounds, uint32_t number, struct rect row) {
+    const struct stage_view *view = list->view;
+    const struct stage_round *round = &rounds->rounds[number];
+    const enum ink ink = stage_ink(round->last->colour);
+    const double y = row.y + row.height / 2;
+    canvas_rounded(view->canvas, row, 4, pen_fill(INK_AREA, 1));
+    stage_draw_box(view->canvas, (struct rect){row.x, row.y, NUMBER_WIDTH, row.height}, ink, false,
+                   phrase_of("%" PRIu64, round->last->index).text);
+    struct stage_label label = {.at = {row.x + NUMBER_WIDTH + 8, y}, .style = TYPE_AXIS, .ink = INK_TEXT};
+    const struct rect owner = {row.x, row.y, list->steps_left - row.x - 4, row.height};
+    if (!stage_draw_label(view->canvas, owner, label,
+                          phrase_of("by %s", view->facts->nodes[round->last->owner].name).text)) {
+        stage_draw_label(view->canvas, owner, label,
+                         phrase_of("by %s", stage_node_number(view, round->last->owner)).text);
+    }
+    for (uint32_t step = 0; step < rounds->step_count; step++) {
+        draw_step(list, &round->steps[step], (struct point){list->steps_left + step * list->step_width, y}, ink);
+    }
+    label.at.x = list->steps_left + rounds->step_count * list->step_width;
+    label.style = number + 1 == rounds->count ? TYPE_SMALL_STRONG : TYPE_AXIS;
+    const double outcome = canvas_measure(view->canvas, label.style, round->outcome) + 10;
+    const double refusal = canvas_measure(view->canvas, label.style, round->refusal);
+    if (refusal == 0 || label.at.x + outcome + refusal < row.x + row.width) {
+        stage_draw_label(view->canvas, row, label, round->outcome);
+        label.at.x += outcome;
+    }
+    label.ink = INK_VERMILION;
+    stage_draw_label(view->canvas, row, label, round->refusal);
+    label = (struct stage_label){{row.x + row.width - 6, y}, ANCHOR_END, TYPE_AXIS, INK_FAINT, false};
+    stage_draw_label(view->canvas, row, label, phrase_of("%.3f s", fact_seconds(round->last->at)).text);
+}
+
+void stage_draw_rounds(const struct stage_view *view, struct rect area) {
+    const struct stage *stage = view->stage;
+    const uint32_t nodes = stage->script->node_count;
+    const double room = area.height - STAGE_HEADING - HEAD;
+    const bool has_legend = room >= 3 * LEAST_ROW + STAGE_LINE + 4;
+    const double rows = room - (has_legend ? STAGE_LINE + 4 : 0);
+    const struct stage_rounds rounds = stage_rounds_of(stage, (uint32_t)fmax(rows / LEAST_ROW, 0));
+    if (rounds.count == 0) {
+        return;
+    }
+    const struct stage_item *last = rounds.rounds[rounds.count - 1].last;
+    const struct phrase title =
+        last->has_key ? phrase_of("%s for key %" PRIu64, last->title, stage->key) : phrase_of("%s", last->title);
+    struct list list = {.view = view, .area = stage_draw_heading(view, area, title.text, last->has_key)};
+    if (has_legend) {
+        stage_draw_legend(view->canvas, list.area, 1, last->legend);
+    }
+    list.steps_left = area.x + NUMBER_WIDTH + (area.width >= 480 ? stage_row_name_width(view, area) + 30 : 42);
+    const double each = (area.x + area.width - list.steps_left) * 0.62 / rounds.step_count;
+    list.dot = fmin((each - STEP_GAP / 2.0) / nodes, 20);
+    list.step_width = fmin(fmax(list.dot * nodes, LEAST_STEP) + STEP_GAP, each);
+    draw_head(&list, &rounds);
+    const double height = fmin(fmax(rows / STAGE_MOST_ROUNDS, LEAST_ROW), TALLEST_ROW);
+    for (uint32_t i = 0; i < rounds.count; i++) {
+        const double gap = height > 30 ? 6 : 3;
+        draw_round(&list, &rounds, i, (struct rect){area.x, list.area.y + HEAD + i * height, area.width, height - gap});
+    }
+}
