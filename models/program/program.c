@@ -2,6 +2,7 @@
 
 #include "models/program/model.h"
 
+#include "sim/machine/application.h"
 #include "sim/machine/outside.h"
 #include "sim/process/commands.h"
 #include "sim/process/determinism.h"
@@ -43,15 +44,16 @@ static void begin_life(struct node *node) {
     /* A web page brings its own program. */
     struct process_plan plan = {.command = command != NULL ? command->words : NULL,
                                 .environment = command != NULL ? command->variables : NULL,
+                                .more_variables = order_settings(node)->env,
+                                .prepare = order_settings(node)->prepare,
                                 .seed = node_system_id(node),
                                 .memory_bytes = (uint64_t)params->memory,
                                 .seconds = (uint32_t)params->seconds};
     struct host host = {0};
-    server_attach(node);
     if (params->role != PROGRAM_NODE) { /* a start script depends on its node, so it is never skipped */
         server_describe(node, &host);
         plan.host = &host;
-        plan.command = command != NULL ? command->given : NULL;
+        plan.command = command != NULL ? command->with_probe : NULL;
         plan.environment = NULL;
     }
     node_lasting(node)[LIFE] = life_new(&plan, name.bytes);
@@ -116,6 +118,7 @@ void program_end(struct program_state *state, const char *reason) {
     struct text report = {0};
     text_add(&report, "the program on %s %s", state->name, reason);
     state->has_ended = true;
+    application_set_lack(state->node, NULL);
     node_probe(state->node, PROBE_MEASURE, PROGRAM_EXIT, 1, 0);
     node_report_exit(state->node, report.bytes);
     if (commands_of(node_system_name(state->node)) == NULL) {
@@ -225,6 +228,9 @@ void program_follow(struct program_state *state) {
         twins_compare(state->name, life_of(state), line, length, process);
         handle_line(state, line, length);
     }
+    while (process != NULL && (line = process_read_assertion(process, &length)) != NULL) {
+        assertions_read(state, line, length);
+    }
     if (process != NULL) {
         tell_limits(state, process);
     }
@@ -233,10 +239,13 @@ void program_follow(struct program_state *state) {
     if (is_gone && !state->has_ended) {
         struct text reason = {0};
         life_explain_end(life_of(state), &reason);
-        program_end(state, reason.bytes);
+        if (!order_takes_end(state, process != NULL && process_has_succeeded(process), reason.bytes)) {
+            program_end(state, reason.bytes);
+        }
         text_free(&reason);
     }
     server_follow(state);
+    order_follow(state);
     sim_time next = !state->has_ended ? process_wakes_at(process) : SIM_NEVER, now = node_monotonic(state->node);
     if (next == SIM_NEVER) {
         node_cancel(state->node, PROGRAM_WAKE);
@@ -260,14 +269,14 @@ void program_give(struct program_state *state, const char *line, size_t length) 
 /* Requests get different numbers after a restart, so that late replies to earlier ones are recognised. */
 enum { REQUESTS_IN_A_LIFE = 1000000 };
 
-static void on_start(struct node *node, void *memory) {
-    struct program_state *state = memory;
-    state->node = node;
-    snprintf(state->name, sizeof state->name, "%s/%zu", node_system_name(node), node_index(node) + 1);
+void program_start(struct program_state *state) {
+    struct node *node = state->node;
     if (node_lasting(node)[LIFE] == NULL) {
         begin_life(node);
     }
-    server_boot(state);
+    state->has_ended = false;
+    state->stage = STAGE_INIT;
+    order_notice_start(state);
     set_moment(state, life_start(life_of(state), moment_of(state), node_monotonic(node), node_wall(node)));
     if (life_process(life_of(state)) != NULL && !process_gets_own_files(life_process(life_of(state)))) {
         program_note(
@@ -276,9 +285,18 @@ static void on_start(struct node *node, void *memory) {
     state->count_began = node_monotonic(node);
     state->last_id = (uint64_t)(life_starts(moment_of(state)) - 1) * REQUESTS_IN_A_LIFE;
     program_follow(state);
-    if (program_role(node) != PROGRAM_SERVER) {
+    if (!server_is_alone(node)) {
         startup_begin(state);
     }
+}
+
+static void on_start(struct node *node, void *memory) {
+    struct program_state *state = memory;
+    state->node = node;
+    snprintf(state->name, sizeof state->name, "%s/%zu", node_system_name(node), node_index(node) + 1);
+    server_attach(node);
+    server_boot(state);
+    order_begin(state);
 }
 
 /* ---- Events ---- */
@@ -318,6 +336,10 @@ static void on_timer(struct node *node, void *memory, uint32_t timer) {
         clients_poll(state);
     } else if (timer == PROGRAM_PATIENCE) {
         startup_remind(state);
+    } else if (timer == PROGRAM_RESTART) {
+        program_start(state);
+    } else if (application_member(node)->is_waiting) {
+        order_try(state);
     } else {
         program_give(state, NULL, 0);
     }
@@ -326,9 +348,10 @@ static void on_timer(struct node *node, void *memory, uint32_t timer) {
 static void on_request(struct node *node, void *memory, const struct request *request) {
     struct program_state *state = memory;
     state->node = node;
-    if (program_role(node) == PROGRAM_SERVER) {
-        program_warn(state, "is a server, which takes no operations; expected a workload whose \"target\" is a system "
-                            "with the role \"client\"");
+    if (server_is_alone(node)) {
+        program_warn(
+            state, "is a server or a test, which takes no operations; expected a workload whose \"target\" is a system "
+                   "with the role \"client\"");
         node_reply(node, request, (struct reply){.status = REPLY_FAIL, .hint = NODE_NONE});
         return;
     }
@@ -366,14 +389,23 @@ static const char *const survival_choices[] = {"crashes", "partitions", NULL};
 static const char *const survival_meanings[] = {
     "whatever happens to a machine", "partitions, pauses and lost messages, as in Maelstrom, but no crashes", NULL};
 
-static const char *const roles[] = {"node", "server", "client", NULL};
+static const char *const roles[] = {"node", "server", "client", "test", NULL};
 static const char *const role_meanings[] = {
     "it speaks Maelstrom's protocol, has no sockets, and keeps all that it writes to files",
     "it speaks TCP or UDP, and a power failure loses what it has not synced",
-    "it turns the workload's operations into calls of servers", NULL};
+    "it turns the workload's operations into calls of servers",
+    "it may end, faults spare it, and its exit status is the check tests-pass", NULL};
+
+static const char *const turns[] = {"start", "during", "end", NULL};
+static const char *const turn_meanings[] = {"before any fault, like a migration", "with the faults, as the load",
+                                            "after the duration, when everything has healed", NULL};
 
 static const struct parameter parameters[] = {
     SPACELIKE_PARAM_CHOICE(struct program_params, role, "node", roles, role_meanings, "What kind of program it is."),
+    SPACELIKE_PARAM_CHOICE(struct program_params, when, "during", turns, turn_meanings, "When a test runs."),
+    SPACELIKE_PARAM_FLAG(
+        struct program_params, verdict, "true",
+        "Whether the exit status of a test counts; false suits a load generator that expects no faults."),
     SPACELIKE_PARAM_CHOICE(struct program_params, sets, "add", set_choices, set_meanings,
                            "Messages with which clients put elements into a set and read it."),
     SPACELIKE_PARAM_CHOICE(struct program_params, topology, "grid", topologies, topology_meanings,
@@ -390,11 +422,20 @@ static const struct parameter parameters[] = {
     {0},
 };
 
+static const char *check_params(const void *given, size_t nodes) {
+    const struct program_params *params = given;
+    (void)nodes;
+    if (params->role != PROGRAM_TEST && (params->when != WHEN_DURING || !params->verdict)) {
+        return "when and verdict are only for the role \"test\"";
+    }
+    return NULL;
+}
+
 static const struct message_type messages[] = {{"program.message", "a line that a program wrote to another node"},
                                                {"program.packet", "a TCP or UDP packet of a server or its client"},
                                                {0}};
 static const char *const records[] = {"sync", NULL};
-static const char *const timers[] = {"wake", "poll", "patience", NULL};
+static const char *const timers[] = {"wake", "poll", "patience", "restart", NULL};
 
 static const struct model_metric metrics[] = {{"exits", "Programs that exited by themselves, or had to be stopped."},
                                               {"unreadable", "Lines on standard output that are not messages."},
@@ -470,6 +511,7 @@ const struct model program_model = {
     .disk_done = server_disk_done,
     .stop = server_stop,
     .inspect = inspect,
+    .check_params = check_params,
     .check_system = command_lacks,
     .release = release,
     .id_text = word_text,

@@ -4,7 +4,8 @@
  * program.c carries lines between the process and the simulated network. startup.c introduces the program to its
  * cluster. clients.c translates operations of clients into messages, and replies into results; protocol.c checks the
  * form of those replies. services.c passes messages to the systems that represent Maelstrom's services.
- * server.c is for servers and their clients, which speak TCP or UDP. */
+ * server.c is for servers, their clients and tests, which speak TCP or UDP. order.c decides when a program starts, is
+ * ready, and starts again. assertions.c reads its assertions. */
 #ifndef MODELS_PROGRAM_PROGRAM_H
 #define MODELS_PROGRAM_PROGRAM_H
 
@@ -17,10 +18,13 @@ enum program_sets { SETS_ADD, SETS_BROADCAST };
 enum program_topology { TOPOLOGY_GRID, TOPOLOGY_LINE, TOPOLOGY_TREE, TOPOLOGY_TOTAL };
 enum program_survives { SURVIVES_CRASHES, SURVIVES_PARTITIONS };
 
-enum program_role { PROGRAM_NODE, PROGRAM_SERVER, PROGRAM_CLIENT };
+enum program_role { PROGRAM_NODE, PROGRAM_SERVER, PROGRAM_CLIENT, PROGRAM_TEST };
+enum program_when { WHEN_START, WHEN_DURING, WHEN_END };
 
 struct program_params {
-    int32_t role;     /* enum program_role */
+    int32_t role; /* enum program_role */
+    int32_t when; /* enum program_when */
+    bool verdict;
     int32_t sets;     /* enum program_sets */
     int32_t topology; /* enum program_topology */
     int32_t survives; /* enum program_survives */
@@ -31,7 +35,7 @@ struct program_params {
 
 enum { LIFE, MOMENT }; /* in node_lasting */
 enum { PROGRAM_MESSAGE, PROGRAM_PACKET };
-enum { PROGRAM_WAKE, PROGRAM_POLL, PROGRAM_PATIENCE };
+enum { PROGRAM_WAKE, PROGRAM_POLL, PROGRAM_PATIENCE, PROGRAM_RESTART };
 enum { PROGRAM_EXIT, PROGRAM_UNREADABLE };
 enum { SERVICE_LIN_KV, SERVICE_SEQ_KV, SERVICE_LWW_KV, SERVICE_LIN_TSO, SERVICE_COUNT };
 
@@ -104,13 +108,14 @@ struct program_state {
     struct node_table waiting;  /* struct waiting_consumer */
     struct early_input *early, *last_early;
     enum program_stage stage;
-    uint32_t periods;        /* periods that the node has waited in this stage */
-    sim_time count_began;    /* start of the second for which `sent` counts messages */
-    int64_t sent;            /* messages sent to nodes and services */
-    disk_ticket synced;      /* a server's last sync that the disk has acknowledged */
-    bool is_disk_full;       /* as the server's volume was last told */
-    bool is_stopping;        /* a server has been sent SIGTERM, so it may exit */
-    bool has_unseen_packets; /* they have arrived while the program was paused */
+    uint32_t periods;                   /* periods that the node has waited in this stage */
+    sim_time count_began;               /* start of the second for which `sent` counts messages */
+    int64_t sent;                       /* messages sent to nodes and services */
+    disk_ticket synced;                 /* a server's last sync that the disk has acknowledged */
+    bool is_disk_full;                  /* as the server's volume was last told */
+    bool is_stopping;                   /* a server has been sent SIGTERM, so it may exit */
+    bool has_unseen_packets;            /* they have arrived while the program was paused */
+    sim_time started_at, restart_delay; /* of its last start; and before that, if it had exited */
     bool has_written, has_ended, has_called_node, has_called_service;
     bool has_been_asked; /* a topology or a request has reached the program, perhaps through other nodes */
     char name[80];       /* the node's name, such as "mine/3" */
@@ -119,8 +124,10 @@ struct program_state {
 
 /* server.c */
 struct host;
+struct command_settings;
 enum program_role program_role(const struct node *node);
-void server_attach(struct node *node); /* for a program of any role */
+bool server_is_alone(const struct node *node); /* a server or a test: it has a disk, and speaks no Maelstrom */
+void server_attach(struct node *node);         /* for a program of any role */
 void server_describe(struct node *node, struct host *host);
 /* These three do nothing for a node without sockets. */
 void server_boot(struct program_state *state);        /* call it before the program starts */
@@ -130,7 +137,22 @@ void server_receive(struct program_state *state, const struct message *message);
 bool server_stop(struct node *node, void *memory);
 void server_disk_done(struct node *node, void *memory, disk_ticket ticket, bool has_failed);
 
+/* order.c */
+const struct command_settings *order_settings(const struct node *node);
+void order_begin(struct program_state *state);        /* when its node starts */
+void order_try(struct program_state *state);          /* starts a program that waits, if its turn has come */
+void order_notice_start(struct program_state *state); /* call it before the program starts */
+void order_follow(struct program_state *state);       /* call it after the program has run */
+bool order_notice_line(struct program_state *state, const char *line,
+                       size_t length); /* true: leave it out of the log */
+/* The program has ended by itself. False: that is a violation. `reason` is as for program_end. */
+bool order_takes_end(struct program_state *state, bool has_succeeded, const char *reason);
+
+/* assertions.c */
+void assertions_read(struct program_state *state, const char *line, size_t length);
+
 /* program.c */
+void program_start(struct program_state *state); /* or starts it again */
 void program_follow(struct program_state *state);
 void program_give(struct program_state *state, const char *line, size_t length);
 /* Warns the user about an error in the line that the program wrote last; `mistake` is a sentence without its

@@ -20,6 +20,10 @@ enum program_role program_role(const struct node *node) {
     return (enum program_role)((const struct program_params *)node_params(node))->role;
 }
 
+bool server_is_alone(const struct node *node) {
+    return program_role(node) == PROGRAM_SERVER || program_role(node) == PROGRAM_TEST;
+}
+
 static bool has_network(const struct node *node) {
     return node != NULL && program_role(node) != PROGRAM_NODE;
 }
@@ -134,7 +138,7 @@ static void forward_syncs(struct node *node) {
 
 void server_notice_disk(struct program_state *state) {
     struct node *node = state->node;
-    if (program_role(node) == PROGRAM_SERVER && outside_is_disk_full(node) != state->is_disk_full) {
+    if (server_is_alone(node) && life_of(node) != NULL && outside_is_disk_full(node) != state->is_disk_full) {
         state->is_disk_full = !state->is_disk_full;
         tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, state->synced)});
     }
@@ -173,7 +177,7 @@ static bool harm(struct node *node, enum outside_harm kind, uint64_t key, uint32
                                                .seed = key,
                                                .count = count});
     }
-    return program_role(node) == PROGRAM_SERVER;
+    return server_is_alone(node);
 }
 
 /* ---- The log ---- */
@@ -204,14 +208,17 @@ static void name_leader(const struct program_state *state, const char *text, siz
 }
 
 /* The server that wrote such a line last counts as the leader. A client's line names the leader. */
-static void forward_log(const struct program_state *state) {
+static void forward_log(struct program_state *state) {
     struct node *node = state->node;
     struct process *process = life_process(life_of(node));
     const struct command_line *command = commands_of(node_system_name(node));
-    const char *line, *sign = command != NULL ? command->leader : NULL;
+    const char *line, *sign = command != NULL ? command->settings.leader : NULL;
     struct text shown = {0};
     size_t length;
     while (process != NULL && (line = process_read_log(process, &length)) != NULL) {
+        if (order_notice_line(state, line, length)) {
+            continue;
+        }
         life_hide_folder(life_of(node), line, length, &shown);
         outside_add_line(node, shown.bytes, shown.length);
         const char *found = sign != NULL ? memmem(line, length, sign, strlen(sign)) : NULL;
@@ -262,20 +269,19 @@ static void on_alarm(struct node *node, void *memory) {
     }
 }
 
-/* A program may wait for a date. */
-static void notice_jump(struct node *node) {
+static void wake(struct node *node) {
     node_arm(node, PROGRAM_WAKE, 1);
 }
 
 void server_attach(struct node *node) {
-    static const struct outside_hooks hooks = {harm, receive_killed, receive_paused, on_alarm, notice_jump,
-                                               .delivers_in_order = true};
+    static const struct outside_hooks hooks = {harm, receive_killed, receive_paused,           on_alarm,
+                                               wake, life_of,        .delivers_in_order = true};
     outside_attach(node, &hooks);
 }
 
 void server_describe(struct node *node, struct host *host) {
     host_begin(host, node_system_name(node), node_index(node), WIRE_FIRST_ADDRESS + node_self(node));
-    host->is_server = program_role(node) == PROGRAM_SERVER;
+    host->is_server = server_is_alone(node);
     for (node_id id = 0; id < outside_node_count(node); id++) {
         const struct node *peer = outside_peer(node, id);
         if (has_network(peer)) {
@@ -286,7 +292,7 @@ void server_describe(struct node *node, struct host *host) {
 
 void server_boot(struct program_state *state) {
     struct node *node = state->node;
-    if (program_role(node) == PROGRAM_SERVER && node_lasting(node)[MOMENT] != NULL) {
+    if (server_is_alone(node) && node_lasting(node)[MOMENT] != NULL) {
         state->synced = node_disk_last(node);
         state->is_disk_full = outside_is_disk_full(node);
         tell_life(node, (struct machine_event){.kind = MACHINE_DISK, .disk = disk_of(node, state->synced)});
@@ -310,7 +316,7 @@ void server_follow(struct program_state *state) {
 
 bool server_stop(struct node *node, void *memory) {
     struct program_state *state = memory;
-    if (program_role(node) != PROGRAM_SERVER) {
+    if (!server_is_alone(node)) {
         return outside_drain(node);
     }
     state->node = node;

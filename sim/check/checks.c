@@ -19,6 +19,7 @@
 #include "sim/check/message/message_transactions.h"
 #include "sim/check/message/missed_messages.h"
 #include "sim/check/message/stuck_messages.h"
+#include "sim/check/programs.h"
 #include "sim/check/progress/members.h"
 #include "sim/check/progress/progress.h"
 #include "sim/check/progress/stability.h"
@@ -269,18 +270,6 @@ static bool judge_stable_leader(const struct check_question *question, struct ch
 
 static bool judge_littles_law(const struct check_question *question, struct check_result *result) {
     *result = little_check(question->cluster);
-    return true;
-}
-
-static bool judge_exits(const struct check_question *question, struct check_result *result) {
-    struct exits exits = cluster_exits(question->cluster, question->system);
-    result->looked_at = question->systems[question->system].nodes;
-    if (exits.count > 0) {
-        verdict_violate(result, VIOLATION_EXIT, exits.first_at);
-        result->count = exits.count;
-        verdict_name_node(result, exits.first_node, exits.first_at);
-        snprintf(result->detail, sizeof result->detail, "%s", exits.first_report);
-    }
     return true;
 }
 
@@ -637,7 +626,8 @@ const struct check checks[] = {
     {.name = "set-complete",
      .met = "every added element is there in the end",
      .missed = "a set ends up with the wrong elements",
-     .meaning = "The final read of every node has all acknowledged elements, and no read has one that no client added",
+     .meaning = "The final read of every node has all acknowledged elements, and no read has one twice, or one that no "
+                "client added",
      .judge = judge_put_elements,
      .counts = "acknowledged elements",
      .evidence = CHECK_END,
@@ -745,14 +735,35 @@ const struct check checks[] = {
     {.name = "no-exits",
      .met = "no program fails",
      .missed = "a program fails, or exceeds a limit",
-     .meaning = "None of your programs exits, exceeds a limit or breaks the protocol; no service exceeds a limit",
-     .judge = judge_exits,
+     .meaning = "None of your programs exits, fails to get ready, exceeds a limit or breaks the protocol; no service "
+                "exceeds a limit",
+     .judge = programs_judge_exits,
      .ignores_reads = true,
      .counts = "nodes",
      .evidence = CHECK_MACHINES,
      .owner = CHECK_OF_SYSTEM,
      .is_always = true,
      .is_quiet = true},
+    {.name = "tests-pass",
+     .met = "your tests pass",
+     .missed = "one of your tests fails",
+     .meaning = "Each program with the role test exits with status 0",
+     .judge = programs_judge_tests,
+     .ignores_reads = true,
+     .counts = "tests",
+     .evidence = CHECK_MACHINES,
+     .owner = CHECK_OF_SYSTEM,
+     .is_always = true},
+    {.name = "assertion",
+     .met = "the assertions in your programs hold",
+     .missed = "an assertion in your program fails",
+     .meaning = "Each assertion that a program writes in the format of Antithesis holds",
+     .judge = programs_judge_assertion,
+     .ignores_reads = true,
+     .counts = "evaluations",
+     .evidence = CHECK_MACHINES,
+     .owner = CHECK_OF_ASSERTION,
+     .is_always = true},
     {.name = NULL},
 };
 

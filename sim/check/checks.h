@@ -26,6 +26,7 @@ enum check_owner {
     CHECK_OF_DATA, /* all workloads whose data is in one system: they form one history (data.h) */
     CHECK_OF_WORKLOAD,
     CHECK_OF_SYSTEM,
+    CHECK_OF_ASSERTION, /* that a program has written (sim/machine/application.h) */
     CHECK_OWNER_COUNT
 };
 
@@ -85,8 +86,10 @@ struct check_question {
     struct invariants *const *invariants; /* one per system */
     const struct system_config *systems;  /* all systems of the run */
     uint32_t system;                      /* index of the system that the workload uses, or that holds the data */
-    uint16_t workload; /* workload index; for CHECK_OF_DATA, the workload that the history assigns to the operations */
-    uint32_t variant;  /* the row's variant */
+    uint16_t workload;  /* workload index; for CHECK_OF_DATA, the workload that the history assigns to the operations */
+    uint32_t variant;   /* the row's variant */
+    uint32_t assertion; /* its index, for CHECK_OF_ASSERTION */
+    bool is_whole;      /* the run has had all its time */
     const struct limit_config *limit; /* the workload's rate limit, for CHECK_OF_DATA; otherwise NULL */
     uint64_t max_steps;               /* step limit of a search; 0: the default */
     sim_time settles; /* for feeds, counters and sets: a final read must include all events at least this old */

@@ -1,6 +1,7 @@
 check_lib = static_library('check',
   [
     'checks.c',
+    'programs.c',
     'consistency/causal.c',
     'consistency/causal_order.c',
     'consistency/causal_order_close.c',

@@ -3,6 +3,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/load/arrivals.h"
+#include "sim/machine/application.h"
 
 #include <assert.h>
 
@@ -35,6 +36,12 @@ static void on_arrival(void *context, const struct event *event) {
     struct load *load = context;
     uint32_t index = (uint32_t)event->word;
     struct client *client = &load->clients[index];
+    if (application_is_starting(load->cluster)) {
+        if (event->flags != IS_BESIDES) {
+            load_arrange_arrival(load, index, APPLICATION_RETRY);
+        }
+        return;
+    }
     if (client->consumer != NULL) {
         load_consumer_go_on(load, index);
         return;

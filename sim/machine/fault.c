@@ -3,6 +3,7 @@
  * A configured fault has occurrences. Each occurrence resolves its targets when it begins, and keeps them until it
  * ends. It also counts what it changed, because a test whose faults touch nothing proves nothing. */
 #include "sim/base/hash.h"
+#include "sim/machine/application.h"
 #include "sim/machine/internal.h"
 
 #include <string.h>
@@ -248,6 +249,13 @@ static void begin_triggered(struct cluster *cluster, uint32_t fault) {
 /* If an event is due at the instant a fault begins, the event happens first. For example, a node that sends a request
  * every second and is paused at exactly 3 s has already sent its request for 3 s. */
 void fault_begin(struct cluster *cluster, const struct event *event) {
+    if (application_stops_faults(cluster)) {
+        return;
+    }
+    if (application_is_starting(cluster)) {
+        world_schedule(cluster->world, world_now(cluster->world) + APPLICATION_RETRY, *event);
+        return;
+    }
     if (event->flags == IS_AIMED) {
         begin_aimed(cluster, (uint32_t)event->word, (node_id)(event->word >> 32));
         return;

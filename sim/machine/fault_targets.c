@@ -1,5 +1,6 @@
 /* Targets: which endpoints a selector names when a fault begins. */
 #include "sim/base/hash.h"
+#include "sim/machine/application.h"
 #include "sim/machine/internal.h"
 
 #include <string.h>
@@ -15,13 +16,18 @@ void fault_targets_shuffle(struct cluster *cluster, uint64_t fault_hash, uint64_
     }
 }
 
+/* A fault hits a user's test only if it names that test. */
+static bool is_spared(const struct cluster *cluster, node_id id) {
+    return id < cluster->node_count && application_member_of(cluster, id).test != TEST_NONE;
+}
+
 /* Selects `wanted` nodes of one system (UINT32_MAX: of all systems), without replacement. */
 static void select_drawn(struct cluster *cluster, uint32_t system, uint32_t wanted, uint64_t fault_hash, uint64_t use,
                          uint8_t *members) {
     node_id *nodes = arena_alloc(cluster->arena, cluster->node_count * sizeof *nodes);
     uint32_t count = 0;
     for (node_id id = 0; id < cluster->node_count; id++) {
-        if (system == UINT32_MAX || cluster->nodes[id].system_index == system) {
+        if (system == UINT32_MAX ? !is_spared(cluster, id) : cluster->nodes[id].system_index == system) {
             nodes[count++] = id;
         }
     }
@@ -84,11 +90,11 @@ static void select_one(struct cluster *cluster, const struct selector *selector,
         bool is_member =
             (selector->kind == SELECT_NODE && id == selector->index) ||
             (selector->kind == SELECT_SYSTEM && !is_client && cluster->nodes[id].system_index == selector->index) ||
-            (selector->kind == SELECT_REGION && cluster->regions[id] == selector->index) ||
+            (selector->kind == SELECT_REGION && cluster->regions[id] == selector->index && !is_spared(cluster, id)) ||
             (selector->kind == SELECT_CLIENTS && is_client) ||
             (selector->kind == SELECT_CLIENTS_OF && is_client &&
              cluster->routes[id - cluster->node_count] == selector->index) ||
-            (selector->kind == SELECT_ALL && !is_client);
+            (selector->kind == SELECT_ALL && !is_client && !is_spared(cluster, id));
         members[id] |= (uint8_t)is_member;
     }
 }

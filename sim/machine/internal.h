@@ -419,6 +419,7 @@ struct cluster {
     struct outside_line *refusals;
     uint32_t refusal_count, refusal_capacity;
     bool has_given_up;
+    struct application *application; /* NULL: no node runs a program */
 };
 
 /* Notes that `element` was appended to the list `before`, so that readers of the new list can find its elements

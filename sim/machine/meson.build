@@ -1,6 +1,7 @@
 machine_lib = static_library('machine',
   [
     'admin.c',
+    'application.c',
     'clock.c',
     'cluster.c',
     'core.c',

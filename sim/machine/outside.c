@@ -15,6 +15,11 @@ bool outside_delivers_in_order(const struct cluster *cluster, uint32_t system) {
     return cluster_system(cluster, system)->model == cluster->outside_model && cluster->outside->delivers_in_order;
 }
 
+struct life *outside_life(struct cluster *cluster, node_id id) {
+    struct node *node = &cluster->nodes[id];
+    return node->system->model == cluster->outside_model ? cluster->outside->life(node) : NULL;
+}
+
 uint32_t outside_node_count(const struct node *node) {
     return node->cluster->node_count;
 }
@@ -111,7 +116,7 @@ void outside_tell_alarm(struct node *node) {
 
 void outside_tell_jump(struct node *node) {
     if (node->system->model == node->cluster->outside_model && node->is_up) {
-        node->cluster->outside->notice_jump(node);
+        node->cluster->outside->wake(node);
     }
 }
 

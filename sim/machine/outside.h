@@ -6,6 +6,7 @@
 #include "sim/spacelike.h"
 
 struct cluster;
+struct life; /* sim/process/input_log.h */
 
 enum outside_harm { OUTSIDE_KILL, OUTSIDE_POWER, OUTSIDE_TORN, OUTSIDE_WIPE, OUTSIDE_CORRUPT, OUTSIDE_UNREADABLE };
 
@@ -20,7 +21,9 @@ struct outside_hooks {
     bool (*receive_paused)(struct node *node, void *state, const struct message *message);
     /* The node's pause has begun, or its alarm has rung. `state` is NULL if the node is down. */
     void (*alarm)(struct node *node, void *state);
-    void (*notice_jump)(struct node *node); /* of the wall clock of a node that is up */
+    /* The node is up, and its wall clock has jumped, or what it waits for may have happened (application.h). */
+    void (*wake)(struct node *node);
+    struct life *(*life)(struct node *node); /* NULL: its program has never started */
     bool delivers_in_order; /* for topics: its protocol promises that each consumer gets all messages, in order */
 };
 
@@ -32,6 +35,8 @@ void outside_set_alarm(struct node *node, sim_time at);
 bool outside_is_paused(const struct node *node);
 
 bool outside_delivers_in_order(const struct cluster *cluster, uint32_t system); /* false without hooks */
+
+struct life *outside_life(struct cluster *cluster, node_id id); /* NULL: it has run no program */
 
 /* Nodes of different systems may exchange messages if they have the same model. */
 uint32_t outside_node_count(const struct node *node);

@@ -88,7 +88,7 @@ static void compare_read(const struct cluster *cluster, const struct history *hi
     bool has_last = false;
     while (list != 0 && cluster_list(cluster, list, &list, &value)) {
         if (has_last && value >= last) {
-            accuse(seen, SET_REPEATED, look->read, UINT32_MAX, value);
+            accuse(seen, value == last ? SET_REPEATED : SET_UNSORTED, look->read, UINT32_MAX, value);
             continue;
         }
         for (; at > begin && seen->elements[at - 1].value > value; at--) {

@@ -23,7 +23,8 @@ enum set_error {
     SET_MADE_UP,  /* a read returned an element that no client put into the set */
     SET_TOO_SOON, /* a read returned an element before the request to add it was sent */
     SET_REJECTED, /* a read returned an element whose addition the system rejected */
-    SET_REPEATED, /* a read returned an element twice, or its elements were not in ascending order */
+    SET_REPEATED, /* a read returned an element twice */
+    SET_UNSORTED, /* a model has returned the elements of a read in another order than the ascending one */
     SET_ERROR_COUNT
 };
 

@@ -2,6 +2,7 @@
 #include "sim/process/commands.h"
 
 #include "sim/base/hash.h"
+#include "sim/base/memory.h"
 #include "sim/base/text.h"
 #include "sim/process/process.h"
 
@@ -24,6 +25,7 @@ static struct {
     bool is_asked[MOST_COMMANDS]; /* a scenario has a system of that name that runs programs */
     size_t count;
     bool are_needed;
+    struct text replaced;
 } known;
 
 /* The next word of a command line, without its quotes. Returns NULL at the end of the line, or at an unclosed quote;
@@ -55,16 +57,52 @@ static char *next_word(const char **line) {
     return word.bytes;
 }
 
+static void note_replaced(const char *word) {
+    struct text quoted = {0};
+    text_add(&quoted, "\"%s\"", word);
+    if (known.replaced.length == 0 || strstr(known.replaced.bytes, quoted.bytes) == NULL) {
+        text_add(&known.replaced, "%s%s", known.replaced.length > 0 ? ", " : "", quoted.bytes);
+    }
+    text_free(&quoted);
+}
+
+const char *commands_replaced_words(void) {
+    return known.replaced.length > 0 ? known.replaced.bytes : "";
+}
+
+/* A link to a program stays a link: the python of a virtual environment finds its packages by that. */
+static char *program_path(char *path) {
+    char *name = strrchr(path, '/') + 1;
+    struct text whole = {0};
+    if (access(path, F_OK) != 0) {
+        return NULL;
+    }
+    char *folder = strndup(path, (size_t)(name - path)), *real = realpath(folder, NULL);
+    if (real != NULL) {
+        text_add(&whole, "%s/%s", strcmp(real, "/") != 0 ? real : "", name);
+    }
+    free(folder);
+    free(real);
+    return whole.bytes;
+}
+
 /* If the name of a program has no slash, the program is looked up on the path. */
 static char *absolute(char *word, const char *folder, bool is_program) {
     struct text path = {0};
-    text_add(&path, "%s/%s", word[0] == '/' ? "" : folder, word);
-    char *found = word[0] == '\0' || (is_program && strchr(word, '/') == NULL) ? NULL : realpath(path.bytes, NULL);
-    text_free(&path);
-    if (found != NULL) {
-        free(word);
+    if (word[0] == '\0' || (is_program && strchr(word, '/') == NULL) || (!is_program && word[0] == '/')) {
+        return word;
     }
-    return found != NULL ? found : word;
+    text_add(&path, "%s/%s", word[0] == '/' ? "" : folder, word);
+    char *found = is_program ? program_path(path.bytes) : realpath(path.bytes, NULL);
+    text_free(&path);
+    if (found == NULL) {
+        return word;
+    }
+    if (!is_program) {
+        note_replaced(word);
+    }
+    free(word);
+    return found;
 }
 
 static bool is_on_path(const char *program) {
@@ -83,8 +121,7 @@ static bool is_on_path(const char *program) {
     return false;
 }
 
-bool commands_set(const char *system, const char *line, const char *folder, const char *leader, char *error,
-                  size_t size) {
+const char *const *commands_split(const char *line, const char *folder, char *error, size_t size) {
     const char **words = calloc(MOST_WORDS + 1, sizeof *words);
     size_t count = 0;
     char *word;
@@ -94,15 +131,15 @@ bool commands_set(const char *system, const char *line, const char *folder, cons
     }
     if (count == MOST_WORDS && line[strspn(line, " \t")] != '\0') {
         snprintf(error, size, "expected a command of at most %d words; put the others into a script", MOST_WORDS);
-        return false;
+        return NULL;
     }
     if (count < MOST_WORDS && *line != '\0') {
         snprintf(error, size, "the quotation mark at \"%.100s\" is not closed", line);
-        return false;
+        return NULL;
     }
     if (count == 0) {
         snprintf(error, size, "expected a command, such as ./node");
-        return false;
+        return NULL;
     }
     bool has_slash = strchr(words[0], '/') != NULL;
     if (has_slash ? access(words[0], X_OK) != 0 : !is_on_path(words[0])) {
@@ -111,6 +148,45 @@ bool commands_set(const char *system, const char *line, const char *folder, cons
                               ? "is in this folder, but not on the path; put ./ or its interpreter first"
                               : "does not exist, or is not on the path";
         snprintf(error, size, "the program %.300s %s", words[0], why);
+        return NULL;
+    }
+    return words;
+}
+
+const char command_ready_line[] = "spacelike: the ready command has succeeded";
+
+static size_t count_words(const char *const *words) {
+    size_t count = 0;
+    while (words[count] != NULL) {
+        count++;
+    }
+    return count;
+}
+
+/* The probe runs again and again in a process that is not the program's child. The shell gets all words as arguments.
+ */
+static const char *const *add_probe(const char *const *command, const char *const *probe) {
+    const size_t count = count_words(command), probe_count = count_words(probe);
+    struct text script = {0};
+    text_add(&script, "( (until");
+    for (size_t i = 1; i <= probe_count; i++) {
+        text_add(&script, " \"${%zu}\"", i);
+    }
+    text_add(&script, " >/dev/null 2>&1; do sleep 0.2; done; echo '%s' >&2) & ); shift %zu; exec \"$@\"",
+             command_ready_line, probe_count);
+    const char *const shell[] = {"/bin/sh", "-c", script.bytes, "sh"};
+    const size_t first = sizeof shell / sizeof shell[0];
+    const char **words = memory_new(first + probe_count + count + 1, sizeof *words);
+    memcpy(words, shell, sizeof shell);
+    memcpy(words + first, probe, probe_count * sizeof *words);
+    memcpy(words + first + probe_count, command, count * sizeof *words);
+    return words;
+}
+
+bool commands_set(const char *system, const char *line, const char *folder, const struct command_settings *settings,
+                  char *error, size_t size) {
+    const char *const *words = commands_split(line, folder, error, size);
+    if (words == NULL) {
         return false;
     }
     if (known.count == 0 && !process_is_possible(error, size)) {
@@ -125,9 +201,14 @@ bool commands_set(const char *system, const char *line, const char *folder, cons
         return false;
     }
     known.systems[at] = strdup(system);
-    leader = leader != NULL ? strdup(leader) : known.commands[at].leader; /* a later command keeps the earlier text */
-    known.commands[at] = (struct command_line){.words = words, .given = words, .leader = leader};
-    wrapper_skip(&known.commands[at]);
+    struct command_line *command = &known.commands[at];
+    *command = (struct command_line){
+        .words = words, .given = words, .settings = settings != NULL ? *settings : command->settings};
+    const char *const *probe = command->settings.ready_command;
+    command->with_probe = probe != NULL ? add_probe(words, probe) : words;
+    if (command->settings.env == NULL && command->settings.prepare == NULL) { /* the script may need them */
+        wrapper_skip(command);
+    }
     known.count += at == known.count;
     return true;
 }

@@ -9,13 +9,17 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Sets the program of a system. The name "" sets the default for all systems. `line` is split into arguments as a shell
- * would split it. Names of existing files become absolute, because the program starts in another folder. They are
- * relative to `folder`. `leader` is as in struct command_line. On failure, returns false with a sentence in `error`. */
-bool commands_set(const char *system, const char *line, const char *folder, const char *leader, char *error,
-                  size_t size);
+/* Splits a command into arguments as a shell would. Names of existing files become absolute, because the program starts
+ * in another folder. They are relative to `folder`. On failure, returns NULL with a sentence in `error`. */
+const char *const *commands_split(const char *line, const char *folder, char *error, size_t size);
+const char *commands_replaced_words(void); /* those that became absolute so far, as a list for people; "": none */
+/* Sets the program of a system. The name "" sets the default for all systems. `settings` must last; NULL keeps the
+ * earlier ones. The rest is as for commands_split. */
+bool commands_set(const char *system, const char *line, const char *folder, const struct command_settings *settings,
+                  char *error, size_t size);
 const struct command_line *commands_of(const char *system); /* NULL: none was given */
 bool commands_exist(void);
+extern const char command_ready_line[]; /* appears in a server's log when its "ready" command has succeeded */
 
 /* Call it before reading scenarios that will be run. A scenario that needs a program but has no command is then
  * rejected. */

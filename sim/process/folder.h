@@ -2,9 +2,15 @@
 #ifndef SIM_PROCESS_FOLDER_H
 #define SIM_PROCESS_FOLDER_H
 
+#include <stdbool.h>
+
 void folder_make(const char *path);    /* creates the folder if it does not exist */
 void folder_remove(const char *path);  /* removes the folder with all its contents */
 void folder_release(const char *path); /* removes the folder if it is empty */
+
+/* Copies what a folder holds into another, which may exist, except for sockets and pipes. False, with errno: a part is
+ * missing. Only on Linux. */
+bool folder_copy(const char *from, const char *to);
 
 /* Removes all folders whose paths begin like this absolute one. A signal handler may call it. Only on Linux. */
 void folder_remove_all(const char *beginning);

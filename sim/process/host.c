@@ -16,7 +16,7 @@ void host_begin(struct host *host, const char *system, size_t index, uint32_t ad
 
 void host_add_peer(struct host *host, const char *system, size_t index, uint32_t address) {
     add_address(&host->names, address);
-    text_add(&host->names, " %s-%zu\n", system, index + 1);
+    text_add(&host->names, " %s-%zu %s\n", system, index + 1, system);
     text_add(&host->variables, index == 0 ? "\nHOSTS_" : " ");
     for (const char *at = system; index == 0 && *at != '\0'; at++) {
         text_add(&host->variables, "%c", isalnum((unsigned char)*at) ? *at : '_');

@@ -68,6 +68,10 @@ sim_time process_sockets_wake_at(const struct process *process); /* when more is
 const struct wire *process_next_packet(struct process *process);
 /* The next new line of its log, like process_read. */
 const char *process_read_log(struct process *process, size_t *length);
+bool process_listens_at(const struct process *process, unsigned port); /* with TCP or UDP */
+/* Describes the TCP connection number `index` to another machine, as a packet from this end; false: there are fewer.
+ * `is_last` says that it is beginning or ending. */
+bool process_connection(const struct process *process, size_t index, struct wire *ends);
 /* The last call whose answer was a fact of the real machine, as a sentence; NULL: none. */
 const char *process_last_real_fact(const struct process *process);
 /* Sends SIGTERM to the program's first process, which gets it at the next process_run. */
@@ -95,6 +99,7 @@ void volume_set_disk(struct volume *volume, struct disk_state disk);
 bool volume_next_sync(struct volume *volume, uint64_t *bytes); /* takes the next sync that the disk has to do */
 /* No process may be running, except for VOLUME_CORRUPT, which changes `count` bytes at the next volume_start. */
 void volume_harm(struct volume *volume, enum volume_harm harm, uint64_t seed, uint32_t count, sim_time now);
-void volume_start(struct volume *volume); /* call it before each process starts */
+void volume_read_again(struct volume *volume); /* forgets everything, and takes the folder as durable */
+void volume_start(struct volume *volume);      /* call it before each process starts */
 
 #endif

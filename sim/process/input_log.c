@@ -7,6 +7,7 @@
 #include "sim/process/commands.h"
 #include "sim/process/folder.h"
 #include "sim/process/machine.h"
+#include "sim/process/prepare.h"
 
 #include <dirent.h>
 #include <limits.h>
@@ -36,7 +37,8 @@ struct life {
     struct moment **moments; /* all moments, so that they can be freed */
     size_t count, capacity;
     char *name, *machine, *folder, *errors; /* of this owner */
-    char error[200];
+    bool is_prepared;                       /* its disk has what the command "prepare" has made */
+    char error[500];
 };
 
 struct life *life_new(const struct process_plan *plan, const char *name) {
@@ -158,7 +160,15 @@ static void start_process(struct life *life, const struct moment *moment) {
     if (plan.host != NULL && life->host.network == NULL) {
         life->host.network = network_new();
     }
+    life->process = NULL;
     machine_make(life->machine);
+    if (plan.prepare != NULL && !life->is_prepared) {
+        life->is_prepared = prepare_disk(&plan, life->error, sizeof life->error);
+        machine_make(life->machine);
+        if (life->volume != NULL) {
+            volume_read_again(life->volume);
+        }
+    }
     if (life->host.is_server && life->volume == NULL) {
         char *disk = memory_format("%s" MACHINE_DISK_FOLDER, life->machine);
         life->volume = volume_new(disk);
@@ -168,7 +178,9 @@ static void start_process(struct life *life, const struct moment *moment) {
         plan.volume = life->volume;
         volume_start(life->volume);
     }
-    life->process = process_start(&plan, life->error, sizeof life->error);
+    if (plan.prepare == NULL || life->is_prepared) {
+        life->process = process_start(&plan, life->error, sizeof life->error);
+    }
 }
 
 static void tell_process(struct process *process, const struct machine_event *event, sim_time monotonic) {
@@ -198,6 +210,7 @@ static void undergo(struct life *life, const struct moment *moment) {
     }
     if (event->kind == MACHINE_HARM && life->host.is_server) {
         volume_harm(life->volume, event->harm, event->seed, event->count, moment->monotonic);
+        life->is_prepared = life->is_prepared && event->harm != VOLUME_WIPE;
     }
 }
 
@@ -225,7 +238,8 @@ static void skip_output(const struct life *life) {
     uint64_t bytes;
     while (process != NULL &&
            (process_read(process, &length) != NULL || process_next_packet(process) != NULL ||
-            process_read_log(process, &length) != NULL || process_read_refusal(process, &length) != NULL)) {
+            process_read_log(process, &length) != NULL || process_read_refusal(process, &length) != NULL ||
+            process_read_assertion(process, &length) != NULL)) {
     }
     while (life->volume != NULL && volume_next_sync(life->volume, &bytes)) {
     }
@@ -256,6 +270,7 @@ static void return_to(struct life *life, const struct moment *moment) {
     cut_power(life);
     volume_free(life->volume);
     life->volume = NULL;
+    life->is_prepared = false;
     empty_folder(life);
     for (size_t i = 0; i < count; i++) {
         (past[i]->kind == MOMENT_MACHINE ? undergo : apply)(life, past[i]);
@@ -328,6 +343,24 @@ void life_hide_folder(const struct life *life, const char *bytes, size_t length,
     text_add_bytes(out, bytes, piece > digits ? left - piece : left);
 }
 
+const char *life_machine(const struct life *life) {
+    return life->machine;
+}
+
+const char *life_log_path(const struct life *life) {
+    return life->errors;
+}
+
+const struct wire *life_earlier_packet(const struct life *life, const struct moment **moment, sim_time *monotonic) {
+    const struct moment *it = *moment != NULL ? (*moment)->before : life->at;
+    while (it != NULL && it->kind != MOMENT_PACKET && it->kind != MOMENT_PAUSED_PACKET) {
+        it = it->before;
+    }
+    *moment = it;
+    *monotonic = it != NULL ? it->monotonic : 0;
+    return it != NULL ? (const void *)it->line : NULL;
+}
+
 uint32_t life_starts(const struct moment *moment) {
     return moment->starts;
 }
@@ -356,13 +389,14 @@ static void add_last_words(const struct life *life, struct text *out) {
     for (int lines = 0; start > bytes && (start[-1] != '\n' || ++lines < LINES); start--) {
     }
     if (length > 0) {
-        text_add(out, "\nits standard error ends with\n%s", start);
+        text_add(out, "\nits %s ends with\n%s", life->host.is_server ? "log" : "standard error", start);
     }
 }
 
 void life_explain_end(const struct life *life, struct text *out) {
     if (life->process == NULL) {
         text_add(out, "%s", life->error);
+        add_last_words(life, out);
     } else if (process_end_reason(life->process) != NULL) {
         text_add(out, "%s", process_end_reason(life->process));
         add_last_words(life, out);

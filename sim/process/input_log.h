@@ -49,6 +49,11 @@ struct volume *life_volume(const struct life *life);                  /* NULL: i
 /* Sets `out` to the bytes, with "." for the path of the program's folder, if that differs between runs. */
 void life_hide_folder(const struct life *life, const char *bytes, size_t length, struct text *out);
 
+const char *life_machine(const struct life *life);  /* the path of its folders (machine.h) */
+const char *life_log_path(const struct life *life); /* of its standard error */
+/* Walks back through the packets that it has received. Begin with `*moment` NULL; NULL ends the walk. */
+const struct wire *life_earlier_packet(const struct life *life, const struct moment **moment, sim_time *monotonic);
+
 uint32_t life_starts(const struct moment *moment); /* number of starts up to that moment */
 
 /* The process in its state after the last call, for reading its output; NULL: it could not be started. */

@@ -133,6 +133,16 @@ struct namespaces {
     bool has_mounts, has_ids, has_network;
 };
 
+/* A file to which the program only appends, and which we read line by line. */
+struct line_file {
+    int file; /* -1: we do not read it */
+    dev_t device;
+    ino_t inode;
+    bool may_have_grown;
+    struct text read; /* from `read_at` on */
+    size_t read_at;
+};
+
 struct process {
     struct thread *threads;
     uint32_t thread_count, thread_capacity;
@@ -184,12 +194,11 @@ struct process {
     uint32_t direct_writes;  /* writes without a stop since the sockets were last read */
     struct text packets;     /* sent, from `packets_at` on */
     size_t packets_at;
-    int log; /* for reading its standard error; -1: it has no host */
-    dev_t log_device;
-    ino_t log_inode;
-    bool has_logged;    /* the log may have grown */
-    struct text logged; /* read from the log, from `logged_at` on */
-    size_t logged_at;
+    struct line_file log, assertions; /* its standard error, which we read if it has a host; and MACHINE_ASSERTIONS */
+    bool has_assertions;              /* it has opened that file */
+    bool notes_inputs;
+    struct text inputs;
+    bool has_succeeded;
     unsigned doubts;
     char real_fact[200];
     char reason[160]; /* why the process ended; "": it is still running */
@@ -278,6 +287,14 @@ int file_borrow(const struct process *process, pid_t group, int file);
 bool file_is_blocking(int file);
 bool file_allows(int file, int mode); /* O_RDONLY or O_WRONLY */
 
+/* line_file.c */
+void line_file_open(struct line_file *lines, const char *path, bool is_read);
+void line_file_close(struct line_file *lines);
+bool line_file_is(const struct line_file *lines, const struct stat *status);
+
+/* core.c: call it when a process gets a signal that would leave a core. */
+void core_notice_crash(const struct process *process, const struct thread *thread, int signal);
+
 /* server/calls.c */
 void host_start(struct process *process, const struct process_plan *plan);
 void host_tick(const struct process *process); /* call it when the time has changed */
@@ -361,6 +378,9 @@ bool memory_get(const struct process *process, pid_t group, uint64_t address, vo
 /* Returns false if the text does not fit into the buffer. */
 bool memory_get_text(const struct process *process, pid_t group, uint64_t address, char *text, size_t size);
 bool memory_put(const struct process *process, pid_t group, uint64_t address, const void *bytes, size_t size);
+
+/* environment.c: call it in the new process, because nothing is freed. */
+const char *const *environment_of(const struct process_plan *plan, struct namespaces namespaces);
 
 /* namespaces.c */
 struct namespaces namespaces_for(const struct process_plan *plan); /* those that this machine allows */

@@ -38,8 +38,9 @@ void machine_make_disk(const char *disk) {
 
 void machine_make(const char *machine) {
     char *disk = memory_format("%s" MACHINE_DISK_FOLDER, machine);
-    make_all(machine, (const char *const[]){"", MACHINE_MADE_FOLDER, "/memory", "/memory/tmp", "/memory/shm",
-                                            "/memory/run", "/memory/run/lock", NULL});
+    make_all(machine,
+             (const char *const[]){"", MACHINE_MADE_FOLDER, "/memory", "/memory/tmp", "/memory/shm", "/memory/run",
+                                   "/memory/run/lock", MACHINE_MEMORY_FOLDER MACHINE_ASSERTIONS_FOLDER, NULL});
     machine_make_disk(disk);
     free(disk);
 }

@@ -3,6 +3,7 @@
  *     disk/        its /var, which for a server is the volume
  *     disk/node/   the folder in which its program starts
  *     memory/      its /tmp, /run and /dev/shm, which a power failure empties
+ *     cores/       of its processes, on request (core.h)
  *     made/        stays empty, so its time says when the machine was made */
 #ifndef SIM_PROCESS_MACHINE_H
 #define SIM_PROCESS_MACHINE_H
@@ -12,10 +13,14 @@
 #define MACHINE_DISK_FOLDER "/disk"
 #define MACHINE_MEMORY_FOLDER "/memory"
 #define MACHINE_MADE_FOLDER "/made"
+#define MACHINE_CORES_FOLDER "/cores"
 #define MACHINE_HOME_FOLDER "/disk/node"
 
 #define MACHINE_HOME "/var/node"    /* where the program sees its folder */
 #define MACHINE_OUTSIDE "/run/host" /* where it sees the real folders that its own ones hide */
+
+#define MACHINE_ASSERTIONS_FOLDER "/run/antithesis" /* inside MACHINE_MEMORY_FOLDER */
+#define MACHINE_ASSERTIONS MACHINE_ASSERTIONS_FOLDER "/sdk.jsonl"
 
 struct machine_area {
     const char *seen; /* "/tmp" */

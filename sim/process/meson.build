@@ -1,12 +1,13 @@
 # Real programs in simulated time need Linux on x86-64. In a web page, they are JavaScript.
 has_processes = host_machine.system() == 'linux' and host_machine.cpu_family() == 'x86_64'
-process_sources = ['commands.c', 'input_log.c', 'determinism.c', 'host.c', 'machine.c']
+process_sources = ['capture.c', 'commands.c', 'input_log.c', 'determinism.c', 'host.c', 'machine.c']
 if is_web
   process_page_lib = static_library('process_page', ['web/folder.c', 'web/process.c', 'no_host.c'], include_directories: root_includes)
   process_package_lib = static_library('process_package', ['absent.c', 'folder.c', 'no_host.c'], include_directories: root_includes,
     build_by_default: false)
 elif has_processes
-  process_sources += ['syscalls.c', 'clock.c', 'counter.c', 'filter.c', 'folder.c', 'folder_signal.c', 'memory.c', 'namespaces.c',
+  process_sources += ['syscalls.c', 'clock.c', 'core.c', 'counter.c', 'environment.c', 'filter.c', 'folder.c', 'folder_copy.c',
+    'folder_signal.c', 'line_file.c', 'memory.c', 'namespaces.c', 'prepare.c',
     'process.c', 'sandbox.c', 'stops.c', 'threads.c', 'waiting.c', 'wrapper.c',
     'calls/changes.c', 'calls/children.c', 'calls/controls.c', 'calls/facts.c', 'calls/futex.c', 'calls/ids.c', 'calls/ipc.c',
     'calls/locks.c', 'calls/open.c', 'calls/outside_files.c', 'calls/places.c', 'calls/polling.c', 'calls/random.c',

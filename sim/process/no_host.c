@@ -1,5 +1,9 @@
 /* Stubs for platforms on which process_start refuses servers and their clients. */
+#include "sim/process/core.h"
+#include "sim/process/folder.h"
 #include "sim/process/host.h"
+#include "sim/process/prepare.h"
+#include <stdio.h>
 
 void process_deliver(struct process *process, const struct wire *wire, sim_time monotonic, sim_time wall) {
     (void)process, (void)wire, (void)monotonic, (void)wall;
@@ -79,4 +83,45 @@ void volume_harm(struct volume *volume, enum volume_harm harm, uint64_t seed, ui
 
 void volume_start(struct volume *volume) {
     (void)volume;
+}
+
+void volume_read_again(struct volume *volume) {
+    (void)volume;
+}
+
+bool process_has_succeeded(const struct process *process) {
+    (void)process;
+    return false;
+}
+
+const char *process_read_assertion(struct process *process, size_t *length) {
+    (void)process, (void)length;
+    return NULL;
+}
+
+bool process_listens_at(const struct process *process, unsigned port) {
+    (void)process, (void)port;
+    return false;
+}
+
+bool process_connection(const struct process *process, size_t index, struct wire *ends) {
+    (void)process, (void)index, (void)ends;
+    return false;
+}
+
+bool prepare_disk(const struct process_plan *plan, char *error, size_t size) {
+    (void)plan;
+    snprintf(error, size, "cannot be prepared: that needs Linux on x86-64");
+    return false;
+}
+
+bool folder_copy(const char *from, const char *to) {
+    (void)from, (void)to;
+    return false;
+}
+
+void cores_keep_crashes(void) {}
+
+void cores_write_all(const struct process *process) {
+    (void)process;
 }

@@ -20,45 +20,6 @@
 
 /* ---- Start ---- */
 
-/* Whether programs inherit this environment variable. Programs inherit the variables that they need to find their
- * files, but none that differ between two runs. A command that begins with "env" can set more. */
-static bool is_passed_on(const char *variable) {
-    static const char *const beginnings[] = {
-        "PATH=", "HOME=",   "LD_LIBRARY_PATH=", "PYTHON", "PYENV_",  "JAVA_", "GO",      "NODE_", "NVM_", "RUBY",
-        "GEM_",  "BUNDLE_", "RBENV_",           "CARGO_", "RUSTUP_", "ASDF_", "SDKMAN_", "ERL_",  "MIX_"};
-    for (size_t i = 0; i < sizeof beginnings / sizeof beginnings[0]; i++) {
-        if (strncmp(variable, beginnings[i], strlen(beginnings[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-extern char **environ;
-
-static char **environment_of(const struct process_plan *plan, struct namespaces namespaces) {
-    char *own = strdup(plan->host != NULL ? plan->host->variables.bytes : "");
-    size_t count = 0;
-    while (environ[count] != NULL) {
-        count++;
-    }
-    char **variables = calloc(count + strlen(own) + 3, sizeof *variables);
-    struct text temporary = {0};
-    text_add(&temporary, "TMPDIR=%s", namespaces.has_mounts ? MACHINE_HOME : plan->folder);
-    size_t kept = 0;
-    variables[kept++] = temporary.bytes;
-    variables[kept++] = strdup("LANG=C.UTF-8");
-    for (char *line = strtok(own, "\n"); line != NULL; line = strtok(NULL, "\n")) {
-        variables[kept++] = line;
-    }
-    for (size_t i = 0; i < count; i++) {
-        if (is_passed_on(environ[i])) {
-            variables[kept++] = environ[i];
-        }
-    }
-    return variables;
-}
-
 /* Why a new process did not become the program. */
 struct failure {
     int error;           /* errno; 0: it did */
@@ -77,8 +38,7 @@ static void become_program(const struct process_plan *plan, struct namespaces na
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     setpgid(0, 0);
     bool is_ready = dup2(files[0], 0) == 0 && dup2(files[1], 1) == 1 && dup2(files[2], 2) == 2;
-    char **variables =
-        plan->environment != NULL ? (char **)(uintptr_t)plan->environment : environment_of(plan, namespaces);
+    const char *const *variables = environment_of(plan, namespaces);
     struct failure failure = {0};
     if (is_ready) {
         failure.refused = namespaces_furnish(plan, namespaces);
@@ -88,7 +48,7 @@ static void become_program(const struct process_plan *plan, struct namespaces na
         failure.refused = is_traced ? sandbox_enter(plan, namespaces) : "ptrace";
     }
     if (is_ready && failure.refused == NULL) {
-        execvpe(plan->command[0], (char *const *)(uintptr_t)plan->command, variables);
+        execvpe(plan->command[0], (char *const *)(uintptr_t)plan->command, (char *const *)(uintptr_t)variables);
     }
     failure.error = errno;
     ssize_t written = write(errors, &failure, sizeof failure);
@@ -154,16 +114,19 @@ static void leave_processor(void) {
 }
 
 /* Files that were changed after the machine's folder was made count as the program's. */
-static void describe_machine(struct process *process, const struct process_plan *plan, int errors) {
-    struct stat status = {0};
+static void describe_machine(struct process *process, const struct process_plan *plan) {
+    struct stat status;
     char *real = realpath(plan->folder, NULL);
     process->folder = real != NULL ? real : memory_text(plan->folder);
     process->machine = plan->machine != NULL ? memory_text(plan->machine) : NULL;
     process->name = memory_text(plan->name != NULL ? plan->name : "node");
     process->namespaces = namespaces_for(plan);
-    fstat(errors, &status);
-    process->log_device = status.st_dev;
-    process->log_inode = status.st_ino;
+    process->notes_inputs = plan->notes_inputs;
+    char *assertions =
+        plan->machine != NULL ? memory_format("%s" MACHINE_MEMORY_FOLDER MACHINE_ASSERTIONS, plan->machine) : NULL;
+    line_file_open(&process->log, plan->errors, plan->host != NULL);
+    line_file_open(&process->assertions, assertions, true);
+    free(assertions);
     char *made = memory_format("%s" MACHINE_MADE_FOLDER, plan->machine != NULL ? plan->machine : plan->folder);
     if (stat(made, &status) == 0) {
         process->began = status.st_ctim;
@@ -184,7 +147,7 @@ static struct process *start(const struct process_plan *plan, struct failure *fa
     process->memory_bytes = plan->memory_bytes;
     process->seconds = plan->seconds;
     files[ERRORS] = open(plan->errors, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
-    describe_machine(process, plan, files[ERRORS]);
+    describe_machine(process, plan);
     host_start(process, plan);
     outside_files_show_start(process, plan->command[0]);
     if (files[ERRORS] >= 0 && pipe2(files + INPUT, O_CLOEXEC) == 0 && pipe2(files + OUTPUT, O_CLOEXEC) == 0 &&
@@ -257,9 +220,11 @@ void process_end(struct process *process) {
     for (uint32_t i = 0; i < process->space_count; i++) {
         space_close(&process->spaces[i]);
     }
-    close_all((const int[]){process->input, process->input_end, process->output, process->log}, 4);
+    close_all((const int[]){process->input, process->input_end, process->output}, 3);
     text_free(&process->packets);
-    text_free(&process->logged);
+    line_file_close(&process->log);
+    line_file_close(&process->assertions);
+    text_free(&process->inputs);
     for (uint32_t i = 0; i < process->timer_count; i++) {
         if (process->timers[i].file >= 0) {
             close(process->timers[i].file);
@@ -404,6 +369,10 @@ sim_time process_wakes_at(const struct process *process) {
 
 const char *process_end_reason(const struct process *process) {
     return process->reason[0] != '\0' ? process->reason : NULL;
+}
+
+bool process_has_succeeded(const struct process *process) {
+    return process->has_succeeded;
 }
 
 unsigned process_doubts(const struct process *process) {

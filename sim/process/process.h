@@ -20,7 +20,10 @@ struct process_plan {
     const char *const *command; /* the program and its arguments; ends with NULL */
     /* The program's environment variables, such as "LANG=C"; ends with NULL; NULL: the usual variables. */
     const char *const *environment;
-    const char *folder;       /* the process starts in this folder, and may write only there */
+    const char *const *more_variables; /* these take precedence; ends with NULL; NULL: none */
+    const char *const *prepare;        /* for a life: the command that fills the folder first (prepare.h); NULL: none */
+    bool notes_inputs;                 /* for process_inputs */
+    const char *folder;                /* the process starts in this folder, and may write only there */
     /* A folder from machine_make, of which `folder` is a part; NULL: the program shares /tmp and the like with us. */
     const char *machine;
     const char *name;         /* of its machine; NULL: "node" */
@@ -35,9 +38,9 @@ struct process_plan {
 
 /* Reasons why a program may behave differently in another run: bits of process_doubts. */
 enum process_doubt {
-    PROCESS_WAITED_OUTSIDE = 1, /* a thread waited for something that is not simulated, such as a child process */
+    PROCESS_WAITED_OUTSIDE = 1,  /* a thread waited for something that is not simulated, such as a child process */
     PROCESS_WAS_INTERRUPTED = 2, /* a thread used up its time slice and was preempted */
-    PROCESS_HAS_HUNG = 4 /* we waited in vain for the kernel, and ended the program; that is not its fault */
+    PROCESS_HAS_HUNG = 4         /* we waited in vain for the kernel, and ended the program; that is not its fault */
 };
 
 /* NULL if the program cannot be started; `error` says why, as a sentence without its subject. */
@@ -57,6 +60,7 @@ const char *process_read(struct process *process, size_t *length);
 sim_time process_wakes_at(const struct process *process);
 /* Why the process has ended, as a sentence without its subject: "exited with status 1"; NULL: it is still running. */
 const char *process_end_reason(const struct process *process);
+bool process_has_succeeded(const struct process *process); /* it has exited with status 0 */
 /* What the process is running now, which may not be what was started: a script may have replaced itself with another
  * program. Free each text; words are separated by NUL bytes. Returns false if this cannot be determined. */
 struct process_identity {
@@ -67,6 +71,10 @@ struct process_identity {
 bool process_identify(const struct process *process, struct process_identity *identity);
 /* The next call that was refused, such as "io_setup (ENOSYS)", like process_read. Each is told once. */
 const char *process_read_refusal(struct process *process, size_t *length);
+/* The next line that it has written to the file for assertions, like process_read. */
+const char *process_read_assertion(struct process *process, size_t *length);
+/* The paths that it has opened or run, each between two newlines. */
+const char *process_inputs(const struct process *process);
 /* Whether the kernel has let it have its own /tmp, /var, /run and /dev/shm. */
 bool process_gets_own_files(const struct process *process);
 unsigned process_doubts(const struct process *process); /* bits of enum process_doubt */

@@ -11,9 +11,11 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/capability.h>
 #include <linux/landlock.h>
 #include <sched.h>
+#include <stdio.h>
 #include <sys/ioctl.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
@@ -58,7 +60,7 @@ static bool allow(int rules, const char *path, uint64_t what) {
     return is_added;
 }
 
-static bool guard_files(struct namespaces namespaces) {
+static bool guard_files(const struct process_plan *plan, struct namespaces namespaces) {
     static const char *const devices[] = {"/dev/null",   "/dev/zero",    "/dev/full",      "/dev/tty",
                                           "/dev/random", "/dev/urandom", "/proc/self/fd/2"};
     /* Rights of later versions, which older headers lack (landlock(7)). Without the first, a file cannot be renamed
@@ -83,6 +85,10 @@ static bool guard_files(struct namespaces namespaces) {
         for (size_t i = 0; i < MACHINE_AREAS; i++) {
             allow(rules, machine_areas[i].seen, writing);
         }
+    } else if (plan->machine != NULL) {
+        char path[PATH_MAX];
+        snprintf(path, sizeof path, "%s" MACHINE_MEMORY_FOLDER MACHINE_ASSERTIONS, plan->machine);
+        allow(rules, path, LANDLOCK_ACCESS_FS_WRITE_FILE | truncating);
     }
     bool is_done = allow(rules, ".", writing) && syscall(SYS_landlock_restrict_self, rules, 0) == 0;
     close(rules);
@@ -111,7 +117,7 @@ const char *sandbox_enter(const struct process_plan *plan, struct namespaces nam
     if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) {
         return "prctl";
     }
-    if (!guard_files(namespaces)) { /* before the limit: we may have more files open */
+    if (!guard_files(plan, namespaces)) { /* before the limit: we may have more files open */
         return "landlock_restrict_self";
     }
     /* With this limit, a crash starts no program of the machine that collects cores. It fails if the limit is 0. */

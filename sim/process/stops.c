@@ -136,6 +136,7 @@ static void notice_end(struct process *process, pid_t id, int status) {
     if (id == process->first && WIFSIGNALED(status)) {
         process_stop(process, "was killed by signal %d (%s)", WTERMSIG(status), strsignal(WTERMSIG(status)));
     } else if (id == process->first) {
+        process->has_succeeded = WEXITSTATUS(status) == 0;
         process_stop(process, "exited with status %d", WEXITSTATUS(status));
     }
     if (id == group && space != NULL) {
@@ -195,6 +196,9 @@ static bool take_signal(struct process *process, struct thread *thread, int sign
         return true;
     }
     const enum signal_effect effect = signal_effect_of(thread->group, signal);
+    if (effect == SIGNAL_KILLS) {
+        core_notice_crash(process, thread, signal);
+    }
     if (effect == SIGNAL_IS_CAUGHT) {
         hide_sender(process, thread, &info);
         thread->signal = signal;

@@ -5,11 +5,25 @@
 
 #include <stdbool.h>
 
+/* What a list of programs says about a system, besides its command. Lists end with NULL. NULL or 0: nothing. */
+struct command_settings {
+    const char *leader;         /* a server that logs this text has become the leader */
+    const char *const *prepare; /* the words of a command that fills its folder first */
+    const char *const *env;     /* "NAME=value" */
+    const char *const *after;   /* systems that must be ready before it starts */
+    /* It is ready when it listens at this port, has logged this text, or when this command succeeds. */
+    unsigned ready_port;
+    const char *ready_log;
+    const char *const *ready_command;
+    bool restarts; /* after it has exited */
+};
+
 struct command_line {
-    const char *const *words;     /* the program and its arguments; ends with NULL */
-    const char *const *variables; /* its environment; NULL: the usual variables */
-    const char *const *given;     /* `words` before wrapper_skip */
-    const char *leader;           /* a server that logs this text has become the leader; NULL: none */
+    const char *const *words;      /* the program and its arguments; ends with NULL */
+    const char *const *variables;  /* its environment; NULL: the usual variables */
+    const char *const *given;      /* `words` before wrapper_skip */
+    const char *const *with_probe; /* `given`, with its "ready" command beside it if it has one */
+    struct command_settings settings;
 };
 
 /* If the command is a shell script, starts it, checks which program is running when it waits for its first message, and

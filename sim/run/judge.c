@@ -6,6 +6,7 @@
 #include "sim/check/data/designs.h"
 #include "sim/design/design.h"
 #include "sim/load/judged.h"
+#include "sim/machine/application.h"
 #include "sim/machine/outside.h"
 #include "sim/measure/design_metrics.h"
 #include "sim/run/pacelc.h"
@@ -69,6 +70,9 @@ static struct run_check *add_check(struct run *run, const struct check *check, u
 }
 
 static uint32_t count_owners(const struct run *run, const struct check *check) {
+    if (check->owner == CHECK_OF_ASSERTION) {
+        return application_assertion_count(run->cluster);
+    }
     return check->owner == CHECK_OF_WORKLOAD || check->owner == CHECK_OF_DATA ? run->scenario->workload_count
            : check->owner == CHECK_OF_SYSTEM                                  ? run->scenario->system_count
                                                                               : 1;
@@ -109,6 +113,8 @@ static struct check_question question_of(const struct run *run, const struct che
                                                                                : UINT32_MAX,
                                    .workload = is_of_data || is_of_workload ? (uint16_t)owner : UINT16_MAX,
                                    .variant = check->variant,
+                                   .assertion = owner,
+                                   .is_whole = !run->was_stopped && run->ended >= scenario->duration,
                                    .limit = is_of_data ? &scenario->workloads[owner].limit : NULL,
                                    .settles = settles,
                                    .max_steps = run->options.linear_steps,
@@ -141,7 +147,9 @@ static void judge_owner(struct run *run, const struct check *check, uint32_t own
     }
     if (!check->is_always || result.looked_at > 0) {
         uint32_t system = check->owner == CHECK_OF_SYSTEM ? owner : UINT32_MAX;
-        add_check(run, check, system, question.workload)->result = result;
+        struct run_check *added = add_check(run, check, system, question.workload);
+        added->result = result;
+        added->assertion = check->owner == CHECK_OF_ASSERTION ? application_assertion(run->cluster, owner)->name : NULL;
     }
 }
 
@@ -241,6 +249,9 @@ static const char *label_of(const struct run *run, const struct run_check *check
     const char *owner = run_check_owner(run, check);
     if (check->about != NULL) {
         return arena_format(world_state(run->world), "%s %s", check->name, check->about->text);
+    }
+    if (check->assertion != NULL) {
+        return arena_format(world_state(run->world), "%s \"%s\"", check->name, check->assertion);
     }
     for (uint32_t i = 0; i < run->check_count && owner != NULL; i++) {
         if (&run->checks[i] != check && strcmp(run->checks[i].name, check->name) == 0) {
@@ -455,6 +466,7 @@ static enum verdict worse_of(enum verdict a, enum verdict b) {
 }
 
 void run_conclude(struct run *run) {
+    run_finish_tests(run);
     load_finish(run->load);
     measures_finish(run->measures);
     run->ended = world_now(run->world);
@@ -470,6 +482,9 @@ void run_conclude(struct run *run) {
         run->verdict = is_left ? run->verdict : worse_of(run->verdict, run->expectations[i].verdict);
     }
     for (uint32_t i = 0; i < run->check_count; i++) {
+        if (run->checks[i].result.verdict == VERDICT_INCONCLUSIVE && strcmp(run->checks[i].name, "tests-pass") == 0) {
+            run->verdict = worse_of(run->verdict, VERDICT_INCONCLUSIVE); /* a test is expected to pass, unasked */
+        }
         if (run_check_is_unexpected(run, &run->checks[i])) {
             run->verdict = VERDICT_VIOLATED;
         }

@@ -3,6 +3,7 @@
 #include "sim/base/wall_clock.h"
 #include "sim/caller/node_calls.h"
 #include "sim/design/journal.h"
+#include "sim/machine/application.h"
 #include "sim/machine/outside.h"
 #include "sim/run/branch.h"
 #include "sim/run/crash.h"
@@ -331,6 +332,19 @@ void run_until(struct run *run, sim_time until) {
         }
     }
     run->was_stopped = run->was_stopped || outside_has_given_up(run->cluster);
+}
+
+void run_finish_tests(struct run *run) {
+    const sim_time duration = run->scenario->duration, step = 100 * SIM_MILLISECOND;
+    if (world_now(run->world) != duration || !application_needs_time(run->cluster)) {
+        return;
+    }
+    application_begin_overtime(run->cluster);
+    for (sim_time until = duration + step; until <= duration + APPLICATION_OVERTIME && !run->was_stopped &&
+                                           !world_is_stopped(run->world) && application_needs_time(run->cluster);
+         until += step) {
+        run_until(run, until);
+    }
 }
 
 struct run *run_execute(const struct scenario *scenario, const struct run_options *options) {

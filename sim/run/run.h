@@ -17,6 +17,7 @@ struct run_check {
     const char *name;  /* its name in the table of checks: "linearizable", "election-safety" */
     const char *label; /* the name, plus its owner if another check has the same name: "linearizable of shop" */
     const struct check_subject *about; /* for a check of services: what its expectation names; else NULL */
+    const char *assertion;             /* for the check of one: its name; else NULL */
     uint32_t system;                   /* index of the system, for an invariant; UINT32_MAX means the whole run */
     uint32_t data;     /* index of the system that holds the data, if several workloads share it; else UINT32_MAX */
     uint16_t workload; /* for a check of histories, the first workload that shares the data; otherwise UINT16_MAX */
@@ -123,6 +124,8 @@ struct run *run_prepare(const struct scenario *scenario, const struct run_option
 uint64_t run_advance(struct run *run, sim_time until, uint64_t most);
 /* Executes all events up to `until`, and calls the progress function. */
 void run_until(struct run *run, sim_time until);
+/* If the duration is over, goes on until the user's tests have finished. run_conclude calls it. */
+void run_finish_tests(struct run *run);
 void run_conclude(struct run *run);
 
 /* The invariants judged in this run, as bits 1 << kind. An invariant that few models claim is judged only if an

@@ -135,6 +135,9 @@ static void add_checks(const struct run *run, struct json_writer *json) {
         if (check->about != NULL) {
             json_put_string(json, "about", check->about->text);
         }
+        if (check->assertion != NULL) {
+            json_put_string(json, "about", check->assertion);
+        }
         if (check->system != UINT32_MAX && run->scenario->system_count > 1) {
             json_put_string(json, "system", run->scenario->systems[check->system].name);
         }

@@ -136,7 +136,7 @@ START_TEST(sets_have_nothing_that_nobody_put_there) {
         "the read of set 0 from mail/1 at 20.000 s has an element before its client sent it: 15, which mail/a put into "
         "the "
         "set at 50.000 s",
-        "the read of set 0 from mail/1 at 20.000 s has an element twice, or out of order: 10",
+        "the read of set 0 from mail/1 at 20.000 s has an element twice: 10",
         "the read of set 0 from mail/1 at 20.000 s has an element that no client put there: 99",
     };
     for (int64_t i = 0; i < 5; i++) {

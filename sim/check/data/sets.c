@@ -28,11 +28,12 @@ static void tell_wrong(const struct cluster *cluster, const struct history *hist
         [SET_MADE_UP] = "has an element that no client put there:",
         [SET_TOO_SOON] = "has an element before its client sent it:",
         [SET_REJECTED] = "has an element that the system had rejected:",
-        [SET_REPEATED] = "has an element twice, or out of order:",
+        [SET_REPEATED] = "has an element twice:",
+        [SET_UNSORTED] = "has an element out of order:",
     };
     static const enum violation_kind kinds[SET_ERROR_COUNT] = {
         [SET_LACKS] = VIOLATION_LOST,     [SET_MADE_UP] = VIOLATION_WRONG,     [SET_TOO_SOON] = VIOLATION_WRONG,
-        [SET_REJECTED] = VIOLATION_WRONG, [SET_REPEATED] = VIOLATION_REPEATED,
+        [SET_REJECTED] = VIOLATION_WRONG, [SET_REPEATED] = VIOLATION_REPEATED, [SET_UNSORTED] = VIOLATION_WRONG,
     };
     const struct set_wrong *wrong = &seen->wrong[error];
     const struct operation *read = &history->operations[wrong->read];

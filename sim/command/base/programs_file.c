@@ -1,9 +1,11 @@
 #include "sim/command/base/programs_file.h"
 
+#include "sim/base/memory.h"
 #include "sim/format/file.h"
 #include "sim/process/commands.h"
 #include "sim/scenario/source.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -23,33 +25,161 @@ static bool is_text(const cJSON *item) {
     return cJSON_IsString(item) && item->valuestring[0] != '\0';
 }
 
-static bool take_system(struct source *source, const cJSON *item, const char *folder) {
-    const cJSON *command = cJSON_IsObject(item) ? json_get(item, "command") : item, *leader = NULL;
-    for (const cJSON *member = cJSON_IsObject(item) ? item->child : NULL; member != NULL; member = member->next) {
-        struct json_place place = json_place_of(&source->places, member);
-        leader = strcmp(member->string, "leader") == 0 ? member : leader;
-        if (member != leader && member != command) {
-            problems_add(&source->problems, place.file, place.key_line, place.key_column,
-                         "%.60s: unknown key \"%.60s\"; expected \"command\" or \"leader\"", item->string,
-                         member->string);
-            return false;
-        }
-    }
-    if (!is_text(command)) {
-        return fail(source, command != NULL ? command : item, item->string,
-                    "a command such as \"sh server.sh\", or an object with \"command\"");
-    }
-    if (leader != NULL && !is_text(leader)) {
-        return fail(source, leader, item->string, "a part of the line that a new leader logs");
-    }
+/* ---- One entry. What it allocates lives as long as the process. ---- */
+
+struct entry {
+    struct source *source;
+    const cJSON *root, *item;
+    const char *folder;
+    struct command_settings settings;
+};
+
+static bool fail_key(const struct entry *entry, const cJSON *member, const cJSON *at, const char *expected) {
+    char key[128];
+    snprintf(key, sizeof key, "%.40s.%.18s", entry->item->string, member->string);
+    return fail(entry->source, at, key, expected);
+}
+
+static bool fail_command(const struct entry *entry, const cJSON *command, const char *error) {
+    struct json_place place = json_place_of(&entry->source->places, command);
+    problems_add(&entry->source->problems, place.file, place.line, place.column, "%.60s: %s", entry->item->string,
+                 error);
+    return false;
+}
+
+static bool take_words(const struct entry *entry, const cJSON *member, const char *const **words) {
     char error[512];
-    if (!commands_set(item->string, command->valuestring, folder, cJSON_GetStringValue(leader), error, sizeof error)) {
-        struct json_place place = json_place_of(&source->places, command);
-        problems_add(&source->problems, place.file, place.line, place.column, "%.60s: %s", item->string, error);
-        return false;
+    if (!is_text(member)) {
+        return fail_key(entry, member, member, "a command such as \"sh init.sh\"");
+    }
+    *words = commands_split(member->valuestring, entry->folder, error, sizeof error);
+    return *words != NULL || fail_command(entry, member, error);
+}
+
+static bool take_leader(struct entry *entry, const cJSON *member) {
+    if (!is_text(member)) {
+        return fail(entry->source, member, entry->item->string, "a part of the line that a new leader logs");
+    }
+    entry->settings.leader = memory_text(member->valuestring);
+    return true;
+}
+
+static bool take_prepare(struct entry *entry, const cJSON *member) {
+    return take_words(entry, member, &entry->settings.prepare);
+}
+
+static bool take_ready(struct entry *entry, const cJSON *member) {
+    const cJSON *only = cJSON_IsObject(member) && cJSON_GetArraySize(member) == 1 ? member->child : NULL;
+    if (only != NULL && strcmp(only->string, "command") == 0) {
+        return take_words(entry, only, &entry->settings.ready_command);
+    }
+    if (only != NULL && strcmp(only->string, "log") == 0) {
+        entry->settings.ready_log = is_text(only) ? memory_text(only->valuestring) : NULL;
+        return is_text(only) || fail_key(entry, member, only, "a part of a line of its log");
+    }
+    if (only == NULL || strcmp(only->string, "port") != 0) {
+        return fail_key(entry, member, member, "an object with one of \"port\", \"command\" and \"log\"");
+    }
+    if (!cJSON_IsNumber(only) || only->valuedouble < 1 || only->valuedouble > UINT16_MAX ||
+        only->valuedouble != only->valueint) {
+        return fail_key(entry, member, only, "a port from 1 to 65535");
+    }
+    entry->settings.ready_port = (unsigned)only->valueint;
+    return true;
+}
+
+static bool take_env(struct entry *entry, const cJSON *member) {
+    if (!cJSON_IsObject(member)) {
+        return fail_key(entry, member, member, "an object such as {\"PORT\": \"80\"}");
+    }
+    const char **variables = memory_new((size_t)cJSON_GetArraySize(member) + 1, sizeof *variables);
+    entry->settings.env = variables;
+    for (const cJSON *it = member->child; it != NULL; it = it->next) {
+        if (!cJSON_IsString(it) || it->string[0] == '\0' || strchr(it->string, '=') != NULL) {
+            return fail_key(entry, member, it, "a text in quotation marks, under a name without \"=\"");
+        }
+        *variables++ = memory_format("%s=%s", it->string, it->valuestring);
     }
     return true;
 }
+
+/* Whether `system` waits for `other`, perhaps through further systems. `seen` lists those that were followed. */
+static bool waits_for(const cJSON *root, const char *system, const char *other, cJSON *seen) {
+    const cJSON *after = json_get(json_get(root, system), "after"), *it;
+    if (json_get(seen, system) != NULL || !cJSON_IsArray(after)) {
+        return false;
+    }
+    cJSON_AddNullToObject(seen, system);
+    cJSON_ArrayForEach(it, after) {
+        if (is_text(it) && (strcmp(it->valuestring, other) == 0 || waits_for(root, it->valuestring, other, seen))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool take_after(struct entry *entry, const cJSON *member) {
+    if (!cJSON_IsArray(member)) {
+        return fail_key(entry, member, member, "a list of systems, such as [\"db\"]");
+    }
+    const char **systems = memory_new((size_t)cJSON_GetArraySize(member) + 1, sizeof *systems);
+    entry->settings.after = systems;
+    for (const cJSON *it = member->child; it != NULL; it = it->next) {
+        if (!is_text(it) || json_get(entry->root, it->valuestring) == NULL) {
+            return fail_key(entry, member, it, "the name of another system in this file");
+        }
+        *systems++ = memory_text(it->valuestring);
+    }
+    cJSON *seen = cJSON_CreateObject();
+    const bool is_circle = waits_for(entry->root, entry->item->string, entry->item->string, seen);
+    cJSON_Delete(seen);
+    return !is_circle || fail_key(entry, member, member, "systems that do not wait for this one in turn");
+}
+
+static bool take_restart(struct entry *entry, const cJSON *member) {
+    entry->settings.restarts = cJSON_IsTrue(member);
+    return cJSON_IsBool(member) || fail_key(entry, member, member, "true or false");
+}
+
+static bool take_member(struct entry *entry, const cJSON *member) {
+    static const struct {
+        const char *key;
+        bool (*take)(struct entry *entry, const cJSON *member);
+    } keys[] = {{"leader", take_leader}, {"prepare", take_prepare}, {"ready", take_ready},
+                {"env", take_env},       {"after", take_after},     {"restart", take_restart}};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (strcmp(member->string, keys[i].key) == 0) {
+            return keys[i].take(entry, member);
+        }
+    }
+    struct json_place place = json_place_of(&entry->source->places, member);
+    problems_add(&entry->source->problems, place.file, place.key_line, place.key_column,
+                 "%.60s: unknown key \"%.60s\"; expected \"command\", \"leader\", \"prepare\", \"ready\", \"env\", "
+                 "\"after\" or \"restart\"",
+                 entry->item->string, member->string);
+    return false;
+}
+
+static bool take_system(struct entry entry) {
+    const cJSON *item = entry.item, *command = cJSON_IsObject(item) ? json_get(item, "command") : item;
+    bool has_settings = false;
+    char error[512];
+    for (const cJSON *member = cJSON_IsObject(item) ? item->child : NULL; member != NULL; member = member->next) {
+        if (member != command && !take_member(&entry, member)) {
+            return false;
+        }
+        has_settings = has_settings || member != command;
+    }
+    if (!is_text(command)) {
+        return fail(entry.source, command != NULL ? command : item, item->string,
+                    "a command such as \"sh server.sh\", or an object with \"command\"");
+    }
+    return commands_set(item->string, command->valuestring, entry.folder, has_settings ? &entry.settings : NULL, error,
+                        sizeof error) ||
+           fail_command(&entry, command, error);
+}
+
+/* ---- The file ---- */
 
 bool programs_file_read(const char *path, void (*taken)(const char *system), struct text *errors) {
     struct source source;
@@ -67,7 +197,8 @@ bool programs_file_read(const char *path, void (*taken)(const char *system), str
     bool is_good = tree != NULL && ((cJSON_IsObject(tree) && tree->child != NULL) ||
                                     fail(&source, tree, "", "an object with a command for each system"));
     for (const cJSON *item = is_good ? tree->child : NULL; item != NULL && is_good; item = item->next) {
-        is_good = take_system(&source, item, source_path(&source, path, "."));
+        is_good = take_system(
+            (struct entry){.source = &source, .root = tree, .item = item, .folder = source_path(&source, path, ".")});
         if (is_good) {
             taken(item->string);
         }

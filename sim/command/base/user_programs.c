@@ -52,16 +52,35 @@ static size_t name_length(const char *value) {
     return value[length] == '=' ? length : 0;
 }
 
-static void note_program(const char *system) {
-    const struct command_line *line = commands_of(system);
-    uint64_t hash = hash_files(line->words);
-    text_add(&description, ", program %s%s%016" PRIx64, system, system[0] != '\0' ? " " : "",
-             line->leader != NULL ? hash_add(hash, hash_text(line->leader)) : hash);
-    for (const char *const *word = line->given; *word != NULL; word++) {
-        if (names_file(*word)) {
-            note_input(*word);
+static void note_inputs(const char *const *words) {
+    for (; words != NULL && *words != NULL; words++) {
+        if (names_file(*words)) {
+            note_input(*words);
         }
     }
+}
+
+/* Without such settings, the hash stays as it is. */
+static uint64_t hash_settings(uint64_t hash, const struct command_settings *settings) {
+    const char *const *lists[] = {settings->prepare, settings->env, settings->after, settings->ready_command};
+    const char *texts[] = {settings->leader, settings->ready_log};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        hash = lists[i] != NULL ? hash_add(hash + i, hash_files(lists[i])) : hash;
+    }
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        hash = texts[i] != NULL ? hash_add(hash + i, hash_text(texts[i])) : hash;
+    }
+    const uint64_t rest = 2 * settings->ready_port + settings->restarts;
+    return rest != 0 ? hash_add(hash, rest) : hash;
+}
+
+static void note_program(const char *system) {
+    const struct command_line *line = commands_of(system);
+    text_add(&description, ", program %s%s%016" PRIx64, system, system[0] != '\0' ? " " : "",
+             hash_settings(hash_files(line->words), &line->settings));
+    note_inputs(line->given);
+    note_inputs(line->settings.prepare);
+    note_inputs(line->settings.ready_command);
 }
 
 static enum exit_status take_file(const char *path) {

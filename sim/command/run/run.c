@@ -299,6 +299,7 @@ static enum exit_status run_scenario(const struct scenario *scenario, struct arg
     stop_watch();
     struct staging *staging = arguments->faults_as != NULL ? staging_watch(run) : NULL;
     operators_watch(&arguments->operators, run);
+    run_finish_tests(run);
     int stopped = stop_end();
     run_conclude(run);
     progress_clear();

@@ -144,7 +144,7 @@ bool place_find(const struct process *process, const struct thread *thread, int 
 const char *place_name(const struct place *place); /* the program's own path for it */
 /* Makes a name absolute, without looking it up. False, with errno: that is impossible. */
 bool place_join(const struct thread *thread, int folder, const char *name, char *path, size_t size);
-bool place_is_log(const struct process *process, const struct stat *status);
+bool place_is_log(const struct process *process, const struct stat *status); /* or the file for assertions */
 
 /* ---- outside_files.c: call these before the kernel looks a name up ---- */
 

@@ -147,6 +147,7 @@ enum call_result child_leave(struct process *process, struct thread *thread) {
         return thread->id == thread->group && threads_in_group(process, thread->group) > 1 ? CALL_LEAVES : CALL_GOES_ON;
     }
     if (thread->group == process->first) {
+        process->has_succeeded = (thread->words[0] & 255) == 0;
         process_stop(process, "exited with status %d", (int)thread->words[0] & 255);
         return CALL_LEAVES;
     }

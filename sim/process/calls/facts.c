@@ -110,6 +110,8 @@ static void add_network_file(const struct host *host, const char *name, struct t
         text_add(text, "%s", host->names.bytes);
     } else if (strcmp(name, "/etc/nsswitch.conf") == 0) {
         text_add(text, "passwd: files\ngroup: files\nhosts: files\n");
+    } else if (strcmp(name, "/etc/host.conf") == 0) { /* a system's name stands for all its nodes */
+        text_add(text, "multi on\n");
     } else if (strcmp(name, "/etc/resolv.conf") == 0) {
         text_add(text, "\n");
     }

@@ -131,6 +131,7 @@ static enum call_result open_to_write(struct process *process, const struct thre
         return path_refuse(process, thread, EACCES, &place);
     }
     if (place.exists && place_is_log(process, &place.status)) { /* it only grows */
+        process->has_assertions = process->has_assertions || line_file_is(&process->assertions, &place.status);
         if (thread->call == SYS_creat) {
             opening->registers.orig_rax = SYS_open;
         }
@@ -143,6 +144,21 @@ static enum call_result open_to_write(struct process *process, const struct thre
 }
 
 /* ---- Calls ---- */
+
+static void note_input(struct process *process, const struct thread *thread, int folder, const char *name) {
+    char path[PATH_MAX], line[PATH_MAX + 2];
+    if (!process->notes_inputs || !place_join(thread, folder, name, path, sizeof path)) {
+        return;
+    }
+    snprintf(line, sizeof line, "\n%s\n", path + (path_is_inside(path, MACHINE_OUTSIDE) ? strlen(MACHINE_OUTSIDE) : 0));
+    if (process->inputs.length == 0 || strstr(process->inputs.bytes, line) == NULL) {
+        text_add(&process->inputs, "%s", line);
+    }
+}
+
+const char *process_inputs(const struct process *process) {
+    return process->inputs.length > 0 ? process->inputs.bytes : "";
+}
 
 enum call_result path_open(struct process *process, struct thread *thread) {
     struct opening opening;
@@ -157,6 +173,7 @@ enum call_result path_open(struct process *process, struct thread *thread) {
     process->has_random_device = process->has_random_device || strstr(opening.name, "random") != NULL;
     redirect_temporary(process, thread, &opening);
     if ((opening.flags & O_PATH) != 0 || (opening.flags & (O_ACCMODE | O_CREAT | O_TRUNC)) == O_RDONLY) {
+        note_input(process, thread, opening.folder, opening.name);
         return open_to_read(process, thread, &opening);
     }
     return open_to_write(process, thread, &opening);
@@ -184,6 +201,7 @@ enum call_result path_look(struct process *process, struct thread *thread) {
 enum call_result path_execute(struct process *process, struct thread *thread) {
     char name[PATH_MAX];
     if (memory_get_text(process, thread->group, thread->words[thread->call == SYS_execveat], name, sizeof name)) {
+        note_input(process, thread, AT_FDCWD, name);
         outside_files_show_program(process, name);
     }
     return threads_in_group(process, thread->group) > 1 ? CALL_EXECUTES : CALL_GOES_ON;

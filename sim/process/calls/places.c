@@ -20,7 +20,7 @@ const char *place_name(const struct place *place) {
 }
 
 bool place_is_log(const struct process *process, const struct stat *status) {
-    return status->st_dev == process->log_device && status->st_ino == process->log_inode;
+    return line_file_is(&process->log, status) || line_file_is(&process->assertions, status);
 }
 
 static bool is_own(const struct process *process, const struct place *place) {

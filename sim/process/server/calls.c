@@ -168,7 +168,7 @@ bool host_end(struct process *process, struct thread *thread) {
     return true;
 }
 
-/* ---- Start, time and log ---- */
+/* ---- Start and time ---- */
 
 void files_allow_many(void) {
     struct rlimit limit;
@@ -181,9 +181,7 @@ void files_allow_many(void) {
 void host_start(struct process *process, const struct process_plan *plan) {
     process->host = plan->host;
     process->volume = plan->volume;
-    process->log = plan->host != NULL ? open(plan->errors, O_RDONLY | O_CLOEXEC) : -1;
     if (plan->host != NULL) {
-        lseek(process->log, 0, SEEK_END);
         files_allow_many();
         host_tick(process);
     }
@@ -193,31 +191,5 @@ void host_tick(const struct process *process) {
     if (process->volume != NULL) {
         process->volume->wall = process->wall + WALL_START;
         volume_tick(process->volume, process->now);
-    }
-}
-
-const char *process_read_log(struct process *process, size_t *length) {
-    enum { LONGEST_LINE = 1 << 16 };
-    struct text *logged = &process->logged;
-    for (;;) {
-        size_t left = logged->length - process->logged_at;
-        const char *line = left > 0 ? logged->bytes + process->logged_at : "", *end = memchr(line, '\n', left);
-        if (end != NULL || left >= LONGEST_LINE) {
-            *length = end != NULL ? (size_t)(end - line) : left;
-            process->logged_at += *length + (end != NULL);
-            return line;
-        }
-        char bytes[8192];
-        ssize_t count = process->has_logged ? read(process->log, bytes, sizeof bytes) : 0;
-        if (count <= 0) {
-            process->has_logged = false;
-            return NULL;
-        }
-        if (left > 0) {
-            memmove(logged->bytes, line, left);
-        }
-        logged->length = left;
-        process->logged_at = 0;
-        text_add_bytes(logged, bytes, (size_t)count);
     }
 }

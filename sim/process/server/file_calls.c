@@ -138,7 +138,7 @@ enum call_result file_write(struct process *process, struct thread *thread, int 
         if (!place_is_log(process, status)) {
             stamp_change(process, status, STAMP_CONTENTS);
         }
-        process->has_logged = true;
+        process->log.may_have_grown = true;
         return CALL_GOES_ON;
     }
     bool has_place =

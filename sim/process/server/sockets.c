@@ -264,3 +264,30 @@ void process_kill(struct process *process, sim_time monotonic) {
     disown(process->host->network->retired);
     process_deliver_paused(process, NULL, monotonic);
 }
+
+/* ---- What others may ask ---- */
+
+bool process_listens_at(const struct process *process, unsigned port) {
+    for (const struct socket *it = process->host->network->open; it != NULL; it = it->next) {
+        if (it->own.port == port && !it->is_closed && (it->is_datagram || it->state == SOCKET_LISTENING)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool process_connection(const struct process *process, size_t index, struct wire *ends) {
+    for (const struct socket *it = process->host != NULL ? process->host->network->open : NULL; it != NULL;
+         it = it->next) {
+        if (!it->is_datagram && it->state > SOCKET_LISTENING && !socket_is_local(process, it) && index-- == 0) {
+            *ends = (struct wire){.connection = it->connection,
+                                  .from = it->own.address,
+                                  .to = it->peer.address,
+                                  .from_port = (uint16_t)it->own.port,
+                                  .to_port = (uint16_t)it->peer.port,
+                                  .is_last = it->state != SOCKET_OPEN || it->has_last || it->has_sent_last};
+            return true;
+        }
+    }
+    return false;
+}

@@ -88,7 +88,6 @@ uint64_t volume_sync_part(struct volume *volume, struct inode *inode, off_t from
 bool volume_tick(struct volume *volume, sim_time now);
 void volume_commit_names(struct volume *volume, uint32_t count); /* the oldest changes of the journal */
 char **volume_page(struct inode *inode, size_t index);
-void volume_read_again(struct volume *volume); /* forgets everything, and takes the folder as durable */
 
 /* file_calls.c */
 enum call_result file_write(struct process *process, struct thread *thread, int theirs, const struct stat *status);

@@ -73,7 +73,7 @@ static bool has_named_leader(const struct schedule *schedule) {
     bool is_first = schedule->system == find_servers(schedule, 0);
     for (const struct system_config *it = draft->systems; it < draft->systems + draft->system_count; it++) {
         const struct command_line *command = commands_of(it->name);
-        if (command != NULL && command->leader != NULL &&
+        if (command != NULL && command->settings.leader != NULL &&
             (it == schedule->system || (is_first && !is_server(schedule, it)))) {
             return true;
         }

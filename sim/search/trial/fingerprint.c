@@ -83,6 +83,10 @@ struct fingerprint fingerprint_of(const struct run *run) {
     if (check->about != NULL) {
         return fingerprint_of_subject(check->name, check->about);
     }
+    if (check->assertion != NULL) {
+        snprintf(fingerprint.text, sizeof fingerprint.text, "%s: %.200s", check->name, check->assertion);
+        return fingerprint;
+    }
     snprintf(fingerprint.text, sizeof fingerprint.text, "%s: ", check->name);
     /* Details from checks of histories describe single operations, so their pattern says nothing about the failure. */
     if (check->system != UINT32_MAX) {

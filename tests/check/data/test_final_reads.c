@@ -154,7 +154,7 @@ enum { MADE_UP, TOO_SOON, REJECTED, REPEATED, ERRORS };
 static void accuse_element(const struct operation *read, int64_t value, int error) {
     static const char *const texts[ERRORS] = {
         "has an element that no client put there:", "has an element before its client sent it:",
-        "has an element that the system had rejected:", "has an element twice, or out of order:"};
+        "has an element that the system had rejected:", "has an element twice:"};
     const struct operation *put = error == TOO_SOON || error == REJECTED ? find_put(read, value) : NULL;
     char origin[100] = "";
     if (put != NULL) {

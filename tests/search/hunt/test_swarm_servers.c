@@ -79,7 +79,8 @@ static uint32_t count_aimed_at_leader(void) {
 START_TEST(faults_aim_at_the_leader_only_if_a_program_names_it) {
     char error[512];
     ck_assert_uint_eq(count_aimed_at_leader(), 0);
-    if (commands_set("app", "true", ".", "the leader is", error, sizeof error)) { /* not every machine runs programs */
+    if (commands_set("app", "true", ".", &(struct command_settings){.leader = "the leader is"}, error,
+                     sizeof error)) { /* not every machine runs programs */
         ck_assert(commands_set("app", "true again", ".", NULL, error, sizeof error));
         ck_assert_uint_gt(count_aimed_at_leader(), 40);
     }

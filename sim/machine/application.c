@@ -1,0 +1,173 @@
+#include "sim/machine/application.h"
+
+#include "sim/base/visible.h"
+#include "sim/machine/internal.h"
+#include "sim/machine/outside.h"
+
+#include <assert.h>
+#include <string.h>
+
+struct application {
+    struct member *members; /* by node */
+    bool is_in_overtime;
+    struct assertion *assertions;
+    uint32_t assertion_count, assertion_capacity;
+};
+
+static struct application *application_of(struct cluster *cluster) {
+    if (cluster->application == NULL) {
+        cluster->application = arena_alloc(cluster->arena, sizeof *cluster->application);
+        cluster->application->members = arena_alloc(cluster->arena, cluster->node_count * sizeof(struct member));
+    }
+    return cluster->application;
+}
+
+/* ---- Members ---- */
+
+struct member *application_member(struct node *node) {
+    return &application_of(node->cluster)->members[node->id];
+}
+
+struct member application_member_of(const struct cluster *cluster, node_id id) {
+    assert(id < cluster->node_count);
+    return cluster->application != NULL ? cluster->application->members[id] : (struct member){0};
+}
+
+struct member application_peer(const struct node *peer) {
+    return application_member_of(peer->cluster, peer->id);
+}
+
+static void wake_waiting(struct cluster *cluster) {
+    for (node_id id = 0; id < cluster->node_count; id++) {
+        if (application_member_of(cluster, id).is_waiting && cluster->nodes[id].is_up) {
+            cluster->outside->wake(&cluster->nodes[id]);
+        }
+    }
+}
+
+void application_set_lack(struct node *node, const char *lack) {
+    application_member(node)->lack = lack != NULL ? arena_text(node->cluster->arena, lack) : NULL;
+}
+
+void application_set_ready(struct node *node) {
+    struct member *member = application_member(node);
+    member->lack = NULL;
+    member->has_been_ready = true;
+    wake_waiting(node->cluster);
+}
+
+void application_end_test(struct node *node, const char *report) {
+    struct member *member = application_member(node);
+    assert(member->test == TEST_RUNS);
+    member->test = report == NULL ? TEST_PASSED : TEST_FAILED;
+    member->ended_at = outside_now(node);
+    member->report = report != NULL ? arena_text(node->cluster->arena, report) : NULL;
+}
+
+/* ---- The phases of a run ---- */
+
+bool application_is_starting(const struct cluster *cluster) {
+    for (node_id id = 0; cluster->application != NULL && id < cluster->node_count; id++) {
+        const struct member *member = &cluster->application->members[id];
+        if (member->is_awaited && !member->has_been_ready) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool application_stops_faults(const struct cluster *cluster) {
+    return cluster->application != NULL && cluster->application->is_in_overtime;
+}
+
+bool application_is_in_overtime(const struct node *node) {
+    return application_stops_faults(node->cluster);
+}
+
+bool application_is_healed(const struct node *node) {
+    const struct cluster *cluster = node->cluster;
+    for (uint32_t i = 0; i < cluster->active_count; i++) {
+        if (cluster->active[i].until != SIM_NEVER) {
+            return false;
+        }
+    }
+    for (node_id id = 0; id < cluster->node_count; id++) {
+        if (cluster->nodes[id].is_up && application_member_of(cluster, id).lack != NULL) {
+            return false;
+        }
+    }
+    return application_is_in_overtime(node);
+}
+
+void application_begin_overtime(struct cluster *cluster) {
+    application_of(cluster)->is_in_overtime = true;
+    wake_waiting(cluster);
+}
+
+/* If something has never been ready and no test runs, the run has been for nothing, and more time would not help. */
+bool application_needs_time(const struct cluster *cluster) {
+    for (node_id id = 0; cluster->application != NULL && id < cluster->node_count; id++) {
+        const enum test_state test = cluster->application->members[id].test;
+        if (cluster->nodes[id].is_up &&
+            (test == TEST_RUNS || (test == TEST_WAITS && !application_is_starting(cluster)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool application_lacked_time(const struct cluster *cluster) {
+    return application_stops_faults(cluster) && application_needs_time(cluster) && !world_is_stopped(cluster->world);
+}
+
+/* ---- Assertions ---- */
+
+static const char *plain_copy(struct cluster *cluster, const char *text) {
+    char *copy = arena_text(cluster->arena, text);
+    visible_make_plain(copy, strlen(copy));
+    return copy;
+}
+
+static struct assertion *assertion_of(struct cluster *cluster, const struct assertion_line *line) {
+    struct application *all = application_of(cluster);
+    for (uint32_t i = 0; i < all->assertion_count; i++) {
+        if (all->assertions[i].kind == line->kind && strcmp(all->assertions[i].name, line->name) == 0) {
+            return &all->assertions[i];
+        }
+    }
+    if (all->assertion_count == MOST_ASSERTIONS) {
+        return NULL;
+    }
+    all->assertions = arena_array_reserve(cluster->arena, all->assertions, all->assertion_count,
+                                          &all->assertion_capacity, sizeof *all->assertions);
+    all->assertions[all->assertion_count] = (struct assertion){
+        .name = arena_text(cluster->arena, line->name), .kind = line->kind, .must_be_reached = line->must_be_reached};
+    return &all->assertions[all->assertion_count++];
+}
+
+bool application_assert(struct node *node, const struct assertion_line *line) {
+    struct assertion *assertion = assertion_of(node->cluster, line);
+    if (assertion == NULL || !line->is_hit) {
+        return assertion != NULL;
+    }
+    assertion->reached += line->kind != ASSERTION_SOMETIMES || line->is_true;
+    const bool fails = line->kind == ASSERTION_UNREACHABLE || (line->kind == ASSERTION_ALWAYS && !line->is_true);
+    if (fails && assertion->failures++ == 0) {
+        assertion->failed_at = outside_now(node);
+        assertion->node = node->id;
+        assertion->details = plain_copy(node->cluster, line->details);
+        const char *said =
+            arena_format(node->cluster->arena, "assertion fails: %s %s", assertion->name, assertion->details);
+        outside_add_line(node, said, strlen(said));
+    }
+    return true;
+}
+
+uint32_t application_assertion_count(const struct cluster *cluster) {
+    return cluster->application != NULL ? cluster->application->assertion_count : 0;
+}
+
+const struct assertion *application_assertion(const struct cluster *cluster, uint32_t index) {
+    assert(index < application_assertion_count(cluster));
+    return &cluster->application->assertions[index];
+}
